@@ -1,2 +1,2 @@
-/** Where the exam's client log is. A file of its own, so that texts can name it without loading the simulator. */
+/** Location of the exam's client log. It is a separate module so that texts can import it without the simulator. */
 export const CLIENT_LOG = { host: 'zeuge', path: '/var/log/client.log' } as const;

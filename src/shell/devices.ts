@@ -1,4 +1,4 @@
-/** `/dev` and `/proc`: files whose content the kernel makes up when they are read. */
+/** `/dev` and `/proc`: files whose content is generated when they are read. */
 
 import { byteLength, randomContent, zeroContent } from '../simulator/os/files/content.ts';
 import { release } from '../simulator/os/release.ts';
@@ -11,14 +11,14 @@ import { throwNotLoaded } from './missing-code.ts';
 import type { ProcReports } from './proc-reports.ts';
 import type { ShellContext } from './types.ts';
 
-/** What stands for no end: 32 TiB, more than any disk here takes. */
+/** Size used for endless devices: 32 TiB, more than any simulated disk holds. */
 const ENDLESS_BYTES = 2 ** 45;
 
 type Content = (ctx: ShellContext, host: string) => string;
 
 const SEED_MAX = 0x7fffffff;
 
-/** Each time it is opened, another sequence. */
+/** Produces a different sequence each time it is opened. */
 const randomBytes: Content = (ctx, host) =>
   randomContent(ctx.randomInt(`device.urandom.${host}`, 0, SEED_MAX), 0, ENDLESS_BYTES);
 
@@ -79,19 +79,19 @@ export function isEndless(path: string): boolean {
   return ['/dev/zero', '/dev/full', '/dev/random', '/dev/urandom'].includes(path);
 }
 
-/** A link's target as udev writes it: from the directory of the link. */
+/** A link's target as udev writes it, relative to the link's directory. */
 function linkTarget(link: string, path: string): string {
   return `${'../'.repeat(link.split('/').length - 3)}${path.slice('/dev/'.length)}`;
 }
 
-/** What stands below /dev or /proc under one name. */
+/** An entry in /dev or /proc. */
 interface Entry {
-  /** Of a link. */
+  /** Set for a symlink. */
   readonly target?: string;
   readonly device?: DeviceNumber;
 }
 
-/** Numbers of the devices that are no disks; terminals are all alike here. */
+/** Major and minor numbers of character devices. All terminals share `TERMINAL`. */
 const CHARACTER: Readonly<Record<string, readonly [number, number]>> = {
   '/dev/null': [1, 3],
   '/dev/zero': [1, 5],
@@ -106,7 +106,7 @@ function characterDevice(path: string): Entry {
   return path.startsWith('/dev/') ? { device: { kind: 'character', major, minor } } : {};
 }
 
-/** Disks, partitions and volumes of the host with all links to them, and everything that has a content of its own. */
+/** The generated files, plus the host's disks, partitions and volumes with their symlinks. */
 function allEntries(ctx: ShellContext, host: string): ReadonlyMap<string, Entry> {
   const files = Object.keys(FILES).filter((path) => path !== ARC_STATISTICS || zfsOf(ctx.world, host));
   const entries = new Map(files.map((path) => [path, characterDevice(path)]));
@@ -117,7 +117,7 @@ function allEntries(ctx: ShellContext, host: string): ReadonlyMap<string, Entry>
   return entries;
 }
 
-/** Files only the kernel can make: nothing is created, changed or removed here by hand. */
+/** Entries cannot be created, changed or removed by the user. */
 function refuse(): FileResult<void> {
   return { ok: false, errno: 'EPERM' };
 }

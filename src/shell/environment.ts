@@ -4,7 +4,7 @@ import type { ShellEnvironment } from './types.ts';
 
 const LOGIN_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
-/** What a fresh root login on a host starts with. */
+/** The initial environment of a root login. */
 export function loginEnvironment(host: string, pid: number): ShellEnvironment {
   return {
     host,
@@ -35,7 +35,7 @@ export function loginEnvironment(host: string, pid: number): ShellEnvironment {
   };
 }
 
-/** The environment's own fields, copied: what a subshell changes stays there. */
+/** Copies an environment, so that a subshell's changes do not affect its parent. */
 export function copyEnvironment(from: ShellEnvironment): ShellEnvironment {
   return {
     host: from.host,
@@ -61,7 +61,7 @@ export function getVariable(environment: ShellEnvironment, name: string): string
   return Object.hasOwn(environment.variables, name) ? environment.variables[name] : undefined;
 }
 
-/** Sets a variable where it is; a new one is not exported. */
+/** Sets a variable and keeps its export status. A new one is not exported. */
 export function setVariable(environment: ShellEnvironment, name: string, value: string): void {
   checkTextLength(value.length);
   const scope = Object.hasOwn(environment.env, name) ? environment.env : environment.variables;

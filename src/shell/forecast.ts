@@ -1,20 +1,20 @@
-/** What becomes of guests that are away if nobody does anything: a copy of the cluster runs on until they answer. */
+/** Predicts when unreachable guests recover without intervention, by running a copy of the cluster ahead. */
 import { createEngine } from '../simulator/kernel/engine.ts';
 import { cloneWorld } from '../simulator/kernel/simulation.ts';
 import { shellRooms } from './on-demand.ts';
 import type { ShellWorld } from './types.ts';
 
-/** Looked so far ahead, in virtual milliseconds: longer than any chain of time-outs. */
+/** The horizon in virtual milliseconds, longer than any chain of timeouts. */
 const FORECAST_MS = 900_000;
-/** Between two yields. */
+/** Virtual time simulated between two yields. */
 const SLICE_MS = 10_000;
 
-/** When and where a guest answers again; guests that do not within `FORECAST_MS` are not in it. */
+/** Recovery time and host by VMID. Guests that do not recover within `FORECAST_MS` are omitted. */
 export type Forecast = ReadonlyMap<string, { readonly atMs: number; readonly host: string }>;
 
 /**
- * Yields while there is more to do, so that a page stays responsive. The World given is not changed. What it tells
- * comes true to the millisecond unless somebody steps in.
+ * Computes the forecast, yielding regularly to keep the page responsive. `world` is not modified. The result is exact
+ * unless the user intervenes.
  */
 export function* forecast(world: Readonly<ShellWorld>, vmids: readonly string[]): Generator<void, Forecast> {
   const copy: ShellWorld = cloneWorld({ ...world }, ['events', 'output']);

@@ -1,12 +1,12 @@
 /**
- * Where a running command is. A JavaScript generator cannot be copied, so each function that may wait for long keeps
- * what it would need again in a frame: plain data, one for each call, from the command line down to the program. Begun
- * again with the frames of a copied World, the same functions come to the same wait without doing anything twice.
+ * The serialisable call stack of a running command. A JavaScript generator cannot be copied, so each function that
+ * may wait saves its state in a frame of plain data, from the command line down to the program. Restarted with the
+ * frames of a copied World, the functions reach the same wait without repeating side effects.
  */
 
-/** What each kind of frame holds; the module that uses it adds its own by declaration merging. */
+/** Frame data by kind. Modules add their own kinds by declaration merging. */
 export interface FrameMap {
-  /** Something ended in a way that is in no frame: what waits for it cannot be resumed. */
+  /** Marks an outcome that no frame records, so anything waiting for it cannot be resumed. */
   fault: Record<never, never>;
 }
 
@@ -15,12 +15,12 @@ type FrameTable = { readonly [K in FrameKind]: { readonly kind: K; inner?: Frame
 export type FrameOf<K extends FrameKind> = FrameTable[K];
 export type Frame = FrameTable[FrameKind];
 
-/** Anything a frame can hang below. */
+/** An object that can hold a child frame. */
 export interface FrameSlot {
   inner?: Frame;
 }
 
-/** Who asks for a frame: below which other one, and whether commands are just being begun again. */
+/** The parent frame of a call, and whether the scheduler is resuming saved commands. */
 export interface Caller {
   readonly frame: FrameSlot;
   readonly machine: { readonly scheduler: { readonly isResuming: boolean } };
@@ -30,20 +30,20 @@ function isOfKind<K extends FrameKind>(frame: Frame | undefined, kind: K): frame
   return frame?.kind === kind;
 }
 
-/** Hangs a new frame below the caller's. */
+/** Attaches a new frame to the caller's. Throws while resuming, when a saved frame should exist. */
 export function begin<K extends FrameKind>(caller: Caller, frame: FrameOf<K> & Frame): FrameOf<K> {
   if (caller.machine.scheduler.isResuming) throw new Error(`Nothing was kept of '${frame.kind}'.`);
   caller.frame.inner = frame;
   return frame;
 }
 
-/** The frame this call had in the World that is gone on from; undefined when it is called for the first time. */
+/** Returns this call's saved frame while resuming; undefined on the first call. */
 export function recall<K extends FrameKind>(caller: Caller, kind: K): FrameOf<K> | undefined {
   const kept = caller.machine.scheduler.isResuming ? caller.frame.inner : undefined;
   return isOfKind(kept, kind) ? kept : undefined;
 }
 
-/** The frame of this call: the one it had, else a new one. */
+/** Returns this call's saved frame, or creates one. */
 export function enter<K extends FrameKind>(
   caller: Caller,
   kind: K,
@@ -52,12 +52,12 @@ export function enter<K extends FrameKind>(
   return recall(caller, kind) ?? begin<K>(caller, make());
 }
 
-/** For calls whose caller keeps something that is in no frame: they cannot be resumed. */
+/** A slot outside the saved chain, for callers with unsaved state. Calls below it cannot be resumed. */
 export function detached(): FrameSlot {
   return {};
 }
 
-/** Marks a wait as one that can be resumed from this frame, below which there is nothing now. */
+/** Marks a wait as resumable from this frame, and drops the frame's child. */
 export function waitIn<W extends object>(frame: FrameSlot, wait: W): W & { readonly from: FrameSlot } {
   delete frame.inner;
   return { ...wait, from: frame };

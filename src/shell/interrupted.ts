@@ -1,9 +1,9 @@
 import type { Resume, Run } from './types.ts';
 
 /**
- * Thrown into a waiting program by Ctrl-C. A program that has something to say then (`ping` its statistics) catches
- * it around its `yield` and ends with an exit code of its own; all others just end, with 130. A shell throws it, too,
- * when it gives up all of the line that was typed.
+ * Thrown into a waiting program by Ctrl-C. A program can catch it around its `yield` to print a summary (as `ping`
+ * does) and choose its exit code; otherwise it exits with 130. The shell also throws it to abort the whole command
+ * line.
  */
 export class Interrupted extends Error {
   readonly exitCode: number;
@@ -15,8 +15,8 @@ export class Interrupted extends Error {
 }
 
 /**
- * For a program that stays beside the command it has begun (`watch`, `xargs`): Ctrl-C goes to both. The command may
- * have an answer to it (`ping` its statistics), and then this program ends, too.
+ * Runs a child command for a program such as `watch` or `xargs`, and delivers Ctrl-C to both. The child may handle it
+ * first (`ping` prints statistics); then it is rethrown in the parent.
  */
 export function* besides(run: Run): Run {
   try {

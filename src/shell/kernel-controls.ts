@@ -1,4 +1,4 @@
-/** `/sys`: files that show and set what the kernel does. */
+/** `/sys`: files that expose and change kernel state. */
 
 import { disksOf, plugDisk, pullDisk } from '../simulator/hardware/disks.ts';
 import { NIC_SPEED_MBIT } from '../simulator/hardware/network-card.ts';
@@ -11,14 +11,14 @@ import { carrierChanges, type InterfaceView, interfacesOf } from './programs/net
 import type { ShellContext } from './types.ts';
 
 const ZFS_PARAMETERS = '/sys/module/zfs/parameters';
-/** Every file of sysfs looks as large as a page. */
+/** sysfs reports the page size as the size of every file. */
 const PAGE_BYTES = 4096;
 
 /** A file of sysfs. */
 interface Control {
-  /** Absent: it can only be written. Undefined: it has no value at the moment. */
+  /** Absent for a write-only file. Returns undefined if there is currently no value. */
   readonly read?: () => string | undefined;
-  /** What is written, without blanks around it. False: it makes no sense. Absent: it can only be read. */
+  /** Receives the trimmed text and returns false if it is invalid. Absent for a read-only file. */
   readonly write?: (text: string) => boolean;
 }
 
@@ -33,7 +33,7 @@ function shown(value: number): Control {
   return { read: () => `${value}\n` };
 }
 
-/** `echo 1 > …/delete`: the kernel lets go of a SCSI disk, as if it had been pulled. */
+/** `echo 1 > …/delete`: detaches a SCSI disk as if it had been pulled. */
 function diskRemoval(ctx: ShellContext, host: string, device: string): Control {
   return {
     write: (text) => {
@@ -58,7 +58,7 @@ function diskControls(ctx: ShellContext, host: string, disk: Disk): readonly (re
   ];
 }
 
-/** `echo '- - -' > …/scan`: the host adapter looks for disks that it does not know. */
+/** `echo '- - -' > …/scan`: rescans the host adapter for disks. */
 function diskScan(ctx: ShellContext, host: string): Control {
   return {
     write: (text) => {
@@ -129,7 +129,7 @@ function statusOf(ctx: ShellContext, host: string, path: string): FileStat | und
   };
 }
 
-/** Writes to a file that is there. An empty text is what opening it does. */
+/** Writes to an existing file. An empty text only opens it. */
 function writeControl(ctx: ShellContext, host: string, path: string, text: string): FileResult<void> {
   const control = controls(ctx, host).get(path);
   if (!control) return { ok: false, errno: statusOf(ctx, host, path) ? 'EISDIR' : 'EACCES' };

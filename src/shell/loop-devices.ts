@@ -1,4 +1,4 @@
-/** Images whose files somebody sees: running containers, and who has mounted the disk of one. */
+/** Device names and usage of disk images that are mounted by a running container or by the user. */
 import { mappedContent } from '../simulator/ceph/mapped-images.ts';
 import type { World } from '../simulator/cluster.ts';
 import { guestConfig } from '../simulator/guests/config.ts';
@@ -9,13 +9,13 @@ import { byteLength } from '../simulator/os/files/content.ts';
 import { findVolume } from '../simulator/storage/volumes.ts';
 
 interface MountedImage {
-  /** `/dev/loop0`, or `/dev/rbd0` on Ceph: the image that was opened first has the first one. */
+  /** `/dev/loop0`, or `/dev/rbd0` on Ceph, numbered in the order of opening. */
   readonly device: string;
   readonly usedBytes: number;
   readonly freeBytes: number;
 }
 
-/** What lies behind the volumes of the containers that run on a host: the root file system of each first. */
+/** Backing devices or files of the running containers' volumes, with each root file system first. */
 function containerDevices(world: World, host: string): readonly string[] {
   const running = Object.values(world.guests.running[host] ?? {}).filter(({ type }) => type === 'lxc');
   return running.flatMap(({ vmid }) => {

@@ -1,8 +1,8 @@
-/** What a program keeps in the World while it waits, so that it can be resumed in a copy. Plain JSON. */
+/** A program's resumable state: plain JSON stored in the World, so that a waiting program can continue in a copy. */
 
-/** What each kind of memory holds; the program that uses it adds its own by declaration merging. */
+/** State by kind. Programs add their own kinds by declaration merging. */
 export interface MemoryMap {
-  /** Nothing: whatever the program knows, it knows from its arguments. */
+  /** For programs that need only their arguments to resume. */
   begun: Record<never, never>;
 }
 
@@ -11,7 +11,7 @@ type MemoryTable = { readonly [K in MemoryKind]: { readonly kind: K } & MemoryMa
 export type MemoryOf<K extends MemoryKind> = MemoryTable[K];
 export type Memory = MemoryTable[MemoryKind];
 
-/** Is this the memory of such a program? */
+/** Narrows a saved state to the given kind. */
 export function isMemory<K extends MemoryKind>(memory: Memory | undefined, kind: K): memory is MemoryOf<K> {
   return memory?.kind === kind;
 }

@@ -1,4 +1,4 @@
-/** Files that a real host has and the simulator lacks. Files that it has do not belong here: they can be deleted. */
+/** Files of a real host that are not simulated. Do not list simulated files here, because users can delete those. */
 
 import type { World } from '../simulator/cluster.ts';
 import { readText } from '../simulator/ha/live/files.ts';

@@ -1,4 +1,7 @@
-/** A cluster with shells on it, without the programs: running one that is not loaded yet throws NotLoaded. */
+/**
+ * Creates cluster simulations with shells whose programs load on demand. Running one that is not loaded throws
+ * `NotLoaded`.
+ */
 import { clusterRooms } from '../simulator/cluster.ts';
 import { cloneWorld, type Definition, Simulation } from '../simulator/kernel/simulation.ts';
 import type { RoomFactory } from '../simulator/kernel/types.ts';
@@ -13,21 +16,21 @@ import { registry } from './programs/registry.ts';
 import { emptyShellState, shellRoom } from './session/room.ts';
 import type { ShellWorld } from './types.ts';
 
-/** The rules of a cluster with shells, lower rooms first. */
+/** All subsystems of a cluster with shells, lower layers first. */
 export const shellRooms: readonly RoomFactory<ShellWorld>[] = [...clusterRooms, () => shellRoom(registry)];
 
 const scenarios: Readonly<Record<string, ClusterSpec>> = presets;
 
 const clone = (world: ShellWorld) => cloneWorld(world, ['events', 'output']);
 
-/** A preset, or a cluster that somebody has put together. */
+/** Resolves the name of a preset or a user-defined cluster. */
 function labNamed(name: string): ClusterSpec | undefined {
   if (Object.hasOwn(scenarios, name)) return scenarios[name];
   const own = readOwnCluster(name);
   return own && ownCluster(own);
 }
 
-/** One of these, or one with an older release that has no name of its own among them. */
+/** Like `labNamed`, but also accepts a name combined with an older release. */
 function specNamed(name: string): ClusterSpec | undefined {
   const known = labNamed(name);
   if (known) return known;
@@ -46,14 +49,14 @@ export function specOf(scenario: string | ClusterSpec): ClusterSpec {
   return read ? benchSpec(spec, read.bench) : spec;
 }
 
-/** The World a scenario begins with, with nobody logged in. */
+/** The initial World of a scenario, with no sessions open. */
 export function shellWorld(spec: ClusterSpec, seed: number): ShellWorld {
   return { ...createWorld(spec, seed), ...emptyShellState() };
 }
 
 /**
- * What a run starts from: a scenario by name or description, with nobody logged in. The first World is made once and
- * copied, since its hosts have to boot.
+ * The simulation definition for a scenario, with no sessions open. The initial World is built once and then copied,
+ * because booting its hosts is slow.
  * @throws RangeError when there is no scenario of that name.
  */
 export function shellDefinition(scenario: string | ClusterSpec, seed: number): Definition<ShellWorld> {
@@ -72,7 +75,7 @@ export function shellDefinition(scenario: string | ClusterSpec, seed: number): D
   };
 }
 
-/** What a run starts from when its first World exists already. */
+/** The simulation definition for an existing initial World. */
 export function definitionOf(world: ShellWorld): Definition<ShellWorld> {
   return { start: () => clone(world), rooms: shellRooms, clone };
 }

@@ -1,4 +1,4 @@
-/** Content as characters, for programs that cannot work on a description of it. */
+/** Expands compactly described bulk content to characters, for programs that need the actual text. */
 import { byteLength, isBulk } from '../simulator/os/files/content.ts';
 import { expanded } from '../simulator/os/files/content-text.ts';
 import { COST, checkTextLength, LimitExceeded, spend } from './limits.ts';

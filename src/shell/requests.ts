@@ -1,4 +1,4 @@
-/** Reads what became of the web interface's requests. */
+/** Reads the state and output of the web interface's requests. */
 import type { Request, RequestState, ShellWorld } from './types.ts';
 
 /** The session in which a request runs. It exists only until the request ends. */
@@ -22,7 +22,7 @@ export function findRequest(world: Readonly<ShellWorld>, number: number): Reques
   return world.shell.requests?.find((request) => request.number === number);
 }
 
-/** What its command has printed, without prompts. */
+/** The output of the request's command, without prompts. */
 export function requestOutput(
   world: Readonly<ShellWorld>,
   request: RequestState,
@@ -39,14 +39,14 @@ export function requestOutput(
     .join('');
 }
 
-/** Why it failed, in the command's words; undefined while it runs and when it succeeded. */
+/** The command's error message; undefined while it runs or if it succeeded. */
 export function requestError(world: Readonly<ShellWorld>, request: RequestState): string | undefined {
   if (!request.exitCode) return undefined;
   const errors = requestOutput(world, request, { onlyErrors: true }).trim();
   return errors || requestOutput(world, request).trim().split('\n').at(-1) || `exit code ${request.exitCode}`;
 }
 
-/** Its command with the prompt, and without the password of a new container. */
+/** The request's command line with a prompt, and with a new container's password masked. */
 export function requestText({ host, line }: Request): string {
   const password = /(?<=^pct create .* --password )(?:'[^']*'|\\'|[^\s'])+/s;
   return `${host}# ${line.replace(password, '********')}`;

@@ -1,7 +1,7 @@
 /** Lets a story quote the command that caused an event. */
 import type { SimEvent } from '../simulator/kernel/types.ts';
 
-/** The line that a person typed, where an event tells of one. */
+/** The command line of a `shell.command` event; undefined for other events. */
 export function typedLine(event: SimEvent): string | undefined {
   return event.type === 'shell.command' && 'line' in event.data ? event.data.line : undefined;
 }

@@ -1,9 +1,9 @@
-/** File names that a pattern stands for. */
+/** Pathname expansion (globbing). */
 
 import { listDirectory, type Place, statFile } from './files.ts';
 import { matchesGlob } from './language/patterns.ts';
 
-/** Does this part of a path hold a pattern? Backslashes protect characters. */
+/** Whether the path segment contains an unescaped wildcard. */
 function isPattern(segment: string): boolean {
   return /(^|[^\\])(\\\\)*[*?[]/.test(segment);
 }
@@ -12,13 +12,13 @@ function withoutBackslashes(segment: string): string {
   return segment.replace(/\\(.)/g, '$1');
 }
 
-/** Names in a directory that a pattern fits; hidden ones only if it begins with a dot. */
+/** Names that match the pattern. Hidden ones match only if it begins with a dot. */
 function namesMatching(names: readonly string[], segment: string): string[] {
   const showsHidden = segment.startsWith('.') || segment.startsWith('\\.');
   return names.filter((name) => name.startsWith('.') === showsHidden && matchesGlob(segment, name));
 }
 
-/** Paths that a pattern stands for, sorted as `ls` sorts; none if no file fits. Backslashes protect characters. */
+/** Matching paths in the order of `ls`; empty if none match. Backslashes escape characters. */
 export function filesMatching(place: Place, pattern: string): string[] {
   const segments = pattern.split('/');
   let found = [segments[0] === '' ? '' : undefined];

@@ -1,4 +1,4 @@
-/** Passwords of users: those of realm `pve` lie in `/etc/pve/priv/shadow.cfg`, those of `pam` on each node. */
+/** User passwords: realm `pve` stores them in `/etc/pve/priv/shadow.cfg`, and realm `pam` on each node. */
 import type { World } from '../../simulator/cluster.ts';
 import { readText } from '../../simulator/ha/live/files.ts';
 import { passwordMatches, shadowLine } from '../../simulator/os/shadow.ts';
@@ -12,7 +12,7 @@ function partsOf(userid: string): readonly [name: string, realm: string] {
   return [userid.slice(0, at), userid.slice(at + 1)];
 }
 
-/** Does a password let this user in on this host? */
+/** Verifies a user's password on this host. */
 export function isPassword(world: World, host: string, userid: string, password: string): boolean {
   const [name, realm] = partsOf(userid);
   if (realm === 'pam') return name === 'root' && password === world.os[host]?.rootPassword;
@@ -26,7 +26,7 @@ export function isPassword(world: World, host: string, userid: string, password:
   );
 }
 
-/** Sets a password; gives what is in the way. */
+/** Sets a password. Returns an error message on failure. */
 export function setPassword(
   ctx: ShellContext,
   host: string,

@@ -1,19 +1,21 @@
-/** What somebody may do where: the roles at a path, and those that come down to it (`PVE::RPCEnvironment`). */
+/** Computes a user's effective privileges from direct and inherited roles (`PVE::RPCEnvironment`). */
 import type { Permission, UserConfig } from './user-config.ts';
 
-/** Privilege → does it hold below the path too? */
+/** Maps each privilege to whether it propagates. */
 type Privileges = Readonly<Record<string, boolean>>;
 
-/** Paths that are always looked at. */
+/** Paths that are always checked. */
 const USUAL = ['/', '/access', '/access/groups', '/nodes', '/pool', '/sdn', '/storage', '/vms'];
 
-/** The path and those above it, the highest first. */
+/** The path and its ancestors, starting at the root. */
 function wayTo(path: string): readonly string[] {
   const parts = path.split('/').filter(Boolean);
   return ['/', ...parts.map((_, at) => `/${parts.slice(0, at + 1).join('/')}`)];
 }
 
-/** Roles at a path: what is set further down replaces what was set above, and a user's own ones those of groups. */
+/**
+ * Effective roles at a path. Deeper entries replace inherited ones, and a user's roles replace those of their groups.
+ */
 function rolesAt({ groups, permissions }: UserConfig, who: string, path: string): readonly Permission[] {
   let roles: readonly Permission[] = [];
   for (const place of wayTo(path)) {
@@ -26,7 +28,7 @@ function rolesAt({ groups, permissions }: UserConfig, who: string, path: string)
   return roles.some(({ role }) => role === 'NoAccess') ? [] : roles;
 }
 
-/** The pool that a guest or a storage is in has a say too. */
+/** The path of the pool that a guest or storage belongs to, whose roles also apply. */
 function poolPath({ pools }: UserConfig, path: string): string | undefined {
   const [, kind, name = ''] = /^\/(vms|storage)\/(.+)$/.exec(path) ?? [];
   const found = Object.entries(pools).find(([, { vmids, storages }]) =>
@@ -35,7 +37,7 @@ function poolPath({ pools }: UserConfig, path: string): string | undefined {
   return kind === undefined || found === undefined ? undefined : `/pool/${found[0]}`;
 }
 
-/** What a user may do at a path. `roles` has the privileges of all roles. */
+/** A user's privileges at a path. `roles` maps each role to its privileges. */
 export function privilegesAt(
   config: UserConfig,
   roles: Readonly<Record<string, readonly string[]>>,
@@ -53,7 +55,7 @@ export function privilegesAt(
   );
 }
 
-/** All paths at which a user may do something, with what. */
+/** A user's privileges by path, omitting paths without any. */
 export function allPrivilegesOf(
   config: UserConfig,
   roles: Readonly<Record<string, readonly string[]>>,

@@ -1,4 +1,4 @@
-/** Realms: where users log in from. `/etc/pve/domains.cfg` has them; two are there in any case. */
+/** Authentication realms from `/etc/pve/domains.cfg`, plus the built-in `pam` and `pve`. */
 import type { World } from '../../simulator/cluster.ts';
 import { readText } from '../../simulator/ha/live/files.ts';
 import { readSections, type Section } from '../../simulator/pmxcfs/section-config.ts';
@@ -15,7 +15,7 @@ export function isBuiltIn(name: string): boolean {
   return Object.hasOwn(BUILT_IN, name);
 }
 
-/** What the file says, and the realms of every cluster where it is silent about them. */
+/** The configured realms and any built-in ones that the file omits. */
 export function realmsOf(world: World, host: string): readonly Section[] {
   const written = readSections(readText(world, host, REALMS_CFG) ?? '');
   const missing = Object.entries(BUILT_IN)

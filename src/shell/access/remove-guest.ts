@@ -1,10 +1,10 @@
-/** What becomes of permissions and pools when a guest is deleted: its number may be used again. */
+/** Cleans up access control when a guest is deleted, because its VMID may be reused. */
 import { commitFile } from '../../simulator/pmxcfs/replicate.ts';
 import type { ShellContext } from '../types.ts';
 import { userConfigOf } from './rows.ts';
 import { formatUserConfig, USER_CFG } from './user-config.ts';
 
-/** Takes a guest out of its pool, and permissions on it away. */
+/** Removes a guest's pool membership and ACL entries. */
 export function removeGuestAccess(ctx: ShellContext, host: string, vmid: string): void {
   const config = userConfigOf(ctx.world, host);
   const permissions = config.permissions.filter(({ path }) => path !== `/vms/${vmid}`);

@@ -2,11 +2,11 @@
 import type { OsHost } from '../../simulator/os/types.ts';
 import { isPveAtLeast } from '../../simulator/os/version-order.ts';
 
-/** Who should have a privilege: `root` only administrators of everything. */
+/** The lowest role level that has a privilege. `root` is reserved for the Administrator role. */
 type Level = 'root' | 'admin' | 'user' | 'audit';
 
 interface Dated {
-  /** The first release that has it, and the first that has not any more. */
+  /** The first release with the privilege; `until` is the first without it. */
   readonly since?: string;
   readonly until?: string;
 }
@@ -35,7 +35,7 @@ const DATES: readonly (readonly [RegExp, Dated])[] = [
   [/^(?:Mapping\..*|SDN\.Use)$/, { since: '8' }],
 ];
 
-/** Release a node runs, as `isPveAtLeast` asks for it. */
+/** A node's release, in the form that `isPveAtLeast` takes. */
 type Node = Pick<OsHost, 'pveVersion'> | undefined;
 
 function exists(os: Node, privilege: string): boolean {
@@ -54,13 +54,13 @@ function privilegesOf(os: Node, name: string, levels: readonly Level[]): readonl
 
 const EVERY: readonly Level[] = ['root', 'admin', 'user', 'audit'];
 
-/** All privileges there are, by name. */
+/** All privileges of the node's release, sorted. */
 export function allPrivileges(os: Node): readonly string[] {
   const grouped = Object.keys(GROUPS).flatMap((name) => privilegesOf(os, name, EVERY));
   return [...new Set([...grouped, 'Permissions.Modify'])].sort();
 }
 
-/** The roles that nobody can change, with their privileges. */
+/** The built-in, read-only roles with their privileges. */
 export function specialRoles(os: Node): Readonly<Record<string, readonly string[]>> {
   const names = Object.keys(GROUPS);
   const given = (levels: readonly Level[]) => names.flatMap((name) => privilegesOf(os, name, levels));

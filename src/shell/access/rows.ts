@@ -1,4 +1,4 @@
-/** What the API gives of users, groups, roles and permissions. */
+/** API responses for users, groups, roles and permissions. */
 import type { World } from '../../simulator/cluster.ts';
 import { readText } from '../../simulator/ha/live/files.ts';
 import type { Section } from '../../simulator/pmxcfs/section-config.ts';
@@ -8,12 +8,12 @@ import { realmsOf } from './realms.ts';
 import { specialRoles } from './roles.ts';
 import { readUserConfig, USER_CFG, type User, type UserConfig } from './user-config.ts';
 
-/** user.cfg as this host knows it. */
+/** Parses this host's copy of user.cfg. */
 export function userConfigOf(world: World, host: string): UserConfig {
   return readUserConfig(readText(world, host, USER_CFG) ?? '');
 }
 
-/** All roles with their privileges: those of every cluster, and those that somebody has made. */
+/** All built-in and custom roles with their privileges. */
 export function rolesOf(world: World, host: string): Readonly<Record<string, readonly string[]>> {
   return { ...userConfigOf(world, host).roles, ...specialRoles(world.os[host]) };
 }
@@ -47,7 +47,7 @@ function userRow(
 }
 
 interface UserFilter {
-  /** `1`: those that may log in; `0`: those that may not. */
+  /** `1` for enabled users, `0` for disabled ones. */
   readonly enabled?: string;
   /** `1`: with groups and tokens. */
   readonly full?: string;

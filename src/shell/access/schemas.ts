@@ -1,4 +1,4 @@
-/** Shapes of what the API gives below `/access`. */
+/** Response schemas of the `/access` endpoints. */
 import { flag, integer, optional, type Returns, text } from '../api/schema.ts';
 
 export const users: Returns = {

@@ -1,8 +1,8 @@
-/** `/etc/pve/user.cfg`: users, their tokens and groups, pools, roles, and who may do what where. */
+/** Parses and formats `/etc/pve/user.cfg`: users, tokens, groups, pools, roles and ACLs. */
 import { decodeText, encodeText } from '../../simulator/os/files/encoded-text.ts';
 import { readList } from '../../simulator/pmxcfs/section-config.ts';
 
-/** Where it lies below `/etc/pve`. */
+/** Path relative to `/etc/pve`. */
 export const USER_CFG = 'user.cfg';
 
 export interface User {
@@ -18,7 +18,7 @@ export interface User {
 
 export interface Token {
   readonly expire: number;
-  /** It has only the permissions that it was given itself. */
+  /** Privilege separation: the token has only the permissions granted to it explicitly. */
   readonly isSeparate: boolean;
   readonly comment: string;
 }
@@ -34,14 +34,14 @@ export interface Pool {
   readonly storages: readonly string[];
 }
 
-/** One role for somebody at a path. */
+/** An ACL entry: one role for a user, group or token at a path. */
 export interface Permission {
   readonly path: string;
   readonly type: 'user' | 'group' | 'token';
   /** `eva@pve`, `admins`, `eva@pve!backup`. */
   readonly id: string;
   readonly role: string;
-  /** It holds below the path too. */
+  /** Whether the role propagates to paths below. */
   readonly isInherited: boolean;
 }
 
@@ -53,12 +53,12 @@ export interface UserConfig {
   readonly tokens: Named<Token>;
   readonly groups: Named<Group>;
   readonly pools: Named<Pool>;
-  /** Roles that somebody has made. */
+  /** Custom roles. */
   readonly roles: Named<readonly string[]>;
   readonly permissions: readonly Permission[];
 }
 
-/** A user of whom nothing else is known. */
+/** Default values for a user. */
 export const NEW_USER: User = {
   isEnabled: true,
   expire: 0,
@@ -86,13 +86,13 @@ function permissionsOf([propagate, path = '', ids, roles]: readonly string[]): r
   );
 }
 
-/** The lines of one kind by their names. */
+/** Parses the lines of one kind into a record keyed by name. */
 function named<T>(lines: readonly (readonly string[])[], kind: string, read: (data: readonly string[]) => T) {
   const own = lines.filter(([first]) => first === kind);
   return Object.fromEntries(own.map(([, name = '', ...data]) => [name, read(data)]));
 }
 
-/** Reads the file. root@pam is there in any case. */
+/** Parses the file. root@pam always exists. */
 export function readUserConfig(text: string): UserConfig {
   const lines = text.split('\n').map((line) =>
     line
@@ -148,7 +148,7 @@ function sortedLines<T>(entries: Named<T>, write: (name: string, value: T) => st
 
 const list = (names: Iterable<string>) => [...names].sort().join(',');
 
-/** The lines of one path: who has the same roles there stands in the same one. */
+/** The ACL lines of one path. Members with the same roles share a line. */
 function pathLines(path: string, own: readonly Permission[]): string {
   return [false, true]
     .map((isInherited) => {

@@ -1,10 +1,10 @@
-/** Asks a host's API for a path, whatever lies there. */
+/** Dispatches GET requests to a host's API endpoints. */
 import type { World } from '../../simulator/cluster.ts';
 import { fail } from '../pve-cli/failure.ts';
 import { type ApiParameters, type Endpoint, endpoints } from './endpoints.ts';
 import { childrenOf, type FoundPath } from './find-path.ts';
 
-/** Names under which directories list what is below them; `name` for all others. */
+/** The property under which a directory lists its children; `name` by default. */
 const KEYS: Readonly<Record<string, string>> = {
   '/': 'subdir',
   '/access': 'subdir',
@@ -15,7 +15,7 @@ const KEYS: Readonly<Record<string, string>> = {
   '/nodes/{node}/storage/{storage}': 'subdir',
 };
 
-/** A path that only lists what is below it. */
+/** An endpoint that only lists the path's children. */
 function directory(pattern: string): Endpoint | undefined {
   const listed = childrenOf(pattern).filter(({ isUnlisted }) => !isUnlisted);
   const names = listed.map((child) => child.pattern.slice(child.pattern.lastIndexOf('/') + 1));
@@ -27,18 +27,21 @@ function directory(pattern: string): Endpoint | undefined {
   };
 }
 
-/** What answers on a known path; undefined when it is not simulated. */
+/** The endpoint for a known path; undefined if it is not simulated. */
 export function endpointOf({ pattern }: FoundPath): Endpoint | undefined {
   return endpoints[pattern] ?? directory(pattern);
 }
 
-/** The node a path belongs to, undefined for what any host can tell. */
+/** The node that must serve a path; undefined if any host can. */
 export function nodeOf({ pattern, names }: FoundPath, host: string): string | undefined {
   if (pattern === '/nodes/{node}' || names.node === undefined) return undefined;
   return names.node === 'localhost' ? host : names.node;
 }
 
-/** The answer of a host to `get`. @throws Failure with the reason why there is none */
+/**
+ * Runs a GET request on a host.
+ * @throws Failure if the request fails or is not simulated.
+ */
 export function askApi(world: World, host: string, path: FoundPath, options: ApiParameters) {
   const endpoint = endpointOf(path);
   if (endpoint === undefined) return fail(`pvesh get ${path.pattern}: not simulated yet`);

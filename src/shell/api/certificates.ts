@@ -1,4 +1,4 @@
-/** The certificates of a node, as `/nodes/NODE/certificates/info` tells of them. */
+/** A node's certificates, for `/nodes/NODE/certificates/info`. */
 import type { World } from '../../simulator/cluster.ts';
 import { contentSha256 } from '../../simulator/os/hashes/sha256.ts';
 import { secondsAt } from '../../simulator/os/wall-clock.ts';
@@ -9,7 +9,7 @@ import { webFingerprint } from '../programs/pvecm/certificate.ts';
 import { type ApiObject, integer, optional, type Properties, text, timestamp } from './schema.ts';
 
 const DAY_S = 86_400;
-/** How long they hold: the authority of a cluster, and what it signs. */
+/** Validity periods of the cluster's CA certificate and of node certificates. */
 const AUTHORITY_DAYS = 3650;
 const NODE_DAYS = 730;
 
@@ -26,7 +26,7 @@ export const CERTIFICATE_PROPERTIES: Properties = {
   pem: optional(text),
 };
 
-/** Every cluster's authority has a number of its own. */
+/** The CA's subject, which contains a UUID unique to the cluster. */
 function authorityName({ content }: DatabaseEntry): string {
   const parts = /^(.{8})(.{4})(.{4})(.{4})(.{12})/.exec(contentSha256(`CA ${content}`)) ?? [];
   return `/CN=Proxmox Virtual Environment/OU=${parts.slice(1).join('-')}/O=PVE Cluster Manager CA`;
@@ -36,7 +36,7 @@ function fingerprintOf({ content }: DatabaseEntry): string {
   return (contentSha256(content).toUpperCase().match(/../g) ?? []).join(':');
 }
 
-/** Names and addresses that the certificate of a node is for. */
+/** The subject alternative names of a node's certificate. */
 function namesOf(world: World, host: string): readonly string[] {
   const domain = /^search\s+(\S+)/m.exec(world.os[host]?.files['/etc/resolv.conf']?.content ?? '')?.[1];
   const [address] = world.hardware.hosts[host]?.nics.map((nic) => nic.address) ?? [];

@@ -1,4 +1,4 @@
-/** What the cluster is set to, and what it has noted: below `/cluster`. */
+/** API responses below `/cluster`: options, log, backup jobs and Corosync configuration. */
 import type { World } from '../../simulator/cluster.ts';
 import { readOptions } from '../../simulator/guests/disks.ts';
 import { readText } from '../../simulator/ha/live/files.ts';
@@ -11,7 +11,7 @@ import { parseCorosyncConfig } from '../../simulator/quorum/config.ts';
 import { configuredNodes } from './cluster-config.ts';
 import type { ApiObject, ApiValue } from './schema.ts';
 
-/** Options with parts of their own, and the part that may stand without its name. */
+/** Options that are property strings, each with its default key, whose name may be omitted. */
 const WITH_PARTS: Readonly<Record<string, string>> = {
   bwlimit: '',
   crs: '',
@@ -33,7 +33,7 @@ function optionValue(key: string, text: string): ApiValue {
   return Object.fromEntries(parts.map(([name, value]) => (value === '' ? [short, name] : [name, value])));
 }
 
-/** `/cluster/options`: `datacenter.cfg`, and what holds without it. */
+/** `/cluster/options`: `datacenter.cfg` merged with the defaults. */
 export function clusterOptions(world: World, host: string): ApiObject {
   return {
     'allowed-tags': [],
@@ -73,7 +73,7 @@ export function configuredNodeRows(world: World, host: string): readonly ApiObje
   });
 }
 
-/** `/cluster/config/totem`; nothing on a node that stands alone. */
+/** `/cluster/config/totem`; empty on a standalone node. */
 export function totemOf(world: World, host: string): ApiObject {
   const read = parseCorosyncConfig(readText(world, host, 'corosync.conf') ?? '');
   if (!read.ok) return {};

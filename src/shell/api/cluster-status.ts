@@ -11,7 +11,7 @@ export type ClusterStatusRow =
       readonly name: string;
       readonly nodes: number;
       readonly quorate: number;
-      /** Of corosync.conf. */
+      /** The `config_version` of corosync.conf. */
       readonly version: number;
     }
   | {
@@ -22,7 +22,7 @@ export type ClusterStatusRow =
       readonly ip?: string;
       readonly local: number;
       readonly online: number;
-      /** Of the subscription; nobody has one here. */
+      /** Subscription level; always empty in the simulation. */
       readonly level: string;
     };
 

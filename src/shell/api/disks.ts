@@ -11,7 +11,7 @@ export type DiskRow = {
   readonly devpath: string;
   readonly by_id_link: string;
   readonly type: 'hdd' | 'nvme' | 'ssd';
-  /** What is on it; absent when nothing is. */
+  /** The disk's usage, such as `ZFS` or `LVM`; absent if unused. */
   readonly used?: string;
   readonly size: number;
   readonly gpt: number;
@@ -24,7 +24,7 @@ export type DiskRow = {
 
 function usedFor(world: World, host: string, disk: Disk): string | undefined {
   if (disk.isOsd) return 'LVM';
-  // The first partition that is for something speaks for the disk.
+  // The first partition with a known usage determines the disk's.
   if (disk.partitions?.[0]?.type === 'EF02') return 'BIOS boot';
   const partitions = (disk.partitions ?? []).map((partition) => partitionDevice(disk, partition));
   const whole = blockDevice(world, host, `/dev/${disk.device}`);
@@ -41,7 +41,7 @@ function typeOf({ device, isRotational }: Disk): DiskRow['type'] {
   return isRotational ? 'hdd' : 'ssd';
 }
 
-/** The disks of a node by their names; those that were pulled are gone. */
+/** A node's disks, sorted by name, without pulled ones. */
 export function diskRows(world: World, node: string): DiskRow[] {
   return disksOf(world, node)
     .filter(({ isPulled }) => !isPulled)

@@ -1,4 +1,4 @@
-/** What `get` gives on each path of the API that is simulated: one table for the tools and for the web interface. */
+/** The simulated GET endpoints of the API, shared by the CLI tools and the web interface. */
 import type { World } from '../../simulator/cluster.ts';
 import { findGuest, guestConfig, guestDigest } from '../../simulator/guests/config.ts';
 import { readOptions } from '../../simulator/guests/disks.ts';
@@ -53,13 +53,16 @@ import { clusterTasks, taskLog, taskStatus } from './tasks.ts';
 import { versionInfo } from './version.ts';
 import { zfsPoolRows } from './zfs-pools.ts';
 
-/** Names in the path and options, by name. */
+/** Path parameters and options, by name. */
 export type ApiParameters = Readonly<Record<string, string>>;
 
 export interface Endpoint {
   readonly returns: Returns;
   readonly options?: readonly OptionDeclaration[];
-  /** The answer of a host; below `/nodes/{node}` it is the node itself that is asked. @throws Failure */
+  /**
+   * Computes the response. Below `/nodes/{node}`, `host` is that node.
+   * @throws Failure
+   */
   readonly get: (world: World, host: string, parameters: ApiParameters) => ApiValue;
 }
 
@@ -95,7 +98,7 @@ function nextId(world: World, host: string, { vmid }: ApiParameters): number {
   return failParameter('vmid', `VM ${vmid} already exists`);
 }
 
-/** Path → what it gives. */
+/** Endpoints by path pattern. */
 export const endpoints: Readonly<Record<string, Endpoint>> = {
   '/version': { returns: schemas.version, get: versionInfo },
   '/cluster/status': { returns: schemas.clusterStatus, get: clusterStatus },

@@ -1,8 +1,8 @@
-/** Finds a typed path of the API among those that are known. */
+/** Matches an API path against the known path patterns. */
 import { type ApiPath, apiPaths } from './path-table.ts';
 
 export interface FoundPath extends ApiPath {
-  /** What stands for each `{name}`. */
+  /** The value of each `{name}` placeholder. */
   readonly names: Readonly<Record<string, string>>;
 }
 
@@ -10,7 +10,7 @@ function partsOf(path: string): string[] {
   return path.split('/').filter((part) => part !== '');
 }
 
-/** The names in a path that a pattern stands for; undefined when it stands for others. */
+/** Returns the placeholder values; undefined if the path does not match the pattern. */
 function match(pattern: string, parts: readonly string[]): Record<string, string> | undefined {
   const expected = partsOf(pattern);
   if (expected.length !== parts.length) return undefined;
@@ -23,7 +23,7 @@ function match(pattern: string, parts: readonly string[]): Record<string, string
   return names;
 }
 
-/** The known path that was typed, with or without a slash at its ends. */
+/** Finds the pattern for a path, ignoring leading and trailing slashes. */
 export function findPath(path: string): FoundPath | undefined {
   const parts = partsOf(path);
   for (const known of apiPaths) {
@@ -33,7 +33,7 @@ export function findPath(path: string): FoundPath | undefined {
   return undefined;
 }
 
-/** Does a path lie below one of which only the name is known? What is there nobody here can say. */
+/** Whether the path is below a directory whose children are not in the table, so that its existence is unknown. */
 export function isBeyondKnown(path: string): boolean {
   const parts = partsOf(path);
   return parts.some((_, length) => {
@@ -42,7 +42,7 @@ export function isBeyondKnown(path: string): boolean {
   });
 }
 
-/** Paths right below a pattern, those that any name may stand for included. */
+/** The direct children of a pattern, including placeholders. */
 export function childrenOf(pattern: string): ApiPath[] {
   const depth = partsOf(pattern).length + 1;
   const start = pattern === '/' ? '/' : `${pattern}/`;

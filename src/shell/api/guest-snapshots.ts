@@ -1,4 +1,4 @@
-/** `/nodes/{node}/qemu/{vmid}/snapshot`, and the same of containers. */
+/** `/nodes/{node}/qemu/{vmid}/snapshot` and its `lxc` counterpart. */
 import type { World } from '../../simulator/cluster.ts';
 import { guestDigest, guestText } from '../../simulator/guests/config.ts';
 import type { GuestConfig } from '../../simulator/guests/config-text.ts';
@@ -18,7 +18,7 @@ function rowOf(type: GuestFile['type'], name: string, snapshot: GuestConfig): Ap
   };
 }
 
-/** All snapshots of a guest, and its state now as the last one. */
+/** All snapshots of a guest, followed by the `current` entry. */
 export function snapshotRows(
   world: World,
   host: string,

@@ -16,16 +16,16 @@ export type GuestRow = {
   readonly vmid: number;
   readonly name: string;
   readonly status: 'running' | 'stopped';
-  /** Share of its own processors. */
+  /** CPU usage as a fraction of the guest's cores. */
   readonly cpu: number;
   readonly cpus: number;
   readonly mem: number;
   readonly memhost?: number;
   readonly maxmem: number;
-  /** Of the disk it boots from. */
+  /** Size of the boot disk. */
   readonly maxdisk: number;
   readonly uptime: number;
-  /** Of QEMU. */
+  /** PID of the guest's process. */
   readonly pid?: number;
   readonly lock?: string;
   readonly template?: number;
@@ -36,7 +36,7 @@ function nameOf({ vmid, type }: GuestFile, { name, hostname }: GuestConfig): str
   return type === 'qemu' ? (name ?? `VM ${vmid}`) : (hostname ?? `CT${vmid}`);
 }
 
-/** A guest as the node it lies on sees it. */
+/** A guest's status according to its own node. */
 export function guestRow(world: World, guest: GuestFile): GuestRow {
   const { vmid, node, type } = guest;
   const config = guestConfig(world, node, type, vmid) ?? {};
@@ -60,14 +60,14 @@ export function guestRow(world: World, guest: GuestFile): GuestRow {
   };
 }
 
-/** The guests of a node by number, as that node sees them. */
+/** A node's guests of one type, ordered by VMID. */
 export function guestsOfNode(world: World, node: string, type: GuestFile['type']): GuestRow[] {
   return clusterGuests(world, node)
     .filter((guest) => guest.node === node && guest.type === type)
     .map((guest) => guestRow(world, guest));
 }
 
-/** The next number no guest of the cluster has. */
+/** The lowest unused VMID from the configured lower bound. */
 export function nextFreeVmid(world: World, host: string): number {
   const taken = new Set(clusterGuests(world, host).map(({ vmid }) => Number(vmid)));
   let vmid = Number(readOptions(datacenterConfig(world, host)['next-id'] ?? '').lower) || 100;

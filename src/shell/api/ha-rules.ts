@@ -1,21 +1,21 @@
-/** Rules of HA, and the groups that Proxmox VE 7 and 8 have in their place. */
+/** HA rules, and the HA groups that Proxmox VE 7 and 8 use instead. */
 import type { World } from '../../simulator/cluster.ts';
 import { GROUPS, RULES, readText } from '../../simulator/ha/live/files.ts';
 import { isPveAtLeast } from '../../simulator/os/version-order.ts';
 import { readSections, type Section } from '../../simulator/pmxcfs/section-config.ts';
 import { fail } from '../pve-cli/failure.ts';
 
-/** The groups as written. */
+/** The sections of the groups file. */
 export function groupSections(world: World, host: string): Section[] {
   return readSections(readText(world, host, GROUPS) ?? '');
 }
 
-/** Have rules taken the place of groups here? Then nobody can make groups any more. */
+/** Whether groups have been migrated to rules, after which none can be created. */
 export function areGroupsRules(world: World, host: string): boolean {
   return isPveAtLeast(world.os[host], '9') && groupSections(world, host).length === 0;
 }
 
-/** @throws Failure where there are rules in place of groups */
+/** @throws Failure if groups have been migrated to rules */
 export function requireGroups(
   world: World,
   host: string,
@@ -34,7 +34,10 @@ export function haRuleRows(world: World, host: string): HaRuleRow[] {
   return sections.map(({ type, id, properties }) => ({ ...properties, rule: id, type }));
 }
 
-/** `/cluster/ha/groups`. @throws Failure where there are rules in place of them */
+/**
+ * `/cluster/ha/groups`.
+ * @throws Failure if groups have been migrated to rules
+ */
 export function haGroupRows(world: World, host: string): HaRuleRow[] {
   requireGroups(world, host, 'index');
   return groupSections(world, host).map(({ type, id, properties }) => ({ ...properties, group: id, type }));

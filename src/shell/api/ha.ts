@@ -6,7 +6,7 @@ import { haStatus, type StatusEntry } from '../../simulator/ha/live/status.ts';
 import { asctimeText, breakDown, timezoneOf } from '../../simulator/os/wall-clock.ts';
 import { isWritable } from '../../simulator/pmxcfs/cluster-link.ts';
 
-/** `/cluster/ha/status/current`: what `ha-manager status` has on one line. Flags are 0 or 1. */
+/** A row of `/cluster/ha/status/current`, equivalent to one line of `ha-manager status`. Flags are 0 or 1. */
 export type HaStatusRow = {
   /** `quorum`, `master`, `fencing`, `lrm:PMX1`, `service:vm:100`. */
   readonly id: string;
@@ -19,9 +19,9 @@ export type HaStatusRow = {
   readonly timestamp?: number;
   readonly 'armed-state'?: string;
   readonly sid?: string;
-  /** Of a service, in words. */
+  /** A service's displayed state. */
   readonly state?: string;
-  /** Of a service, as the manager has it. */
+  /** A service's internal state in the CRM. */
   readonly crm_state?: string;
   readonly request_state?: string;
   readonly max_restart?: number;

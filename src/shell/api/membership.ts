@@ -1,13 +1,13 @@
-/** Who is in the cluster, as one host knows it. */
+/** Cluster membership from one host's point of view. */
 import type { World } from '../../simulator/cluster.ts';
 import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-link.ts';
 
 export interface ClusterNode {
   readonly name: string;
-  /** Of corosync; 0 on a host that stands alone. */
+  /** The Corosync node ID; 0 on a standalone host. */
   readonly nodeId: number;
   readonly isOnline: boolean;
-  /** As its pmxcfs told; absent until it was heard. */
+  /** The address that the node's pmxcfs broadcast; absent until received. */
   readonly address?: string;
 }
 
@@ -26,16 +26,16 @@ export function nodesSeenBy(world: World, host: string): ClusterNode[] {
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** What a node told last is shown for this long after it fell silent. */
+/** A node still counts as online for this long after its status updates stop. */
 const FADING_MS = 60_000;
 
-/** Did a node that tells nothing any more do so a moment ago? */
+/** Whether an online node stopped sending its status only recently. */
 export function wasHeardLately(world: World, { name, isOnline }: ClusterNode): boolean {
   const { sinceMs } = world.os[name]?.units.pvestatd ?? { sinceMs: Number.NEGATIVE_INFINITY };
   return isOnline && world.kernel.nowMs - sinceMs < FADING_MS;
 }
 
-/** Does this host hear the status of that node: sizes, load, what runs there? */
+/** Whether the node is online and its pvestatd is broadcasting usage and guest states. */
 export function hearsStatusOf(world: World, { name, isOnline }: ClusterNode): boolean {
   return isOnline && world.os[name]?.units.pvestatd?.active === 'active';
 }

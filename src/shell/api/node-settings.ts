@@ -1,4 +1,4 @@
-/** What the system of a node is set to, below `/nodes/{node}`: network, DNS, time, services, subscription, hosts. */
+/** A node's system settings below `/nodes/{node}`: network, DNS, time, services, subscription and hosts. */
 import type { World } from '../../simulator/cluster.ts';
 import { contentMd5 } from '../../simulator/os/hashes/md5.ts';
 import { contentSha1 } from '../../simulator/os/hashes/sha1.ts';
@@ -51,7 +51,7 @@ function addressOf({ address, netmask, gateway }: Stanza['options']): ApiObject 
   };
 }
 
-/** `/nodes/{node}/network`: what the file of the interfaces says, and cards that it does not name. */
+/** `/nodes/{node}/network`: the configured interfaces, plus NICs without a stanza. */
 export function networkRows(world: World, host: string, wanted?: string): readonly ApiObject[] {
   const text = fileText(world, host, '/etc/network/interfaces');
   const started = [...text.matchAll(/^\s*auto\s+(.*)$/gm)].flatMap(([, names = '']) => names.split(/\s+/));
@@ -96,7 +96,7 @@ export function dnsOf(world: World, host: string): ApiObject {
   };
 }
 
-/** `/nodes/{node}/time`; `localtime` is what the clock on the wall shows, counted as if that were UTC. */
+/** `/nodes/{node}/time`. `localtime` is the epoch time plus the time zone offset. */
 export function timeOf(world: World, host: string): ApiObject {
   const { nowMs } = world.kernel;
   const time = secondsAt(world, nowMs);
@@ -104,7 +104,7 @@ export function timeOf(world: World, host: string): ApiObject {
   return { localtime, time, timezone: timezoneOf(world, host) };
 }
 
-/** What Proxmox VE lists as services of a node. */
+/** The units that Proxmox VE lists as a node's services. */
 const SERVICES =
   /^(?:pve(?:proxy|daemon|statd|scheduler|-cluster|-firewall|-ha-crm|-ha-lrm)|spiceproxy|corosync|ssh|cron|chrony|systemd-journald)$/;
 
@@ -131,7 +131,7 @@ export function serviceState(world: World, host: string, service: string): ApiOb
   return row ?? failParameter('service', `value '${service}' does not have a value in the enumeration`);
 }
 
-/** `/nodes/{node}/subscription`: nobody has one here. */
+/** `/nodes/{node}/subscription`. Simulated nodes have none. */
 export function subscriptionOf(world: World, host: string): ApiObject {
   return {
     message: 'There is no subscription key',

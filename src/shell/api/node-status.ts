@@ -5,12 +5,12 @@ import { release } from '../../simulator/os/release.ts';
 import { memoryOf, swapUsage } from '../programs/processes/memory.ts';
 import { processorLoad } from './nodes.ts';
 
-/** Bytes; `available` also counts what only caches hold. */
+/** Sizes in bytes. For memory, `available` also includes reclaimable caches. */
 type Space = { readonly total: number; readonly used: number; readonly free: number };
 
-/** `/nodes/NODE/status`: what the summary of a node shows, as far as it is simulated. */
+/** `/nodes/NODE/status`: the simulated fields of a node's summary. */
 export type NodeStatus = {
-  /** Share of all its processors. */
+  /** CPU usage as a fraction of all processors. */
   readonly cpu: number;
   readonly cpuinfo: {
     readonly cores: number;
@@ -34,7 +34,7 @@ export type NodeStatus = {
   };
 };
 
-/** A node as it sees itself. */
+/** Reads a node's local status. */
 export function nodeStatus(world: World, node: string): NodeStatus {
   const os = world.os[node];
   const { total, used, free, available } = memoryOf(world, node);

@@ -7,13 +7,13 @@ import { unitUsage } from '../programs/systemd/unit-usage.ts';
 import { guestsOfNode } from './guests.ts';
 import { type ClusterNode, hearsStatusOf, nodesSeenBy, wasHeardLately } from './membership.ts';
 
-/** `/nodes`: a node with its load. Sizes in bytes, times in seconds; without word from it only its name and state. */
+/** A row of `/nodes`. Sizes are in bytes and times in seconds. Usage fields are absent if the node is not reporting. */
 export type NodeRow = {
   readonly id: string;
   readonly type: 'node';
   readonly node: string;
   readonly status: 'online' | 'offline' | 'unknown';
-  /** Share of all its processors. */
+  /** CPU usage as a fraction of all processors. */
   readonly cpu?: number;
   readonly maxcpu?: number;
   readonly mem?: number;
@@ -21,12 +21,12 @@ export type NodeRow = {
   readonly disk?: number;
   readonly maxdisk?: number;
   readonly uptime?: number;
-  /** Of the subscription; nobody has one here. */
+  /** Subscription level; always empty in the simulation. */
   readonly level?: string;
   readonly ssl_fingerprint?: string;
 };
 
-/** Share of the processors that services and guests take: what the services needed since the boot, and guests now. */
+/** CPU usage from 0 to 1: the services' average since boot plus the guests' current load. */
 export function processorLoad(world: World, node: string): number {
   const os = world.os[node];
   if (os === undefined) return 0;

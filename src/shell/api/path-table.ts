@@ -1,6 +1,6 @@
 /**
- * The paths of the API as far as people look around in them, with what can be done there: `D` it has something below
- * it, `r` get, `w` set, `c` create, `d` delete. `{…}` stands for any name. `unlisted`: it is there, but its parent does not name it.
+ * Commonly browsed API paths and their capabilities: `D` has children, `r` get, `w` set, `c` create, `d` delete.
+ * `{…}` is a placeholder. An `unlisted` path exists but is omitted from its parent's listing.
  */
 const TABLE = `
 / Dr---
@@ -229,7 +229,7 @@ export interface ApiPath {
   readonly pattern: string;
   /** `Dr-c-`. */
   readonly capabilities: string;
-  /** What lies above it does not name it. */
+  /** Omitted from its parent's listing. */
   readonly isUnlisted: boolean;
 }
 

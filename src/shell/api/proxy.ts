@@ -1,4 +1,4 @@
-/** The way of a web request: pveproxy of the host, then pveproxy and pvedaemon of the node it is about. */
+/** Checks the route of a web request: through the host's pveproxy to the target node's pveproxy and pvedaemon. */
 
 import type { World } from '../../simulator/cluster.ts';
 import { isUnitActive } from '../../simulator/os/units.ts';

@@ -9,7 +9,7 @@ export type ReplicationJobRow = {
   readonly id: string;
   readonly type: 'local';
   readonly guest: number;
-  /** What follows the guest's number in the id. */
+  /** The part of the id after the VMID. */
   readonly jobnum: number;
   readonly target: string;
   readonly source?: string;
@@ -39,22 +39,25 @@ export function replicationJobRows(world: World, host: string): ReplicationJobRo
   return jobsOf(world, host).map(jobRow);
 }
 
-/** One of them. @throws Failure when there is none of this id */
+/**
+ * Returns one job.
+ * @throws Failure if the id is unknown
+ */
 export function replicationJob(world: World, host: string, id: string): ReplicationJobRow {
   return jobRow(findJob(world, host, id) ?? fail(`no such replication job '${id}'`));
 }
 
-/** `/nodes/NODE/replication`: how a job of a guest of this node is going. Times in seconds since 1970, 0 = never. */
+/** `/nodes/NODE/replication`: the status of a local guest's job. Times are in seconds since 1970; 0 means never. */
 export type ReplicationStatusRow = ReplicationJobRow & {
   readonly last_try: number;
   readonly last_sync: number;
-  /** 0 when it cannot be told, as when the target of a failed job is not online. */
+  /** 0 if unknown, for example when a failed job's target is offline. */
   readonly next_sync: number;
   readonly fail_count: number;
-  /** Of the last run, in seconds. */
+  /** Duration of the last run, in seconds. */
   readonly duration?: number;
   readonly error?: string;
-  /** While it runs. */
+  /** Set while the job runs. */
   readonly pid?: number;
 };
 

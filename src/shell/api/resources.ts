@@ -14,7 +14,7 @@ import { poolsOf, type ResourcePool } from './pools.ts';
 import type { ApiObject } from './schema.ts';
 import { contentText } from './storage.ts';
 
-/** A guest in `/cluster/resources`. Without word from its node little is known of it. */
+/** A guest in `/cluster/resources`. Most fields are absent if its node is not reporting. */
 export type GuestResourceRow = {
   readonly id: string;
   readonly type: GuestFile['type'];
@@ -38,7 +38,7 @@ export type GuestResourceRow = {
 
 /** A node in `/cluster/resources`. */
 export type NodeResourceRow = NodeRow & {
-  /** What HA's manager knows of it: `online`, `maintenance`, `fence` … */
+  /** The node's state in the HA manager: `online`, `maintenance`, `fence` … */
   readonly hastate?: string;
 };
 
@@ -67,7 +67,7 @@ export type StorageResourceRow = {
 
 export type ResourceRow = PoolResourceRow | GuestResourceRow | NodeResourceRow | StorageResourceRow;
 
-/** What HA's manager does with a guest, else what is wanted of it; undefined when it is none of HA's. */
+/** The guest's state in the HA manager, or else its requested state; undefined if HA does not manage it. */
 export function haStateOf(
   world: World,
   host: string,
@@ -79,7 +79,7 @@ export function haStateOf(
   return tracked ?? resourcesOf(world, host).find((resource) => resource.sid === sid)?.properties.state;
 }
 
-/** The guests of the cluster by number, as this host hears of them. */
+/** The cluster's guests as known to this host, ordered by VMID. */
 function guestResources(world: World, host: string, pools: readonly ResourcePool[]): GuestResourceRow[] {
   const heard = new Set(
     nodesSeenBy(world, host).flatMap((node) => (hearsStatusOf(world, node) ? [node.name] : [])),
@@ -95,7 +95,7 @@ function guestResources(world: World, host: string, pools: readonly ResourcePool
   });
 }
 
-/** Each storage once for every node that it is meant for. */
+/** One row per storage and node on which it is enabled. */
 function storageResources(world: World, host: string, pools: readonly ResourcePool[]): StorageResourceRow[] {
   return nodesSeenBy(world, host).flatMap((node) =>
     storagesOf(world, host)
@@ -138,7 +138,7 @@ export function clusterResources(world: World, host: string, type?: string): Res
   ];
 }
 
-/** `/pools/{poolid}`: its notes and its members. */
+/** `/pools/{poolid}`: the pool's comment and members. */
 export function poolContents(
   world: World,
   host: string,

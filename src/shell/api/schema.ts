@@ -1,4 +1,4 @@
-/** What the API gives: plain data, and the schema that says how the tools print it. */
+/** Types for API responses, and the schemas that control how the CLI tools print them. */
 
 export type ApiValue = undefined | null | boolean | number | string | readonly ApiValue[] | ApiObject;
 
@@ -15,7 +15,7 @@ export function isObject(value: ApiValue): value is ApiObject {
 export interface Property {
   readonly type: 'string' | 'integer' | 'number' | 'boolean';
   readonly isOptional?: boolean;
-  /** How people read it: `15.62 GiB`, `1h 12m 5s`, `1.27%`, `2022-11-22 10:15:03`. */
+  /** Human-readable format: `15.62 GiB`, `1h 12m 5s`, `1.27%`, `2022-11-22 10:15:03`. */
   readonly renderer?: 'bytes' | 'duration' | 'fraction' | 'timestamp' | 'utc-timestamp';
   /** Heading of its column; its name when absent. */
   readonly title?: string;
@@ -23,11 +23,11 @@ export interface Property {
 
 export type Properties = Readonly<Record<string, Property>>;
 
-/** Shape of an answer. Without properties, those that are there are shown. */
+/** The schema of a response. If `properties` is empty, all fields present are shown. */
 export type Returns =
   | {
       readonly kind: 'list';
-      readonly properties: Properties /** Property that names what lies below. */;
+      readonly properties: Properties /** The property that names the child path. */;
       readonly child?: string;
     }
   | { readonly kind: 'object'; readonly properties: Properties }
@@ -42,12 +42,12 @@ export const duration: Property = { type: 'integer', renderer: 'duration' };
 export const fraction: Property = { type: 'number', renderer: 'fraction' };
 export const timestamp: Property = { type: 'integer', renderer: 'timestamp' };
 
-/** The same property, where it may be missing. */
+/** Marks a property as optional. */
 export function optional(property: Property): Property {
   return { ...property, isOptional: true };
 }
 
-/** The same property with another heading. */
+/** Sets a property's column heading. */
 export function titled(title: string, property: Property): Property {
   return { ...property, title };
 }

@@ -1,4 +1,4 @@
-/** Shapes of the API's answers, with the headings and renderers of the tools (the schemas of Proxmox VE 9). */
+/** Response schemas with the CLI's headings and renderers, as in Proxmox VE 9. */
 import {
   bytes,
   duration,
@@ -20,7 +20,7 @@ function list(properties: Properties, child?: string): Returns {
 
 export const anyObject: Returns = { kind: 'object', properties: {} };
 
-/** Rows that show what they have; `child` names what lies below them. */
+/** A list that shows all fields present. `child` is the property that names the child path. */
 export function anyRows(child?: string): Returns {
   return list({}, child);
 }

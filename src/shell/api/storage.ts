@@ -8,7 +8,7 @@ import { volumesOf } from '../../simulator/storage/volumes.ts';
 import { fail } from '../pve-cli/failure.ts';
 import type { ApiObject } from './schema.ts';
 
-/** `images,rootdir`: what a storage holds. */
+/** A storage's content types, such as `images,rootdir`. */
 export function contentText({ content }: Storage): string {
   return content.toSorted().join(',');
 }
@@ -39,7 +39,7 @@ export type StorageStatusRow = {
   readonly storage: string;
   readonly type: string;
   readonly content: string;
-  /** Meant for this node, and not switched off. */
+  /** Configured for this node and not disabled. */
   readonly enabled: number;
   /** Can be used now. */
   readonly active: number;
@@ -72,7 +72,7 @@ function statusRow({
   };
 }
 
-/** The storages by name, those that are meant for other nodes included. */
+/** The status of all storages by name, including those restricted to other nodes. */
 export function storageStatusRows(world: World, node: string): StorageStatusRow[] {
   return storageStatuses(world, node).map(statusRow);
 }
@@ -85,7 +85,7 @@ export function storageStatus(world: World, node: string, { storage = '' }): Api
   return status;
 }
 
-/** `/nodes/NODE/storage/NAME/content`: volumes of the kinds that the storage is for. */
+/** `/nodes/NODE/storage/NAME/content`: the volumes of the storage's enabled content types. */
 export function storageContentRows(
   world: World,
   node: string,

@@ -1,4 +1,4 @@
-/** The options by which `/nodes/{node}/tasks` is narrowed down. */
+/** Filter options of `/nodes/{node}/tasks`. */
 import type { World } from '../../simulator/cluster.ts';
 import { type OptionDeclaration, refuseUnlessIn } from '../pve-cli/declaration.ts';
 import { type TaskRow, tasksOfNode } from './tasks.ts';
@@ -50,7 +50,7 @@ export const taskOptions: readonly OptionDeclaration[] = [
   },
 ];
 
-/** How a task ended, in one word. */
+/** Classifies a task's result for `statusfilter`. */
 function stateOf({ status }: TaskRow): string {
   if (status === undefined || status === 'unexpected status') return 'unknown';
   if (status === 'OK') return 'ok';
@@ -68,7 +68,7 @@ function isWanted(task: TaskRow, filter: Filter): boolean {
   return statusfilter === undefined || statusfilter.split(/[,;\s]+/).includes(stateOf(task));
 }
 
-/** The tasks of a node that are asked for: without `source` those that ended, newest first. */
+/** A node's tasks that match the filter, newest first. By default only finished ones are listed. */
 export function wantedTasks(world: World, node: string, filter: Filter): TaskRow[] {
   const { source = 'archive' } = filter;
   const tasks = tasksOfNode(world, node)

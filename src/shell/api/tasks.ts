@@ -31,7 +31,7 @@ export function tasksOfNode(world: World, node: string): TaskRow[] {
   return tasksOf(world, node).map(taskRow);
 }
 
-/** The latest tasks of all nodes that this host hears of, newest first. */
+/** The recent tasks of all nodes connected to this host, newest first. */
 export function clusterTasks(world: World, host: string): TaskRow[] {
   return groupOf(world, host)
     .flatMap((node) => {
@@ -41,7 +41,10 @@ export function clusterTasks(world: World, host: string): TaskRow[] {
     .sort((a, b) => b.starttime - a.starttime);
 }
 
-/** The file of a task's log, by its name. @throws Failure */
+/**
+ * Reads a task's log.
+ * @throws Failure if the UPID is invalid or unknown
+ */
 function requireLog(world: World, node: string, upid: string): string {
   if (parseUpid(upid) === undefined) failParameter('upid', 'unable to parse worker upid');
   const log = world.os[node]?.files[taskLogPath(upid)];
@@ -51,7 +54,10 @@ function requireLog(world: World, node: string, upid: string): string {
 /** A line of a log: its number from 1, and its text. */
 export type TaskLogRow = { readonly n: number; readonly t: string };
 
-/** The log of a task, from a line on. @throws Failure when there is no such task */
+/**
+ * Up to `limit` lines of a task's log from index `start`.
+ * @throws Failure if there is no such task
+ */
 export function taskLog(
   world: World,
   node: string,

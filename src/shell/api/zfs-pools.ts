@@ -13,7 +13,7 @@ export type ZfsPoolRow = {
   readonly free: number;
   /** Percent. */
   readonly frag: number;
-  /** `1.00`. */
+  /** The dedup ratio, such as `1.00`. */
   readonly dedup: number;
   readonly health: string;
 };
@@ -41,7 +41,7 @@ export function zfsPoolRows(world: World, node: string): ZfsPoolRow[] {
 
 const CONTAINER_VOLUME = /\/(?:subvol|basevol)-\d+-[^/]+$/;
 
-/** `/nodes/NODE/scan/zfs`: the pools and file systems that a storage can be made of. */
+/** `/nodes/NODE/scan/zfs`: the pools and file systems that can back a storage. */
 export function zfsScan(world: World, node: string): string[] {
   return Object.values(world.zfs[node]?.pools ?? {})
     .flatMap(({ content }) => Object.entries(content.datasets))

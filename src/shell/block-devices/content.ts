@@ -1,4 +1,4 @@
-/** What is read from disks, partitions and volumes. */
+/** Raw reads from disks, partitions and volumes. */
 
 import { textSeed } from '../../simulator/kernel/random.ts';
 import { blockDevice } from '../../simulator/os/disks/block-devices.ts';
@@ -9,15 +9,18 @@ import { catchUp } from '../../simulator/zfs/steady-writes.ts';
 import type { ShellContext } from '../types.ts';
 import { failsRequest } from './errors.ts';
 
-/** Bytes [from, to); shorter at the end. */
+/** Reads bytes [from, to). Returns fewer at the end of the device. */
 export type Source = (from: number, to: number) => FileResult<string>;
 
-/** A source of so many bytes that can always be read. */
+/** Creates a source of a fixed size that never fails. */
 export function upTo(sizeBytes: number, read: (from: number, to: number) => string): Source {
   return (from, to) => ({ ok: true, value: from >= sizeBytes ? '' : read(from, Math.min(to, sizeBytes)) });
 }
 
-/** What a device gives; undefined where the path leads to none. Nobody knows the bytes on a disk, but they stay the same. */
+/**
+ * Returns a reader for the device at `path`; undefined if there is none. Disks yield repeatable pseudo-random bytes,
+ * because their content is not stored.
+ */
 export function deviceSource(ctx: ShellContext, host: string, path: string): Source | undefined {
   if (!path.startsWith('/dev/')) return undefined;
   catchUp(ctx, host);

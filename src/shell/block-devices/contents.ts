@@ -1,4 +1,4 @@
-/** What lies on a device, as libblkid finds it by its marks. */
+/** Identifies the content of a block device, as libblkid does by its signature. */
 import type { World } from '../../simulator/cluster.ts';
 import { findDisk } from '../../simulator/hardware/disks.ts';
 import type { InstalledPart } from '../../simulator/hardware/types.ts';
@@ -13,9 +13,9 @@ export interface Contents {
   readonly label: string;
   /** Empty where there is none. */
   readonly uuid: string;
-  /** Of the member, where several devices make one thing. */
+  /** The member's own UUID, where several devices form one pool. */
   readonly subUuid?: string;
-  /** Absent where libblkid knows none. */
+  /** Absent if libblkid reports no block size. */
   readonly blockBytes?: number;
 }
 
@@ -24,7 +24,7 @@ const SPA_VERSION = '5000';
 const EXT4_BLOCK = 4096;
 const ZFS_BLOCK = 4096;
 
-/** How libblkid describes what an installer makes. */
+/** libblkid's version and block size for each format that the installer creates. */
 const INSTALLED: Readonly<Record<InstalledPart['type'], Pick<Contents, 'version' | 'blockBytes'>>> = {
   LVM2_member: { version: 'LVM2 001' },
   ext4: { version: '1.0', blockBytes: EXT4_BLOCK },
@@ -39,7 +39,7 @@ function installedOn(world: World, host: string, device: BlockDevice): Contents 
   return found && { type: found.type, uuid: found.uuid, label: '', ...INSTALLED[found.type] };
 }
 
-/** What a volume group lies on, or the volume of an OSD. */
+/** Detects an LVM physical volume or an OSD's logical volume. */
 function volumesOn(world: World, host: string, device: BlockDevice): Contents | undefined {
   const disk = findDisk(world, host, device.disk ?? '');
   if (disk?.isOsd && device.kind === 'volume')
@@ -48,7 +48,7 @@ function volumesOn(world: World, host: string, device: BlockDevice): Contents | 
   return group && { type: 'LVM2_member', uuid: group.memberUuid, label: '', ...INSTALLED.LVM2_member };
 }
 
-/** What is found on the device; undefined for nothing that is known. */
+/** Probes the device; undefined if no known signature is found. */
 export function contentsOf(world: World, host: string, device: BlockDevice): Contents | undefined {
   const fileSystem = fileSystemOn(world, host, device);
   if (fileSystem) {
@@ -57,7 +57,7 @@ export function contentsOf(world: World, host: string, device: BlockDevice): Con
   }
   const installed = installedOn(world, host, device) ?? volumesOn(world, host, device);
   if (installed) return installed;
-  // The last labels of a boot disk's ZFS partition lie at the end of the disk, but belong to the partition.
+  // The last labels of a boot disk's ZFS partition are at the end of the disk, but belong to the partition.
   if (device.kind === 'disk' && findDisk(world, host, device.disk ?? '')?.installed) return undefined;
   const label = labelOn(world.zfs[host], device);
   if (!label) return undefined;

@@ -1,4 +1,4 @@
-/** Block devices of a host as the kernel lists them: disks with what lies on them, and volumes of ZFS. */
+/** A host's block device tree: disks with their partitions and LVM volumes, and ZFS volumes. */
 import type { World } from '../../simulator/cluster.ts';
 import { disksOf } from '../../simulator/hardware/disks.ts';
 import type { Disk, Partition } from '../../simulator/hardware/types.ts';
@@ -15,7 +15,7 @@ export interface BlockNode {
   readonly name: string;
   /** The node itself: `/dev/sda1`, `/dev/dm-1`. */
   readonly path: string;
-  /** What programs call it: `/dev/sda1`, `/dev/mapper/pve-root`. */
+  /** The path that programs display: `/dev/sda1`, `/dev/mapper/pve-root`. */
   readonly shownPath: string;
   readonly type: 'disk' | 'part' | 'lvm';
   readonly major: number;
@@ -27,12 +27,12 @@ export interface BlockNode {
   readonly isRotational: boolean;
   readonly links: readonly string[];
   readonly mountPoints: readonly string[];
-  /** Of a mounted file system. */
+  /** Set for a mounted file system. */
   readonly space?: ReturnType<typeof mountSpace>;
   readonly contents?: Contents;
   /** Absent for volumes of ZFS. */
   readonly device?: BlockDevice;
-  /** Of a disk and its partitions. */
+  /** Set for a disk and its partitions. */
   readonly disk?: Disk;
   readonly partition?: Partition;
   readonly parent?: string;
@@ -41,7 +41,7 @@ export interface BlockNode {
 
 const TYPES = { disk: 'disk', partition: 'part', volume: 'lvm' } as const;
 
-/** Where a device is mounted, and what that says of its space. */
+/** A device's mount points and space usage. */
 function useOf(world: World, host: string, device: BlockDevice): Pick<BlockNode, 'mountPoints' | 'space'> {
   const system = world.hardware.hosts[host]?.systemDisk;
   if (device.path === system?.root) return { mountPoints: ['/'], space: rootSpace(world, host) };
@@ -68,7 +68,7 @@ function deviceBlockNode(
     shownPath: device.path,
     type: device.kind === 'file' ? 'disk' : TYPES[device.kind],
     ...numbers,
-    // A volume begins nowhere: it may lie in pieces.
+    // A logical volume has no single start offset, because it may be fragmented.
     startBytes: device.kind === 'volume' ? 0 : startBytes,
     ...{ sizeBytes, logicalSectorBytes, physicalSectorBytes, isRotational },
     links,
@@ -80,7 +80,7 @@ function deviceBlockNode(
   };
 }
 
-/** A disk with its partitions, and the volumes of LVM below what they lie on. */
+/** A disk with its partitions. LVM volumes are children of their physical volume. */
 function diskNode(
   world: World,
   host: string,
@@ -125,7 +125,7 @@ function volumeBlockNodes(world: World, host: string): readonly BlockNode[] {
   }));
 }
 
-/** All disks and volumes of ZFS with what lies below them, by their numbers. */
+/** All disks and ZFS volumes with their children, sorted by device number. */
 export function blockNodes(world: World, host: string): readonly BlockNode[] {
   const disks = disksOf(world, host);
   const numbers = diskNumbers(disks, world.hardware.hosts[host]?.systemDisk);
@@ -135,7 +135,7 @@ export function blockNodes(world: World, host: string): readonly BlockNode[] {
   ].sort((a, b) => a.major - b.major || a.minor - b.minor);
 }
 
-/** These nodes, each followed by what lies below it. */
+/** Flattens the nodes depth-first. */
 export function withChildren(nodes: readonly BlockNode[]): readonly BlockNode[] {
   return nodes.flatMap((node) => [node, ...withChildren(node.children)]);
 }

@@ -1,4 +1,4 @@
-/** Numbers that the kernel gives to block devices. */
+/** Major and minor numbers of block devices. */
 import type { Disk } from '../../simulator/hardware/types.ts';
 import { nodesOf } from '../../simulator/os/disks/block-devices.ts';
 
@@ -8,7 +8,7 @@ export interface DeviceNumbers {
 }
 
 const [SCSI_MAJOR, SCSI_MINORS, SCSI_DISKS] = [8, 16, 16] as const;
-/** Majors of SCSI disks behind the first 16, and of devices whose minors are given out as they come. */
+/** Majors for SCSI disks after the first 16, and for devices with dynamically allocated minors. */
 const [MORE_SCSI_MAJOR, EXTENDED_MAJOR] = [65, 259] as const;
 /** Majors of volumes of ZFS and of LVM. */
 export const [VOLUME_MAJOR, MAPPER_MAJOR] = [230, 252] as const;
@@ -28,7 +28,9 @@ function scsiNumbers(device: string, partition: number): DeviceNumbers | undefin
   return { major, minor: (index % SCSI_DISKS) * SCSI_MINORS + partition };
 }
 
-/** Numbers of disks, partitions and volumes of LVM by the paths of their nodes. What the kernel finds at boot comes before what is made later. */
+/**
+ * Device numbers of disks, partitions and LVM volumes by path. Devices found at boot are numbered before later ones.
+ */
 export function diskNumbers(
   disks: readonly Disk[],
   system: Disk | undefined,

@@ -2,14 +2,14 @@
 import type { World } from '../../simulator/cluster.ts';
 import { blockNode } from './nodes.ts';
 
-/** The kernel keeps the first page for its own notes. */
+/** The first page holds the swap header. */
 const PAGE_BYTES = 4096;
 
 interface Swap {
-  /** Of the node itself: `/dev/dm-0`. */
+  /** The device node, such as `/dev/dm-0`. */
   readonly path: string;
   readonly bytes: number;
-  /** What the kernel gives to the first one. */
+  /** The kernel's default for the first swap area. */
   readonly priority: -2;
 }
 

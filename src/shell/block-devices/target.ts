@@ -1,4 +1,4 @@
-/** What is written to disks, partitions and volumes. */
+/** Raw writes to disks, partitions and volumes. */
 
 import { findDisk } from '../../simulator/hardware/disks.ts';
 import type { Disk } from '../../simulator/hardware/types.ts';
@@ -10,10 +10,10 @@ import type { ShellContext } from '../types.ts';
 import { failsRequest } from './errors.ts';
 import { rereadUnlessBusy } from './use.ts';
 
-/** Writes from a byte position on: as much as there is room for. */
+/** Writes as much as fits at a byte offset. */
 export type Target = (at: number, part: string) => Written;
 
-/** All that fits in front of the end of a device. */
+/** Truncates a write at the end of the device and reports ENOSPC. */
 function beforeEnd(sizeBytes: number, at: number, part: string, write: Target): Written {
   const room = sizeBytes - at;
   if (byteLength(part) <= room) return write(at, part);
@@ -25,7 +25,7 @@ function diskOf(ctx: ShellContext, host: string, { disk }: BlockDevice): Disk | 
   return disk === undefined ? undefined : findDisk(ctx.world, host, disk);
 }
 
-/** What takes the bytes for a disk, partition or volume; undefined where the path leads to none. */
+/** Returns a writer for the device at `path`; undefined if there is none. */
 export function deviceTarget(ctx: ShellContext, host: string, path: string): Target | undefined {
   if (!path.startsWith('/dev/')) return undefined;
   if (volumeAt(ctx.world, host, path)) {
@@ -44,7 +44,7 @@ export function deviceTarget(ctx: ShellContext, host: string, path: string): Tar
     const table = disk?.table;
     if (disk?.isOsd) disk.isOsdOverwritten = true;
     tellOverwritten(ctx, host, device, at, at + byteLength(part));
-    // udev reads the table of a disk anew once whoever wrote to it has closed it.
+    // udev rereads the partition table when the writer closes the disk.
     if (device.disk && table !== diskOf(ctx, host, device)?.table) rereadUnlessBusy(ctx, host, device.disk);
     return { bytes: byteLength(part) };
   };

@@ -1,4 +1,4 @@
-/** Who uses a disk, and what the kernel does about a new partition table then. */
+/** Detects busy disks, and updates the kernel's partitions after the table has changed. */
 import type { World } from '../../simulator/cluster.ts';
 import {
   findDisk,
@@ -25,7 +25,7 @@ export function isBusy(world: World, host: string, path: string): boolean {
   );
 }
 
-/** `BLKRRPART`: the kernel reads the table anew. False, and all stays as it was, while something uses the disk. */
+/** `BLKRRPART`: rereads the partition table. Returns false without changes if the disk is busy. */
 export function rereadUnlessBusy(ctx: ShellContext, host: string, device: string): boolean {
   if (isBusy(ctx.world, host, `/dev/${device}`)) return false;
   rereadTable(ctx, host, device);
@@ -36,7 +36,7 @@ function busyPartitions(world: World, host: string, disk: Disk): readonly Partit
   return (disk.partitions ?? []).filter((known) => isBusy(world, host, partitionDevice(disk, known).path));
 }
 
-/** Can the kernel go from one to the other while it is used: the same start, whatever the size? */
+/** A busy partition can be resized only if its number and start stay the same. */
 function isSameStart(one: Partition, other: Partition): boolean {
   return one.number === other.number && one.firstSector === other.firstSector;
 }
@@ -48,8 +48,8 @@ function overlap(one: Partition, other: Partition): boolean {
 }
 
 /**
- * Tells the kernel of each partition alone (`BLKPG`): those that are used are kept, and resized where they begin as before.
- * Gives the numbers of those that could not be made as the table has them.
+ * Updates the kernel's partitions one by one (`BLKPG`). Busy ones are kept, and resized if their start is unchanged.
+ * Returns the numbers of those that could not be updated.
  */
 export function probePartitions(ctx: ShellContext, host: string, device: string): readonly number[] {
   const disk = findDisk(ctx.world, host, device);

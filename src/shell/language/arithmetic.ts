@@ -2,7 +2,7 @@
 import { Cursor } from './cursor.ts';
 import { ExpansionFault } from './faults.ts';
 
-/** Where names in an expression get and set their values. */
+/** Access to the shell variables that an expression uses. */
 export interface Variables {
   get(name: string): string;
   set(name: string, value: string): void;
@@ -252,8 +252,8 @@ class Evaluator {
 }
 
 /**
- * The value of an arithmetic expression.
- * @throws ExpansionFault with bash's words when it is not one.
+ * Evaluates an arithmetic expression.
+ * @throws ExpansionFault with bash's message if it is invalid.
  */
 export function evaluate(source: string, variables: Variables): bigint {
   return new Evaluator(source, variables, 0).evaluate();

@@ -3,7 +3,7 @@ import { COST, checkWordCount, LimitExceeded, spend } from '../limits.ts';
 import type { Word, WordPart } from './syntax.ts';
 import { WordBuilder } from './word-builder.ts';
 
-/** A single unquoted character, or a part that braces do not look into. */
+/** A single unquoted character, or a word part that brace expansion leaves intact. */
 type Atom = { readonly char: string } | { readonly part: WordPart };
 
 function atomsOf(word: Word): Atom[] {
@@ -87,7 +87,7 @@ function expand(atoms: readonly Atom[], depth = 0): Atom[][] {
   return [[...atoms]];
 }
 
-/** All words that one word stands for. */
+/** Expands the braces in a word to a list of words. */
 export function expandBraces(word: Word): Word[] {
   const mayExpand = word.some((part) => part.kind === 'text' && !part.isQuoted && part.text.includes('{'));
   return mayExpand ? expand(atomsOf(word)).map(wordOf) : [word];

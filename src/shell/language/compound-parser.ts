@@ -8,7 +8,7 @@ import { plainText } from './words.ts';
 /** Reserved words that cannot begin a command. */
 const MISPLACED = ['then', 'else', 'elif', 'fi', 'do', 'done', 'esac', '}', 'in'];
 
-/** The compound command that comes next; undefined when a simple one does. */
+/** Parses a compound command; undefined if a simple command comes next. */
 export function parseCompound(grammar: Grammar): Command | undefined {
   const { tokens } = grammar;
   const token = tokens.peek();
@@ -128,7 +128,7 @@ function parseGroup(grammar: Grammar): Command {
   return { kind: 'group', body, redirects: parseRedirects(grammar.tokens) };
 }
 
-/** `((…))` when the brackets touch and close together, else a subshell. */
+/** Parses `((…))` if both opening and both closing parentheses are adjacent, otherwise a subshell. */
 function parseBracket(grammar: Grammar): Command {
   const { tokens } = grammar;
   const first = tokens.next();

@@ -1,4 +1,4 @@
-/** A place in a text that is being read from left to right. */
+/** A read position in a source text. */
 export class Cursor {
   readonly source: string;
   at = 0;

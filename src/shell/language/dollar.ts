@@ -1,11 +1,11 @@
-/** Reads what begins with `$` or a backtick. */
+/** Scans expansions that begin with `$` or a backtick. */
 import { Cursor } from './cursor.ts';
 import { UnfinishedInput } from './faults.ts';
 import type { ParameterOperation } from './syntax.ts';
 import type { WordBuilder } from './word-builder.ts';
 
 const NAME = /[A-Za-z_][A-Za-z0-9_]*/y;
-/** The only array there is. Each element is stored as a variable of this name. */
+/** The only supported array. Each element is stored as a variable of this name. */
 const REGEX_GROUP = /BASH_REMATCH\[\d+\]/y;
 const SPECIAL = /[?$#@*!0-9-]/y;
 

@@ -11,25 +11,25 @@ import { changeCase, replacePattern, stripAffix, substring } from './parameters.
 import type { ParameterOperation, Word, WordPart } from './syntax.ts';
 import { operandWord, quotedWord } from './words.ts';
 
-/** What expansion needs of the shell around it. */
+/** The shell services that expansion depends on. */
 export interface Surroundings {
   readonly environment: ShellEnvironment;
   /** Output of the commands in `$(…)`. */
   substitute(source: string): Generator<Wait, string, Resume>;
-  /** File names a pattern stands for, sorted; empty when none fits. */
+  /** Sorted file names that match a pattern; empty if none do. */
   matchFiles(field: Field): readonly string[];
-  /** Values of names that change by themselves, such as `RANDOM`. */
+  /** The value of a dynamic variable such as `RANDOM`. */
   dynamicVariable(name: string): string | undefined;
 }
 
 type Expansion<T> = Generator<Wait, T, Resume>;
 
-/** A word that stays one text: assignments, here-strings, `case` subjects. */
+/** Expands a word without field splitting, for assignments, here-strings and `case` subjects. */
 export function* expandToText(shell: Surroundings, word: Word): Expansion<string> {
   return textOf(yield* expandToField(shell, word));
 }
 
-/** As `expandToText`, with the knowledge of what was quoted: for patterns. */
+/** Like `expandToText`, but keeps the quoting information that patterns need. */
 export function* expandToField(shell: Surroundings, word: Word): Expansion<Field> {
   const builder = new FieldBuilder('');
   for (const part of withTilde(shell.environment, word)) {
@@ -39,7 +39,7 @@ export function* expandToField(shell: Surroundings, word: Word): Expansion<Field
   return builder.finish().flat();
 }
 
-/** All arguments that the words of a command stand for. */
+/** Expands a command's words to its arguments. */
 export function* expandToArguments(shell: Surroundings, words: readonly Word[]): Expansion<string[]> {
   const result: string[] = [];
   for (const word of words.flatMap(expandBraces)) {

@@ -1,3 +1,5 @@
+/** Errors thrown while parsing and expanding a command line. */
+
 /** The input is not a command: bash's `syntax error near unexpected token`. */
 export class SyntaxFault extends Error {
   readonly token: string;

@@ -1,4 +1,4 @@
-/** Pieces of text on their way from a word to arguments: field splitting and quote removal. */
+/** Field splitting and quote removal, the steps that turn expanded words into arguments. */
 import { COST, checkTextLength, checkWordCount, spend } from '../limits.ts';
 
 export interface Piece {
@@ -9,7 +9,7 @@ export interface Piece {
 
 export type Field = readonly Piece[];
 
-/** Puts pieces together to fields; unquoted text from expansions is split at the separators. */
+/** Assembles pieces into fields. Unquoted text from expansions is split at the separators. */
 export class FieldBuilder {
   readonly #fields: Field[] = [];
   #current: Piece[] | undefined;
@@ -29,7 +29,7 @@ export class FieldBuilder {
     this.#current.push(piece);
   }
 
-  /** Text that an unquoted expansion gave. */
+  /** Adds the result of an unquoted expansion and splits it. */
   addSplit(text: string): void {
     const isBlank = (char: string) => ' \t\n'.includes(char) && this.#separators.includes(char);
     spend(text.length * COST.scannedCharacter);
@@ -61,7 +61,7 @@ export class FieldBuilder {
     this.#current = undefined;
   }
 
-  /** Fields that hold something, or at least quotes. */
+  /** Returns the fields, without empty unquoted ones. */
   finish(): Field[] {
     this.endField();
     return this.#fields.filter((field) => field.some((piece) => piece.isQuoted || piece.text !== ''));
@@ -74,7 +74,7 @@ export function textOf(field: Field): string {
 
 const PATTERN_CHARACTERS = /[\\*?[\](){}!+@|]/g;
 
-/** A glob in which quoted text stands for itself. Braces were expanded before. */
+/** Converts a field to a glob with its quoted text escaped. Braces are already expanded. */
 export function patternOf(field: Field): string {
   return field
     .map((piece) =>

@@ -1,10 +1,10 @@
 import type { Command, List } from './syntax.ts';
 import type { TokenStream } from './token-stream.ts';
 
-/** What the compound commands need of the whole grammar. */
+/** The parser interface that compound commands use for their nested commands. */
 export interface Grammar {
   readonly tokens: TokenStream;
-  /** Commands up to one of the words or operators in `ends`, which is not taken. */
+  /** Parses commands up to a word or operator in `ends`, without consuming it. */
   list(ends: readonly string[]): List;
   command(): Command;
 }

@@ -1,4 +1,4 @@
-/** What `${NAME…}` does to a value once its operands are expanded. */
+/** The string operations of `${NAME…}`, applied after their operands are expanded. */
 import { COST, limitedText, spend } from '../limits.ts';
 import { ExpansionFault } from './faults.ts';
 import { type Field, patternOf } from './fields.ts';
@@ -20,7 +20,7 @@ export function stripAffix(value: string, operator: string, pattern: Field): str
   return withoutAffix(value, operator, pattern) ?? value;
 }
 
-/** `/` first, `//` every match replaced; a pattern may be bound with `#` or `%`. */
+/** `/` replaces the first match and `//` every match. `#` or `%` anchors the pattern. */
 export function replacePattern(value: string, operator: string, pattern: Field, replacement: string): string {
   const [first, ...rest] = pattern;
   const anchor = first && !first.isQuoted && /^[#%]/.test(first.text) ? first.text.charAt(0) : '';

@@ -7,7 +7,7 @@ import { parseSimple } from './simple-parser.ts';
 import type { AndOr, Command, List, ListItem, Pipeline } from './syntax.ts';
 import { TokenStream } from './token-stream.ts';
 
-/** Deeper nesting than this is refused, as memory would end it in a real shell. */
+/** Maximum nesting depth. A real shell is limited only by memory. */
 const NESTING_MAX = 60;
 
 class Parser implements Grammar {
@@ -91,7 +91,7 @@ class Parser implements Grammar {
     return { ...prefix, commands };
   }
 
-  /** `!` and `time`, as many as there are. */
+  /** Parses any number of leading `!` and `time` keywords. */
   #prefix(): Omit<Pipeline, 'commands'> {
     let isNegated = false;
     let timed: Pipeline['timed'];
@@ -102,7 +102,7 @@ class Parser implements Grammar {
     }
   }
 
-  /** What may follow `time`; `--` alone asks for the format of `-p` too. */
+  /** Parses the options of `time`. A bare `--` selects the `-p` format too. */
   #timeFormat(): Pipeline['timed'] {
     const hasOption = this.tokens.acceptWord('-p');
     return this.tokens.acceptWord('--') || hasOption ? 'posix' : 'bash';
@@ -121,8 +121,8 @@ function withErrorsMerged(command: Command): Command {
 }
 
 /**
- * The commands of an input.
- * @throws SyntaxFault when it is wrong, UnfinishedInput when it is the beginning of something.
+ * Parses the source into a command list.
+ * @throws SyntaxFault if it is invalid, or UnfinishedInput if it is incomplete.
  */
 export function parse(source: string, aliases: Readonly<Record<string, string>> = {}): List {
   return new Parser(new TokenStream(source, tokenize(source), aliases)).list([]);

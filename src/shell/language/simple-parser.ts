@@ -1,4 +1,4 @@
-/** Commands made of words, and the redirections that may follow any command. */
+/** Parses simple commands, and the redirections that may follow any command. */
 import { SyntaxFault, UnsupportedSyntax } from './faults.ts';
 import type { Assignment, Command, Redirect, Word } from './syntax.ts';
 import type { TokenStream } from './token-stream.ts';

@@ -15,7 +15,7 @@ export type WordPart =
 
 export type Word = readonly WordPart[];
 
-/** What `${NAME…}` does to the value: `length`, `:-`, `%%`, `//` and so on, each with its operands as typed. */
+/** The operation in `${NAME…}`, such as `length`, `:-`, `%%` or `//`, with unexpanded operands. */
 export interface ParameterOperation {
   readonly operator: string;
   readonly operands: readonly string[];
@@ -88,7 +88,7 @@ export interface CaseArm {
   readonly body: List;
 }
 
-/** What stands inside `[[ … ]]`. */
+/** The expression inside `[[ … ]]`. */
 export type TestExpression =
   | { readonly kind: 'word'; readonly word: Word }
   | { readonly kind: 'unary'; readonly operator: string; readonly operand: Word }
@@ -98,7 +98,7 @@ export type TestExpression =
 
 export interface Pipeline {
   readonly isNegated: boolean;
-  /** `time` before it, and in whose format. */
+  /** The output format, if the pipeline is prefixed with `time`. */
   readonly timed?: 'bash' | 'posix';
   /** Empty for a bare `time`. */
   readonly commands: readonly Command[];

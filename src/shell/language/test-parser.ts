@@ -1,11 +1,11 @@
-/** The inside of `[[ … ]]`. */
+/** Parses the conditional expression in `[[ … ]]`. */
 import type { Command, TestExpression } from './syntax.ts';
 import type { TokenStream } from './token-stream.ts';
 import { plainText } from './words.ts';
 
 const BINARY = ['=', '==', '!=', '=~', '-eq', '-ne', '-lt', '-le', '-gt', '-ge', '-nt', '-ot', '-ef'];
 
-/** The test up to and with `]]`; the opening word has been taken. */
+/** Parses up to and including `]]`. The caller has consumed `[[`. */
 export function parseTest(tokens: TokenStream): Command {
   const expression = parseOr(tokens);
   tokens.skipNewlines();

@@ -1,4 +1,4 @@
-/** Tokens with a place in them; replaces aliases where a command begins. */
+/** A cursor over tokens, with alias expansion at the start of a command. */
 import { SyntaxFault, UnfinishedInput } from './faults.ts';
 import { type Token, tokenize } from './lexer.ts';
 import type { Word } from './syntax.ts';
@@ -80,14 +80,14 @@ export class TokenStream {
     return token.word;
   }
 
-  /** Refuses the token that comes next. */
+  /** Throws a syntax error for the next token. */
   unexpected(): never {
     const token = this.peek();
     if (token.kind === 'end') throw new UnfinishedInput();
     throw new SyntaxFault(token.raw);
   }
 
-  /** Skips the tokens that begin before this place of the source. */
+  /** Skips the tokens that begin before this source offset. */
   skipTo(at: number): void {
     while (this.peek().kind !== 'end' && this.peek().at < at) this.#at++;
   }

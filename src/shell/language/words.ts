@@ -48,7 +48,7 @@ function scanEscapedQuoted(cursor: Cursor, builder: WordBuilder): void {
   builder.text(text, true);
 }
 
-/** What stands between double quotes (or in a here-document when `end` is empty) up to `end`. */
+/** Scans double-quoted text up to `end`, or a here-document if `end` is empty. */
 function scanDoubleQuoted(cursor: Cursor, builder: WordBuilder, end: string): void {
   builder.text('', true);
   while (end === '' || !cursor.accept(end)) {
@@ -125,7 +125,7 @@ export function plainText(word: Word): string | undefined {
   return word.length === 1 && only?.kind === 'text' && !only.isQuoted ? only.text : undefined;
 }
 
-/** The word that a text makes between double quotes. */
+/** Parses text as if it were in double quotes. */
 export function quotedWord(source: string): Word {
   const builder = new WordBuilder();
   scanDoubleQuoted(new Cursor(source), builder, '');

@@ -1,4 +1,4 @@
-/** Tab: which words may stand at the cursor, from programs, files and variables. */
+/** Tab completion of commands, arguments, files and variables. */
 import { listDirectory, type Place, statFile } from '../files.ts';
 import { registry } from '../programs/registry.ts';
 import { builtins } from '../session/builtins/index.ts';
@@ -9,9 +9,9 @@ import { wordsBefore } from './words-before.ts';
 export { prefetchPrograms } from '../programs/registry.ts';
 
 export interface Candidate {
-  /** What is put in place of the word, quoted as needed. */
+  /** The replacement for the word, quoted as needed. */
   readonly text: string;
-  /** What is shown in a list: a file's last name. */
+  /** The text shown in the candidate list; the base name for a file. */
   readonly label: string;
   /** Does a blank follow it? */
   readonly isFinal: boolean;
@@ -20,12 +20,12 @@ export interface Candidate {
 export interface Completed {
   /** Where the word to be replaced begins. */
   readonly start: number;
-  /** What the word becomes: the whole candidate when there is one, else as far as all agree. */
+  /** The only candidate, or the common prefix of several. */
   readonly insertion: string;
   readonly candidates: readonly Candidate[];
 }
 
-/** A context that looks and never touches: for questions asked from outside a rule. */
+/** A context that emits and schedules nothing, for queries from outside the simulation loop. */
 function lookingContext(world: Readonly<ShellWorld>): ShellContext {
   return {
     world,
@@ -118,7 +118,10 @@ function commonPrefix(texts: readonly string[]): string {
   return first.slice(0, length);
 }
 
-/** What Tab finds at the cursor of a line in a session. @throws NotLoaded when it needs a program that is missing. */
+/**
+ * Completes the word at the cursor.
+ * @throws NotLoaded if it needs a program that has not been downloaded.
+ */
 export function completeLine(
   world: Readonly<ShellWorld>,
   session: SessionState | undefined,

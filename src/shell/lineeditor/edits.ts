@@ -1,4 +1,4 @@
-/** What single keys do to the line, as readline's Emacs keys do. */
+/** Editing commands for readline's Emacs key bindings. */
 import { after, before, blankStart, type Line, withText, wordEnd, wordStart } from './line.ts';
 
 function moveTo(line: Line, cursor: number): Line {
@@ -9,7 +9,7 @@ function remove(line: Line, from: number, to: number): Line {
   return withText(line, line.text.slice(0, from) + line.text.slice(to), from);
 }
 
-/** Removes and keeps for Ctrl-Y; cuts in a row are kept together. */
+/** Cuts text for Ctrl-Y. Consecutive cuts are concatenated. */
 function cut(line: Line, from: number, to: number): Line {
   const text = line.text.slice(from, to);
   if (text === '') return moveTo(line, line.cursor);
@@ -64,7 +64,7 @@ const ALT: Readonly<Record<string, Edit>> = {
   Backspace: (line) => cut(line, wordStart(line.text, line.cursor), line.cursor),
 };
 
-/** What this key does to the line; undefined when it is no editing key. */
+/** Returns the edit bound to this key, if any. */
 export function editFor(key: { name: string; ctrl: boolean; alt: boolean }): Edit | undefined {
   const table = key.ctrl ? CTRL : key.alt ? ALT : PLAIN;
   return Object.hasOwn(table, key.name) ? table[key.name] : undefined;

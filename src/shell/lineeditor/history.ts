@@ -1,7 +1,7 @@
-/** Looking through earlier commands: arrow keys and Ctrl-R. */
+/** History navigation with the arrow keys, and reverse search with Ctrl-R. */
 import { type Line, withText } from './line.ts';
 
-/** Shows the entry `step` further (-1 older, +1 newer); one's own line is kept for the way back. */
+/** Moves to an older (-1) or newer (+1) entry. The line being typed is saved as a draft. */
 export function browse(line: Line, history: readonly string[], step: -1 | 1): Line {
   const at = line.entry ?? history.length;
   const target = at + step;
@@ -29,7 +29,7 @@ function show(line: Line, history: readonly string[], query: string, found: numb
   return { ...withText(line, text, at < 0 ? text.length : at), search };
 }
 
-/** Begins a search backwards, or goes on to the next older fit. */
+/** Starts a reverse search, or moves to the next older match. */
 export function searchOlder(line: Line, history: readonly string[]): Line {
   const { search } = line;
   if (!search) return show(line, history, '', undefined);
@@ -38,14 +38,14 @@ export function searchOlder(line: Line, history: readonly string[]): Line {
   return found === undefined ? { ...line, search: { ...search } } : show(line, history, search.query, found);
 }
 
-/** Another query: typed on, or a letter taken back. */
+/** Repeats the search after the query has changed. */
 export function searchFor(line: Line, history: readonly string[], query: string): Line {
   const found = query === '' ? undefined : find(history, query, line.search?.found ?? history.length - 1);
   const again = found ?? (query === '' ? undefined : find(history, query, history.length - 1));
   return show(line, history, query, again);
 }
 
-/** Leaves the search: with what was found, or with the line as it was. */
+/** Ends the search, keeping the match if `isAccepted` and restoring the original line otherwise. */
 export function endSearch(line: Line, isKept: boolean): Line {
   const { search, ...rest } = line;
   if (!search) return line;
@@ -55,7 +55,7 @@ export function endSearch(line: Line, isKept: boolean): Line {
     : { ...withText(rest, rest.text, rest.cursor), entry: search.found };
 }
 
-/** What readline shows in place of the prompt while it searches; undefined otherwise. */
+/** The text that replaces the prompt during a search; undefined otherwise. */
 export function searchLabel(line: Line): string | undefined {
   const { search } = line;
   if (!search) return undefined;

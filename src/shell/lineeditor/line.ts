@@ -1,10 +1,13 @@
-/** The line being typed: text, cursor, what was cut, where in the history it stands. Plain data, no terminal. */
+/**
+ * The line editor's state (text, cursor, cut buffer and history position) and cursor helpers, independent of any
+ * terminal.
+ */
 
 interface Search {
   readonly query: string;
-  /** Index of the entry that fits, undefined when none does. */
+  /** Index of the matching history entry, if any. */
   readonly found: number | undefined;
-  /** What stood on the line before the search. */
+  /** The line's text before the search. */
   readonly before: string;
 }
 
@@ -12,20 +15,20 @@ export interface Line {
   readonly text: string;
   /** Characters before the cursor. */
   readonly cursor: number;
-  /** What Ctrl-K, Ctrl-U and Ctrl-W cut last, for Ctrl-Y. */
+  /** The text last cut by Ctrl-K, Ctrl-U or Ctrl-W, for Ctrl-Y. */
   readonly cut?: string;
-  /** Index of the history entry that is shown; undefined for a line of one's own. */
+  /** Index of the history entry shown; undefined for a new line. */
   readonly entry?: number;
-  /** One's own line while the history is looked through. */
+  /** The unfinished line, saved while browsing the history. */
   readonly draft?: string;
   readonly search?: Search;
-  /** What was cut is still being added to: the last key cut as well. */
+  /** The previous key was a cut, so the next cut is joined to it. */
   readonly isCutting?: boolean;
 }
 
 export const EMPTY_LINE: Line = { text: '', cursor: 0 };
 
-/** A line with other text, of which the history knows nothing yet. */
+/** Replaces the text, and ends any search or sequence of cuts. */
 export function withText(line: Line, text: string, cursor = text.length): Line {
   const { cut, entry, draft } = line;
   return {
@@ -57,17 +60,17 @@ export function after(text: string, at: number): number {
   return Math.min(text.length, at + (isPair ? 2 : 1));
 }
 
-/** Start of the word (letters and digits) before `at`, as Alt-B goes. */
+/** Start of the alphanumeric word before `at`, for Alt-B. */
 export function wordStart(text: string, at: number): number {
   return /[\p{L}\p{N}]*[^\p{L}\p{N}]*$/u.exec(text.slice(0, at))?.index ?? 0;
 }
 
-/** End of the word after `at`, as Alt-F goes. */
+/** End of the word after `at`, for Alt-F. */
 export function wordEnd(text: string, at: number): number {
   return at + (/^[^\p{L}\p{N}]*[\p{L}\p{N}]*/u.exec(text.slice(at))?.[0].length ?? 0);
 }
 
-/** Start of what lies between blanks before `at`, as Ctrl-W cuts. */
+/** Start of the whitespace-delimited word before `at`, for Ctrl-W. */
 export function blankStart(text: string, at: number): number {
   return /\S*\s*$/.exec(text.slice(0, at))?.index ?? 0;
 }

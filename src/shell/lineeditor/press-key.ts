@@ -1,21 +1,21 @@
-/** From a key to the next line and what is to happen besides. The same for every kind of terminal. */
+/** Maps a key press to the next line state and a side effect, for any kind of terminal. */
 import type { Completed } from './completion.ts';
 import { editFor } from './edits.ts';
 import { browse, endSearch, searchFor, searchOlder } from './history.ts';
 import type { Key } from './key.ts';
 import { EMPTY_LINE, insert, type Line, withText } from './line.ts';
 
-/** What a key asks for besides changing the line. */
+/** An action for the terminal besides updating the line. */
 export type Effect =
   | { readonly kind: 'none' | 'interrupt' | 'end' | 'clear' | 'suspend' }
-  /** Enter: the line is given away. */
+  /** Enter submits the line. */
   | { readonly kind: 'line'; readonly text: string }
   /** Tab found several words: show them. */
   | { readonly kind: 'candidates'; readonly words: readonly string[] }
-  /** Ctrl-R: what is searched for. */
+  /** Ctrl-R: the current search query. */
   | { readonly kind: 'search'; readonly query: string };
 
-/** What the line editor knows of the session it edits for. */
+/** The history and completion of the session being edited. */
 export interface Desk {
   readonly history: readonly string[];
   complete(text: string, cursor: number): Completed;
@@ -39,7 +39,7 @@ function completed(line: Line, desk: Desk): Pressed {
   return { line: next, effect: isListed ? { kind: 'candidates', words } : NONE };
 }
 
-/** Keys while Ctrl-R searches; undefined when the key ends the search and counts by itself. */
+/** Handles a key during Ctrl-R. Returns undefined if the key ends the search and must be handled normally. */
 function pressInSearch(line: Line, key: Key, desk: Desk): Pressed | undefined {
   const { search } = line;
   if (!search) return undefined;
@@ -58,7 +58,7 @@ function pressInSearch(line: Line, key: Key, desk: Desk): Pressed | undefined {
   return isText ? go(searchFor(line, desk.history, search.query + key.name)) : undefined;
 }
 
-/** Text that was typed or pasted without its line ends: into the search while there is one, else into the line. */
+/** Inserts typed or pasted text, without newlines, into the search query or else the line. */
 export function typeText(line: Line, text: string, desk: Desk): Line {
   return line.search ? searchFor(line, desk.history, line.search.query + text) : insert(line, text);
 }
@@ -97,7 +97,7 @@ function giveAway(line: Line): Pressed {
   return { line: { ...EMPTY_LINE, ...kept }, effect: { kind: 'line', text: line.text } };
 }
 
-/** What a key does. Keys that mean nothing leave the line as it is. */
+/** Handles a key press. Unbound keys leave the line unchanged. */
 export function pressKey(line: Line, key: Key, desk: Desk): Pressed {
   const searching = pressInSearch(line, key, desk);
   if (searching) return searching;

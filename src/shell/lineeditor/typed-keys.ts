@@ -1,4 +1,4 @@
-/** Keys by name from the bytes a terminal sends, and back. */
+/** Converts between terminal input bytes and named keys. */
 import type { Key } from './key.ts';
 
 export type Typed =
@@ -48,11 +48,11 @@ function controlKey(character: string): Key {
   const name = CONTROL[character];
   if (name !== undefined) return plain(name);
   const code = character.charCodeAt(0);
-  // After the letters come `\\`, `]`, `^` and `_`, which have no small form.
+  // After the letters come `\\`, `]`, `^` and `_`, which have no lower-case form.
   return { name: String.fromCharCode(code + (code <= 26 ? 96 : 64)), ctrl: true, alt: false };
 }
 
-/** What was typed or pasted, from the bytes that xterm hands over. Unknown sequences are left out. */
+/** Splits xterm's input into keys and text. Unknown sequences are dropped. */
 export function typedIn(data: string): readonly Typed[] {
   const typed: Typed[] = [];
   for (const [, number, modifier, final, alt, control, text] of data.matchAll(PART)) {
@@ -68,7 +68,7 @@ export function typedIn(data: string): readonly Typed[] {
   return typed;
 }
 
-/** The bytes that a terminal sends for a key; empty for one it has none for. */
+/** The bytes that a terminal sends for a key; empty if there are none. */
 export function bytesOf({ name, ctrl, alt }: Key): string {
   if (ctrl) return /^[a-z]$/.test(name) ? String.fromCharCode(name.charCodeAt(0) - 96) : '';
   const letter = Object.keys(LETTERS).find((final) => LETTERS[final] === name);

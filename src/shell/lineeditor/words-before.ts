@@ -1,7 +1,7 @@
 /** The words of the command that is being typed, up to the cursor. */
 
 export interface WordsBefore {
-  /** Words of the command in hand without quotes; the last one is the one being typed, perhaps empty. */
+  /** The current command's words, unquoted. The last is the one being typed and may be empty. */
   readonly words: readonly string[];
   /** Where the last word begins in the text. */
   readonly start: number;
@@ -30,7 +30,7 @@ function endWord(scan: Scan, at: number): void {
   scan.start = at;
 }
 
-/** Length of the piece at `at`, and the text it stands for inside a word; undefined text = it ends the word. */
+/** Reads the piece at `at` and returns its length and unquoted text. The text is undefined for a word delimiter. */
 function pieceAt(text: string, at: number): { length: number; text: string | undefined } {
   const char = text.charAt(at);
   if (char === '\\') return { length: 2, text: text.charAt(at + 1) };

@@ -1,4 +1,4 @@
-/** Manual pages: disks, partitions and what lies on them. */
+/** Manual pages: disks, partitions, LVM and file systems. */
 import { type ManualPage, page } from './page.ts';
 
 const REPORT_OPTIONS: readonly (readonly [string, string])[] = [

@@ -1,4 +1,4 @@
-/** Manual pages: packages, and the programs about programs. */
+/** Manual pages: package management, `watch`, `man` and `help`. */
 import type { ManualPage } from './page.ts';
 
 export const packagePages: Readonly<Record<string, ManualPage>> = {

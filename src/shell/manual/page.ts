@@ -1,4 +1,4 @@
-/** A manual page as data, and as the text a terminal shows. */
+/** The structure of a manual page and its rendering for a terminal. */
 
 export interface ManualPage {
   /** Section of the manual: 1 programs, 8 administration. */
@@ -20,7 +20,7 @@ const INDENT = 7;
 const DEEP = 14;
 const WIDTH_MAX = 100;
 
-/** Breaks a paragraph at blanks so that no line is longer than the room right of the indentation. */
+/** Word-wraps and indents a paragraph to fit `width` columns. */
 export function wrap(text: string, indent: number, width: number): string {
   const lines: string[] = [];
   let line = '';
@@ -63,7 +63,7 @@ export function headingLine(name: string, section: number, columns: number): str
 
 type Pair = readonly [string, string];
 
-/** A page of a program of administrators, in the usual parts. */
+/** Builds a section 8 page with one synopsis and one paragraph. */
 export function page(
   brief: string,
   synopsis: string,

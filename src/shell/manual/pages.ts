@@ -1,4 +1,4 @@
-/** All manual pages of programs that are written here; programs that bring their own text are not among them. */
+/** Manual pages by program name. Programs that define their own `manual` are not listed. */
 import { blockPages } from './block.ts';
 import { filePages } from './files.ts';
 import { lvmChangePages } from './lvm-changes.ts';

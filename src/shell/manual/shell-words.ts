@@ -1,4 +1,4 @@
-/** Manual pages: small programs for command lines. */
+/** Manual pages: small shell utilities. */
 import type { ManualPage } from './page.ts';
 
 function page(brief: string, synopsis: string, description: string): ManualPage {

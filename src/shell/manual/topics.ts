@@ -1,4 +1,4 @@
-/** Manual pages about what nobody types by that name, but everybody looks up: subcommands and daemons. */
+/** Manual pages for subcommands and daemons, which have no program of the same name. */
 import type { ManualPage } from './page.ts';
 
 export const topicPages: Readonly<Record<string, ManualPage>> = {

@@ -1,4 +1,7 @@
-/** Which family contains which program. To add a program, list it in its file under families/ and name it here. */
+/**
+ * Maps programs to the families they are downloaded in. To add a program, list it in its file under families/ and
+ * name it here.
+ */
 import * as cluster from './families/cluster.ts';
 import type { Family } from './program-table.ts';
 
@@ -9,7 +12,7 @@ export const catalog = {
   },
   cluster: {
     names: 'pvecm',
-    // Comes with the shell: most sessions begin with it.
+    // Bundled with the shell, because most sessions begin with `pvecm`.
     load: async () => cluster,
   },
   containers: {

@@ -1,4 +1,4 @@
-/** `pvestatd`, `pvedaemon`, `pveproxy` and so on: the services of Proxmox VE, which have commands of their own. */
+/** The command-line interface of Proxmox VE daemons such as `pvestatd`, `pvedaemon` and `pveproxy`. */
 import { isUnitActive } from '../../simulator/os/units.ts';
 import { immediate } from '../immediate.ts';
 import type { CommandDeclaration } from '../pve-cli/declaration.ts';
@@ -6,7 +6,7 @@ import { type ToolProgram, toolProgram } from '../pve-cli/tool.ts';
 import type { Process, Run } from '../types.ts';
 import { runJobs } from './systemd/systemctl-change.ts';
 
-/** So long a second one waits for the lock of the first. */
+/** Time that a second instance waits for the first one's lock. */
 const LOCK_MS = 5000;
 
 function* start(process: Process, name: string): Run {

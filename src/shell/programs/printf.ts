@@ -13,7 +13,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
   '\\': '\\',
 };
 
-/** Text with its backslash escapes carried out. `\c` ends all output. */
+/** Interprets backslash escapes. `\c` ends all output. */
 export function unescapeText(text: string): { readonly text: string; readonly isCut: boolean } {
   const cut = text.includes('\\c') ? /^((?:[^\\]|\\[^c])*)\\c/s.exec(text) : null;
   const body = cut?.[1] ?? text;
@@ -30,7 +30,7 @@ export function unescapeText(text: string): { readonly text: string; readonly is
 
 interface Formatted {
   readonly text: string;
-  /** What is wrong with the arguments, as bash says it. */
+  /** bash's error messages for invalid arguments. */
   readonly errors: readonly string[];
 }
 
@@ -44,7 +44,7 @@ function pad(text: string, flags: string, width: number): string {
   return sign + text.slice(sign.length).padStart(width - sign.length, '0');
 }
 
-/** C's number syntax; what does not fit is reported and counts as far as it goes. */
+/** Parses a number in C syntax. Invalid input is reported, and its valid prefix is used. */
 function numberOf(text: string, errors: string[]): number {
   if (/^['"]/.test(text)) return text.codePointAt(1) ?? 0;
   const digits = /^\s*[-+]?(?:0[xX][0-9a-fA-F]+|\d+(?:\.\d*)?(?:[eE][-+]?\d+)?|\.\d+)/.exec(text)?.[0] ?? '';
@@ -94,7 +94,7 @@ function convertNumber(
   return flags.includes('+') ? `+${text}` : flags.includes(' ') ? ` ${text}` : text;
 }
 
-/** One pass of the format over as many arguments as it wants. */
+/** Applies the format once, consuming arguments as needed. */
 function formatOnce(
   format: string,
   next: () => string | undefined,

@@ -3,7 +3,7 @@ import { throwNotLoaded } from '../missing-code.ts';
 import type { Program } from '../types.ts';
 
 export interface FamilyModule {
-  /** A function where the programs need to know the others (`help`, `man`). */
+  /** A factory if the programs need the table of all programs (`help`, `man`). */
   readonly programs: readonly Program[] | ((table: ProgramTable) => readonly Program[]);
 }
 

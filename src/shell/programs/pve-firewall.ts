@@ -1,4 +1,4 @@
-/** `pve-firewall`: the service of the firewall, and what it goes by. */
+/** `pve-firewall`: controls the firewall service and shows its status and local network. */
 import { readText } from '../../simulator/ha/live/files.ts';
 import { isUnitActive } from '../../simulator/os/units.ts';
 import { hostAddress } from '../../simulator/pmxcfs/host-address.ts';
@@ -11,7 +11,7 @@ import { toolProgram } from '../pve-cli/tool.ts';
 import type { Process } from '../types.ts';
 import { daemonCommands } from './daemons.ts';
 
-/** `enable: 1` below `[OPTIONS]` of the whole cluster switches it on. */
+/** Whether cluster.fw has `enable: 1` in its `[OPTIONS]` section. */
 function isEnabled({ ctx, host }: Process): boolean {
   const text = readText(ctx.world, host, 'firewall/cluster.fw') ?? '';
   const options = /^\[OPTIONS\]\n([^[]*)/im.exec(text)?.[1] ?? '';

@@ -42,7 +42,7 @@ const set: CommandDeclaration = {
     ),
 };
 
-/** Without a key there is nothing to do for them. */
+/** A command that has no effect, because there is no key. */
 const idle = (word: string, description: string): CommandDeclaration => ({
   ...declared,
   words: [word],

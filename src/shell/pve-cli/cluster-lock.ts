@@ -1,13 +1,13 @@
-/** Locks of files below /etc/pve: whoever changes one of those holds its lock meanwhile. */
+/** Cluster-wide locks, held while changing files under /etc/pve. */
 import { isWritable } from '../../simulator/pmxcfs/cluster-link.ts';
 import type { Process } from '../types.ts';
 import { Failure, fail } from './failure.ts';
 
 /**
- * Runs what is done under a lock; gives exit status 0.
- * @param lock as the message names it: `file-storage_cfg`
- * @param what stands before the message of what fails, as `create storage failed`
- * @throws Failure also without quorum, when the lock cannot be had
+ * Runs `act` while holding a lock and returns exit status 0.
+ * @param lock the lock's name in messages, such as `file-storage_cfg`
+ * @param errorPrefix precedes any error message, for example `create storage failed`
+ * @throws Failure if `act` fails or the lock cannot be acquired for lack of quorum
  */
 export function underClusterLock(
   process: Pick<Process, 'ctx' | 'host'>,

@@ -12,7 +12,7 @@ export function clusterNodes({ ctx, host }: Where): string[] {
 
 const NODE_NAME = /^[a-zA-Z0-9]([a-zA-Z0-9-]*[a-zA-Z0-9])?$/;
 
-/** What is wrong with the name of a node, in the schema's words. */
+/** Validates a node name. Returns the API schema's error message if it is invalid. */
 export function refuseBadNodeName(name: string): string | undefined {
   return NODE_NAME.test(name) ? undefined : 'invalid format - value does not look like a valid node name';
 }

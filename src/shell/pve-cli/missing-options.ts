@@ -1,4 +1,4 @@
-/** Options that commands of the real tools have and their declarations lack. */
+/** Options of the real Proxmox VE commands that are neither simulated nor declared. */
 import { rejectIfListed } from '../not-simulated.ts';
 import type { CommandDeclaration } from './declaration.ts';
 
@@ -32,7 +32,7 @@ const MISSING: Readonly<Record<string, string>> = {
   'spiceproxy start': '--debug',
 };
 
-/** @throws NotSimulated when a command line that did not parse has such an option */
+/** @throws NotSimulated if a command line that failed to parse contains one of these options */
 export function rejectMissingOptions(
   tool: string,
   command: CommandDeclaration,

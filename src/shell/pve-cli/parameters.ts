@@ -1,4 +1,4 @@
-/** Words of a command line → verified parameters, or the refusal the real tools print. */
+/** Parses and validates the arguments of a Proxmox VE command, with the error messages of the real tools. */
 import {
   type CommandDeclaration,
   findOption,
@@ -40,7 +40,10 @@ interface Sorted {
   readonly complaints: string[];
 }
 
-/** As Getopt::Long: a value that must be there may be any word, the one of a switch any that is no option. */
+/**
+ * As in Getopt::Long, a required value consumes any next argument, while a flag consumes it only if it is not an
+ * option.
+ */
 function takeOption(command: CommandDeclaration, queue: string[], word: string, sorted: Sorted): void {
   const [, typed = '', assigned] = /^--?([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
   const { name, complaint } = expandOption(command, typed);
@@ -76,7 +79,7 @@ export function splitList(text: string): string[] {
   return text.split(/[,;\s]+/).filter((item) => item !== '');
 }
 
-/** What is wrong with one value, in the schema's words; undefined when it is fine. */
+/** Validates one value. Returns the API schema's error message, or undefined if it is valid. */
 function complain(parameter: ParameterDeclaration, name: string, value: string): string | undefined {
   if (parameter.type === 'integer') {
     if (!/^[+-]?\d+$/.test(value)) return `type check ('integer') failed - got '${value}'`;
@@ -127,7 +130,7 @@ function verify(command: CommandDeclaration, { words, options }: Sorted): ParseR
     : { ok: true, parameters: { text, rest: restFrom < 0 ? [] : words.slice(restFrom) } };
 }
 
-/** Reads the words after the subcommand. */
+/** Parses the arguments after the subcommand. */
 export function parseParameters(command: CommandDeclaration, args: readonly string[]): ParseResult {
   const sorted = sortWords(command, args);
   if (sorted.complaints.length > 0) {

@@ -1,4 +1,4 @@
-/** JSON as Perl's `to_json` prints it when it is canonical: keys sorted, and three blanks a level when it is pretty. */
+/** JSON as Perl's canonical `to_json` prints it: sorted keys and, when pretty, three spaces of indentation. */
 
 const INDENT = '   ';
 
@@ -34,12 +34,12 @@ function render(layout: Layout, value: unknown, indent: string): string {
   return layout.block('{', lines, '}', indent);
 }
 
-/** The text of plain data, with a line feed at its end. Properties that are undefined are left out. */
+/** Pretty-prints plain data, with a final line feed. Undefined properties are omitted. */
 export function prettyJson(value: unknown): string {
   return `${render(PRETTY, value, '')}\n`;
 }
 
-/** The same on one line, without a line feed. */
+/** Like `prettyJson`, but on one line and without a line feed. */
 export function compactJson(value: unknown): string {
   return render(COMPACT, value, '');
 }

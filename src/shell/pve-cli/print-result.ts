@@ -1,4 +1,4 @@
-/** Prints what the API gives, in the way the options of all Proxmox VE tools ask for. */
+/** Prints API results according to the output format options that all Proxmox VE tools share. */
 import { bytesText, durationText } from '../../simulator/os/amounts.ts';
 import {
   type ApiObject,
@@ -15,11 +15,11 @@ import { fractionText, timestampText } from './renderers.ts';
 import { formatTable } from './table.ts';
 import { yamlText } from './yaml.ts';
 
-/** How a list is shown, or an object: its columns are the properties. */
+/** The table layout of a list. For an object, `columns` selects the properties. */
 interface ListLayout {
-  /** These columns, in this order; all when absent. */
+  /** The columns to show, in order. Defaults to all. */
   readonly columns?: readonly string[];
-  /** The first column when absent. */
+  /** The sort column. Defaults to the first. */
   readonly sortBy?: string;
 }
 
@@ -58,7 +58,7 @@ function cellText(printer: Printer, value: ApiValue, property: Property | undefi
   return String(value);
 }
 
-/** What every object has comes first, both halves by name. */
+/** Required properties first, then optional ones, each sorted by name. */
 function columnsOf(properties: Properties, rows: readonly ApiObject[]): string[] {
   const names = Object.keys(properties).sort();
   if (names.length === 0) return [...new Set(rows.flatMap((row) => Object.keys(row)))].sort();
@@ -66,7 +66,7 @@ function columnsOf(properties: Properties, rows: readonly ApiObject[]): string[]
   return [...names.filter((name) => !isOptional(name)), ...names.filter(isOptional)];
 }
 
-/** Order of two cells of the first column; what is missing comes first. */
+/** Compares two cells of the sort column. Missing values come first. */
 function compare(a: ApiValue, b: ApiValue): number {
   if (a === undefined || b === undefined) return Number(b === undefined) - Number(a === undefined);
   if (typeof a === 'number' && typeof b === 'number') return a - b;
@@ -92,7 +92,7 @@ function printRows(
   process.out(formatTable(columns, cells, { ...style, isUtf8: isUtf8(process), ...limits }));
 }
 
-/** An object is a table of its own: one row for each property that is there. */
+/** Prints an object as a key/value table, with one row per defined property. */
 function printObject(
   printer: Printer,
   properties: Properties,
@@ -113,7 +113,7 @@ function printText(printer: Printer, returns: Returns, data: ApiValue, layout: L
   else printer.process.out(`${cellText(printer, data, undefined)}\n`);
 }
 
-/** Prints an answer of the API. */
+/** Prints an API result and returns exit status 0. */
 export function printResult(
   process: Process,
   { text: options }: Parameters,

@@ -1,7 +1,7 @@
-/** Settings with parts, such as `vmdata:8,ssd=1`. */
+/** Validates property strings such as `vmdata:8,ssd=1`. */
 import { readOptions } from '../../simulator/guests/disks.ts';
 
-/** A judge for settings that have these parts and no others; the first word may stand without a name. */
+/** Returns a validator that accepts only the given keys. The first value may omit its key. */
 export function refuseOtherParts(
   keys: readonly string[],
 ): (text: string, name: string) => string | undefined {

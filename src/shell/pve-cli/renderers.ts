@@ -1,4 +1,4 @@
-/** Values as the Proxmox VE tools show them to people (PVE::Format). */
+/** Human-readable value formats of the Proxmox VE tools (PVE::Format). */
 import type { World } from '../../simulator/cluster.ts';
 import { breakDown, clockText, dateText, timezoneOf } from '../../simulator/os/wall-clock.ts';
 
@@ -7,7 +7,7 @@ export function fractionText(value: number): string {
   return `${(value * 100).toFixed(2)}%`;
 }
 
-/** `2022-11-22 10:15:03` on the clock of a host, of seconds since 1970. */
+/** Formats Unix seconds in a host's time zone: `2022-11-22 10:15:03`. */
 export function timestampText(world: World, host: string, seconds: number): string {
   const time = breakDown(seconds * 1000, timezoneOf(world, host));
   return `${dateText(time)} ${clockText(time)}`;

@@ -1,4 +1,4 @@
-/** Several commands that one worker waits for at the same time. */
+/** Runs several commands concurrently within one task worker. */
 import type { Process, Run, Wait } from '../types.ts';
 
 const LOOK_MS = 100;
@@ -14,7 +14,7 @@ function isOver({ wait, sinceMs }: Going, nowMs: number): boolean {
   return wait.for === 'condition' ? wait.isMet() : true;
 }
 
-/** Takes a command to its next wait; false when it has ended. */
+/** Advances a command to its next wait. Returns false if it has finished. */
 function goOn(going: Going, nowMs: number): boolean {
   const step = going.run.next(going.wait.for === 'line' ? { line: null } : undefined);
   if (step.done) return false;
@@ -22,7 +22,7 @@ function goOn(going: Going, nowMs: number): boolean {
   return true;
 }
 
-/** Runs them all, at most so many at a time, in their order. None of them can read the keyboard. */
+/** Starts the commands in order, with at most `limit` running at a time. They cannot read keyboard input. */
 export function* sideBySide({ ctx }: Process, runs: readonly Run[], limit: number): Run {
   const waiting = [...runs];
   let active: Going[] = [];

@@ -2,7 +2,7 @@ import type { CommandDeclaration, ToolDeclaration } from './declaration.ts';
 
 export type FoundCommand =
   | { readonly kind: 'command'; readonly command: CommandDeclaration; readonly args: readonly string[] }
-  /** Nothing typed, a group without its second word, or a prefix that fits several. */
+  /** `incomplete`: no subcommand, a command group without its subcommand, or an ambiguous prefix. */
   | {
       readonly kind: 'incomplete';
       readonly words: readonly string[];

@@ -5,13 +5,13 @@ export interface TableStyle {
   readonly hasHeader: boolean;
   /** Draws lines with box characters; a terminal without UTF-8 gets `+-|`. */
   readonly isUtf8: boolean;
-  /** Lines are cut here, in characters; undefined where standard output is no terminal. */
+  /** Maximum line length in characters. Undefined if standard output is not a terminal. */
   readonly width?: number;
 }
 
 export interface TableColumn {
   readonly title: string;
-  /** Numbers stand right. */
+  /** Numbers are right-aligned. */
   readonly isNumber: boolean;
 }
 
@@ -63,7 +63,7 @@ function ruler({ left, line, cross, right }: Rule, columns: readonly Column[]): 
   return left + columns.map(({ width }) => line.repeat(width + 2)).join(cross) + right;
 }
 
-/** The lines of a row: as many as its highest cell has. */
+/** Splits a row into as many lines as its tallest cell has. */
 function rowLines(cells: readonly string[]): string[][] {
   const parts = cells.map((cell) => cell.replace(/\n+$/, '').split('\n'));
   const height = Math.max(...parts.map(({ length }) => length));
@@ -75,7 +75,7 @@ function boxed(cells: readonly string[], columns: readonly Column[], side: strin
   return `${side} ${padded.join(` ${side} `)} ${side}`;
 }
 
-/** Without a border the last cell is as long as its text. */
+/** Without a border, the last cell is not padded. */
 function plain(cells: readonly string[], columns: readonly Column[]): string {
   const last = columns.length - 1;
   return columns
@@ -99,7 +99,7 @@ function linesOf(
   return [...body, ruler(box.bottom, columns)];
 }
 
-/** A table of texts, rows in their order. Nothing at all when there are none. */
+/** Formats the rows in the given order. Returns an empty string if there are none. */
 export function formatTable(
   columns: readonly TableColumn[],
   rows: readonly (readonly string[])[],

@@ -1,4 +1,4 @@
-/** A declared tool as a program of the shell. */
+/** Builds shell programs from the declarations of Proxmox VE tools. */
 
 import { ClusterFileError } from '../../simulator/ha/cluster-error.ts';
 import { immediate } from '../immediate.ts';
@@ -19,7 +19,7 @@ import { parseParameters } from './parameters.ts';
 import { findCommand } from './subcommand.ts';
 import { synopsis, usageInFull, usageListing } from './usage.ts';
 
-/** Exit status of everything that is wrong with a command line. */
+/** Exit status for any command-line error. */
 const USAGE_EXIT = 255;
 
 function refuseCommand(tool: ToolDeclaration, process: Process): number {
@@ -33,7 +33,7 @@ function refuseCommand(tool: ToolDeclaration, process: Process): number {
   return USAGE_EXIT;
 }
 
-/** Runs a command; whatever it has against its parameters is followed by its usage. */
+/** Runs a command. Parameter errors are printed with its usage line. */
 function* runCommand(
   process: Process,
   usage: string,
@@ -141,12 +141,12 @@ function completeTool(
   return completions(command.arguments[position]?.candidates?.(process) ?? [], typed);
 }
 
-/** A program with what it was made from. */
+/** A program together with its declaration. */
 export interface ToolProgram extends Program {
   readonly tool: ToolDeclaration;
 }
 
-/** Makes the program of a declared tool; `help` comes by itself. */
+/** Creates a program from a tool declaration and adds the `help` subcommand. */
 export function toolProgram(
   declared: ToolDeclaration,
   about: Pick<Program, 'summary' | 'manual' | 'availability'>,
@@ -164,7 +164,7 @@ export function toolProgram(
   };
 }
 
-/** Makes the program of a tool that is one command: its name is followed by the arguments. */
+/** Creates a program for a tool without subcommands. */
 export function singleProgram(
   name: string,
   command: CommandDeclaration,

@@ -24,12 +24,12 @@ function compare(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** Within a group the classes come one after the other too. */
+/** Sorts by implementing Perl class, then by name, also within a command group. */
 function byName(a: CommandDeclaration, b: CommandDeclaration): number {
   return compare(a.implementedBy, b.implementedBy) || compare(a.words.join(' '), b.words.join(' '));
 }
 
-/** Commands in the order of the listing: those with more words first, then class by class, each by name. */
+/** Sorts commands for the listing: command groups first, then by implementing class and name. */
 function inOrder(commands: readonly CommandDeclaration[], depth: number): CommandDeclaration[] {
   const isGroup = ({ words }: CommandDeclaration) => words.length > depth + 1;
   const groups = [...new Set(commands.filter(isGroup).map(({ words }) => words[depth]))].sort();
@@ -45,7 +45,7 @@ function inOrder(commands: readonly CommandDeclaration[], depth: number): Comman
   ];
 }
 
-/** Blocks of the listing: subcommand groups first, then each implementing class; `help` stands last. */
+/** Splits the listing into blocks: command groups first, then one per implementing class, and `help` last. */
 function blocks(commands: readonly CommandDeclaration[]): CommandDeclaration[][] {
   const isHelp = (command: CommandDeclaration) => command.words[0] === 'help';
   const keyOf = (command: CommandDeclaration): string => {
@@ -61,7 +61,7 @@ function blocks(commands: readonly CommandDeclaration[]): CommandDeclaration[][]
   );
 }
 
-/** The listing behind `USAGE: TOOL <COMMAND> [ARGS] [OPTIONS]`, of the tool or of one group of it. */
+/** The command listing under `USAGE: TOOL <COMMAND> [ARGS] [OPTIONS]`, for a tool or one of its command groups. */
 export function usageListing(
   tool: ToolDeclaration,
   commands: readonly CommandDeclaration[] = tool.commands,

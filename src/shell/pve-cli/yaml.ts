@@ -1,7 +1,7 @@
 /** YAML as YAML::XS dumps plain data. */
 import type { ApiObject, ApiValue } from '../api/schema.ts';
 
-/** Texts that would be read as something else, or that YAML's signs would cut, stand in quotes. */
+/** Strings need quotes if they contain YAML syntax or would be parsed as another type. */
 const NEEDS_QUOTES =
   /^$|^[\s&*!|>'"%@`{}[\],#?:-]|: |:$| #|\s$|^(?:true|false|null|~)$|^[-+.]?\d[\d_.eE+-]*$/i;
 
@@ -22,7 +22,7 @@ function entriesOf(value: ApiObject): [string, ApiValue][] {
     .sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-/** Lines of a value that begins on a line of its own; undefined when it fits behind a key. */
+/** Formats a value in block style. Returns undefined for scalars and empty collections, which are written inline. */
 function block(value: ApiValue): string[] | undefined {
   if (value === undefined || value === null || typeof value !== 'object') return undefined;
   if (isList(value)) return value.length === 0 ? undefined : value.flatMap(item);
@@ -47,7 +47,7 @@ function inline(value: ApiValue): string {
   return scalar(value);
 }
 
-/** A document, keys sorted. */
+/** Formats a YAML document with sorted keys. */
 export function yamlText(value: ApiValue): string {
   const lines = block(value);
   return lines === undefined ? `--- ${inline(value)}\n` : `---\n${lines.join('\n')}\n`;

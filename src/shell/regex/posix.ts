@@ -1,4 +1,7 @@
-/** POSIX's basic and extended regular expressions, carried over to the Perl syntax that both engines read. */
+/**
+ * Translates POSIX basic and extended regular expressions into the Perl syntax that RE2 and the backtracking engine
+ * accept.
+ */
 import type { Dialect } from './types.ts';
 
 const CLASSES: Readonly<Record<string, string>> = {

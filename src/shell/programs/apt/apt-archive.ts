@@ -1,4 +1,4 @@
-/** Where a host's packages come from, and whether it gets there now. */
+/** A host's APT archives (repositories) and whether they are reachable. */
 
 import type { World } from '../../../simulator/cluster.ts';
 import { isOnLink } from '../../../simulator/hardware/ipv4.ts';
@@ -51,7 +51,7 @@ export function archiveOf(world: World, host: string, facts: PackageFacts): Arch
   );
 }
 
-/** The simulated nodes have none, so such an archive refuses them. */
+/** Whether an archive requires a subscription. Simulated nodes have none, so it rejects them. */
 export function needsSubscription(archive: Archive): boolean {
   return serverName(archive) === 'enterprise.proxmox.com';
 }
@@ -61,7 +61,7 @@ export function serverName(archive: Archive): string {
   return archive.uri.replace(/^[a-z]+:\/\//, '').replace(/[/:].*$/, '');
 }
 
-/** Does the way out of the lab work? It leads over the host's first NIC, as the installer sets it up. */
+/** Whether the host has internet access. As set up by the installer, the route uses the first NIC. */
 export function isArchiveReachable(world: World, host: string): boolean {
   const nic = world.hardware.hosts[host]?.nics[0];
   // The router is the only name server with a private address; public ones are assumed to answer.

@@ -1,4 +1,4 @@
-/** `apt install`, `remove` and their kin: plan, summary, question, download, unpacking. */
+/** `apt install`, `remove` and related commands: plan, summary, confirmation, download and unpacking. */
 import type { OsHost } from '../../../simulator/os/types.ts';
 import { rejectIfListed, unlistedNote } from '../../not-simulated.ts';
 import type { Process, Resume, Run, Wait } from '../../types.ts';
@@ -88,7 +88,7 @@ function* install(process: Process, os: OsHost, style: AptStyle, plan: InstallPl
   return exitCode === 0 ? yield* installAll(process, names) : exitCode;
 }
 
-/** The hook of Proxmox VE that keeps an administrator from removing the product by the way. */
+/** Prints the error of pve-apt-hook, which prevents accidental removal of Proxmox VE. */
 function refuseProductRemoval(process: Process): number {
   process.err(
     "W: (pve-apt-hook) !! WARNING !!\nW: (pve-apt-hook) You are attempting to remove the meta-package 'proxmox-ve'!\n" +
@@ -127,7 +127,7 @@ function* remove(
   return yield* removeAll(process, removed, isPurge);
 }
 
-/** Carries out one changing command. Exit codes: 0, 1 = answered no, 100 = refused. */
+/** Runs an install or remove operation. Returns 0 on success, 1 if the user declines and 100 on error. */
 export function* aptChange(
   process: Process,
   style: AptStyle,

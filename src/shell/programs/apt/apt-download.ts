@@ -1,4 +1,4 @@
-/** Fetching packages: takes virtual time and needs a way out of the lab. */
+/** Package downloads, which take simulated time and need internet access. */
 import { ARCHIVE_BYTES_PER_MS, ARCHIVE_REQUEST_MS } from '../../../simulator/os/durations.ts';
 import type { Process, Run } from '../../types.ts';
 import { type Archive, archiveOf, isArchiveReachable, serverName } from './apt-archive.ts';

@@ -42,7 +42,7 @@ export function aptList(process: Process, patterns: readonly string[], options: 
   return 0;
 }
 
-/** `apt policy [NAME…]`: installed version, candidate, table of versions. Unknown names give nothing. */
+/** `apt policy [NAME…]`: the installed version, candidate and version table. Unknown names get no entry. */
 export function aptPolicy(process: Process, names: readonly string[]): number {
   const { world } = process.ctx;
   const os = world.os[process.host];

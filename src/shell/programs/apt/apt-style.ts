@@ -1,9 +1,9 @@
 import type { Process } from '../../types.ts';
 
-/** `apt` 3.0 words things anew, `apt-get` as it always did. */
+/** Selects between the new output format of `apt` 3.0 and the classic one of `apt-get`. */
 export interface AptStyle {
   readonly name: 'apt' | 'apt-get';
-  /** What an error begins with. */
+  /** The prefix of error messages. */
   readonly error: 'Error:' | 'E:';
   readonly isClassic: boolean;
 }

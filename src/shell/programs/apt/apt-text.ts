@@ -1,4 +1,7 @@
-/** How apt words sizes, lists and summaries: `apt` 3.0 with its blocks, `apt-get` with the old sentences. */
+/**
+ * Formats apt's sizes, package lists and summaries, in the block style of `apt` 3.0 and the classic style of
+ * `apt-get`.
+ */
 
 const UNITS = ['', 'k', 'M', 'G', 'T'];
 
@@ -19,7 +22,7 @@ export function aptSize(bytes: number): string {
   return `${digits} ${UNITS[unit] ?? ''}`;
 }
 
-/** Names two blanks apart, indented by two, broken at the width of the terminal. */
+/** A titled list of names, indented and separated by two spaces and wrapped at the terminal width. */
 export function nameBlock(title: string, names: readonly string[], columns: number): string {
   if (names.length === 0) return '';
   const rows: string[] = [];

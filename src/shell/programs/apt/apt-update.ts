@@ -1,14 +1,14 @@
-/** `apt update`: are the lists of the archives reachable? Their content never changes here. */
+/** `apt update`: checks that the archives are reachable. The simulated package lists never change. */
 import { ARCHIVE_LIST_MS } from '../../../simulator/os/durations.ts';
 import type { Process, Run } from '../../types.ts';
 import { archivesOf, isArchiveReachable, needsSubscription, serverName } from './apt-archive.ts';
 import type { AptStyle } from './apt-style.ts';
 import { reportReading } from './apt-style.ts';
 
-/** The resolver asks twice, five seconds each. */
+/** Two DNS attempts of five seconds each. */
 const RESOLVER_TIMEOUT_MS = 10_000;
 
-/** Asks every archive for news; without a way out of the lab each one fails, and apt keeps its old lists. */
+/** Fetches each archive's index. Without internet access, every fetch fails and apt keeps its old lists. */
 export function* aptUpdate(process: Process, style: AptStyle): Run {
   const { ctx, host } = process;
   const archives = archivesOf(ctx.world, host);

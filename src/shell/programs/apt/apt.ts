@@ -1,4 +1,4 @@
-/** `apt` and `apt-get`: which command is meant, and with which options. */
+/** `apt` and `apt-get`: option parsing and subcommand dispatch. */
 
 import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process, Program, Run } from '../../types.ts';

@@ -1,4 +1,4 @@
-/** Unpacking and setting up: the lines dpkg prints while it changes the host. */
+/** Unpacks and sets up packages, with dpkg's output. */
 import { SET_UP_MS, TRIGGERS_MS, UNPACK_MS } from '../../../simulator/os/durations.ts';
 import { installPackage } from '../../../simulator/os/packages.ts';
 import { unitTable } from '../../../simulator/os/unit-table.ts';
@@ -13,13 +13,13 @@ const NUMBERED_FROM = 5;
 const FILES_PER_PACKAGE = 83;
 const FILES_BASE = 11_240;
 
-/** Libraries that may be installed for several architectures carry theirs in the name. */
+/** Appends the architecture to the names of multiarch libraries. */
 export function displayName(name: string, facts: PackageFacts | undefined): string {
   const isShared = name.startsWith('lib') && !name.endsWith('-tools') && !name.endsWith('-perl');
   return isShared && facts?.architecture === 'amd64' ? `${name}:amd64` : name;
 }
 
-/** How many files dpkg knows of on a host; grows with what is installed. */
+/** The file count in dpkg's database, derived from the number of installed packages. */
 export function databaseSize(packageCount: number): number {
   return FILES_BASE + packageCount * FILES_PER_PACKAGE;
 }
@@ -45,7 +45,7 @@ function* unpack(process: Process, names: readonly string[]): Run {
   return 0;
 }
 
-/** What the installation scripts say about the services of a package. */
+/** Prints the installation scripts' messages about a package's systemd units. */
 function announceUnits(process: Process, packageName: string): void {
   for (const { name, isLeftDisabled } of unitTable.filter((unit) => unit.packageName === packageName)) {
     process.out(

@@ -1,4 +1,4 @@
-/** Removing packages: the lines dpkg prints while it changes the host. */
+/** Removes packages, with dpkg's output. */
 import { REMOVE_MS, TRIGGERS_MS } from '../../../simulator/os/durations.ts';
 import { removePackage } from '../../../simulator/os/packages.ts';
 import { QNETD_STORE } from '../../../simulator/quorum/qdevice-requirements.ts';
@@ -7,7 +7,7 @@ import { deleteStore } from '../pvecm/qdevice-certificates.ts';
 import { databaseSize, displayName } from './dpkg-install.ts';
 import { packageCatalogue } from './package-catalogue.ts';
 
-/** Removes installed packages, those that need others first. `isPurge` drops their configuration too. */
+/** Removes installed packages, dependants first. `isPurge` also removes their configuration. */
 export function* removeAll(process: Process, names: readonly string[], isPurge: boolean): Run {
   const os = process.ctx.world.os[process.host];
   if (!os) return 1;

@@ -1,4 +1,4 @@
-/** `dpkg -l`, `-s`, `-L`: what is installed. */
+/** `dpkg -l` and `-s`: query installed packages. */
 
 import type { OsHost } from '../../../simulator/os/types.ts';
 import { immediate } from '../../immediate.ts';

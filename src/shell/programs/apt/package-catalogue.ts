@@ -9,10 +9,10 @@ export interface PackageFacts {
   readonly origin: PackageOrigin;
   readonly downloadBytes: number;
   readonly installedBytes: number;
-  /** Those that may be missing on a host; what every host has is left out. */
+  /** Dependencies, except those that every host already has. */
   readonly dependsOn: readonly string[];
   readonly description: string;
-  /** Comes along with others and may go with them (`apt autoremove`). */
+  /** Installed as a dependency and eligible for `apt autoremove`. */
   readonly isLibrary?: boolean;
   /** On every Proxmox VE host from the start. */
   readonly isPartOfPve?: boolean;

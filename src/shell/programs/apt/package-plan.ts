@@ -1,26 +1,29 @@
-/** What an `apt` command would change on a host, found out before anything is done. */
+/** Computes the changes that an `apt` command would make, without applying them. */
 import type { OsHost } from '../../../simulator/os/types.ts';
 import { packageCatalogue } from './package-catalogue.ts';
 
 export interface InstallPlan {
-  /** Asked for by name, not yet there. */
+  /** Requested and not yet installed. */
   readonly requested: readonly string[];
-  /** Not asked for, but needed by those. */
+  /** Missing dependencies of the requested packages. */
   readonly additional: readonly string[];
-  /** Asked for and already there. */
+  /** Requested and already installed. */
   readonly present: readonly string[];
-  /** In no archive. */
+  /** Not found in any archive. */
   readonly unknown: readonly string[];
 }
 
 export interface RemovalPlan {
   readonly removed: readonly string[];
-  /** In the archive or once known, but not installed. */
+  /** Known but not installed. */
   readonly absent: readonly string[];
   readonly unknown: readonly string[];
 }
 
-/** Version of every package on a host; what comes with Proxmox VE itself is not listed one by one in its state. */
+/**
+ * The version of every installed package, including those bundled with Proxmox VE, which the host's state does not
+ * list.
+ */
 export function installedPackages(os: OsHost): Readonly<Record<string, string>> {
   const bundled = Object.entries(packageCatalogue).flatMap(([name, facts]) =>
     os.pveVersion !== undefined && facts.isPartOfPve ? [[name, facts.version] as const] : [],
@@ -36,7 +39,7 @@ function isKnown(os: OsHost, name: string): boolean {
   return isInstalled(os, name) || Object.hasOwn(packageCatalogue, name);
 }
 
-/** Everything these packages need that is not installed, dependencies before those that need them. */
+/** The given packages and their dependencies that are not installed, dependencies first. */
 function missingDependencies(os: OsHost, names: readonly string[], seen: Set<string>): string[] {
   return names.flatMap((name) => {
     if (seen.has(name) || isInstalled(os, name)) return [];
@@ -59,12 +62,12 @@ export function planInstall(os: OsHost, names: readonly string[]): InstallPlan {
   };
 }
 
-/** The order in which a plan is unpacked: what is needed comes first. */
+/** The order in which to unpack a plan's packages: dependencies first. */
 export function unpackOrder(os: OsHost, plan: InstallPlan): readonly string[] {
   return missingDependencies(os, plan.requested, new Set());
 }
 
-/** Plans `apt remove NAME…`: what needs a removed package goes too. */
+/** Plans `apt remove NAME…`. Packages that depend on a removed one are removed too. */
 export function planRemoval(os: OsHost, names: readonly string[]): RemovalPlan {
   const wanted = [...new Set(names)];
   const removed = new Set(wanted.filter((name) => isInstalled(os, name)));
@@ -81,7 +84,7 @@ export function planRemoval(os: OsHost, names: readonly string[]): RemovalPlan {
   };
 }
 
-/** Libraries of the catalogue that came along with something that is gone, or will be when `removed` is. */
+/** The installed libraries that no package needs once `removed` is gone. */
 export function planAutoremove(os: OsHost, removed: readonly string[] = []): readonly string[] {
   const kept = new Set(Object.keys(os.packages).filter((name) => !removed.includes(name)));
   const unneeded: string[] = [];
@@ -98,7 +101,7 @@ export function planAutoremove(os: OsHost, removed: readonly string[] = []): rea
   return unneeded.sort();
 }
 
-/** Is this package a part of Proxmox VE itself, whose removal would take the product with it? */
+/** Whether removing this package would also remove Proxmox VE. */
 export function isPartOfProduct(os: OsHost, name: string): boolean {
   if (os.pveVersion === undefined || !isInstalled(os, name)) return false;
   const facts = packageCatalogue[name];

@@ -1,4 +1,4 @@
-/** `arc_summary`: the read cache of ZFS in words. */
+/** `arc_summary`: a report on the ZFS read cache (ARC). */
 
 import { release } from '../../../simulator/os/release.ts';
 import { parameterNames, parameterValue } from '../../../simulator/zfs/parameters.ts';

@@ -10,7 +10,7 @@ import { type ArcStatistics, arcStatistics } from './statistics.ts';
 declare module '../../memory.ts' {
   interface MemoryMap {
     arcstat: {
-      /** How many lines it has shown. */
+      /** Number of lines printed so far. */
       rounds: number;
       isPausing: boolean;
       hits: number;
@@ -28,7 +28,7 @@ interface Round {
 
 interface Column {
   readonly width: number;
-  /** A thousand of what it counts in. */
+  /** The factor between unit prefixes. */
   readonly scale: number;
   readonly value: (round: Round) => number;
 }
@@ -48,7 +48,7 @@ function size(name: string): Column {
   return { width: 5, scale: 1024, value: ({ of }) => of(name) };
 }
 
-/** All reads here are asked for, and of data: nothing is read ahead, and no metadata is looked up. */
+/** All simulated reads are demand data reads. Prefetch and metadata reads are always 0. */
 const COLUMNS: Readonly<Record<string, Column>> = {
   read: count(4, reads),
   hits: count(4, ({ hits }) => hits),
@@ -70,7 +70,7 @@ const USUAL = 'time,read,ddread,ddh%,dmread,dmh%,pread,ph%,size,c,avail';
 const TIME_WIDTH = 8;
 const GAP = '  ';
 
-/** ` 1.6G`, ` 680M`: one digit behind the point below 10. */
+/** Formats a value such as ` 1.6G` or ` 680M`, with one decimal below 10. */
 function cell({ width, scale, value }: Column, round: Round): string {
   let number = value(round);
   let unit = 0;

@@ -1,9 +1,9 @@
-/** `/proc/spl/kstat/zfs/arcstats`: the read cache of ZFS in numbers, which `arc_summary` and `arcstat` read too. */
+/** `/proc/spl/kstat/zfs/arcstats`: the statistics of the ZFS read cache, also used by `arc_summary` and `arcstat`. */
 import type { World } from '../../../simulator/cluster.ts';
 import type { ArcView } from '../../../simulator/zfs/arc.ts';
 import { arcOf } from '../processes/memory.ts';
 
-/** In the order of OpenZFS 2.3. What the simulation has no word for is 0. */
+/** In the order of OpenZFS 2.3. Counters that are not simulated are 0. */
 const NAMES = `hits iohits misses
 demand_data_hits demand_data_iohits demand_data_misses
 demand_metadata_hits demand_metadata_iohits demand_metadata_misses
@@ -36,9 +36,9 @@ predictive_prefetch demand_hit_predictive_prefetch demand_iohit_predictive_prefe
 prescient_prefetch demand_hit_prescient_prefetch demand_iohit_prescient_prefetch
 arc_need_free arc_sys_free arc_raw_size cached_only_in_progress abd_chunk_waste_size`.split(/\s+/);
 
-/** How the cache would like to share its room, in parts of 2³²: so it begins. */
+/** The fixed-point scale of the ARC's balance targets (`meta`, `pd`, `pm`), which keep their initial values. */
 const WHOLE = 2 ** 32;
-/** Of one line in the kernel's table. */
+/** Size of one kstat entry. */
 const ENTRY_BYTES = 272;
 
 function accesses({ accesses: { recent, frequent, misses } }: ArcView): Record<string, number> {
@@ -76,7 +76,7 @@ function limits(view: ArcView): Record<string, number> {
 
 export type ArcStatistics = (name: string) => number;
 
-/** Each number by its name; undefined where there is no ZFS. */
+/** Returns a lookup of statistics by name; undefined on a host without ZFS. */
 export function arcStatistics(world: World, host: string): ArcStatistics | undefined {
   const view = arcOf(world, host);
   if (!view) return undefined;

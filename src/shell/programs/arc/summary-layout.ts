@@ -1,4 +1,4 @@
-/** How `arc_summary` sets its lines: a name at the left, one or two values at the right margin. */
+/** Line layout of `arc_summary`: a label on the left and one or two right-aligned values. */
 import type { ArcStatistics } from './statistics.ts';
 
 export const WIDTH = 72;
@@ -30,9 +30,10 @@ export function line(text: string, value: string, share?: string): string {
   return `${text}${' '.repeat(Math.max(0, WIDTH - text.length - values.length))}${values}\n`;
 }
 
-/** Lines of one paragraph below its heading; each names a number of the kernel's table. */
+/** The lines of one paragraph, each with a label and the name of a statistic. */
 export type Rows = readonly (readonly [label: string, name: string])[];
 
+/** Formats rows with each value and its percentage of `whole`. */
 export function shares(
   rows: Rows,
   of: ArcStatistics,
@@ -44,6 +45,7 @@ export function shares(
     .join('');
 }
 
+/** Formats rows with their values only. */
 export function plain(rows: Rows, of: ArcStatistics, text: (value: number) => string): string {
   return rows.map(([label, name]) => line(`${INDENT}${label}:`, text(of(name)))).join('');
 }

@@ -36,7 +36,7 @@ const TYPES: Rows = [
   ['Metadata size', 'metadata_size'],
 ];
 
-/** One list of the cache, for data or metadata, with the share of the room that it is meant to have. */
+/** The lines for data or metadata in the MFU or MRU list, including the target share. */
 function listText(of: ArcStatistics, list: 'MFU' | 'MRU', kind: 'data' | 'metadata', whole: number): string {
   const [name, all] = [list.toLowerCase(), 2 ** 32];
   const recent = of(kind === 'data' ? 'pd' : 'pm') / all;

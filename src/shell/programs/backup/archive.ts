@@ -1,4 +1,4 @@
-/** Archives as `qmrestore` and `pct restore` are told of them. */
+/** Backup archive handling shared by `qmrestore` and `pct restore`. */
 import { type Backup, readBackup } from '../../../simulator/guests/backup.ts';
 import { clusterGuests, type GuestConfig } from '../../../simulator/guests/config.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
@@ -15,7 +15,10 @@ export interface Archive {
   readonly backup: Backup;
 }
 
-/** The backup in a file, named by its path or as `local:backup/…`. @throws Failure when there is none of this kind */
+/**
+ * Opens a backup by path or volume ID (`local:backup/…`).
+ * @throws Failure if it is missing or for another guest type
+ */
 export function openArchive(process: Process, { type }: GuestKind, name: string): Archive {
   const { ctx, host } = process;
   const isVolume = /^[a-z][\w.-]*:/i.test(name);
@@ -30,7 +33,10 @@ export function openArchive(process: Process, { type }: GuestKind, name: string)
     : fail(`ERROR: couldn't determine archive info from '${name}'`);
 }
 
-/** Is there a guest of this number, which will be written over? @throws Failure when it must not be, or lies elsewhere */
+/**
+ * Whether the restore overwrites an existing guest.
+ * @throws Failure if the VMID is taken and the restore is not forced, or that guest has another node or type
+ */
 export function isWrittenOver(
   { ctx, host }: Process,
   { noun, type }: GuestKind,
@@ -44,7 +50,7 @@ export function isWrittenOver(
   return fail(`unable to restore ${noun} ${vmid} - ${other} ${vmid} already exists on node '${taken.node}'`);
 }
 
-/** The settings of a backup without what belonged to the guest then; `isUnique`: its cards get other addresses. */
+/** The backup's configuration without lock, parent snapshot and unused disks. `isUnique` assigns new MAC addresses. */
 export function restoredSettings({ ctx, host }: Process, { config }: Backup, isUnique: boolean): GuestConfig {
   const { lock: _, parent: _parent, ...kept } = config;
   const settings = Object.entries(kept)

@@ -1,4 +1,4 @@
-/** `vzdump` of a container: `tar` packs its files, from a snapshot where its storage can have one. */
+/** `vzdump` of a container: archives its files with `tar`, from a snapshot if the storage supports one. */
 
 import { type SavedVolume, saveVolume } from '../../../simulator/guests/backup.ts';
 import { archiveBytes } from '../../../simulator/guests/container-disk.ts';
@@ -13,10 +13,10 @@ import { type BackupJob, includedDisks, type Mode, rootFirst, sayMode } from './
 
 const MIB = 2 ** 20;
 const SECOND_MS = 1000;
-/** What `rsync` and `tar` get through, in bytes per second. */
+/** Throughput of `rsync` and `tar`, in bytes per second. */
 const RATE = 200 * MIB;
 const SNAPSHOT = 'vzdump';
-/** How long the container may take to end. Seconds. */
+/** Shutdown timeout in seconds. */
 const SHUTDOWN_S = 600;
 
 type Steps<T> = Generator<Wait, T, Resume>;
@@ -37,7 +37,7 @@ function describe(job: BackupJob): void {
   }
 }
 
-/** Takes a snapshot of all volumes; false when one of them can have none. */
+/** Snapshots all volumes or none. Returns false if one does not support snapshots. */
 function takeSnapshots({ worker: { ctx, host } }: BackupJob, volumes: readonly VolumeId[]): boolean {
   const taken = volumes.filter((volume) => snapshotVolume(ctx, host, volume, SNAPSHOT).ok);
   if (taken.length === volumes.length) return true;
@@ -45,7 +45,10 @@ function takeSnapshots({ worker: { ctx, host } }: BackupJob, volumes: readonly V
   return false;
 }
 
-/** The volumes as they are now, or at the snapshot. @throws Failure */
+/**
+ * Copies the volumes' current content, or that of `snapshot`.
+ * @throws Failure
+ */
 function copyFiles(job: BackupJob, snapshot?: string): readonly SavedVolume[] {
   const { ctx, host } = job.worker;
   return includedDisks(job).map(
@@ -61,7 +64,7 @@ function secondsFor(bytes: number): number {
   return Math.ceil(bytes / RATE);
 }
 
-/** Copies the files while the container runs, and once more what has changed since while it stands still. */
+/** Suspend mode: copies the files while the container runs, then the changes while it is suspended. */
 function* synchronise(job: BackupJob): Steps<readonly SavedVolume[]> {
   const { worker, vmid, archive, say } = job;
   const pid = runningGuest(worker.ctx.world, worker.host, vmid)?.pid ?? 0;
@@ -123,7 +126,10 @@ function removeOldSnapshots({ worker: { ctx, host }, say }: BackupJob, volumes: 
   for (const volume of old) deleteVolumeSnapshot(ctx, host, volume, SNAPSHOT);
 }
 
-/** Makes the backup of a container; gives what is in it. @throws Failure */
+/**
+ * Backs up a container and returns the saved volumes.
+ * @throws Failure
+ */
 export function* backUpContainer(job: BackupJob): Steps<readonly SavedVolume[]> {
   const { say } = job;
   let mode: Mode = job.mode;

@@ -1,4 +1,4 @@
-/** The backup of one guest: what `vzdump` does and says for each. */
+/** The steps and log output of `vzdump` for one guest. */
 
 import { type Backup, backupBytes, type SavedVolume, writeBackup } from '../../../simulator/guests/backup.ts';
 import { clusterGuests, guestText } from '../../../simulator/guests/config.ts';
@@ -19,16 +19,16 @@ import type { BackupJob, Mode } from './job.ts';
 import { markBackups, type Retention, retentionText } from './retention.ts';
 import { backUpVm } from './vm.ts';
 
-/** What is wished for all guests of a call. */
+/** Options shared by all guests of a `vzdump` run. */
 export interface Order {
   readonly mode: Mode;
   /** Where the archives go. */
   readonly directory: string;
   readonly ending: string;
   readonly storage: Storage;
-  /** How many are kept; absent: all of them. */
+  /** The retention policy; absent to keep all backups. */
   readonly retention?: Retention;
-  /** Do older ones go when there are more? */
+  /** Whether to prune backups beyond the retention policy. */
   readonly isRemoving: boolean;
   readonly isKilled: BackupJob['isKilled'];
 }
@@ -48,7 +48,7 @@ function moment({ ctx, host }: Process): string {
   return `${dateText(time)} ${clockText(time)}`;
 }
 
-/** `2026_11_22-07_00_12`, as names of files have it. */
+/** The timestamp in file names, such as `2026_11_22-07_00_12`. */
 function stampOf(startedAt: string): string {
   return startedAt.replaceAll(/[-:]/g, '_').replace(' ', '-');
 }
@@ -59,7 +59,10 @@ function store({ ctx, host }: Process, path: string, backup: Backup): void {
   if (!stored.ok) fail(`job failed with err -${errorNumber(stored.errno)} - ${strerror(stored.errno)}`);
 }
 
-/** What is done with one guest that is here; `name`: path of its files without their endings. @throws Failure */
+/**
+ * Locks, archives and unlocks a local guest, then prunes. `name` is the archive's path without extension.
+ * @throws Failure
+ */
 function* backUp(
   worker: Process,
   kind: GuestKind,
@@ -91,7 +94,7 @@ function* backUp(
   return 0;
 }
 
-/** @throws Failure when this guest must not be backed up like this */
+/** @throws Failure if stop mode conflicts with HA, or the backup limit is reached */
 function requireAllowed(worker: Process, kind: GuestKind, vmid: string, order: Order): void {
   const { mode, storage, retention, isRemoving } = order;
   if (mode === 'stop' && isKeptRunning(worker, kind, vmid)) {
@@ -107,7 +110,7 @@ function requireAllowed(worker: Process, kind: GuestKind, vmid: string, order: O
   );
 }
 
-/** Backs up one guest, with its own log file beside the archive. Gives 1 when it failed. */
+/** Backs up one guest and writes a log file next to the archive. Returns 1 on failure. */
 export function* backUpGuest(worker: Process, vmid: string, order: Order): Run {
   const { ctx, host } = worker;
   const guest = clusterGuests(ctx.world, host).find((other) => other.vmid === vmid);
@@ -141,7 +144,7 @@ export function* backUpGuest(worker: Process, vmid: string, order: Order): Run {
   }
 }
 
-/** Lets older backups of a guest go. */
+/** Removes the guest's backups that the retention policy does not keep. */
 function prune(worker: Process, vmid: string, order: Order, say: BackupJob['say']): void {
   const { storage, retention, isRemoving } = order;
   if (retention === undefined || !isRemoving) return;

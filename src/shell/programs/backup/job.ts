@@ -1,4 +1,4 @@
-/** What `vzdump` knows of the guest that it is at. */
+/** The state of one guest's backup, and helpers shared by VMs and containers. */
 import type { GuestText } from '../../../simulator/guests/config-text.ts';
 import { attachedDisks, type GuestDisk } from '../../../simulator/guests/disks.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
@@ -26,14 +26,14 @@ export function rootFirst(disks: readonly GuestDisk[]): readonly GuestDisk[] {
   return disks.toSorted((a, b) => Number(b.key === 'rootfs') - Number(a.key === 'rootfs'));
 }
 
-/** Disks that come into the backup: containers say so of each mount point, VMs of those that do not. */
+/** The disks to back up. Container mount points opt in with `backup=1`; other disks opt out with `backup=0`. */
 export function includedDisks({ kind, text }: Pick<BackupJob, 'kind' | 'text'>): readonly GuestDisk[] {
   return rootFirst(attachedDisks(text.config)).filter(({ key, options }) =>
     kind.type === 'lxc' && key !== 'rootfs' ? options.backup === '1' : options.backup !== '0',
   );
 }
 
-/** How it is done, which is only now certain. */
+/** Logs the mode actually used, after any fallback. */
 export function sayMode({ say }: BackupJob, mode: Mode): void {
   say(`backup mode: ${mode}`);
   say('ionice priority: 7');

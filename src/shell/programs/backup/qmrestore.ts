@@ -1,4 +1,4 @@
-/** `qmrestore`: a VM from a backup. */
+/** `qmrestore`: restores a VM from a backup. */
 
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';

@@ -1,9 +1,9 @@
-/** Which backups are kept, and which have had their time. */
+/** Backup retention (`prune-backups`): parses the policy and selects the backups to keep. */
 import type { Storage, VolumeId } from '../../../simulator/storage/types.ts';
 import { volumesOf } from '../../../simulator/storage/volumes.ts';
 import type { Process } from '../../types.ts';
 
-/** `{ 'keep-last': 3 }`; nothing above 0: all are kept. */
+/** For example `{ 'keep-last': 3 }`. If no count is above 0, all backups are kept. */
 export type Retention = Readonly<Record<string, number>>;
 
 const DAY_MS = 86_400_000;
@@ -14,7 +14,7 @@ function weekOf(stamp: string): string {
   return String(Math.floor((Date.UTC(year, month - 1, day) / DAY_MS + 3) / 7));
 }
 
-/** What time span a backup belongs to, of the moment in its name (`2026_11_22-07_00_12`). The shortest come first. */
+/** Maps a backup's timestamp (`2026_11_22-07_00_12`) to its period under each rule, shortest period first. */
 const SPANS = {
   'keep-last': (stamp: string) => stamp,
   'keep-hourly': (stamp: string) => stamp.slice(0, 13),
@@ -44,7 +44,7 @@ export function retentionText(retention: Retention): string {
     .join(', ');
 }
 
-/** What is wrong with it, in the tools' words; undefined when it is fine. */
+/** Returns Proxmox VE's error message for an invalid policy; undefined for a valid one. */
 export function refuseRetention(text: string): string | undefined {
   const pairs = pairsOf(text);
   if (pairs.some(([, count]) => count === ''))
@@ -75,7 +75,7 @@ export interface MarkedBackup {
   readonly isKept: boolean;
 }
 
-/** The stamps that stay of one guest's. Each span looks at what the shorter ones left, from the newest back. */
+/** Selects the timestamps to keep for one guest. Each rule considers what earlier rules left, newest first. */
 function keptStamps(stamps: readonly string[], retention: Retention): ReadonlySet<string> {
   if (keepsAll(retention)) return new Set(stamps);
   const kept = new Set<string>();
@@ -98,7 +98,7 @@ function keptStamps(stamps: readonly string[], retention: Retention): ReadonlySe
   return kept;
 }
 
-/** The backups on a storage, by guest and from the oldest on. */
+/** Lists a storage's backups by guest, oldest first, each marked as kept or not. */
 export function markBackups(
   { ctx, host }: Pick<Process, 'ctx' | 'host'>,
   storage: Storage,

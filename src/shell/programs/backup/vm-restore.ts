@@ -1,4 +1,4 @@
-/** How a VM comes out of an archive (PVE::QemuServer, vma). */
+/** Restores a VM from an archive (PVE::QemuServer, vma). */
 import { dataBytes, type SavedVolume } from '../../../simulator/guests/backup.ts';
 import { cloudInitDrive } from '../../../simulator/guests/cloud-init.ts';
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
@@ -27,11 +27,11 @@ import { rescan } from '../qm/rescan.ts';
 import { type Archive, restoredSettings } from './archive.ts';
 
 const SECOND_MS = 1000;
-/** Bytes in a second: what is written, and zeros that are only read. */
+/** Bytes per second for writing data, and for skipping zeros. */
 const WRITE_RATE = 200 * 2 ** 20;
 const ZERO_RATE = 4 * 2 ** 30;
 
-/** What `vma extract` says of an archive before it begins. */
+/** Prints the archive header as `vma extract` does. */
 function describe(worker: Process, { path, backup }: Archive): void {
   const { ctx, host, out } = worker;
   const os = ctx.world.os[host];
@@ -60,14 +60,17 @@ function makeVolume(worker: Process, vmid: string, disk: SavedVolume, storage: s
   return made.value;
 }
 
-/** @throws Failure when there is no room for it */
+/**
+ * Writes a disk's content.
+ * @throws Failure if there is not enough space
+ */
 function fillVolume({ ctx, host }: Process, id: VolumeId, { content }: SavedVolume): void {
   const found = findGuestDisk(ctx.world, host, id);
   if (!found.ok || !found.value.plugin.write(ctx, host, found.value.volume, 0, content))
     fail('vma_reader_restore: write error - No space left on device');
 }
 
-/** Says how far it is, for each percent. */
+/** Waits for the duration of the extraction and prints progress for each percent. */
 function* extract({ out }: Process, { backup }: Archive, limit: number): Generator<Wait, void, Resume> {
   const total = backup.volumes.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
   const data = backup.volumes.reduce((sum, { content }) => sum + dataBytes(content), 0);
@@ -84,7 +87,10 @@ function* extract({ out }: Process, { backup }: Archive, limit: number): Generat
   if (data > 0) out('space reduction due to 4K zero blocks 0%\n');
 }
 
-/** Makes room for the disks that come back. Others of the VM stay, without snapshots. @throws Failure when it runs */
+/**
+ * Frees the disks that the backup replaces. The VM's other disks stay but lose their snapshots.
+ * @throws Failure if the VM is running
+ */
 function clearOld(worker: Process, vmid: string, { backup }: Archive): void {
   const { ctx, host } = worker;
   if (isRunning(worker, vmid)) fail(`unable to restore VM ${vmid} - vm is running`);
@@ -96,7 +102,7 @@ function clearOld(worker: Process, vmid: string, { backup }: Archive): void {
   }
 }
 
-/** Disks that are not in the backup are only noted in the settings. */
+/** Moves disks that were excluded from the backup into the VM's description. */
 function withNotedDisks(settings: GuestConfig): GuestConfig {
   const left = attachedDisks(settings).filter(({ options }) => options.backup === '0');
   if (left.length === 0) return settings;
@@ -105,7 +111,7 @@ function withNotedDisks(settings: GuestConfig): GuestConfig {
   return { ...Object.fromEntries(kept), description: `${settings.description ?? ''}${notes}` };
 }
 
-/** What a restore leaves that did not get to its end: a VM without disks, also of one that it was to write over. */
+/** Cleans up a failed restore. It leaves a VM without disks, even when overwriting an existing one. */
 function abandon(worker: Process, vmid: string, made: readonly VolumeId[]): void {
   const { ctx, host, out } = worker;
   if (ctx.world.os[host]?.boot !== 'up') return;
@@ -116,7 +122,7 @@ function abandon(worker: Process, vmid: string, made: readonly VolumeId[]): void
   writeText(worker, VM, vmid, { config: { memory: '128' }, snapshots: {} });
 }
 
-/** Makes the disks of a VM anew and fills them. Gives its settings for them; what it began is gone when it fails. */
+/** Allocates and fills the disks, and returns their config entries. Removes them again on failure. */
 function* restoreDisks(
   worker: Process,
   archive: Archive,
@@ -145,7 +151,7 @@ function* restoreDisks(
   return Object.fromEntries(settings);
 }
 
-/** The settings of the backup; a VM that is to be another than the saved one gets ids of its own. */
+/** The restored configuration with new IDs. The SMBIOS UUID is kept unless `isUnique` is set. */
 function settingsOf(
   worker: Process,
   { backup }: Archive,
@@ -158,7 +164,7 @@ function settingsOf(
   return isUnique || smbios1 === undefined ? renewed : { ...renewed, smbios1 };
 }
 
-/** The drive for cloud-init is made when the VM starts, under its own number. */
+/** Renames the cloud-init drive for the new VMID. The drive itself is created when the VM starts. */
 function withOwnDrive(config: GuestConfig, vmid: string): GuestConfig {
   const drive = cloudInitDrive(config);
   if (drive === undefined) return config;
@@ -166,7 +172,10 @@ function withOwnDrive(config: GuestConfig, vmid: string): GuestConfig {
   return { ...config, [drive.key]: writeDisk({ ...drive, volume }) };
 }
 
-/** Makes a VM of an archive; `isOver`: in place of the one that has its number. @throws Failure */
+/**
+ * Restores a VM. `isOverwriting` replaces the existing VM with that VMID.
+ * @throws Failure
+ */
 export function* restoreVm(worker: Process, archive: Archive, { text }: Parameters, isOver: boolean): Run {
   const { vmid = '', unique, start } = text;
   if (isOver) clearOld(worker, vmid, archive);

@@ -11,13 +11,13 @@ import type { Resume, Wait } from '../../types.ts';
 import { shutDownHere, startHere } from '../guest/running.ts';
 import { type BackupJob, includedDisks, sayMode } from './job.ts';
 
-/** Bytes in a second: what an archive takes, and zeros that are only read. */
+/** Bytes per second for archiving data, and for skipping zeros. */
 const WRITE_RATE = 200 * 2 ** 20;
 const ZERO_RATE = 4 * 2 ** 30;
 const SECOND_MS = 1000;
-/** How often it tells how far it is. */
+/** Interval between progress lines. */
 const TELL_S = 3;
-/** How long the VM may take to end. Seconds. */
+/** Shutdown timeout in seconds. */
 const SHUTDOWN_S = 600;
 
 function describe({ text: { config }, vmid, say }: BackupJob): void {
@@ -33,7 +33,7 @@ function speed(bytes: number, seconds: number): string {
   return bytes === 0 ? '0 B/s' : `${bytesText(bytes / seconds, 1)}/s`;
 }
 
-/** Goes through the disks and tells how far it is. */
+/** Waits for the duration of the copy and logs its progress. */
 function* transfer({ say }: BackupJob, volumes: readonly SavedVolume[]): Generator<Wait, void, Resume> {
   const total = volumes.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
   const data = volumes.reduce((sum, { content }) => sum + dataBytes(content), 0);
@@ -61,7 +61,7 @@ function copyDisks(job: BackupJob): readonly SavedVolume[] {
   );
 }
 
-/** What is done with a running VM before its disks are copied, so that they are in order. */
+/** Stops, suspends or freezes a running VM so that its disks are consistent. */
 function* settle({ worker, vmid, mode, say, text }: BackupJob): Generator<Wait, void, Resume> {
   const { ctx, host } = worker;
   if (mode === 'stop') {
@@ -76,7 +76,10 @@ function* settle({ worker, vmid, mode, say, text }: BackupJob): Generator<Wait, 
   }
 }
 
-/** Makes the backup of a VM; gives what is in it. @throws Failure */
+/**
+ * Backs up a VM and returns the saved volumes.
+ * @throws Failure
+ */
 export function* backUpVm(job: BackupJob): Generator<Wait, readonly SavedVolume[], Resume> {
   const { worker, kind, vmid, mode, isRunning, archive, say } = job;
   const { ctx, host } = worker;

@@ -28,14 +28,17 @@ const ENDINGS: Readonly<Record<string, string>> = {
   zstd: '.zst',
 };
 
-/** The storage of archives. @throws Failure when it takes none */
+/**
+ * Looks up the target storage.
+ * @throws Failure if it cannot hold backups
+ */
 function dumpStorage(process: Process, id: string): Storage {
   const storage = requireStorage(process, id);
   if (!storage.content.includes('backup')) fail(`can't use storage '${id}' for backups - wrong content type`);
   return storage.type === 'dir' ? storage : fail(`backups on storage '${id}': not simulated yet`);
 }
 
-/** What is to be kept: as typed, or as the storage has it. Undefined when that is all. */
+/** The retention policy from the command line, or else the storage; undefined to keep everything. */
 function retentionOf({ text }: Parameters, { properties }: Storage): Retention | undefined {
   const retention = readRetention(text['prune-backups'] ?? properties['prune-backups'] ?? 'keep-all=1');
   return keepsAll(retention) ? undefined : retention;
@@ -56,7 +59,7 @@ function orderOf(worker: Process, parameters: Parameters, isKilled: Order['isKil
   };
 }
 
-/** Guests of this node, and those that were asked for and are on another. */
+/** The selected guests, split into those on this node and those on others. */
 interface Wanted {
   readonly here: readonly string[];
   readonly elsewhere: readonly string[];

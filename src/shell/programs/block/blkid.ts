@@ -1,4 +1,4 @@
-/** `blkid`: what lies on block devices (util-linux 2.41). */
+/** `blkid`: prints the type, label and UUID of block devices (util-linux 2.41). */
 import { hasReadableTable } from '../../../simulator/os/disks/partition-tables.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { type BlockNode, blockNode, blockNodes, withChildren } from '../../block-devices/nodes.ts';
@@ -8,7 +8,7 @@ import { declareOptions, noteIgnored, type Options, parseOptions } from '../opti
 import { MISSING } from './missing-options.ts';
 
 const OPTIONS = declareOptions(...['-s=', '-o=', '-t=', '-L=', '-U=', '-p', '-c=', '-g', '-k', '-l', '-n=']);
-/** Nothing was found. */
+/** Exit code when no device matches. */
 const NOTHING = 2;
 
 type Tag = readonly [name: string, value: string];

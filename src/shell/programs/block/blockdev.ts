@@ -1,4 +1,4 @@
-/** `blockdev`: asks the kernel about block devices, and tells it things (util-linux 2.41). */
+/** `blockdev`: queries block devices and rereads partition tables (util-linux 2.41). */
 import { SECTOR } from '../../../simulator/os/disks/block-devices.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { type BlockNode, blockNode, blockNodes, withChildren } from '../../block-devices/nodes.ts';
@@ -12,7 +12,7 @@ import { MISSING } from './missing-options.ts';
 /** Sectors that are read ahead, and bytes of a block of the page cache. */
 const [READ_AHEAD, BLOCK] = [256, 4096] as const;
 
-/** What can be asked, by option. */
+/** The value that each query option prints. */
 const QUESTIONS: Readonly<Record<string, (node: BlockNode) => number>> = {
   '--getsz': ({ sizeBytes }) => Math.floor(sizeBytes / SECTOR),
   '--getsize': ({ sizeBytes }) => Math.floor(sizeBytes / SECTOR),

@@ -3,7 +3,7 @@
 export interface Column {
   readonly name: string;
   readonly isRight?: boolean;
-  /** It is never narrower. */
+  /** Minimum width in characters. */
   readonly leastWidth?: number;
 }
 
@@ -22,7 +22,7 @@ export interface TableStyle {
 export const UTF8_TREE = { branch: '├─', last: '└─', through: '│ ' } as const;
 export const ASCII_TREE = { branch: '|-', last: '`-', through: '| ' } as const;
 
-/** The rows below each other; `ahead` of the branches stands what goes through from above. */
+/** Flattens a tree to lines. `prefix` holds the vertical guides of the ancestors. */
 function flattened(
   rows: readonly Row[],
   tree: TableStyle['tree'],
@@ -41,7 +41,7 @@ function linesOf(rows: readonly Row[], { tree }: TableStyle): readonly (readonly
   return rows.flatMap(({ cells, children = [] }) => [cells, ...flattened(children, tree, '')]);
 }
 
-/** All rows with columns as wide as what is in them; the last one is not filled up unless it is set right. */
+/** Formats the rows with columns sized to their content. The last column is padded only if right-aligned. */
 export function columnsTable(columns: readonly Column[], rows: readonly Row[], style: TableStyle): string {
   const lines = [...(style.hasHeadings ? [columns.map(({ name }) => name)] : []), ...linesOf(rows, style)];
   const widths = columns.map(({ leastWidth = 0 }, at) =>

@@ -1,4 +1,4 @@
-/** What dd reads from. */
+/** Opens the input of `dd`. */
 import { byteLength, randomContent, sliceContent, zeroContent } from '../../../simulator/os/files/content.ts';
 import type { FileResult } from '../../../simulator/os/types.ts';
 import { deviceSource, type Source, upTo } from '../../block-devices/content.ts';
@@ -8,7 +8,7 @@ import type { Process } from '../../types.ts';
 const ZEROS = ['/dev/zero', '/dev/full'];
 const RANDOM = ['/dev/urandom', '/dev/random'];
 
-/** `seed`: what this run reads from /dev/urandom. */
+/** `seed` determines the bytes that this run reads from /dev/urandom. */
 export function openSource(process: Process, path: string, seed: number): FileResult<Source> {
   const endless = Number.POSITIVE_INFINITY;
   if (ZEROS.includes(path)) return { ok: true, value: upTo(endless, (from, to) => zeroContent(to - from)) };

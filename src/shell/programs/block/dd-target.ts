@@ -1,4 +1,4 @@
-/** What dd writes to. */
+/** Opens the output of `dd`. */
 import { blockDevice, tellOverwritten } from '../../../simulator/os/disks/block-devices.ts';
 import { byteLength, sliceContent } from '../../../simulator/os/files/content.ts';
 import { join, parentOf } from '../../../simulator/os/files/paths.ts';
@@ -8,7 +8,7 @@ import { deviceTarget, type Target } from '../../block-devices/target.ts';
 import { realPath, resizeFile, statFile, writeFile, writeFileAt } from '../../files.ts';
 import type { Process } from '../../types.ts';
 
-/** A file; one that is a member of a pool tells what lives on it. `keepsFrom`: bytes that stay in front when it is opened. */
+/** Opens a regular file, truncated to `keepsFrom` bytes if given. Writes to a pool's file vdev are reported to ZFS. */
 function fileTarget(process: Process, typed: string, keepsFrom: number | undefined): FileResult<Target> {
   const found = realPath(process, typed);
   if (!found.ok) return found;
@@ -34,7 +34,7 @@ function writeAt(process: Process, path: string, at: number, part: string): Writ
   return { bytes: length };
 }
 
-/** Opens it; without `notrunc` a file is cut off where dd begins to write. */
+/** Opens a device or file. Without `notrunc`, a file is truncated at the seek position. */
 export function openTarget(
   process: Process,
   path: string,

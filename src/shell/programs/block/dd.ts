@@ -13,14 +13,14 @@ import { openTarget } from './dd-target.ts';
 
 declare module '../../memory.ts' {
   interface MemoryMap {
-    /** How far it is. `seed`: of what it reads from /dev/urandom. */
+    /** Progress of the copy. `seed` determines the bytes read from /dev/urandom. */
     dd: { seed: number; startMs: number; done: number; bytes: number; partIn: number; isOpened: boolean };
   }
 }
 
-/** Bytes a second through a pipe of the kernel: what is copied takes time. */
+/** Simulated copy speed, that of a kernel pipe. */
 const BYTES_PER_SECOND = 400_000_000;
-/** A long run is done in so many steps, so that millions of blocks do not become millions of steps. */
+/** A long copy is batched into about this many steps, rather than one per block. */
 const STEPS = 1024;
 
 const MOST_SEED = 0x7fffffff;

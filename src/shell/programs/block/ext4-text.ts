@@ -1,4 +1,4 @@
-/** What the tools for ext4 say (e2fsprogs 1.47.2). */
+/** Output of the ext4 tools (e2fsprogs 1.47.2). */
 import { ext4Space } from '../../../simulator/os/disks/disk-file-systems.ts';
 import { ext4Geometry, superblockBackups } from '../../../simulator/os/disks/ext4.ts';
 import type { FileNode } from '../../../simulator/os/types.ts';
@@ -21,7 +21,7 @@ function wrappedNumbers(numbers: readonly number[]): string {
     .join('');
 }
 
-/** What mke2fs tells of a new file system on a device of this size: what one needs to repair it. */
+/** The summary that mke2fs prints for a new file system, including the superblock backups needed for repair. */
 export function newFileSystemText(deviceBytes: number, uuid: string): string {
   const geometry = ext4Geometry(deviceBytes);
   const { blockBytes, blocks, inodes } = geometry;
@@ -33,10 +33,10 @@ export function newFileSystemText(deviceBytes: number, uuid: string): string {
   ].join('');
 }
 
-/** The first ones belong to the file system: its root and `lost+found` are among them. */
+/** Reserved inodes. Two of them are files: the root directory and `lost+found`. */
 const OWN_INODES = 11;
 const OWN_FILES = 2;
-/** Descriptors of groups in a block. */
+/** Group descriptors per block. */
 const DESCRIPTORS = 64;
 
 function amounts(deviceBytes: number, nodes: readonly FileNode[]) {
@@ -45,13 +45,13 @@ function amounts(deviceBytes: number, nodes: readonly FileNode[]) {
   return { files: `${OWN_INODES + nodes.length - OWN_FILES}/${inodes}`, blocks: `${usedBlocks}/${blocks}` };
 }
 
-/** What `e2fsck` says of a file system that was unmounted as it should be, and which it therefore does not check. */
+/** Output of `e2fsck` for a cleanly unmounted file system, which it does not check. */
 export function cleanText(path: string, deviceBytes: number, nodes: readonly FileNode[]): string {
   const { files, blocks } = amounts(deviceBytes, nodes);
   return `${path}: clean, ${files} files, ${blocks} blocks\n`;
 }
 
-/** What `e2fsck -f` says of a file system on a device of this size with these files, that has nothing wrong. */
+/** Output of `e2fsck -f` for a file system without errors. */
 export function soundFileSystemText(path: string, deviceBytes: number, nodes: readonly FileNode[]): string {
   const { files, blocks } = amounts(deviceBytes, nodes);
   return [
@@ -65,7 +65,7 @@ export function soundFileSystemText(path: string, deviceBytes: number, nodes: re
   ].join('\n');
 }
 
-/** What `resize2fs` says that lets a file system fill its device again; `target` is where that is mounted. */
+/** Output of `resize2fs` when it grows a file system to fill its device. `target` is the mount point, if mounted. */
 export function grownFileSystemText(
   device: string,
   { before, after }: { readonly before: number; readonly after: number },

@@ -20,7 +20,7 @@ const COLUMNS = [
   { name: 'Type' },
 ];
 
-/** Letters of a model's name that the kernel keeps, blanks at the end included. */
+/** Length of the model name in the kernel, including trailing spaces. */
 const MODEL_LETTERS = { nvme: 40, scsi: 16 } as const;
 
 function modelLine({ disk, type }: BlockNode): string {
@@ -64,7 +64,7 @@ function diskText(node: BlockNode): string {
   return geometryText(node) + (node.disk && table ? tableText(node.disk, table) : '');
 }
 
-/** Everything but partitions; volumes come behind the disks. */
+/** All devices except partitions, with disks before volumes. */
 function allNodes({ ctx, host }: Process): readonly BlockNode[] {
   const nodes = withChildren(blockNodes(ctx.world, host)).filter(({ type }) => type !== 'part');
   const rank = ({ disk, type }: BlockNode) => (disk ? 0 : type === 'lvm' ? 1 : 2);

@@ -17,7 +17,7 @@ export function unitSize(bytes: number): string {
   return tenths === 0 ? `${whole}${UNITS[exponent]}` : `${whole}.${tenths}${UNITS[exponent]}`;
 }
 
-/** With at most two digits and the whole unit: `119.24 GiB`, `8 GiB`. */
+/** Formats with up to two decimals and the full unit: `119.24 GiB`, `8 GiB`. */
 export function longSize(bytes: number): string {
   const exponent = exponentOf(bytes);
   const unit = 1024 ** exponent;

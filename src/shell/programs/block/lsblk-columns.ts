@@ -1,16 +1,16 @@
-/** The columns of lsblk (util-linux 2.41): what each shows of a device. */
+/** Column definitions of `lsblk` (util-linux 2.41). */
 import type { Disk, PartitionTable } from '../../../simulator/hardware/types.ts';
 import { hasReadableTable } from '../../../simulator/os/disks/partition-tables.ts';
 import type { BlockNode } from '../../block-devices/nodes.ts';
 import { unitSize } from './human-size.ts';
 import { partitionType } from './partition-type-table.ts';
 
-/** A cell as JSON has it: a list of lines, a number, a truth, or a text; null for nothing. */
+/** A cell's JSON value: a string, number, boolean or list of lines; null if empty. */
 export type Cell = string | number | boolean | null | readonly (string | null)[];
 
 export interface LsblkColumn {
   readonly isRight?: boolean;
-  /** The column is never narrower. */
+  /** Minimum width in characters. */
   readonly leastWidth?: number;
   readonly value: (node: BlockNode, style: CellStyle) => Cell;
 }
@@ -46,7 +46,7 @@ function truth(value: (node: BlockNode) => boolean): LsblkColumn {
   return { isRight: true, value };
 }
 
-/** The partition table, if there is one to make something of. */
+/** The partition table, if it is readable. */
 function tableOf(disk: Disk | undefined): PartitionTable | undefined {
   return disk && hasReadableTable(disk) ? disk.table : undefined;
 }
@@ -57,7 +57,7 @@ function usedShare({ space }: BlockNode): string | null {
   return `${Math.round((usedBytes * 100) / Math.max(1, usedBytes + freeBytes))}%`;
 }
 
-/** How the disk is attached, by its name. */
+/** The disk's transport, inferred from its name. */
 function transport({ disk, type }: BlockNode): string | undefined {
   if (!disk || type !== 'disk') return undefined;
   return disk.device.startsWith('nvme') ? 'nvme' : disk.byId.startsWith('ata-') ? 'sata' : undefined;
@@ -113,7 +113,7 @@ export const LSBLK_COLUMNS: Readonly<Record<string, LsblkColumn>> = {
   MODE: text(() => 'brw-rw----'),
 };
 
-/** Lists of columns that options stand for. */
+/** The default columns, and those selected by `--fs`, `--perms` and `--scsi`. */
 export const LSBLK_LISTS = {
   ordinary: ['NAME', 'MAJ:MIN', 'RM', 'SIZE', 'RO', 'TYPE', 'MOUNTPOINTS'],
   fs: ['NAME', 'FSTYPE', 'FSVER', 'LABEL', 'UUID', 'FSAVAIL', 'FSUSE%', 'MOUNTPOINTS'],

@@ -15,7 +15,7 @@ const OPTIONS = declareOptions(
   ...['-P/--pairs', '-p/--paths', '-r/--raw', '-S/--scsi'],
 );
 
-/** Some of the devices that were named are none; all of them. */
+/** Exit codes when some, or all, of the named devices are not found. */
 const [SOME_FAILED, ALL_FAILED] = [64, 32] as const;
 
 function columnNames(options: Options): readonly string[] {

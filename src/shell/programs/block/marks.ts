@@ -1,4 +1,4 @@
-/** Marks by which a device is known to hold something: where each lies and what it says (`wipefs`, libblkid). */
+/** Locates the signatures (magic bytes) that identify a device's content, for `wipefs` and as libblkid does. */
 import type { World } from '../../../simulator/cluster.ts';
 import { SECTOR } from '../../../simulator/os/disks/block-devices.ts';
 import { tablePlaces } from '../../../simulator/os/disks/partition-tables.ts';
@@ -68,7 +68,7 @@ function uberblockMarks(world: World, host: string, { device }: BlockNode): read
   );
 }
 
-/** What libblkid knows the work of installers by: where it lies and what it reads. */
+/** Offsets and magic strings of the formats that the installer creates. */
 const INSTALLED: Readonly<Record<string, readonly (readonly [offset: number, text: string])[]>> = {
   LVM2_member: [[0x218, 'LVM2 001']],
   swap: [[0xff6, 'SWAPSPACE2']],
@@ -90,7 +90,7 @@ function installedMarks({ contents }: BlockNode): readonly Mark[] {
   }));
 }
 
-/** All marks on a device, in the order in which libblkid finds them. */
+/** All signatures on a device, in the order in which libblkid finds them. */
 export function marksOn(world: World, host: string, node: BlockNode): readonly Mark[] {
   const { contents } = node;
   const ext =

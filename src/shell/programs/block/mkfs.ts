@@ -12,7 +12,7 @@ import { MISSING } from './missing-options.ts';
 
 const NAME = 'mkfs.ext4';
 const VERSION = `mke2fs ${E2FSPROGS}\n`;
-/** They change the layout, or keep it from being made. */
+/** Options that change the layout or request a dry run, which are not simulated. */
 const PENDING = ['n', 'm', 'b', 'i', 'I', 'N', 'O', 'E', 'T', 'U'] as const;
 const OPTIONS = declareOptions(
   ...['-q', '-F', '-v', '-n', '-V', '-L=', '-m=', '-b=', '-i=', '-I=', '-N=', '-O=', '-E=', '-T=', '-U='],
@@ -29,7 +29,7 @@ function progressText(bytes: number, uuid: string): string {
   ].join('');
 }
 
-/** What is lost by it, as mke2fs warns. */
+/** The warning that mke2fs prints about existing content. */
 function warningOf(path: string, { contents, disk, type }: BlockNode): string | undefined {
   if (contents) {
     const label = contents.label === '' ? '' : ` labelled '${contents.label}'`;

@@ -30,7 +30,7 @@ export const PARTITION_TYPES: readonly PartitionType[] = [
   type('FD00', 'A19D880F-05FC-4D3B-A006-743F0F84911E', 'Linux RAID'),
 ];
 
-/** By gdisk's code or by GUID, in any case of letters. */
+/** Finds a type by gdisk code or GUID, ignoring case. */
 export function partitionType(text: string): PartitionType | undefined {
   const wanted = text.toUpperCase();
   return PARTITION_TYPES.find(({ code, guid }) => code === wanted || guid === wanted);

@@ -1,4 +1,4 @@
-/** What each option of sgdisk does to the table in memory (`GPTDataCL::DoOptions()`). */
+/** The action of each sgdisk option on the in-memory partition table (`GPTDataCL::DoOptions()`). */
 import { randomGuid } from '../../../simulator/hardware/disks.ts';
 import {
   aligned,
@@ -180,7 +180,7 @@ function touch(run: SgdiskRun): void {
   run.isChanged = true;
 }
 
-/** By letter; options without one change nothing by themselves. */
+/** Actions by option letter. Options without an entry do nothing by themselves. */
 export const SGDISK_ACTIONS: Readonly<Record<string, SgdiskAction>> = {
   a: (run, argument) => {
     run.alignment = Math.max(1, numberIn(argument));

@@ -13,7 +13,7 @@ export interface Draft extends PartitionDraft {
 
 const STARS = '*'.repeat(76);
 
-/** What gdisk says of a table of which a part is lost. */
+/** Prints gdisk's warnings about a partly damaged table. */
 function sayDamage(process: Process, { intact }: PartitionTable): void {
   const [hasMain, hasBackup] = [intact.includes('main'), intact.includes('backup')];
   if (hasMain && hasBackup) {
@@ -33,7 +33,7 @@ function sayDamage(process: Process, { intact }: PartitionTable): void {
   );
 }
 
-/** The table as it is edited; a new one where there is none. */
+/** Loads the table for editing, or creates an empty one. */
 export function loadTable(process: Process, disk: Disk): Draft {
   const { table } = disk;
   if (!table || !(table.intact.includes('main') || table.intact.includes('backup'))) {
@@ -44,14 +44,14 @@ export function loadTable(process: Process, disk: Disk): Draft {
   return { disk, diskGuid: table.diskGuid, partitions: table.partitions };
 }
 
-/** The kernel is asked to read what was written. */
+/** Asks the kernel to reread the table, and warns if the disk is busy. */
 function syncDisk(process: Process, { device }: Disk): void {
   if (rereadUnlessBusy(process.ctx, process.host, device)) return;
   process.out('Warning: The kernel is still using the old partition table.\n');
   process.out('The new table will be used at the next reboot or after you\nrun partprobe(8) or kpartx(8)\n');
 }
 
-/** False, with the reasons on the terminal, where the partitions do not fit on the disk. */
+/** Checks that the partitions fit on the disk, and prints the problems if not. */
 function fits(process: Process, draft: Draft): boolean {
   const excess = tooBig(draft);
   if (excess.length === 0) return true;
@@ -78,7 +78,7 @@ export function saveTable(process: Process, draft: Draft): boolean {
   return true;
 }
 
-/** `-z`, and `-Z`, which takes the MBR too. What lies in the partitions stays as it is. */
+/** `-z` destroys the GPT, and `-Z` also the MBR. The partitions' content is untouched. */
 export function destroyTable(process: Process, disk: Disk, withMbr: boolean): void {
   const { table } = disk;
   const intact = table?.intact.filter((part) => part === 'protective-mbr' && !withMbr) ?? [];

@@ -1,4 +1,4 @@
-/** What sgdisk shows of a partition table (gdisk 1.0.10). */
+/** Formats partition tables as sgdisk does (gdisk 1.0.10). */
 import type { Partition } from '../../../simulator/hardware/types.ts';
 import {
   freeStretches,
@@ -86,7 +86,7 @@ export function detailsText(partition: Partition): string {
   ].join('\n');
 }
 
-/** `-v` of a table without faults. */
+/** Output of `-v` for a table without problems. */
 export function verifiedText(draft: PartitionDraft): string {
   const free = freeStretches(draft);
   const largest = free.reduce((most, { first, last }) => Math.max(most, last - first + 1), 0);

@@ -1,4 +1,4 @@
-/** The words of sgdisk: options in the order in which they are carried out, and what their arguments mean. */
+/** Parses sgdisk's arguments. Options keep their order, because they are executed in sequence. */
 import { rejectIfListed } from '../../not-simulated.ts';
 import { MISSING } from './missing-options.ts';
 
@@ -68,7 +68,7 @@ function shortOptions(word: string, rest: string[]): readonly SgdiskOption[] | u
   return options;
 }
 
-/** Reads until the first word that is no option of sgdisk's, as popt does; what follows is not looked at. */
+/** Parses up to the first unknown option and ignores the rest, as popt does. */
 export function readWords(args: readonly string[]): SgdiskWords {
   const rest = [...args];
   const options: SgdiskOption[] = [];
@@ -87,7 +87,7 @@ export function readWords(args: readonly string[]): SgdiskWords {
   return { device, options };
 }
 
-/** `1:2048:+4G`: the fields; a colon in front is left out. */
+/** Splits an argument such as `1:2048:+4G` into fields, ignoring a leading colon. */
 export function fieldsOf(argument: string): readonly string[] {
   return argument.replace(/^:/, '').split(':');
 }
@@ -103,7 +103,7 @@ const SECTOR = 512;
 interface SectorRange {
   readonly low: number;
   readonly high: number;
-  /** Where nothing, or 0, is given. */
+  /** Used for an empty value or 0. */
   readonly byDefault: number;
   readonly alignment: number;
 }
@@ -115,7 +115,10 @@ function sectorsIn(digits: string, suffix: string): number {
   return isUnit ? Math.floor((Number(digits) * 1024 ** exponent) / SECTOR) : Number(digits);
 }
 
-/** The sector that `2048`, `+4G`, `-1M` or `0` means (`IeeeToInt()`); 0, which is never free, for what means none. */
+/**
+ * Converts `2048`, `+4G`, `-1M` or `0` to a sector (`IeeeToInt()`). Invalid input gives sector 0, which is never
+ * free.
+ */
 export function sectorFrom(text: string, { low, high, byDefault, alignment }: SectorRange): number {
   const given = /^ *([+-]?)(\d*)\s*(\S?)/.exec(text);
   const [, sign = '', digits = '', suffix = ''] = given ?? [];

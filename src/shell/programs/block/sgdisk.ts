@@ -10,7 +10,7 @@ import { readWords, type SgdiskOption } from './sgdisk-words.ts';
 const ALIGNMENT = 2048;
 const EXIT = { usage: 1, unreadable: 2, unsaved: 4 } as const;
 
-/** What needs no device. */
+/** Handles the options that need no device. */
 function answerAlone(process: Process, options: readonly SgdiskOption[]): void {
   for (const { letter } of options) {
     if (letter === 'V') process.out('GPT fdisk (sgdisk) version 1.0.10\n\n');

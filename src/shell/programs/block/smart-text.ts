@@ -1,13 +1,13 @@
-/** What smartctl 7.4 prints of a disk. */
+/** A disk's SMART attributes and their output in smartctl 7.4. */
 import type { Disk } from '../../../simulator/hardware/types.ts';
 
-/** What the disk counts: shares of its answers that are errors. */
+/** A SMART attribute derived from the disk's error rate. */
 interface Attribute {
   readonly id: number;
   readonly name: string;
-  /** 100 for a disk without errors, less by each percent of them. */
+  /** The normalised value: 100 minus the error percentage, at least 1. */
   readonly value: number;
-  /** The disk says that it fails when the value is not above it. */
+  /** The disk reports failure when the value is at or below this. */
   readonly threshold: number;
   readonly errorPercent: number;
 }
@@ -16,11 +16,11 @@ export interface SmartDisk {
   readonly disk: Disk;
   readonly isNvme: boolean;
   readonly attributes: readonly Attribute[];
-  /** An attribute is at its threshold: a few errors do not make a disk say that it fails. */
+  /** An attribute has reached its threshold. A few errors are not enough. */
   readonly isFailing: boolean;
 }
 
-/** As the makers of disks set it for the rate of read errors. */
+/** A typical vendor threshold for the read error rate. */
 const THRESHOLD = 51;
 
 function attribute(id: number, name: string, errorPercent: number): Attribute {
@@ -46,7 +46,7 @@ function grouped(bytes: number): string {
 
 const UNITS = ['B', 'KB', 'MB', 'GB', 'TB', 'PB'];
 
-/** Three digits, by thousands: `960 GB`, `4.00 TB`. */
+/** Three significant digits in decimal units: `960 GB`, `4.00 TB`. */
 function shortSize(bytes: number): string {
   let [value, unit] = [bytes, 0];
   while (value >= 1000 && unit < UNITS.length - 1) [value, unit] = [value / 1000, unit + 1];
@@ -95,7 +95,7 @@ export function informationText({ disk, isNvme }: SmartDisk, localTime: string):
   return `${heading}${rows}\n`;
 }
 
-/** The heading of all that is read from the disk itself. */
+/** The heading of the SMART data section. */
 export function dataHeading({ isNvme }: SmartDisk): string {
   return isNvme ? '=== START OF SMART DATA SECTION ===\n' : '=== START OF READ SMART DATA SECTION ===\n';
 }

@@ -1,4 +1,4 @@
-/** `smartctl`: what a disk says of itself (smartmontools 7.4). */
+/** `smartctl`: shows a disk's SMART data (smartmontools 7.4). */
 import { disksOf } from '../../../simulator/hardware/disks.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { release } from '../../../simulator/os/release.ts';
@@ -33,7 +33,7 @@ const OPTIONS = declareOptions(
   ],
 );
 const HELP = '\nUse smartctl -h to get a usage summary\n\n';
-/** Bits of the exit code: the command line, opening the device, a disk that fails. */
+/** Bits of the exit code. */
 const EXIT = { usage: 1, open: 2, command: 4, failing: 8 } as const;
 
 function heading({ ctx, host }: Process): string {
@@ -52,7 +52,7 @@ function scan(process: Process): number {
   return 0;
 }
 
-/** The controller of an NVMe disk stands for its first namespace. */
+/** An NVMe controller's path resolves to its first namespace. */
 function diskOf(process: Process, typed: string): SmartDisk | undefined {
   const path = normalise(typed, process.cwd);
   const { world } = process.ctx;

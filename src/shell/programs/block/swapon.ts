@@ -28,7 +28,7 @@ function runSwapon(process: Process): number {
   }
   const { world } = process.ctx;
   const swap = swapOf(world, process.host);
-  // All that /etc/fstab names is in use already.
+  // `--all` has nothing to do: all swap in /etc/fstab is already active.
   if (!swap || options.has('all')) return 0;
   if (options.has('summary')) {
     process.out(swapsText(world, process.host, swapUsage(world, process.host).used));

@@ -1,4 +1,7 @@
-/** `udevadm`: what udev knows of block devices. Its rules have always run here when a command ends (systemd 257). */
+/**
+ * `udevadm` for block devices (systemd 257). Simulated udev rules finish within each command, so nothing is ever
+ * queued.
+ */
 import { hasReadableTable } from '../../../simulator/os/disks/partition-tables.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { type BlockNode, blockNode } from '../../block-devices/nodes.ts';
@@ -18,7 +21,7 @@ const OPTIONS: Readonly<Record<string, readonly string[]>> = {
   info: ['-q/--query=', '-n/--name=', '-p/--path=', '-r/--root'],
 };
 
-/** `E:` lines: what the rules for block devices note. */
+/** The `E:` lines: properties set by the block device rules. */
 function propertiesOf({
   type,
   path,

@@ -1,4 +1,4 @@
-/** `wipefs`: shows and erases the marks of file systems, pools and partition tables (util-linux 2.41). */
+/** `wipefs`: shows and erases the signatures of file systems, pools and partition tables (util-linux 2.41). */
 import { tellOverwritten } from '../../../simulator/os/disks/block-devices.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { type BlockNode, blockNode } from '../../block-devices/nodes.ts';
@@ -30,7 +30,7 @@ const COLUMNS = [
 ];
 const OFFSET_DIGITS = 8;
 
-/** The marks that the options mean. */
+/** Filters signatures by `--types` and `--offset`. */
 function meant(marks: readonly Mark[], options: Options): readonly Mark[] {
   const types = options.value('types')?.split(',');
   const offset = options.value('offset');
@@ -45,7 +45,7 @@ function refuse(process: Process, path: string, reason: string): undefined {
   process.err(`wipefs: error: ${path}: probing initialization failed: ${reason}\n`);
 }
 
-/** The device, opened for oneself where something is to be erased. */
+/** Opens the device. Erasing needs exclusive access, unless it is forced or a dry run. */
 function opened(process: Process, path: string, isErasing: boolean, options: Options): BlockNode | undefined {
   const { world } = process.ctx;
   const node = blockNode(world, process.host, normalise(path, process.cwd));
@@ -79,7 +79,7 @@ function erase(
   if (!options.has('quiet')) process.out(`${path}: calling ioctl to re-read partition table: ${result}\n`);
 }
 
-/** Of several marks of the same thing, only the first is listed. */
+/** Only the first of the many ZFS signatures is listed. */
 function listRows(node: BlockNode, marks: readonly Mark[]): readonly Row[] {
   const listed = marks.filter(
     ({ type }, at) => type !== 'zfs_member' || marks.findIndex((mark) => mark.type === type) === at,

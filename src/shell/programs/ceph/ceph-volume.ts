@@ -1,4 +1,4 @@
-/** `ceph-volume lvm list`: which OSD lies on which volume and disk of this host (Ceph 19). */
+/** `ceph-volume lvm list`: shows the logical volume and disk of each OSD on this host (Ceph 19). */
 import type { World } from '../../../simulator/cluster.ts';
 import { findDisk } from '../../../simulator/hardware/disks.ts';
 import { groupOn } from '../../../simulator/os/disks/logical-volumes.ts';
@@ -11,11 +11,11 @@ interface OsdVolume {
   readonly device: string;
   /** `/dev/ceph-…/osd-block-…` */
   readonly path: string;
-  /** What `ceph-volume` noted at the volume, by name. */
+  /** The volume's `ceph-volume` tags as name-value pairs. */
   readonly tags: readonly (readonly [string, string])[];
 }
 
-/** The OSDs of a host whose disks are there, by their numbers. */
+/** The host's OSDs whose disks are present, sorted by ID. */
 function osdVolumes(world: World, host: string): readonly OsdVolume[] {
   const osds = Object.values(world.ceph).flatMap((cluster) =>
     cluster.osds.map((osd) => ({ ...osd, fsid: cluster.fsid })),

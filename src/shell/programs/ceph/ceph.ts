@@ -1,4 +1,4 @@
-/** `ceph`: looks at a Ceph cluster and changes its maps. */
+/** `ceph`: shows the state of a Ceph cluster and changes its OSDs and pools. */
 import { cephClusterOf } from '../../../simulator/ceph/config.ts';
 import { setNoout } from '../../../simulator/ceph/settings.ts';
 import type { CephCluster, Pool } from '../../../simulator/ceph/types.ts';
@@ -79,7 +79,7 @@ function setPool(process: Process, cluster: CephCluster, words: RegExpExecArray)
   return 0;
 }
 
-/** Settings that can be asked for one by one. */
+/** The settings that `osd pool get` supports. */
 const POOL_KEYS: Readonly<Record<string, (pool: Pool) => string | number>> = {
   size: ({ size }) => size,
   min_size: ({ minSize }) => minSize,
@@ -126,7 +126,7 @@ const ACTIONS: readonly Action[] = [
   },
 ];
 
-/** What a command does; undefined when it is not known. */
+/** Returns the handler for a command; undefined if it is unknown. */
 function actionOf(command: string): ((process: Process, cluster: CephCluster) => number) | undefined {
   const view = Object.hasOwn(VIEWS, command) ? VIEWS[command] : undefined;
   if (view) {

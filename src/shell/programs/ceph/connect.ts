@@ -1,4 +1,4 @@
-/** How a client comes to the maps: only monitors that have a majority give them out. */
+/** Connects a Ceph client to the monitors, which serve the cluster maps only while they have quorum. */
 import { cephClusterOf } from '../../../simulator/ceph/config.ts';
 import { monitorsAnswer } from '../../../simulator/ceph/reach.ts';
 import type { CephCluster } from '../../../simulator/ceph/types.ts';
@@ -12,7 +12,7 @@ declare module '../../memory.ts' {
 
 const LOOK_EVERY_MS = 1000;
 
-/** Waits for the monitors; undefined when none has answered for so long, or the node has no ceph.conf. */
+/** Waits for the monitors. Returns undefined after `timeoutMs`, or if the node has no ceph.conf. */
 export function* connect(
   process: Process,
   timeoutMs: number,

@@ -1,11 +1,11 @@
-/** `ceph df`: how much is taken of the disks, and by which pool (PGMap.cc). */
+/** `ceph df`: raw and per-pool space usage (PGMap.cc). */
 import { availableBytes, usedBytes, usedBytesByOsd } from '../../../simulator/ceph/space.ts';
 import type { CephCluster, Osd, Pool } from '../../../simulator/ceph/types.ts';
 import { bytesOf, countOf } from './numbers.ts';
 
 const DISK_TITLES = ['CLASS', 'SIZE', 'AVAIL', 'USED', 'RAW USED', '%RAW USED'];
 const POOL_TITLES = ['POOL', 'ID', 'PGS', 'STORED', 'OBJECTS', 'USED', '%USED', 'MAX AVAIL'];
-/** Less than this is shown as none. */
+/** Smaller percentages are shown as 0. */
 const LEAST_PERCENT = 0.01;
 
 function percentOf(part: number, whole: number): string {
@@ -13,7 +13,7 @@ function percentOf(part: number, whole: number): string {
   return percent < LEAST_PERCENT ? '0' : percent.toFixed(2);
 }
 
-/** Names to the left, numbers to the right. */
+/** Formats a table with the first column left-aligned and the others right-aligned. */
 function table(rows: readonly (readonly string[])[]): string {
   const widths = rows[0]?.map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0))) ?? [];
   const cell = (text: string, column: number) =>
@@ -52,7 +52,7 @@ function poolRow(cluster: CephCluster, pool: Pool, nowMs: number): readonly stri
   ];
 }
 
-/** What `ceph df` prints. */
+/** Output of `ceph df`. */
 export function spaceText(cluster: CephCluster, nowMs: number): string {
   const disks = table([DISK_TITLES, ...diskRows(cluster, nowMs)]);
   const pools = table([POOL_TITLES, ...cluster.pools.map((pool) => poolRow(cluster, pool, nowMs))]);

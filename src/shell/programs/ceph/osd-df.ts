@@ -1,4 +1,4 @@
-/** `ceph osd df`: how full each OSD is, and how unevenly data lies on them (OSDMap.cc, `OSDUtilizationDumper`). */
+/** `ceph osd df`: the usage of each OSD and its deviation from the average (OSDMap.cc, `OSDUtilizationDumper`). */
 import { groupStates } from '../../../simulator/ceph/groups.ts';
 import { usedBytesByOsd } from '../../../simulator/ceph/space.ts';
 import type { CephCluster, Osd } from '../../../simulator/ceph/types.ts';
@@ -17,7 +17,7 @@ interface Fill {
   readonly share: number;
 }
 
-/** What these OSDs hold; of one that is out nothing is counted. */
+/** Combined usage of these OSDs, ignoring those that are out. */
 function fillOf(osds: readonly Osd[], used: ReadonlyMap<number, number>): Fill {
   const inside = osds.filter(({ isIn }) => isIn);
   const wholeBytes = inside.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
@@ -25,7 +25,7 @@ function fillOf(osds: readonly Osd[], used: ReadonlyMap<number, number>): Fill {
   return { wholeBytes, usedBytes, share: wholeBytes === 0 ? 0 : (100 * usedBytes) / wholeBytes };
 }
 
-/** Two digits; less than a hundredth is none. */
+/** Formats with two decimals, or as 0 below 0.01. */
 function shortly(value: number): string {
   return value < 0.01 ? '0' : value.toFixed(2);
 }
@@ -36,7 +36,7 @@ function fillCells({ wholeBytes, usedBytes, share }: Fill): readonly string[] {
   return [bytesOf(wholeBytes), used, used, none, none, bytesOf(wholeBytes - usedBytes), shortly(share)];
 }
 
-/** What `ceph osd df` prints, and `ceph osd df tree`. */
+/** Output of `ceph osd df` and `ceph osd df tree`. */
 export function fillText(cluster: CephCluster, nowMs: number, isTree: boolean): string {
   const used = usedBytesByOsd(cluster, nowMs);
   const total = fillOf(cluster.osds, used);
@@ -72,7 +72,9 @@ export function fillText(cluster: CephCluster, nowMs: number, isTree: boolean): 
   );
 }
 
-/** Of OSDs that are in: how far they are from the average, as factors and in percentage points. */
+/**
+ * The summary line. The arguments are each in-OSD's deviation from the average, as a factor and in percentage points.
+ */
 function spreadLine(factors: readonly number[], distances: readonly number[]): string {
   const squares = distances.reduce((sum, distance) => sum + distance * distance, 0);
   const deviation = distances.length === 0 ? 0 : Math.sqrt(squares / distances.length);

@@ -3,7 +3,7 @@ import type { CephCluster } from '../../../simulator/ceph/types.ts';
 
 const ALL = ['all', 'any', '*'];
 
-/** The numbers of the OSDs, or the first word that names none. */
+/** Returns the OSD IDs, or the first invalid argument. */
 export function parseOsdIds(cluster: CephCluster, words: readonly string[]): readonly number[] | string {
   if (ALL.includes(words[0] ?? '')) return cluster.osds.map(({ id }) => id);
   const numbers = words.map((name) => name.replace(/^osd\./, ''));

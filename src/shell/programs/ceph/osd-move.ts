@@ -6,7 +6,7 @@ import { parseOsdIds } from './osd-ids.ts';
 
 const EINVAL = 22;
 
-/** What the monitors say about one of the OSDs that are named. */
+/** Marks one OSD in or out and returns the monitors' message. */
 function moveOne({ ctx }: Process, cluster: CephCluster, where: 'in' | 'out', id: number): string {
   const osd = cluster.osds.find((other) => other.id === id);
   if (osd === undefined) return `osd.${id} does not exist. `;
@@ -15,7 +15,7 @@ function moveOne({ ctx }: Process, cluster: CephCluster, where: 'in' | 'out', id
   return `marked ${where} osd.${id}. `;
 }
 
-/** Takes OSDs out or in, by their numbers or as `osd.0`. Gives the exit code. */
+/** Marks OSDs in or out, given as `0` or `osd.0`. Returns the exit code. */
 export function moveOsds(
   process: Process,
   cluster: CephCluster,

@@ -82,7 +82,7 @@ const CHECKS = {
   },
 } as const;
 
-/** Runs one of the two checks on the OSDs that the words name. Returns the exit code. */
+/** Runs one of the two checks on the OSDs named in the arguments. Returns the exit code. */
 export function checkOsds(
   process: Process,
   cluster: CephCluster,

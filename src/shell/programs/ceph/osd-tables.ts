@@ -4,10 +4,10 @@ import type { CephCluster, Osd, Pool } from '../../../simulator/ceph/types.ts';
 
 export const NAME_TITLE = 'TYPE NAME';
 const TITLES = ['ID', 'CLASS', 'WEIGHT', NAME_TITLE, 'STATUS', 'REWEIGHT', 'PRI-AFF'];
-/** CRUSH counts weights in parts of this size. */
+/** CRUSH stores weights in fixed point with this scale. */
 const WEIGHT_UNIT = 0x10000;
 
-/** TiB with four digits, as an OSD enters itself into the map. */
+/** An OSD's initial CRUSH weight: its size in TiB to four decimals. */
 function weightOf({ sizeBytes }: Osd): number {
   return Math.floor(Number((sizeBytes / 2 ** 40).toFixed(4)) * WEIGHT_UNIT);
 }
@@ -32,7 +32,7 @@ function osdRow(osd: Osd): readonly string[] {
   ];
 }
 
-/** Something in the CRUSH tree with the OSDs below it. */
+/** A CRUSH bucket with its OSDs. */
 interface Bucket {
   readonly id: number;
   /** Indented by its level. */
@@ -40,7 +40,7 @@ interface Bucket {
   readonly osds: readonly Osd[];
 }
 
-/** The root and its hosts. Every other number belongs to the copy of the tree for the class of disks. */
+/** The root and host buckets. IDs step by two, because the device class's shadow tree uses those in between. */
 export function bucketsOf({ osds, crushHosts }: CephCluster): {
   readonly root: Bucket;
   readonly hosts: readonly Bucket[];
@@ -55,7 +55,7 @@ export function bucketsOf({ osds, crushHosts }: CephCluster): {
   };
 }
 
-/** Titles to the left, values to the right, names to the left. */
+/** Formats a table with headings and names left-aligned and values right-aligned. */
 export function crushTable(titles: readonly string[], rows: readonly (readonly string[])[]): string {
   const all = [titles, ...rows];
   const widths = titles.map((_, column) => Math.max(...all.map((row) => row[column]?.length ?? 0)));
@@ -67,7 +67,7 @@ export function crushTable(titles: readonly string[], rows: readonly (readonly s
   return all.map((row) => `${line(row).join('  ').trimEnd()}\n`).join('');
 }
 
-/** What `ceph osd tree` prints. */
+/** Output of `ceph osd tree`. */
 export function treeText(cluster: CephCluster): string {
   const { root, hosts } = bucketsOf(cluster);
   const bucketRow = ({ id, name, osds }: Bucket) => [String(id), '', weightText(osds), name];
@@ -77,7 +77,7 @@ export function treeText(cluster: CephCluster): string {
   ]);
 }
 
-/** How unevenly the first copies of a pool lie, from which clients read: 1 = evenly. */
+/** Imbalance of the pool's primary OSDs, which serve the reads; 1 means even. */
 function readBalance(cluster: CephCluster, pool: Pool): string {
   const primaries = placementGroups({ ...cluster, pools: [pool] }).map(({ osds: [first] }) => first?.id);
   const counts = [...Map.groupBy(primaries, (id) => id).values()].map(({ length }) => length);
@@ -95,7 +95,7 @@ function poolLine(cluster: CephCluster, pool: Pool): string {
   );
 }
 
-/** What `ceph osd pool ls` prints; with details there is an empty line at the end. */
+/** Output of `ceph osd pool ls`. The detailed form ends with an empty line. */
 export function poolsText(cluster: CephCluster, isDetailed: boolean): string {
   const { pools } = cluster;
   if (!isDetailed) return pools.map(({ name }) => `${name}\n`).join('');

@@ -1,4 +1,4 @@
-/** How the monitors change one setting of a pool, or refuse to. */
+/** Validates and applies a pool setting as the Ceph monitors do. */
 import { defaultMinSize } from '../../../simulator/ceph/config.ts';
 import { changePool } from '../../../simulator/ceph/settings.ts';
 import type {
@@ -10,7 +10,7 @@ import type {
 } from '../../../simulator/ceph/types.ts';
 import type { Process } from '../../types.ts';
 
-/** With the number that the system has for such an error. */
+/** An errno name and its message. */
 export interface Refusal {
   readonly code: 'EINVAL' | 'EPERM';
   readonly text: string;
@@ -47,7 +47,7 @@ function changeOf({ ctx, host }: Process, key: string, text: string): Partial<Po
   return application ? { application } : {};
 }
 
-/** Changes it; a new size brings the default `min_size` with it. Returns why not, if it is refused. */
+/** Applies a setting or returns a refusal. A new `size` also resets `min_size` to its default. */
 export function applySetting(
   process: Process,
   cluster: CephCluster,

@@ -12,10 +12,10 @@ import { bytesOf } from './numbers.ts';
 const TIMEOUT_MS = 300_000;
 const ENOENT = 2;
 const TITLES = ['NAME', 'SIZE', 'PARENT', 'FMT', 'PROT', 'LOCK'];
-/** Sizes and versions stand at the right of their columns. */
+/** Indices of the right-aligned columns, SIZE and FMT. */
 const RIGHT = [1, 3];
 
-/** An image and its snapshots as rows; whoever writes to an image has locked it. */
+/** Rows for an image and its snapshots. An image with a writer has an exclusive lock. */
 function rowsOf({
   pool,
   name,

@@ -50,7 +50,7 @@ export function osdSummary(world: CephWorld, cluster: CephCluster, withEpoch: bo
   return [parts.join('; '), ...(cluster.isNoout ? ['flags noout'] : [])];
 }
 
-/** Each file system needs one; the others stand by. */
+/** The `mds:` line. Each file system needs one metadata server; the others are standbys. */
 function metadataLine(needed: number, running: number): string {
   const up = Math.min(needed, running);
   return `mds: ${up}/${needed} daemons up${running > up ? `, ${running - up} standby` : ''}`;
@@ -123,7 +123,7 @@ function traffic(cluster: CephCluster): readonly string[] {
   ];
 }
 
-/** What `ceph -s` prints. */
+/** Output of `ceph -s`. */
 export function statusText(world: CephWorld, cluster: CephCluster): string {
   const checks = healthChecks(world, cluster);
   const summaries = checks.map(({ summary }) => `        ${summary}`);
@@ -136,7 +136,7 @@ export function statusText(world: CephWorld, cluster: CephCluster): string {
   ].join('');
 }
 
-/** What `ceph health` prints, with the details of each check when they are asked for. */
+/** Output of `ceph health` or `ceph health detail`. */
 export function healthText(world: CephWorld, cluster: CephCluster, isDetailed: boolean): string {
   const checks = healthChecks(world, cluster);
   if (checks.length === 0) return 'HEALTH_OK\n';

@@ -1,4 +1,4 @@
-/** `cat`: files one after the other; standard input as it comes. */
+/** `cat`: concatenates files and streams standard input. */
 
 import { isEndless } from '../../devices.ts';
 import { readFile, realPath } from '../../files.ts';
@@ -13,10 +13,10 @@ import { gnuProgram, warn } from './gnu.ts';
 declare module '../../memory.ts' {
   interface MemoryMap {
     cat: {
-      /** Which of its files it is at. */
+      /** Index of the current file. */
       index: number;
       exitCode: number;
-      /** Of the last line that was numbered. */
+      /** The last line number printed. */
       number: number;
       isLineStart: boolean;
       wasBlank: boolean;
@@ -24,10 +24,10 @@ declare module '../../memory.ts' {
   }
 }
 
-/** A terminal is flooded by a device without end in steps of this length. */
+/** Interval between chunks when an endless device is printed to a terminal. */
 const FLOOD_MS = 100;
 
-/** Numbers lines and marks their ends; remembers across files. */
+/** Numbers lines and marks their ends, keeping its state across files. */
 class LineMarker {
   readonly #options: Options;
   readonly #memory: MemoryOf<'cat'>;
@@ -37,7 +37,7 @@ class LineMarker {
     this.#memory = memory;
   }
 
-  /** Everything goes through as it is. */
+  /** Whether no option changes the output. */
   get isPlain(): boolean {
     const marks = ['number', 'number-nonblank', 'show-ends', 'show-all', 'squeeze-blank', 'show-tabs'];
     return !marks.some((name) => this.#options.has(name));

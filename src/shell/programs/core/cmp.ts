@@ -7,9 +7,9 @@ import { readInput } from './input.ts';
 import { parseSize } from './sizes.ts';
 
 const [DIFFERENT, TROUBLE] = [1, 2] as const;
-/** Bytes compared one by one at a time; what is described alike needs no look. */
+/** Chunk size for byte-wise comparison. Parts with identical content descriptions are skipped. */
 const PART_BYTES = 65_536;
-/** More of what is described in different ways is not looked into. */
+/** Maximum number of bytes compared individually. */
 const COMPARED_MAX = 2 ** 24;
 
 /** Position of the first byte that differs; undefined when one is the beginning of the other. */
@@ -70,7 +70,7 @@ export const cmp = gnuProgram(
   },
 );
 
-/** Where a file ends that is the beginning of the other. */
+/** Describes where the shorter file ends, for the EOF message. */
 function endText(text: string): string {
   const bytes = byteLength(text);
   if (bytes === 0) return 'which is empty';

@@ -1,4 +1,4 @@
-/** The order of names in the locale en_US.UTF-8, which `ls` and `sort` use: letters first, case and signs later. */
+/** The en_US.UTF-8 collation of `ls` and `sort`: letters and digits decide first, then punctuation and case. */
 function key(text: string): string {
   return text.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
 }
@@ -9,6 +9,6 @@ export function collate(one: string, other: string): number {
   if (one === other) return 0;
   const [low, high] = [one.toLowerCase(), other.toLowerCase()];
   if (low !== high) return low < high ? -1 : 1;
-  /** Equal but for case: small letters come first. */
+  /** Equal except for case: lower case comes first. */
   return one > other ? -1 : 1;
 }

@@ -1,4 +1,4 @@
-/** Names below each other in as few lines as the width allows, as `ls` does. */
+/** Arranges names in columns, in as few rows as the width allows, as `ls` does. */
 const GAP = 2;
 const COLUMNS_MAX = 40;
 

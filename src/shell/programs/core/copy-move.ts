@@ -29,7 +29,7 @@ function lastName(path: string): string {
   return splitPath(path.replace(/(?<=.)\/+$/, '')).name;
 }
 
-/** Which file goes where: into a directory under its own name, or to the name given. */
+/** Pairs each source with its destination: the given path, or its base name inside a target directory. */
 function pairs(process: Process, name: string, options: Options): Pair[] {
   const into = options.value('target-directory');
   const operands = into === undefined ? options.operands : [...options.operands, into];
@@ -109,7 +109,7 @@ function copyOne(process: Process, pair: Pair, options: Options): boolean {
   return true;
 }
 
-/** Copies what is in a file, or lets both share it where the file system can; gives a complaint when it failed. */
+/** Copies a file's content, by reflink where possible. Returns an error message on failure. */
 function copyContent(process: Process, { from, to }: Pair, options: Options): string | undefined {
   const opened = writeFile(process, to, '');
   if (!opened.ok) return `cannot create regular file ${quoted(to)}: ${strerror(opened.errno)}`;

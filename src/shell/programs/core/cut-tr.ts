@@ -131,7 +131,7 @@ function expandSet(text: string): string[] {
 /** Bytes that are translated at a time. */
 const PART_BYTES = 65_536;
 
-/** Standard input, part by part; half a character at the end of a part waits for the rest. */
+/** Translates standard input in chunks. A partial character at the end of a chunk is held for the next. */
 function* streamText(
   process: Process,
   translate: (text: string, before: string) => string,
@@ -151,7 +151,7 @@ function* streamText(
   }
 }
 
-/** Translates a part of the input, of which `before` was the last character written. */
+/** Returns a function that translates one chunk. `before` is the last character written. */
 function translator(options: Options): (text: string, before: string) => string {
   const [first, second] = options.operands;
   if (first === undefined) throw new Failure(`missing operand${MORE('tr')}`);

@@ -1,4 +1,4 @@
-/** `date`'s formats and the dates it reads, on the wall clock of a host. */
+/** Formats and parses dates as `date` does, in a host's time zone. */
 
 import { breakDown, offsetText, timezoneOf, two, type WallTime } from '../../../simulator/os/wall-clock.ts';
 import type { Process } from '../../types.ts';
@@ -137,7 +137,7 @@ function parseRelative(text: string, nowMs: number): number | undefined {
   return epochMs;
 }
 
-/** The moment that `date -d` means: `@1234`, `2026-11-22 08:00`, `tomorrow`, `2 hours ago`. */
+/** Parses an argument of `date -d`: `@1234`, `2026-11-22 08:00`, `tomorrow`, `2 hours ago`. */
 export function parseDate(
   process: Process,
   text: string,

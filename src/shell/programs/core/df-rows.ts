@@ -1,4 +1,4 @@
-/** The file systems that `df` lists, and what each says of its space. */
+/** The file systems that `df` lists, with their space usage. */
 
 import { guestConfig } from '../../../simulator/guests/config.ts';
 import { systemVolume } from '../../../simulator/guests/disks.ts';
@@ -63,7 +63,7 @@ function diskRow({ ctx, host }: Process, mount: DiskMount): FileSystemRow {
   return { source, type, target, ...mountSpace(ctx.world, host, mount) };
 }
 
-/** The file system that a container sees of a directory or image of its host. */
+/** The file system behind a host directory or image that is mounted into a container. */
 export function rowOfSource(process: Process, source: string): FileSystemRow | undefined {
   const image = mountedImage(process.ctx.world, process.host, source);
   if (!image) return rowOfPath({ ...process, container: null }, source);
@@ -71,7 +71,7 @@ export function rowOfSource(process: Process, source: string): FileSystemRow | u
   return { source: device, type: 'ext4', target: source, ...space };
 }
 
-/** Of a VM: the file system on the first partition of its disk. */
+/** A VM's only file system, on the first partition of its disk. */
 function vmRows({ ctx: { world }, host }: Process, vmid: string): readonly FileSystemRow[] {
   const config = guestConfig(world, host, 'qemu', vmid) ?? {};
   const disk = systemVolume(world, host, config);
@@ -82,7 +82,7 @@ function vmRows({ ctx: { world }, host }: Process, vmid: string): readonly FileS
   return [{ source: `/dev/${isVirtio ? 'vda1' : 'sda1'}`, type: 'ext4', target: '/', ...space }];
 }
 
-/** Of a container: what its host has mounted for it. */
+/** A container's root file system and mount points. */
 function containerRows(process: Process, view: ContainerView): readonly FileSystemRow[] {
   if (view.isVm) return vmRows(process, view.vmid);
   return [{ at: '/', source: view.root }, ...view.mounts].flatMap(({ at, source }) => {
@@ -114,7 +114,7 @@ export function fileSystemRows(process: Process): readonly FileSystemRow[] {
   ];
 }
 
-/** The file system that a path lies in, undefined when there is nothing of this name. */
+/** The file system that contains a path; undefined if the path cannot be resolved. */
 export function rowOfPath(process: Process, path: string): FileSystemRow | undefined {
   const found = realPath(process, path);
   if (!found.ok) return undefined;

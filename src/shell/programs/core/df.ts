@@ -1,4 +1,4 @@
-/** `df`: space of mounted file systems. */
+/** `df`: disk space usage of mounted file systems. */
 import { statFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process } from '../../types.ts';
@@ -8,7 +8,7 @@ import { humanSize } from './sizes.ts';
 
 const KIB = 1024;
 
-/** The file systems that the operands lie in; complains about names that are not there. */
+/** Returns the file systems that contain the given paths. Prints an error for each path that does not exist. */
 function rowsFor(process: Process, paths: readonly string[]): { rows: FileSystemRow[]; exitCode: number } {
   let exitCode = 0;
   const rows = paths.flatMap((path) => {
@@ -74,9 +74,9 @@ export const df = promptProgram(
   },
 );
 
-/** The first columns to the left, the last as it is, the others to the right. */
+/** Left-aligns the first `leftColumns` columns and right-aligns the rest. The last column is not padded. */
 function alignTable(table: readonly (readonly string[])[], leftColumns: number): string {
-  /** coreutils keeps room for 14 characters of the name and 5 of each size. */
+  /** coreutils reserves at least 14 characters for the name and 5 for each size. */
   const minimum = (column: number) =>
     column === 0 ? 14 : column < leftColumns || column > leftColumns + 2 ? 0 : 5;
   const widths = (table[0] ?? []).map((_, column) =>

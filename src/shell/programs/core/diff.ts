@@ -1,4 +1,4 @@
-/** `diff`: normal and unified. */
+/** `diff`, with normal and unified output. */
 import { isBulk } from '../../../simulator/os/files/content.ts';
 import { statFile } from '../../files.ts';
 import type { Process } from '../../types.ts';
@@ -18,10 +18,10 @@ interface Hunk {
 const TROUBLE = 2;
 const BINARY_LOOKED_AT = 32_768;
 const CONTEXT_LINES = 3;
-/** Above this many pairs of lines the middle is taken as changed as a whole. */
+/** Above this many line pairs, everything between the common prefix and suffix counts as one change. */
 const PAIRS_MAX = 4_000_000;
 
-/** Longest common subsequence, as the list of what lies between its lines. */
+/** Finds the longest common subsequence and returns the gaps between its lines as hunks. */
 function hunksOf(a: readonly string[], b: readonly string[]): Hunk[] {
   let start = 0;
   while (start < a.length && start < b.length && a[start] === b[start]) start++;
@@ -129,7 +129,10 @@ function unifiedGroup(a: readonly string[], b: readonly string[], group: readonl
   return `@@ -${left} +${unifiedRange(first.fromB - before, last.toB + after)} @@\n${body}`;
 }
 
-/** As GNU does, by a zero byte near the beginning; bytes that are only described are none that one reads. */
+/**
+ * Like GNU diff, detects binary files by a NUL byte near the start. Bulk content, which is described rather than
+ * stored, is always binary.
+ */
 function isBinary(text: string): boolean {
   return isBulk(text) || text.slice(0, BINARY_LOOKED_AT).includes('\0');
 }

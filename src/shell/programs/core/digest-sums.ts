@@ -1,4 +1,4 @@
-/** `sha256sum`, `sha1sum`, `md5sum`: sums of files, and the check of a list of them (coreutils 9.1). */
+/** `sha256sum`, `sha1sum` and `md5sum`: compute checksums of files or verify a checksum list (coreutils 9.1). */
 import { contentMd5 } from '../../../simulator/os/hashes/md5.ts';
 import { contentSha1 } from '../../../simulator/os/hashes/sha1.ts';
 import { contentSha256 } from '../../../simulator/os/hashes/sha256.ts';
@@ -10,14 +10,17 @@ import { linesOf, readInput } from './input.ts';
 /** A program and the digest it computes. */
 interface Digest {
   readonly program: string;
-  /** As BSD programs call it. */
+  /** The algorithm's name in BSD-style output (`--tag`). */
   readonly tag: string;
-  /** Of a sum. */
+  /** Length of a checksum in hexadecimal digits. */
   readonly hexDigits: number;
   readonly sum: (content: string) => string;
 }
 
-/** A name with a line feed or a backslash in it is written with both escaped, behind a backslash. */
+/**
+ * Formats one output line. Line feeds and backslashes in the name are escaped, and the line then starts with a
+ * backslash.
+ */
 function sumLine({ tag }: Digest, sum: string, name: string, options: Options): string {
   const escaped = options.has('zero') ? name : name.replaceAll('\\', '\\\\').replaceAll('\n', '\\n');
   const end = options.has('zero') ? '\0' : '\n';
@@ -57,7 +60,7 @@ function parseLine({ tag, hexDigits }: Digest, line: string): Listed | undefined
   return { sum: sum.toLowerCase(), name: shown };
 }
 
-/** What went wrong, by kind. */
+/** Number of checked lines, by outcome. */
 interface Tally {
   malformed: number;
   good: number;

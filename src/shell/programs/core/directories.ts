@@ -13,7 +13,7 @@ import { strerror } from '../../strerror.ts';
 import type { Process } from '../../types.ts';
 import { Failure, missingOperand, promptProgram, quoted, warn } from './gnu.ts';
 
-/** Typographic quotes, which coreutils use where the name is not to be pasted. */
+/** Adds typographic quotes, which coreutils uses where a name is not meant to be pasted into a shell. */
 function curly(name: string): string {
   return `‘${name}’`;
 }

@@ -1,6 +1,6 @@
 const UNIT_MS: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
-/** Milliseconds of `sleep`'s `5`, `0.5`, `2m`, `1h`; undefined when it is no span. */
+/** Parses a `sleep` duration (`5`, `0.5`, `2m`, `1h`) into milliseconds. Returns undefined if it is invalid. */
 export function spanMs(text: string): number | undefined {
   const match = /^(\d+(?:\.\d*)?|\.\d+)([smhd]?)$/.exec(text);
   const unit = UNIT_MS[match?.[2] || 's'];

@@ -1,4 +1,4 @@
-/** `find`'s expression: tests and actions on each file. */
+/** Parses a `find` expression into the tests and actions that run on each file. */
 import type { FileStat } from '../../../simulator/os/types.ts';
 import { listDirectory, removeFile, splitPath, statFile } from '../../files.ts';
 import { besides } from '../../interrupted.ts';
@@ -40,7 +40,7 @@ function simple(check: (found: Found, process: Process) => boolean): Test {
   };
 }
 
-/** `+5`, `-5`, `5`: more, less, equal. */
+/** Parses a numeric argument into a predicate: `+5` means more than 5, `-5` less than 5 and `5` exactly 5. */
 function comparison(
   text: string,
   unit: (digits: string) => number | undefined,

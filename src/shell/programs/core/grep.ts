@@ -15,15 +15,15 @@ const HIGHLIGHT = ['\x1b[01;31m\x1b[K', '\x1b[m\x1b[K'] as const;
 
 declare module '../../memory.ts' {
   interface MemoryMap {
-    /** Where it is in its input. */
+    /** Progress through the input. */
     grep: {
       number: number;
       count: number;
-      /** Lines before a match that `-B` may want. */
+      /** Recent lines, buffered as leading context for `-B`. */
       held: { number: number; line: string }[];
-      /** Lines that `-A` still wants. */
+      /** Number of trailing context lines still to print for `-A`. */
       following: number;
-      /** Of the line printed last. */
+      /** Line number of the last printed line. */
       lastNumber: number;
     };
   }
@@ -97,7 +97,7 @@ function coloured(search: Search, line: string): string {
   );
 }
 
-/** Prints selected lines with their context as they come; knows when a `--` is due. */
+/** Prints selected lines and their context as they arrive, with `--` between separate groups. */
 class LinePrinter {
   readonly #process: Process;
   readonly #search: Search;
@@ -159,7 +159,7 @@ function isSilent({ options }: Search): boolean {
   return ['quiet', 'count', 'files-with-matches', 'files-without-match'].some((name) => options.has(name));
 }
 
-/** Searches lines that are already there; gives how many were selected. */
+/** Searches lines that have already been read. Returns the number of selected lines. */
 function searchLines(process: Process, search: Search, name: string, lines: readonly string[]): number {
   const printer = new LinePrinter(process, search, name);
   let count = 0;
@@ -173,7 +173,7 @@ function searchLines(process: Process, search: Search, name: string, lines: read
   return count;
 }
 
-/** Searches standard input line by line, so that what follows a log comes at once. */
+/** Searches standard input line by line, so that matches in a followed log appear immediately. */
 function* searchInput(process: Process, search: Search, memory: MemoryOf<'grep'>): Run {
   const printer = new LinePrinter(process, search, '-', memory);
   for (let line = yield* process.readLine(); line !== null; line = yield* process.readLine()) {

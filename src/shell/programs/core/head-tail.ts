@@ -13,7 +13,7 @@ import { parseSize } from './sizes.ts';
 
 declare module '../../memory.ts' {
   interface MemoryMap {
-    /** How many lines or bytes of standard input are printed. */
+    /** Number of lines or bytes of standard input printed so far. */
     head: { printed: number };
     /** `-f`: how much of each file has been seen, and which one was printed last. */
     tail: { readonly files: readonly { readonly name: string; length: number }[]; last: string };
@@ -21,15 +21,15 @@ declare module '../../memory.ts' {
 }
 
 const DEFAULT_LINES = 10;
-/** `head` reads line by line only when this few are left. */
+/** `head` reads in chunks until only this many lines remain, and then line by line. */
 const CHUNKED_LINES = 1000;
 const LINE_FEED = 10;
-/** `tail` looks for lines in so much of the end first. */
+/** Initial size of the window at the end of the text in which `tail` searches for lines. */
 const TAIL_BYTES = 65_536;
-/** How often `tail -f` looks, when nothing else happens. */
+/** Polling interval of `tail -f` when no event wakes it. */
 const FOLLOW_MS = 1000;
 
-/** How much is wanted. `sign` is what stood before the number. */
+/** The number of lines or bytes requested. `sign` is the number's `+` or `-` prefix, if any. */
 interface Amount {
   readonly unit: 'lines' | 'bytes';
   readonly count: number;
@@ -45,14 +45,14 @@ function amountOf(options: Options): Amount {
   return { unit, count, sign };
 }
 
-/** `-5` in place of `-n 5`. */
+/** Rewrites the obsolete form `-5` to `-n 5`. */
 function withOldForm(args: readonly string[]): readonly string[] {
   const first = args[0] ?? '';
   const match = /^-(\d+)$/.exec(first);
   return match?.[1] === undefined ? args : ['-n', match[1], ...args.slice(1)];
 }
 
-/** Lines of a text; the last one may lack its line feed. */
+/** Counts lines, including a last one without a line feed. */
 function lineCount(text: string): number {
   const isCut = text !== '' && bytesOf(text, byteLength(text) - 1)[0] !== LINE_FEED;
   return countLines(text) + (isCut ? 1 : 0);
@@ -77,14 +77,14 @@ function lastPart(text: string, { unit, count, sign }: Amount): string {
   }
 }
 
-/** The first lines or bytes of standard input, without waiting for the rest. */
+/** Reads the first lines or bytes of standard input without waiting for the rest. */
 function* headOfInput(process: Process, amount: Amount, isFirst: boolean): Generator<Wait, string, Resume> {
   if (amount.sign === '-') return firstPart(yield* process.readAll(), amount);
   const memory = isFirst ? process.memory('head', () => ({ kind: 'head', printed: 0 })) : { printed: 0 };
   while (memory.printed < amount.count) {
     const isBytes = amount.unit === 'bytes';
     const left = amount.count - memory.printed;
-    // That many bytes cannot hold too many lines.
+    // A chunk of `left` bytes cannot contain more than `left` lines.
     const isChunk = isBytes || left > CHUNKED_LINES;
     const text = yield* isChunk ? process.readSome(left) : process.readLine();
     if (text === null) break;
@@ -145,7 +145,7 @@ function contentOf(process: Process, name: string): string {
   return text.ok ? text.value : '';
 }
 
-/** Prints what files get more, for ever; Ctrl-C ends it. */
+/** Prints data as it is appended to the files, until Ctrl-C. */
 function* follow(process: Process, isTitledOutput: boolean, memory: MemoryOf<'tail'>): Run {
   for (;;) {
     yield { for: 'event', ms: FOLLOW_MS };
@@ -163,7 +163,7 @@ function* follow(process: Process, isTitledOutput: boolean, memory: MemoryOf<'ta
   }
 }
 
-/** Begins to follow the files as they are now. */
+/** Records the files' current lengths as the starting point for `-f`. */
 function newMemory(process: Process, names: readonly string[]): MemoryOf<'tail'> {
   const files = names.map((name) => ({ name, length: byteLength(contentOf(process, name)) }));
   return { kind: 'tail', files, last: names.at(-1) ?? '' };

@@ -1,4 +1,4 @@
-/** Who and where: `id`, `whoami`, `uname`, `hostname`, `uptime`, `nproc`. */
+/** User and host information: `id`, `whoami`, `uname`, `hostname`, `uptime`, `nproc`. */
 
 import { guestConfig } from '../../../simulator/guests/config.ts';
 import { guestCards } from '../../../simulator/guests/guest-addresses.ts';
@@ -87,7 +87,7 @@ export const uname = promptProgram(
   },
 );
 
-/** May a host be called so? */
+/** Whether `name` is a valid host name. */
 export function isHostName(name: string): boolean {
   return /^[a-z0-9]([a-z0-9.-]{0,62}[a-z0-9])?$/i.test(name);
 }
@@ -99,7 +99,7 @@ function fullName(process: Process, name: string): string {
   return entries.find((names) => names.includes(name))?.[0] ?? name;
 }
 
-/** Names the host until the next boot. */
+/** Sets the host name until the next boot. */
 function setHostname(process: Process, name: string): number {
   if (!isHostName(name)) throw new Failure('the specified hostname is invalid');
   if (process.container) throw new Failure('you must be root to change the host name');
@@ -114,7 +114,7 @@ function resolvedAddresses({ ctx, host }: Process, name: string): string {
   return addresses.join(' ');
 }
 
-/** Own addresses of a host or a guest. */
+/** The IP addresses of the host or guest in which the process runs. */
 function addressesOf({ ctx: { world }, host, container }: Process): readonly string[] {
   const cards = container
     ? guestCards(world, host, { vmid: container.vmid, type: container.isVm ? 'qemu' : 'lxc' })
@@ -187,13 +187,13 @@ function prettyUptime(ms: number): string {
   return `up ${shown.length > 0 ? shown.join(', ') : '0 minutes'}`;
 }
 
-/** Since when the host runs, or the container. */
+/** The time at which the host or container started. */
 function upSinceOf({ ctx: { world, nowMs }, host, container }: Process): number {
   const guest = container && runningGuest(world, host, container.vmid);
   return (guest ? guest.startedAtMs : world.os[host]?.upSinceMs) ?? nowMs;
 }
 
-/** The line of `uptime`, which `w` begins with too. */
+/** The output of `uptime`, which is also the first line of `w`. */
 export function uptimeLine(process: Process): string {
   const { nowMs, startEpochMs } = process.ctx.world.kernel;
   const upSinceMs = upSinceOf(process);

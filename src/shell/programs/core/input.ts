@@ -12,14 +12,17 @@ export interface InputText {
   readonly text: string;
 }
 
-/** What a failed read is called: directories are found out when they are read, not when they are opened. */
+/** A failed read. `isDirectory` affects the message, because a directory fails on reading rather than on opening. */
 export interface ReadFailure {
   readonly name: string;
   readonly reason: string;
   readonly isDirectory: boolean;
 }
 
-/** The whole of standard input, for a program that has done nothing before but look at its arguments. */
+/**
+ * Reads all of standard input and lets the program be resumed while it waits. Only for programs that have so far done
+ * nothing but parse their arguments.
+ */
 export function* readFirst(process: Process): Generator<Wait, string, Resume> {
   process.memory('begun', () => ({ kind: 'begun' }));
   const text = yield* process.readAll();
@@ -28,8 +31,8 @@ export function* readFirst(process: Process): Generator<Wait, string, Resume> {
 }
 
 /**
- * The text of one file or, for `-`, of standard input. `isFirst`: the program has done nothing before but look at its
- * arguments, so that it can be resumed while it waits for its input.
+ * Reads one file, or standard input for `-`. Set `isFirst` if the program has so far only parsed its arguments, so
+ * that it can be resumed while it waits for input.
  */
 export function* readInput(
   process: Process,
@@ -43,8 +46,8 @@ export function* readInput(
 }
 
 /**
- * All inputs of a program that has done nothing before but look at its arguments, in order; `complain` is told of those
- * that cannot be read.
+ * Reads all inputs in order and calls `onError` for each unreadable one. Only for programs that have so far done
+ * nothing but parse their arguments.
  */
 export function* readInputs(
   process: Process,

@@ -1,4 +1,4 @@
-/** `ls`: directories in columns, or long with `-l`. */
+/** `ls`: lists directories in columns or, with `-l`, in long format. */
 
 import type { FileStat } from '../../../simulator/os/types.ts';
 import { listDirectory, statFile } from '../../files.ts';
@@ -50,7 +50,7 @@ function blocksOf({ kind, blocks, sizeBytes }: FileStat): number {
   return kind === 'symlink' ? 0 : (blocks ?? Math.ceil(sizeBytes / 4096) * 8);
 }
 
-/** For each entry, what stands before it: its inode and its size in blocks of 1 KiB, where these are wanted. */
+/** The columns before each entry, if requested: its inode number and its size in 1 KiB blocks. */
 function leadingColumns(entries: readonly Entry[], options: Options): string[] {
   const inodes = entries.map(({ stat }) => (options.has('inode') ? `${stat.inode} ` : ''));
   if (!options.has('size')) return inodes;
@@ -61,7 +61,7 @@ function leadingColumns(entries: readonly Entry[], options: Options): string[] {
   return inodes.map((inode, index) => `${inode}${(sizes[index] ?? '').padStart(width)} `);
 }
 
-/** Major and minor number of a device node, the minor ones below each other. */
+/** Major and minor number of a device node, padded so that the minor numbers line up. */
 function numberText({ device }: FileStat, entries: readonly Entry[]): string | undefined {
   if (!device) return undefined;
   const width = Math.max(...entries.map(({ stat }) => String(stat.device?.minor ?? '').length));

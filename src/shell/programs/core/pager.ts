@@ -1,4 +1,4 @@
-/** `less` and `more`: page by page. */
+/** The pagers `less` and `more`. */
 import type { MemoryOf } from '../../memory.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process, Program, Resume, Wait } from '../../types.ts';
@@ -7,10 +7,10 @@ import type { Options } from '../options.ts';
 import { Failure, gnuProgram, warn } from './gnu.ts';
 import { linesOf, readInputs } from './input.ts';
 
-/** Where the reader is in a text. */
+/** The pager's position in a text. */
 interface Position {
   start: number;
-  /** What stands at the foot in place of a colon. */
+  /** Text shown in the status line instead of the colon prompt. */
   label: string;
   /** Is the page on the screen already? */
   isShown: boolean;
@@ -35,7 +35,7 @@ function rowsOf(line: string, columns: number): number {
   return Math.max(1, Math.ceil(line.length / columns));
 }
 
-/** Index behind the last line that fits on a page from `start`. */
+/** Index after the last line that fits on a page beginning at `start`. */
 function pageEnd(lines: readonly string[], start: number, process: Process, rows: number): number {
   let used = 0;
   let at = start;
@@ -51,13 +51,13 @@ function textOf(lines: readonly string[]): string {
   return lines.map((line) => `${line}\n`).join('');
 }
 
-/** Removes the foot of the page, where the cursor stands. */
+/** Clears the status line, on which the cursor is. */
 const CLEAR_FOOT = '\r\u001b[K';
-/** One key, or all of a search. */
+/** Matches one key or a whole search command. */
 const KEYS = /\/[^\r]*\r?|\p{Cc}\[\d*[A-Z~]|./gsu;
 const QUIT = new Set(['q', 'Q', '\u0003']);
 
-/** Lines to go on by, or back; undefined for a key that means something else. */
+/** Number of lines that a key scrolls (negative for backwards), or undefined for other keys. */
 function stepOf(key: string, rows: number): number | undefined {
   if (['\r', 'j', 'e', '\u001b[B'].includes(key)) return 1;
   if (['k', 'y', '\u001b[A'].includes(key)) return -1;
@@ -66,7 +66,7 @@ function stepOf(key: string, rows: number): number | undefined {
   return key === 'b' || key === '\u001b[5~' ? -rows : undefined;
 }
 
-/** What a key does: the page goes elsewhere, or its foot says why not. */
+/** Applies a key: moves the position, or puts an error in the status line. */
 function follow(at: Position, key: string, lines: readonly string[], rows: number, end: number): void {
   const last = Math.max(0, lines.length - rows);
   const step = stepOf(key, rows);
@@ -83,8 +83,8 @@ function follow(at: Position, key: string, lines: readonly string[], rows: numbe
 }
 
 /**
- * Shows the lines and goes through them with the keys of `less`. Going on prints only what is new: the page is a part
- * of the terminal's text, so that it can be read in the plain one, too. Ctrl-C leaves.
+ * Pages through the lines with the keys of `less`; Ctrl-C quits. Scrolling forward prints only the new lines: pages
+ * are ordinary terminal output, so they can also be read in the plain-text terminal.
  */
 function* page(process: Process, lines: readonly string[], at: Position): Generator<Wait, void, Resume> {
   const rows = Math.max(1, process.rows - 1);
@@ -110,7 +110,7 @@ function* page(process: Process, lines: readonly string[], at: Position): Genera
   }
 }
 
-/** Reads all that is to be shown. */
+/** Reads all inputs and creates the pager's state. */
 function* open(
   process: Process,
   program: string,

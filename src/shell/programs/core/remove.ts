@@ -7,6 +7,7 @@ import type { Process, Run } from '../../types.ts';
 import type { Options } from '../options.ts';
 import { gnuProgram, missingOperand, quoted, warn } from './gnu.ts';
 
+/** Prompts if `-i` is in effect. Returns 1 to go ahead and 0 to skip the file. */
 function* isAgreed(process: Process, options: Options, question: string): Run {
   if (!options.has('interactive') || options.has('force')) return 1;
   const answer = yield* process.ask(`rm: ${question} `);

@@ -1,4 +1,4 @@
-/** `seq`: numbers in a row (coreutils 9.1). */
+/** `seq`: prints a sequence of numbers (coreutils 9.1). */
 import { checkTextLength, LimitExceeded } from '../../limits.ts';
 import type { Process, Program, Resume, Wait } from '../../types.ts';
 import type { Options } from '../options.ts';
@@ -7,14 +7,14 @@ import { Failure, gnuProgram, missingOperand, quoted } from './gnu.ts';
 
 declare module '../../memory.ts' {
   interface MemoryMap {
-    /** How many numbers and characters are written. */
+    /** Count of numbers and of characters written so far. */
     seq: { written: number; length: number };
   }
 }
 
-/** Numbers that are written at a time; a terminal shows fewer, so that Ctrl-C is in time. */
+/** Numbers written per chunk. Chunks are smaller on a terminal, so that Ctrl-C takes effect promptly. */
 const PIECE = { file: 200_000, terminal: 500 } as const;
-/** So long that takes. */
+/** Simulated time per chunk. */
 const PIECE_MS = 4;
 
 interface Sequence {
@@ -35,12 +35,12 @@ function numberOf(word: string): number {
   return Number(word);
 }
 
-/** With zeros in front, behind the sign. */
+/** Pads a number with leading zeros, after its sign. */
 function padded(text: string, width: number): string {
   return text.startsWith('-') ? `-${text.slice(1).padStart(width - 1, '0')}` : text.padStart(width, '0');
 }
 
-/** @throws Failure when the words name no sequence */
+/** @throws Failure if the operands do not describe a valid sequence */
 function sequenceOf(options: Options): Sequence {
   const words = options.operands;
   if (words.length === 0) throw missingOperand('seq');
@@ -100,7 +100,7 @@ const program = gnuProgram(
   },
 );
 
-/** A number below zero is no option, and ends them. */
+/** Inserts `--` before the first negative number, so that it is not parsed as an option. */
 function withoutNegativeOptions(args: readonly string[]): readonly string[] {
   const at = args.findIndex((word, index) => /^-[\d.]/.test(word) && !/^-[fs]$/.test(args[index - 1] ?? ''));
   return at < 0 || args.slice(0, at).includes('--') ? args : [...args.slice(0, at), '--', ...args.slice(at)];

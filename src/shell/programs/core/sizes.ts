@@ -1,4 +1,4 @@
-/** Sizes as GNU programs write and read them. */
+/** Formats and parses sizes as GNU programs do. */
 
 /** Powers of 1024, rounded up: `4.0K`, `1.2G`, `12M`. */
 export function humanSize(bytes: number): string {
@@ -16,7 +16,7 @@ export function humanSize(bytes: number): string {
 
 const EXPONENTS = ['', 'K', 'M', 'G', 'T', 'P'];
 
-/** Bytes of `10`, `4K`, `1M`, `2GiB`, `5MB`, `3b`; undefined when it is no size. */
+/** Parses `10`, `4K`, `1M`, `2GiB`, `5MB` or `3b` into bytes. Returns undefined if the size is invalid. */
 export function parseSize(text: string): number | undefined {
   const match = /^(\d+)([cbkKMGTP]?)(iB|B)?$/.exec(text);
   if (!match) return undefined;

@@ -1,4 +1,4 @@
-/** Programs of a few lines each. */
+/** Short programs: `clear`, `sleep`, `yes`, `tee`, `env` and `printenv`. */
 
 import { byteLength, repeatedContent } from '../../../simulator/os/files/content.ts';
 import { writeFile } from '../../files.ts';
@@ -42,7 +42,7 @@ export const sleep = gnuProgram(
   },
 );
 
-/** Bytes that `yes` gives in a millisecond; to a terminal it gives one line after the other. */
+/** Bytes that `yes` writes per millisecond. On a terminal it writes one line at a time. */
 const YES_BYTES = 2 ** 22;
 
 function wholeLines(text: string): number {
@@ -71,7 +71,7 @@ export const yes = gnuProgram(
   },
 );
 
-/** The files `tee` copies to, emptied unless it appends; those that cannot be written are named. */
+/** Opens the output files of `tee`, truncating them unless `-a` is given. Prints an error for each unwritable file. */
 function openCopies(process: Process, options: Options): MemoryOf<'tee'> {
   let exitCode = 0;
   const files = options.operands.filter((name) => {

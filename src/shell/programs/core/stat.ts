@@ -112,7 +112,7 @@ export const stat = promptProgram(
   },
 );
 
-/** Bytes a tree takes; `visit` is told of each directory (and file) on the way up. */
+/** Returns the size of a tree in bytes. Calls `visit` for each file and directory, children first. */
 function measure(
   process: Process,
   path: string,
@@ -134,7 +134,7 @@ function measure(
   return bytes;
 }
 
-/** How sizes are written: with a letter, or in blocks of so many bytes. */
+/** Returns the size formatter that the options select: human-readable, or a count of blocks. */
 function sizeWriter(options: Options): (bytes: number) => string {
   const unit = options.last('block-size', 'bytes', 'human-readable', 'k', 'm');
   if (unit === 'human-readable') return humanSize;
@@ -235,7 +235,7 @@ export const truncate = promptProgram(
   },
 );
 
-/** `u+x`, `go-w`, `a=r` or octal; undefined when it is no mode. */
+/** Applies `u+x`, `go-w`, `a=r` or an octal mode to `before`. Returns undefined if the mode is invalid. */
 function parseMode(text: string, before: number): number | undefined {
   if (/^[0-7]{1,4}$/.test(text)) return Number.parseInt(text, 8);
   let mode = before;

@@ -1,4 +1,4 @@
-/** `sync`: what waits in memory goes to the disks. */
+/** `sync`: flushes buffered writes to disk. */
 import { importedPools } from '../../../simulator/zfs/pool-state.ts';
 import { syncPool } from '../../../simulator/zfs/txg.ts';
 import { statFile } from '../../files.ts';
@@ -20,7 +20,7 @@ export const sync = promptProgram(
       warn(process, 'sync', `error opening ${quoted(name)}: ${strerror(found.errno)}`);
       exitCode = 1;
     }
-    // Files of the local disk are written at once here; data sets wait for their transaction group.
+    // The simulator writes files on the local disk immediately; only ZFS datasets wait for a transaction group.
     for (const pool of importedPools(process.ctx.world, process.host)) {
       if (pool.onDisk) syncPool(process.ctx, pool);
     }

@@ -1,4 +1,4 @@
-/** `timeout`: runs a command, but not for longer than this. */
+/** `timeout`: runs a command with a time limit. */
 import type { MemoryOf } from '../../memory.ts';
 import type { Process, Resume, Run, Wait } from '../../types.ts';
 import { spanMs } from './durations.ts';
@@ -13,10 +13,10 @@ declare module '../../memory.ts' {
 
 const TIMED_OUT = 124;
 const CANNOT_START = 125;
-/** How often it looks whether what the command waits for has come, when nothing happens. */
+/** Polling interval for a condition that the command is waiting on, when no event occurs. */
 const LOOK_EVERY_MS = 100;
 
-/** The wait of the command, no longer than what is left. */
+/** Caps a wait of the command at the remaining time. */
 function shortened(wait: Wait, leftMs: number): Wait {
   if (wait.for === 'time') return { ...wait, ms: Math.min(wait.ms, leftMs) };
   if (wait.for === 'event') return { ...wait, ms: Math.min(wait.ms ?? leftMs, leftMs) };
@@ -68,7 +68,7 @@ export const timeout = gnuProgram(
         `invalid time interval ${quoted(span)}\nTry 'timeout --help' for more information.`,
         CANNOT_START,
       );
-    // 0 stands for no limit
+    // A duration of 0 means no limit.
     const untilMs = ms === 0 ? Number.MAX_SAFE_INTEGER : process.ctx.nowMs + ms;
     const memory = process.memory('timeout', () => ({ kind: 'timeout', untilMs }));
     return yield* limited(process, memory, process.spawn(process.host, words.map(shellQuoted).join(' ')));

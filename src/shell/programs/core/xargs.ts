@@ -6,7 +6,7 @@ import { Failure, gnuProgram } from './gnu.ts';
 import { readFirst } from './input.ts';
 import { shellQuoted } from './shell-quote.ts';
 
-/** Words of the input: blanks part them, quotes and backslashes keep them together. */
+/** Splits the input at whitespace, honouring quotes and backslashes. */
 function wordsOf(text: string): string[] {
   const words = text.match(/(?:'[^'\n]*'|"[^"\n]*"|\\[\s\S]|[^\s'"\\]|['"](?=[^\n]*$))+/gm) ?? [];
   checkWordCount(words.length);

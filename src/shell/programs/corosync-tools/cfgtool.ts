@@ -1,3 +1,4 @@
+/** `corosync-cfgtool`: shows links, reloads the configuration or kills a node. */
 import { killNode, reloadConfig } from '../../../simulator/quorum/operations.ts';
 import type { ConfiguredNode, LinkView } from '../../../simulator/quorum/types.ts';
 import { corosyncConfig, linkViews, quorumView } from '../../../simulator/quorum/views.ts';
@@ -90,7 +91,7 @@ function kill(process: Process, nodeId: string): number {
   return 1;
 }
 
-/** Runs the tool with these arguments; gives its exit status. */
+/** Runs `corosync-cfgtool` and returns its exit status. */
 export function runCfgtool(process: Process, args: readonly string[]): number {
   const parsed = shortOptions('corosync-cfgtool', OPTIONS, args);
   if (!parsed.ok) {

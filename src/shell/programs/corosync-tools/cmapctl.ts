@@ -81,7 +81,7 @@ function totemEntries(config: Config): Entry[] {
   ];
 }
 
-/** The keys of the map this course asks for; the real one has some hundred more. */
+/** The cmap keys that the course uses. Real corosync has several hundred more. */
 function entriesOf(view: QuorumView, config: Config): Entry[] {
   return [
     ...nodeEntries(config),

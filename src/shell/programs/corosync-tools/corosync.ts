@@ -30,7 +30,7 @@ const EXIT_BAD_CONFIG = 8;
 const EXIT_ALREADY_RUNNING = 18;
 const LOOK_EVERY_MS = 1000;
 
-/** A line of corosync's log on the terminal. */
+/** Prints a corosync log line to standard error. */
 function log(process: Process, level: string, text: string): void {
   const { world, nowMs } = process.ctx;
   const ms = String(epochMsOf(world, nowMs) % 1000).padStart(3, '0');
@@ -61,7 +61,7 @@ function test(process: Process, path = CONFIG_PATH): number {
   return 0;
 }
 
-/** Starts it; the exit code when that cannot be done. */
+/** Starts corosync on this host. Returns an exit code on failure, otherwise undefined. */
 function startHere(process: Process): number | undefined {
   const { ctx, host } = process;
   const found = checkConfig(ctx.world, host);
@@ -75,7 +75,7 @@ function startHere(process: Process): number | undefined {
   return undefined;
 }
 
-/** Runs until it ends or is interrupted. */
+/** `corosync -f`: runs until the daemon stops or the user interrupts it. */
 function* runInForeground(process: Process): Run {
   const { ctx, host } = process;
   const isActive = () => ctx.world.os[host]?.units.corosync?.active === 'active';

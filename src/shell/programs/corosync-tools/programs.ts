@@ -7,7 +7,7 @@ import { corosyncQdeviceTool } from './qdevice-tool.ts';
 import { corosyncQnetdTool } from './qnetd-tool.ts';
 import { runQuorumtool } from './quorumtool.ts';
 
-// `pvecm` runs these two tools and comes with the shell; their manuals are declared here and load on demand.
+// These two tools are also run by `pvecm`. Their manuals are declared here so that they load on demand.
 const corosyncCfgtool: Program = {
   name: 'corosync-cfgtool',
   directory: '/usr/sbin',

@@ -21,8 +21,8 @@ type Client = Cluster['clients'][number];
 const BALLOTS = { ack: 'ACK', nack: 'NACK', wait: 'Wait for reply' } as const;
 
 /**
- * What was sent last, and in brackets the last of it that was a yes or no. lms answers every message with its vote;
- * ffsplit does so only when it has decided anew, without being asked when another node connects.
+ * Formats the last vote message, followed by the last ACK or NACK in brackets. lms answers every message with its
+ * vote. ffsplit sends it only after a new decision, and does so unprompted when another node connects.
  */
 function voteText({ vote, isVotePushed }: Client, algorithm: Cluster['algorithm']): string {
   const ballot = vote === undefined ? 'Undefined' : BALLOTS[vote];

@@ -1,4 +1,4 @@
-/** What `corosync-quorumtool -s` and `-l` print, from one host's view of quorum. */
+/** Renders the output of `corosync-quorumtool -s` and `-l` from one host's view of quorum. */
 import type { QuorumMember, QuorumView } from '../../../simulator/quorum/types.ts';
 
 export interface StatusStyle {
@@ -64,7 +64,7 @@ export function renderMembers(view: QuorumView, style: StatusStyle): string {
   );
 }
 
-/** The whole status. `date` as ctime writes it. Flags end with a blank each, as the original prints them. */
+/** Renders the full status. `date` is in ctime format. Each flag has a trailing space, as in upstream's output. */
 export function renderStatus(view: QuorumView, style: StatusStyle, date: string): string {
   const flags = view.flags.map((flag) => `${flag} `).join('');
   const blocked = view.isBlocked ? 'Activity blocked' : ' ';

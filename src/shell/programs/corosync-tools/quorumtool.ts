@@ -46,7 +46,7 @@ corosync-quorumtool <options>
 
 const ORDERS: Readonly<Record<string, StatusStyle['order']>> = { a: 'address', n: 'name', i: 'id' };
 
-/** Exit status of `-s`: a script can ask for quorum with it. */
+/** Exit status of `-s` without quorum, which lets scripts test for it. */
 const EXIT_NOT_QUORATE = 2;
 
 function changeExpected(process: Process, value: string): number {
@@ -61,7 +61,7 @@ function changeExpected(process: Process, value: string): number {
   return 1;
 }
 
-/** Votes of a running node are fixed by corosync.conf here: the request is refused as recorded. */
+/** In the simulator, only corosync.conf sets a node's votes, so the request always fails with the recorded error. */
 function changeVotes(process: Process, view: QuorumView, votes: string, node: string | undefined): number {
   const nodeId = Number(node ?? view.nodeId);
   const isMember = view.members.some((member) => member.nodeId === nodeId);
@@ -70,7 +70,7 @@ function changeVotes(process: Process, view: QuorumView, votes: string, node: st
   return 1;
 }
 
-/** Runs the tool with these arguments; gives its exit status. */
+/** Runs `corosync-quorumtool` and returns its exit status. */
 export function runQuorumtool(process: Process, args: readonly string[]): number {
   const parsed = shortOptions('corosync-quorumtool', OPTIONS, args);
   if (!parsed.ok) {

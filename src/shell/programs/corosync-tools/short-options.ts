@@ -1,4 +1,4 @@
-/** One-letter options as getopt(3) reads them, in the form these tools need. */
+/** A minimal getopt(3) parser for the single-letter options of the corosync tools. */
 import { rejectIfListed } from '../../not-simulated.ts';
 
 /** Options of the real tools that are not simulated. */
@@ -23,10 +23,10 @@ export interface OptionUse<K extends string> {
 
 export type ShortOptions<K extends string> =
   | { readonly ok: true; readonly uses: readonly OptionUse<K>[] }
-  /** One line of text without the line feed. */
+  /** `message` is a single line without a line feed. */
   | { readonly ok: false; readonly message: string };
 
-/** Reads the options of a command line; other words are skipped, as these tools do. */
+/** Parses the options of a command line. Like the real tools, it ignores other arguments. */
 export function shortOptions<const K extends string>(
   program: string,
   declared: readonly ShortOption<K>[],

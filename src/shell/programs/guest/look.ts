@@ -1,4 +1,4 @@
-/** `status` and `config` of `qm` and `pct`. */
+/** The read-only subcommands `status`, `config` and `pending` of `qm` and `pct`. */
 import type { GuestConfig, GuestText } from '../../../simulator/guests/config-text.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
@@ -17,13 +17,13 @@ export function statusOf({ ctx, host }: Process, vmid: string): 'running' | 'sto
   return runningGuest(ctx.world, host, vmid) === undefined ? 'stopped' : 'running';
 }
 
-/** The same when the guest itself is asked: QEMU knows that it has paused. */
+/** Like `statusOf`, but also reports `paused`, which only a query to QEMU reveals. */
 export function askedStatusOf(process: Process, vmid: string): 'running' | 'stopped' | 'paused' {
   const { ctx, host } = process;
   return runningGuest(ctx.world, host, vmid)?.isPaused ? 'paused' : statusOf(process, vmid);
 }
 
-/** Settings as both tools print them: one a line, sorted. */
+/** Formats the settings as `qm` and `pct` do: sorted, one per line. */
 function configLines(config: GuestConfig): string {
   return Object.entries(config)
     .sort(([a], [b]) => (a < b ? -1 : 1))
@@ -33,7 +33,7 @@ function configLines(config: GuestConfig): string {
 
 interface Moment {
   readonly snapshot?: string;
-  /** Without the changes that wait for the next start. */
+  /** `1` omits pending changes, which take effect at the next start. */
   readonly current?: string;
 }
 
@@ -45,7 +45,7 @@ function showConfig(process: Process, kind: GuestKind, vmid: string, { snapshot,
   return 0;
 }
 
-/** One setting with its value now and the one it is to have (`format_pending`). */
+/** Formats one setting with its current and pending values (upstream `format_pending`). */
 function pendingLines({ config, pending = {} }: GuestText, key: string, isGoing: boolean): string {
   const [now, next] = [config[key], pending[key]].map(
     (value) => value && (key === 'description' ? encodeText(value) : value),
@@ -66,7 +66,7 @@ function showPending(process: Process, kind: GuestKind, vmid: string): number {
   return 0;
 }
 
-/** Shows what is in force, and what waits for the next start. */
+/** Declares `pending`, which shows the current settings and the changes that take effect at the next start. */
 export function pendingChangesCommand(kind: GuestKind): CommandDeclaration {
   return {
     words: ['pending'],
@@ -79,7 +79,7 @@ export function pendingChangesCommand(kind: GuestKind): CommandDeclaration {
   };
 }
 
-/** One value with what it consists of below it, a tab further in (`$print_recursive_hash`). */
+/** Formats a value, indenting nested values by one tab per level (upstream `$print_recursive_hash`). */
 function valueLines(key: string, value: ApiValue, indent = ''): string {
   if (value === undefined) return '';
   if (!isObject(value)) return `${indent}${key}: ${value}\n`;
@@ -98,13 +98,13 @@ function showStatus(process: Process, kind: GuestKind, vmid: string, isVerbose: 
     out(`status: ${askedStatusOf(process, vmid)}\n`);
     return 0;
   }
-  // How busy it is takes two looks: the tools leave that out.
+  // CPU usage needs two samples, so the CLI tools omit it.
   const { cpu: _, ...status } = currentStatus(ctx.world, host, kind.type, vmid);
   out(objectLines(status, ''));
   return 0;
 }
 
-/** Shows whether a guest runs. */
+/** Declares `status`, which shows whether a guest is running. */
 export function statusCommand(kind: GuestKind): CommandDeclaration {
   return {
     words: ['status'],
@@ -117,7 +117,7 @@ export function statusCommand(kind: GuestKind): CommandDeclaration {
   };
 }
 
-/** Shows the settings of a guest, those of now or of a snapshot. */
+/** Declares `config`, which shows the settings of a guest or of one of its snapshots. */
 export function configCommand(kind: GuestKind): CommandDeclaration {
   return {
     words: ['config'],

@@ -23,12 +23,15 @@ import { handToHa, isHaManaged, requireGuest, requireQuorum, vmidArgument } from
 
 const LOOK_MS = 100;
 const KIB = 1024;
-/** How long a migration waits for a run of replication that is under way. */
+/** Maximum time that a migration waits for a running replication job. */
 const LOCK_MS = 10_000;
 
 type Options = Readonly<Record<string, string | undefined>>;
 
-/** How the guest is to move. @throws Failure when it runs and that was not asked for */
+/**
+ * Chooses live, offline or restart migration.
+ * @throws Failure if the guest is running and the options do not allow that
+ */
 function wayOf(process: Process, { type }: GuestKind, vmid: string, options: Options): Way {
   const isRunning = runningGuest(process.ctx.world, process.host, vmid) !== undefined;
   const isOnline = options.online === '1';
@@ -46,7 +49,7 @@ function wayOf(process: Process, { type }: GuestKind, vmid: string, options: Opt
   );
 }
 
-/** Begins the migration; a run of replication that is under way comes first. */
+/** Starts the migration, after waiting for any running replication job. */
 function* begin({ ctx, host }: Process, kind: GuestKind, order: MigrationOrder): Run {
   for (let waitedMs = 0; ; waitedMs += LOOK_MS) {
     const refusal = startMigration(ctx, host, order);
@@ -57,7 +60,7 @@ function* begin({ ctx, host }: Process, kind: GuestKind, order: MigrationOrder):
   }
 }
 
-/** Prints what the migration says until it is over. Whoever breaks off the command breaks off the migration. */
+/** Starts the migration and prints its log until it ends. Interrupting the command cancels the migration. */
 function* follow(process: Process, kind: GuestKind, order: MigrationOrder): Run {
   const { ctx, host, out } = process;
   yield* begin(process, kind, order);

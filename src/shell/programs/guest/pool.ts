@@ -24,7 +24,10 @@ function join({ ctx, host }: Process, vmid: string, name: string): void {
   commitFile(ctx, host, USER_CFG, text, text);
 }
 
-/** Makes a guest that then belongs to this pool, if one is given. @throws Failure when there is no such pool */
+/**
+ * Creates a guest with `make` and adds it to the pool, if one is given.
+ * @throws Failure if the pool does not exist
+ */
 export function* intoPool(process: Process, vmid: string, pool: string | undefined, make: () => Run): Run {
   const { pools } = userConfigOf(process.ctx.world, process.host);
   if (pool !== undefined && !pools[pool]) {

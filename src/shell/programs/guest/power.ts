@@ -1,4 +1,4 @@
-/** `start`, `stop`, `shutdown` and `reboot` of `qm` and `pct`: done here, or handed on to HA. */
+/** `start`, `stop`, `shutdown` and `reboot` of `qm` and `pct`, executed locally or delegated to HA. */
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import { endTask } from '../../../simulator/tasks/tasks.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
@@ -17,11 +17,11 @@ import {
   vmidArgument,
 } from './words.ts';
 
-/** A guest that does not end within this time is given up on. Seconds. */
+/** Default time to wait for a guest to shut down, in seconds. */
 const SHUTDOWN_TIMEOUT_S = 60;
 const LOCK_TIMEOUT_S = 10;
 
-/** One guest of this node, and who asks for something to be done with it. */
+/** The local guest that a command acts on, and the process that runs the command. */
 interface Subject {
   readonly process: Process;
   readonly kind: GuestKind;
@@ -30,7 +30,10 @@ interface Subject {
   readonly ignoresLock: boolean;
 }
 
-/** Does something with a guest that nothing has locked, as a task. A container whose disk is mounted may start and stop. */
+/**
+ * Runs an action as a task, after checking that the guest is not locked. A container with the `mounted` lock may
+ * still start and stop.
+ */
 function task(subject: Subject, what: string, run: (inTask: Subject) => Run): Run {
   const { process, kind, vmid, ignoresLock } = subject;
   return asTask(process, { tool: kind.tool, type: `${kind.task}${what}`, id: vmid }, (worker) => {
@@ -41,7 +44,7 @@ function task(subject: Subject, what: string, run: (inTask: Subject) => Run): Ru
   });
 }
 
-/** Asks the HA manager instead: it does what it is asked for in its next rounds, wherever the guest is. */
+/** Delegates the action to the HA manager, which executes it in its next rounds on the guest's node. */
 function request({ process, kind, vmid }: Subject, what: 'start' | 'stop', words: string): Run {
   return asTask(process, { tool: kind.tool, type: `ha${what}`, id: vmid }, (worker) => {
     worker.out(`Requesting HA ${what} for ${kind.noun} ${vmid}\n`);
@@ -49,7 +52,9 @@ function request({ process, kind, vmid }: Subject, what: 'start' | 'stop', words
   });
 }
 
-/** What is said of a guest that did not end in time: `lxc-stop` is a command of its own. */
+/**
+ * The error message for a shutdown timeout. For containers it reports the failure of the external command `lxc-stop`.
+ */
 function timeoutText({ kind, vmid }: Subject, timeoutS: number): string {
   return kind.type === 'qemu'
     ? 'VM quit/powerdown failed - got timeout'
@@ -72,7 +77,11 @@ function* restart(subject: Subject, timeoutS: number): Run {
   return yield* startHere(subject.process, subject.kind, subject.vmid);
 }
 
-/** `pct` looks before it begins a task; `qm` lets the task find out. @throws Failure */
+/**
+ * Checks that a container is running or stopped as required. `pct` checks before it starts a task; `qm` leaves that
+ * to the task.
+ * @throws Failure
+ */
 function requireState(subject: Subject, isWanted: boolean): void {
   const { process, kind, vmid } = subject;
   if (kind.type === 'qemu' || isRunning(process, vmid) === isWanted) return;
@@ -148,7 +157,7 @@ const skiplock: OptionDeclaration = {
   description: 'Do it though something else has locked the guest.',
 };
 
-/** The commands that give a guest of this kind power, or take it. */
+/** Declares `start`, `stop`, `shutdown` and `reboot` for VMs or containers. */
 export function powerCommands(kind: GuestKind): readonly CommandDeclaration[] {
   const command = (
     word: string,

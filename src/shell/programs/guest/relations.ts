@@ -1,4 +1,4 @@
-/** What else in the cluster knows of a guest: HA and storage replication. Both stand in the way when it is destroyed. */
+/** References to a guest in the HA and storage replication configurations. Either one blocks destroying the guest. */
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import { jobsOf, writeJobs } from '../../../simulator/replication/jobs.ts';
 import { fail } from '../../pve-cli/failure.ts';
@@ -7,7 +7,7 @@ import { underLock } from '../ha-manager/ha-lock.ts';
 import { removeResource } from '../ha-manager/remove-resource.ts';
 import { isHaConfigured } from './words.ts';
 
-/** @throws Failure when something knows of the guest */
+/** @throws Failure if an HA resource or a replication job refers to the guest */
 export function requireUnrelated(process: Process, kind: GuestKind, vmid: string): void {
   if (isHaConfigured(process, kind, vmid)) {
     fail(`unable to remove ${kind.noun} ${vmid} - used in HA resources and purge parameter not set.`);
@@ -16,7 +16,7 @@ export function requireUnrelated(process: Process, kind: GuestKind, vmid: string
   if (job) fail(`There is a replication job '${job.id}' for guest '${vmid}' - Please remove that first.`);
 }
 
-/** Takes a guest out of everything that knows of it. */
+/** Removes the guest's replication jobs and HA resource. */
 export function purgeRelations(process: Process, kind: GuestKind, vmid: string): void {
   const { ctx, host, out } = process;
   out(`purging ${kind.noun} ${vmid} from related configurations..\n`);

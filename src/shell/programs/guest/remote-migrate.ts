@@ -1,6 +1,6 @@
 /**
- * `qm remote-migrate` and `pct remote-migrate`: a guest goes to another cluster. There is only one here, so it comes as
- * far as what is asked of the other side first: does it answer, is it the right one, may we, is the number free?
+ * `qm remote-migrate` and `pct remote-migrate`: migration to another cluster. The simulator has only one cluster, so
+ * only the initial checks are simulated: reachability, certificate fingerprint, API token and a free VMID.
  */
 
 import { clusterGuests } from '../../../simulator/guests/config.ts';
@@ -21,7 +21,7 @@ import { vmidArgument } from './words.ts';
 const PORT = '8006';
 const KEYS = ['apitoken', 'fingerprint', 'host', 'port'];
 
-/** What is wrong with `host=…,apitoken=…`, part by part. */
+/** Validates `host=…,apitoken=…`. Returns an error message with one line per invalid property. */
 function refuseEndpoint(text: string, name: string): string | undefined {
   const given = readOptions(text);
   const strange = Object.keys(given).filter((key) => !KEYS.includes(key));
@@ -37,14 +37,16 @@ function refuseEndpoint(text: string, name: string): string | undefined {
   return lines.length === 0 ? undefined : ['invalid format - format error', ...lines].join('\n');
 }
 
-/** The host of this cluster that answers under a name; undefined when it is no Proxmox VE or is not there. */
+/**
+ * Resolves a server name to a host of this cluster. Returns undefined if it is unreachable or not a Proxmox VE node.
+ */
 function webHost({ ctx: { world }, host }: Process, server: string): string | undefined {
   const address = resolveName(world, host, server);
   const found = address === undefined ? undefined : reach(world, host, address);
   return found?.kind === 'answers' && runningPmxcfs(world, found.host) ? found.host : undefined;
 }
 
-/** @throws Failure when the token is none, or its secret is wrong */
+/** @throws Failure if the token does not exist or its secret is wrong */
 function requireToken({ ctx }: Process, host: string, apitoken: string): void {
   const [, user = '', token = '', secret = ''] =
     /^(?:PVEAPIToken=)?([^!=]+)!([^=]+)=(.*)$/.exec(apitoken) ?? [];

@@ -1,4 +1,4 @@
-/** What `qm disk rescan` and `pct rescan` share: each has words of its own for what it finds. */
+/** Logic shared by `qm disk rescan` and `pct rescan`. Each tool supplies its own messages. */
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
 import { guestDisks } from '../../../simulator/guests/disks.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
@@ -13,19 +13,19 @@ import { ownGuests, requireUnlocked, writeGuest } from './words.ts';
 
 export interface Rescan {
   readonly kind: GuestKind;
-  /** What volumes of such guests are on a storage. */
+  /** The storage content type of this kind of guest's volumes. */
   readonly content: Volume['content'];
-  /** The settings of a guest as the storages have its volumes; the same object when nothing differs. */
+  /** Updates a guest's configuration to match its volumes. Returns the same object if nothing differs. */
   readonly update: (
     config: GuestConfig,
     volumes: readonly Volume[],
     say: (line: string) => void,
   ) => GuestConfig;
-  /** What each line about a guest begins with. */
+  /** The prefix of each output line about a guest. */
   readonly prefix: (vmid: string) => string;
 }
 
-/** The settings with the volumes that the guest does not name. */
+/** Adds the volumes that the configuration does not reference as unused disks. */
 export function withUnreferenced(
   config: GuestConfig,
   volumes: readonly Volume[],

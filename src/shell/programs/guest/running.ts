@@ -1,4 +1,4 @@
-/** Starting and ending a guest from a worker that waits until it is done. */
+/** Starts and stops guests from a task worker, waiting for completion. */
 import { cloudInitDrive } from '../../../simulator/guests/cloud-init.ts';
 import { GENERATING } from '../../../simulator/guests/cloud-init-drive.ts';
 import { guestConfig } from '../../../simulator/guests/config.ts';
@@ -16,7 +16,7 @@ import type { Process, Resume, Run, Wait } from '../../types.ts';
 
 const LOOK_MS = 100;
 const SECOND_MS = 1000;
-/** Starting and killing a process never takes this long. Seconds. */
+/** A generous upper bound for starting or killing a guest's process, in seconds. */
 const PATIENCE_S = 60;
 
 /** Does this host run the guest? */
@@ -24,7 +24,7 @@ export function isRunning({ ctx, host }: Pick<Process, 'ctx' | 'host'>, vmid: st
   return runningGuest(ctx.world, host, vmid) !== undefined;
 }
 
-/** Waits until something holds, or time is up. */
+/** Polls until `isDone` is true or the time limit expires. Returns whether it became true. */
 export function* until(isDone: () => boolean, limitS: number): Generator<Wait, boolean, Resume> {
   for (let waitedMs = 0; waitedMs < limitS * SECOND_MS; waitedMs += LOOK_MS) {
     if (isDone()) return true;
@@ -33,7 +33,7 @@ export function* until(isDone: () => boolean, limitS: number): Generator<Wait, b
   return isDone();
 }
 
-/** The device of a ZFS volume may come late: it is looked for every second. */
+/** Starts the guest, retrying every second while the device of a ZFS volume has not yet appeared. */
 function* startOnceReady({ ctx, host }: Process, vmid: string): Generator<Wait, GuestResult, Resume> {
   for (let triedS = 1; ; triedS++) {
     const result = startGuest(ctx, host, vmid);
@@ -44,7 +44,10 @@ function* startOnceReady({ ctx, host }: Process, vmid: string): Generator<Wait, 
   }
 }
 
-/** Starts a guest. @throws Failure with what is in its way */
+/**
+ * Starts a guest on this node.
+ * @throws Failure with the reason why it cannot start
+ */
 export function* startHere(process: Process, kind: GuestKind, vmid: string): Run {
   const { ctx, host } = process;
   const result = yield* startOnceReady(process, vmid);
@@ -59,14 +62,14 @@ export function* startHere(process: Process, kind: GuestKind, vmid: string): Run
   return 0;
 }
 
-/** Ends a guest at once; nothing happens when it does not run. */
+/** Stops a guest immediately. Does nothing if it is not running. */
 export function* stopHere(process: Process, vmid: string): Run {
   stopGuest(process.ctx, process.host, vmid);
   yield* until(() => !isRunning(process, vmid), PATIENCE_S);
   return 0;
 }
 
-/** Asks a guest to end. Gives whether it did in time. */
+/** Requests a clean shutdown. Returns whether the guest stopped in time. */
 export function* shutDownHere(
   process: Process,
   vmid: string,

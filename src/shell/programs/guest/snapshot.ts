@@ -40,7 +40,10 @@ interface Subject {
   readonly name: string;
 }
 
-/** Locks a guest that nothing has locked. Gives its file without the lock. @throws Failure */
+/**
+ * Locks the guest and returns its configuration file as it was before locking.
+ * @throws Failure if it is already locked
+ */
 function* lock(worker: Process, { kind, vmid }: Subject, reason: string): Generator<Wait, GuestText, Resume> {
   yield* waitForDelivery(worker.ctx, worker.host);
   const config = requireUnlocked(worker, kind, vmid);
@@ -49,7 +52,10 @@ function* lock(worker: Process, { kind, vmid }: Subject, reason: string): Genera
   return before;
 }
 
-/** Writes the file that a change gives, and unlocks it unless the change broke off. @throws Failure */
+/**
+ * Writes the resulting configuration file. This releases the lock, unless the operation failed partway.
+ * @throws Failure
+ */
 function finish(worker: Process, { kind, vmid }: Subject, before: GuestText, result: SnapshotResult): void {
   writeText(worker, kind, vmid, result.ok ? { ...before, ...result.text } : (result.left ?? before));
   if (!result.ok) fail(refusalText(result.refusal));
@@ -94,7 +100,7 @@ function* remove(worker: Process, subject: Subject, { text }: Parameters): Run {
   return 0;
 }
 
-/** Goes back: a guest that runs is stopped first, and stays so unless it is to start. */
+/** Rolls back to a snapshot. A running guest is stopped first and is restarted only with `--start`. */
 function* goBack(worker: Process, subject: Subject, { text }: Parameters): Run {
   const { ctx, host } = worker;
   const { kind, vmid, name } = subject;
@@ -110,7 +116,7 @@ function* goBack(worker: Process, subject: Subject, { text }: Parameters): Run {
   return text.start === '1' ? yield* startHere(worker, kind, vmid) : 0;
 }
 
-/** Older ones first; what has no time is now. */
+/** Sorts oldest first. The current state has no `snaptime` and comes last. */
 function byTime([, a]: readonly [string, GuestConfig], [, b]: readonly [string, GuestConfig]): number {
   return Number(a.snaptime ?? Number.MAX_VALUE) - Number(b.snaptime ?? Number.MAX_VALUE);
 }
@@ -156,7 +162,7 @@ function refuseBadName(name: string): string | undefined {
   return /^[a-z][\w-]+$/i.test(name) ? undefined : `invalid format - invalid configuration ID '${name}'`;
 }
 
-/** The commands around the snapshots of guests of this kind. */
+/** Declares the snapshot commands for VMs or containers. */
 export function snapshotCommands(kind: GuestKind): readonly CommandDeclaration[] {
   const implementedBy = kind.type === 'qemu' ? 'PVE::API2::Qemu' : 'PVE::API2::LXC::Snapshot';
   const snapname = {

@@ -1,4 +1,4 @@
-/** `qm template` and `pct template`: a guest that is only there to be cloned. */
+/** `qm template` and `pct template`: convert a guest into a template for cloning. */
 
 import { attachedDisks, writeDisk } from '../../../simulator/guests/disks.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
@@ -40,7 +40,7 @@ function template(process: Process, kind: GuestKind, vmid: string): Run {
   );
 }
 
-/** Makes a template of a guest of this kind. */
+/** Declares `template` for VMs or containers. */
 export function templateCommand(kind: GuestKind): CommandDeclaration {
   return {
     words: ['template'],

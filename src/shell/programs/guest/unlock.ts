@@ -13,7 +13,7 @@ function* unlock(process: Process, kind: GuestKind, vmid: string): Run {
   return 0;
 }
 
-/** Takes away the lock that an interrupted action has left. */
+/** Declares `unlock`, which removes a lock left by an interrupted operation. */
 export function unlockCommand(kind: GuestKind): CommandDeclaration {
   return {
     words: ['unlock'],

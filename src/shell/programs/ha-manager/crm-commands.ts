@@ -40,7 +40,7 @@ function rulesOf(process: Process): CompiledRules {
   return compileRules(allRules(process), clusterNodes(process)).compiled;
 }
 
-/** Services in the way on the target: each with its sentence. */
+/** Returns one message for each resource on the target node that has negative affinity with `sid`. */
 function blockers(process: Process, { apart }: CompiledRules, sid: string, node: string): string[] {
   const services = readManagerStatus(process.ctx.world, process.host).service_status;
   return (apart[sid] ?? [])

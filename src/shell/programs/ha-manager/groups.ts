@@ -1,4 +1,6 @@
-/** `ha-manager groupadd`, `groupset`, `groupremove`, `groupconfig`: what Proxmox VE 7 and 8 have in place of rules. */
+/**
+ * `ha-manager groupadd`, `groupset`, `groupremove` and `groupconfig`. Proxmox VE 7 and 8 use groups instead of rules.
+ */
 import { GROUPS, writeText } from '../../../simulator/ha/live/files.ts';
 import { formatRuleSections } from '../../../simulator/ha/live/rules-text.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
@@ -32,7 +34,10 @@ const SETTINGS: readonly OptionDeclaration[] = [
   { name: 'restricted', type: 'boolean', description: 'No other node will do.' },
 ];
 
-/** Changes the groups under the lock. @throws Failure also where rules have taken their place */
+/**
+ * Changes the groups while holding the HA lock.
+ * @throws Failure if the change fails or groups have been migrated to rules
+ */
 function* edit(
   process: Process,
   verb: 'create' | 'update' | 'delete',

@@ -1,11 +1,11 @@
-/** The lock of the HA configuration: everything that changes it holds it. */
+/** The cluster-wide lock that every change to the HA configuration must hold. */
 import { underClusterLock } from '../../pve-cli/cluster-lock.ts';
 import type { Process } from '../../types.ts';
 
 /**
- * Runs what is done under the lock; gives exit status 0.
- * @param what stands before the message of what fails, as `create resource failed`
- * @throws Failure also without quorum, when the lock cannot be had
+ * Runs `act` while holding the lock and returns exit status 0.
+ * @param errorPrefix precedes any error message, for example `create resource failed`
+ * @throws Failure if `act` fails or the lock cannot be acquired for lack of quorum
  */
 export function underLock(process: Process, what: string | undefined, act: () => void): number {
   return underClusterLock(process, 'domain-ha', what, act);

@@ -1,10 +1,10 @@
-/** Takes a resource out of what HA looks after. */
+/** Removes a resource from HA management. */
 import { splitList } from '../../pve-cli/parameters.ts';
 import type { Process } from '../../types.ts';
 import { readAll, writeAll } from './resource-words.ts';
 import { ruleSections, writeRules } from './rule-words.ts';
 
-/** Takes a resource out of the rules; a rule of it alone goes. */
+/** Removes a resource from all rules and deletes rules that become empty. */
 function purgeRules(process: Process, sid: string): void {
   const sections = ruleSections(process);
   const isIn = (resources = '') => splitList(resources).includes(sid);
@@ -18,7 +18,7 @@ function purgeRules(process: Process, sid: string): void {
   writeRules(process, purged);
 }
 
-/** Removes a resource; from the rules too when `hasToPurge`. To be called under the lock. */
+/** Removes a resource and, with `hasToPurge`, its entries in rules. The caller must hold the HA lock. */
 export function removeResource(process: Process, sid: string, hasToPurge: boolean): void {
   const { ctx, host } = process;
   const others = readAll(ctx, host).filter((one) => one.sid !== sid);

@@ -1,4 +1,4 @@
-/** Ids and settings of HA resources as typed. */
+/** Options, configuration access and precondition checks shared by the commands for HA resources. */
 import { findGuest } from '../../../simulator/guests/config.ts';
 import { RESOURCES, readManagerStatus, readText, writeText } from '../../../simulator/ha/live/files.ts';
 import { formatResources, type Resource, readResources } from '../../../simulator/ha/live/resources.ts';
@@ -30,7 +30,10 @@ export function knownSids({ ctx, host }: Pick<Process, 'ctx' | 'host'>): string[
   return readResources(readText(ctx.world, host, RESOURCES) ?? '').map(({ sid }) => sid);
 }
 
-/** The id of a resource: `vm:100`, or `100` for the guest of that number. @throws Failure */
+/**
+ * Resolves `vm:100` or a bare VMID such as `100` to a resource id.
+ * @throws Failure if the id is malformed or the bare VMID does not exist
+ */
 export function resolveSid({ ctx, host }: Pick<Process, 'ctx' | 'host'>, typed: string): string {
   if (/^(vm|ct):[1-9]\d{2,8}$/.test(typed)) return typed;
   if (!/^[1-9]\d{2,8}$/.test(typed)) return fail(`unable to parse service id '${typed}'`);
@@ -42,7 +45,7 @@ export function resolveSid({ ctx, host }: Pick<Process, 'ctx' | 'host'>, typed: 
   return `${guest.type === 'qemu' ? 'vm' : 'ct'}:${typed}`;
 }
 
-/** The resources as this node has them. */
+/** Reads the HA resources from this node's copy of the configuration. */
 export function readAll({ world }: Pick<ShellContext, 'world'>, host: string): Resource[] {
   return readResources(readText(world, host, RESOURCES) ?? '');
 }
@@ -51,7 +54,7 @@ export function writeAll(ctx: ShellContext, host: string, resources: readonly Re
   writeText(ctx, host, RESOURCES, formatResources(resources));
 }
 
-/** @throws Failure when HA does not manage a resource, or is to ignore it */
+/** @throws Failure if the resource is not managed by HA or its state is `ignored` */
 export function requireManaged({ ctx, host }: Pick<Process, 'ctx' | 'host'>, sid: string): void {
   const resource = readAll(ctx, host).find((one) => one.sid === sid);
   if (resource === undefined || resource.properties.state === 'ignored') {
@@ -59,7 +62,7 @@ export function requireManaged({ ctx, host }: Pick<Process, 'ctx' | 'host'>, sid
   }
 }
 
-/** @throws Failure when a service failed and its error is not cleared by this request */
+/** @throws Failure if the service is in the error state and the requested state is not `disabled` */
 export function refuseInError(
   { ctx, host }: Pick<Process, 'ctx' | 'host'>,
   sid: string,

@@ -45,7 +45,7 @@ const sidArgument = {
   description: 'Resource: vm:100, ct:200, or the number of a guest.',
 } as const;
 
-/** Guests that are no resources yet. */
+/** Guests that are not yet HA resources, for completion. */
 function candidatesToAdd({ ctx, host }: Pick<Process, 'ctx' | 'host'>): string[] {
   const known = knownSids({ ctx, host });
   return clusterGuests(ctx.world, host)
@@ -64,7 +64,7 @@ function requireGuest(process: Process, sid: string): void {
   }
 }
 
-/** @throws Failure when a group is named that is none, or groups have become rules */
+/** @throws Failure if the group does not exist or groups have been migrated to rules */
 function requireGroup(process: Process, name: string | undefined): void {
   if (name === undefined) return;
   if (areGroupsRules(process.ctx.world, process.host))
@@ -87,7 +87,10 @@ function* add(process: Process, typed: string, { type, ...settings }: Settings):
   });
 }
 
-/** Settings after a change. @throws Failure when one that is to go is none of a resource */
+/**
+ * Applies new and deleted settings.
+ * @throws Failure if `--delete` names an unknown option
+ */
 function changed(before: Settings, { delete: typed = '', ...settings }: Settings): Settings {
   const toDelete = splitList(typed);
   const stranger = toDelete.find((name) => !RESOURCE_OPTIONS.some((option) => option.name === name));
@@ -132,7 +135,7 @@ function showConfig({ ctx, host, out }: Process, type = ''): number {
   return 0;
 }
 
-/** What was typed, without the id. */
+/** The command's parameters without the resource id. */
 function settingsOf({ sid: _, ...settings }: Readonly<Record<string, string>>): Record<string, string> {
   return settings;
 }

@@ -1,4 +1,4 @@
-/** Rules as typed and as kept in `/etc/pve/ha/rules.cfg`. */
+/** Command-line options for HA rules, and reading, validating and writing `/etc/pve/ha/rules.cfg`. */
 import { GROUPS, RULES, readText, writeText } from '../../../simulator/ha/live/files.ts';
 import { serviceConfigs } from '../../../simulator/ha/live/resources.ts';
 import { formatRuleSections } from '../../../simulator/ha/live/rules-text.ts';
@@ -18,7 +18,7 @@ type Where = Pick<Process, 'ctx' | 'host'>;
 export const RULE_TYPES: readonly Rule['type'][] = ['node-affinity', 'resource-affinity'];
 const AFFINITIES = ['negative', 'positive'];
 
-/** Options that rules of one type only have. */
+/** Options specific to each rule type. */
 export const OWN_OPTIONS: Readonly<Record<Rule['type'], readonly string[]>> = {
   'node-affinity': ['nodes', 'strict'],
   'resource-affinity': ['affinity'],
@@ -28,7 +28,7 @@ const RULE_ID = /^[a-z][a-z0-9_-]+$/i;
 const RESOURCE_ID = /^[a-z]+:\S+$/;
 const NODE_WITH_PRIORITY = /^[a-zA-Z0-9]([a-zA-Z0-9-]*[a-zA-Z0-9])?(:\d+)?$/;
 
-/** What is wrong with the name of a rule or group. */
+/** Validates the name of a rule or group. Returns an error message if it is invalid. */
 export function refuseBadId(id: string): string | undefined {
   return RULE_ID.test(id) ? undefined : `invalid format - invalid configuration ID '${id}'`;
 }
@@ -101,7 +101,7 @@ function textOf({ ctx, host }: Where, path: string): string {
   return readText(ctx.world, host, path) ?? '';
 }
 
-/** Sections of `rules.cfg` as this host has them. */
+/** The sections of this host's copy of `rules.cfg`. */
 export function ruleSections(where: Where): Section[] {
   return readSections(textOf(where, RULES));
 }
@@ -116,7 +116,7 @@ export function oldGroups(where: Where): readonly Group[] {
   return readGroups(textOf(where, GROUPS));
 }
 
-/** All rules that hold, those that groups stand for included. */
+/** All rules, including those derived from legacy groups. */
 export function allRules(where: Where): Rule[] {
   const { ctx, host } = where;
   return [
@@ -125,12 +125,12 @@ export function allRules(where: Where): Rule[] {
   ];
 }
 
-/** Which of the rules cannot be followed in this cluster, and why. */
+/** The rules that cannot be satisfied in this cluster, with the reasons. */
 export function droppedRules(where: Where, rules: readonly Rule[]): readonly DroppedRule[] {
   return compileRules(rules, clusterNodes(where)).dropped;
 }
 
-/** @throws Failure when a rule of these sections cannot be followed */
+/** @throws Failure if the rule `id` cannot be satisfied */
 function requireFeasible(where: Where, sections: readonly Section[], id: string): void {
   const reasons = droppedRules(where, readRules(formatRuleSections(sections)))
     .filter(({ rule }) => rule === id)
@@ -138,7 +138,7 @@ function requireFeasible(where: Where, sections: readonly Section[], id: string)
   if (reasons.length > 0) fail(`400 Rule '${id}' is invalid.\nresources: ${reasons.join(', ')}`);
 }
 
-/** @throws Failure when a resource is not configured or a node is not one of the cluster */
+/** @throws Failure if a resource is not configured or a node is not in the cluster */
 function requireKnown(where: Where, { properties }: Section): void {
   const [rule] = readRules(formatRuleSections([{ type: 'node-affinity', id: 'new', properties }]));
   const sids = knownSids(where);
@@ -150,7 +150,10 @@ function requireKnown(where: Where, { properties }: Section): void {
   if (strangers.length > 0) fail(`cannot use non-existant node(s) ${strangers.join(', ')}.`);
 }
 
-/** Writes the rules when the one that `changes` tell of can be followed. @throws Failure otherwise */
+/**
+ * Validates the rule that `changes` describes, then writes all rules.
+ * @throws Failure if that rule is invalid or cannot be satisfied
+ */
 export function writeRule(process: Process, sections: readonly Section[], changes: Section): void {
   requireKnown(process, changes);
   requireFeasible(process, sections, changes.id);

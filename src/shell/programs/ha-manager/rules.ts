@@ -24,7 +24,7 @@ import {
 
 const OWNER = 'PVE::API2::HA::Rules';
 
-/** What was typed of a rule: `type` was verified to be one of the two. */
+/** The parsed arguments of a rule command. `type` has already been validated. */
 interface Typed {
   readonly type: Rule['type'];
   readonly id: string;
@@ -53,7 +53,7 @@ function* add(process: Process, { type, id, properties }: Typed): Run {
   });
 }
 
-/** @throws Failure when one of the properties cannot be taken away */
+/** @throws Failure if one of the properties cannot be deleted */
 function requireDeletable(type: Rule['type'], { toDelete, properties }: Typed): void {
   for (const name of toDelete) {
     const isKnown = [...REQUIRED_PROPERTIES[type], ...OWN_OPTIONS[type], 'comment', 'disable'].includes(name);
@@ -93,7 +93,7 @@ function* remove(process: Process, id: string): Run {
   );
 }
 
-/** An option that rules of the other type only have is one too many. */
+/** Returns an error for each option that belongs only to the other rule type. */
 function refuseStrangers({ type, properties }: Typed): readonly string[] {
   const strange = RULE_TYPES.filter((other) => other !== type).flatMap((other) => OWN_OPTIONS[other]);
   return strange

@@ -1,4 +1,4 @@
-/** What LVM's programs are told: sizes, extents, and whether one really means it. */
+/** User input to LVM programs: sizes, extents and confirmation prompts. */
 import type { Process, Resume, Wait } from '../../types.ts';
 import { declareOptions, type Options } from '../options.ts';
 import type { Member } from './members.ts';
@@ -7,10 +7,10 @@ import { lvmSize } from './size.ts';
 const MIB = 2 ** 20;
 const UNITS = 'bskmgtpe';
 
-/** Asks nothing. */
+/** Options shared by the commands that make changes. `--yes` and `--force` skip confirmation. */
 export const YES = declareOptions('-y/--yes', '-f/--force', '-v/--verbose', '-q/--quiet');
 
-/** `10G`, `512` (MiB): in bytes; undefined for nonsense. */
+/** Parses `10G` or `512` (MiB by default) into bytes. Returns undefined if the size is invalid. */
 function sizeOf(text: string): number | undefined {
   const [, number = '', unit = 'm'] = /^(\d+(?:\.\d+)?)([bskmgtpe])?(?:i?b)?$/i.exec(text) ?? [];
   if (number === '') return undefined;
@@ -28,7 +28,10 @@ function extentsOf(text: string, { bytes, usedBytes, group }: Member): number | 
   return Math.floor((whole / group.extentBytes) * (Number(number) / 100));
 }
 
-/** The bytes that `-L` or `-l` ask for, in whole extents; undefined, after saying why, when they make no sense. */
+/**
+ * The size requested with `-L` or `-l` in bytes, rounded up to whole extents. Prints an error and returns undefined
+ * if it is invalid.
+ */
 export function askedBytes(process: Process, options: Options, member: Member): number | undefined {
   const { extentBytes } = member.group;
   const [size, extents] = [options.value('size'), options.value('extents')];
@@ -51,7 +54,7 @@ export function askedBytes(process: Process, options: Options, member: Member): 
   return Math.max(whole, MIB);
 }
 
-/** Asks until it is yes or no; `--yes` and `--force` answer. */
+/** Prompts until the user answers yes or no. `--yes` and `--force` confirm without a prompt. */
 export function* isMeant(
   process: Process,
   options: Options,

@@ -1,4 +1,4 @@
-/** What the operands of LVM's programs name: groups, physical and logical volumes. */
+/** Resolves the operands of LVM programs to volume groups, physical volumes or logical volumes. */
 import { mapperPath } from '../../../simulator/os/disks/logical-volumes.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { blockNode } from '../../block-devices/nodes.ts';
@@ -6,7 +6,7 @@ import type { Process } from '../../types.ts';
 import type { Kind, ReportRow } from './fields.ts';
 import { type Member, membersOf } from './members.ts';
 
-/** LVM's exit codes: what was typed makes no sense, or could not be done. */
+/** LVM's exit codes for an invalid command line and for a failed operation. */
 export const EXIT = { usage: 3, failed: 5 } as const;
 
 export interface Chosen {
@@ -14,7 +14,7 @@ export interface Chosen {
   readonly exitCode: number;
 }
 
-/** Each logical volume of a group. */
+/** One report row for each logical volume of a group. */
 export function volumeRows(member: Member): readonly ReportRow[] {
   return member.group.volumes.map((volume) => ({ ...member, volume }));
 }
@@ -54,7 +54,10 @@ function byGroup(process: Process, members: readonly Member[], typed: string): r
 
 const FIND = { pv: byDevice, vg: byGroup, lv: byVolume } as const;
 
-/** What is meant; everything when nothing was named. Complains about what is not there. */
+/**
+ * Returns the rows that the operands name, or all rows without operands. Prints an error for each name that is not
+ * found.
+ */
 export function chosenRows(process: Process, kind: Kind, operands: readonly string[]): Chosen {
   const members = membersOf(process.ctx.world, process.host);
   const groups = members.filter(({ group }) => group.name !== '');

@@ -1,4 +1,4 @@
-/** `pvdisplay`, `vgdisplay`, `lvdisplay`: the same in words, one thing a line (lvm2 2.03). */
+/** `pvdisplay`, `vgdisplay` and `lvdisplay`: detailed output with one attribute per line (lvm2 2.03). */
 import { blockNode } from '../../block-devices/nodes.ts';
 import type { Process, Program } from '../../types.ts';
 import { formatDate } from '../core/dates.ts';
@@ -37,7 +37,7 @@ function groupLines({ group, bytes, usedBytes }: ReportRow): readonly Line[] {
     ['System ID', ''],
     ['Format', 'lvm2'],
     ['Metadata Areas', 1],
-    // One for the group itself, one for each volume that was made.
+    // One metadata update for creating the group and one for each volume.
     ['Metadata Sequence No', 1 + volumes.length],
     ['VG Access', 'read/write'],
     ['VG Status', 'resizable'],
@@ -69,7 +69,7 @@ function volumeLines({ group, volume }: ReportRow, process: Process): readonly L
     ['VG Name', group.name],
     ['LV UUID', volume.uuid],
     ['LV Write Access', 'read/write'],
-    // The installer's own system is called so.
+    // `proxmox` is the host name of the installer.
     [
       'LV Creation host, time',
       `${group.partition === undefined ? host : 'proxmox'}, ${formatDate(process, made, '%Y-%m-%d %H:%M:%S %z')}`,

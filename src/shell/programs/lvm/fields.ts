@@ -1,18 +1,18 @@
-/** The fields of LVM's reports: what each tells of a physical volume, its group, or a logical volume. */
+/** The columns of LVM reports on physical volumes, volume groups and logical volumes. */
 import type { LogicalVolume } from '../../../simulator/hardware/types.ts';
 import { mapperPath } from '../../../simulator/os/disks/logical-volumes.ts';
 import type { Member } from './members.ts';
 import { lvmSize, type SizeStyle } from './size.ts';
 
 export interface ReportRow extends Member {
-  /** Only where the report goes through the logical volumes. */
+  /** Set only in reports that list logical volumes. */
   readonly volume?: LogicalVolume;
 }
 
 export interface Field {
   readonly heading: string;
   readonly isRight?: boolean;
-  /** The column is never narrower. */
+  /** Minimum column width. */
   readonly leastWidth?: number;
   readonly value: (row: ReportRow, style: SizeStyle) => string;
 }
@@ -33,7 +33,7 @@ function ofVolume(heading: string, value: (volume: LogicalVolume, row: ReportRow
   return text(heading, (row) => (row.volume ? value(row.volume, row) : ''));
 }
 
-/** Nothing here has it: it belongs to thin pools, snapshots and mirrors. */
+/** A column that is always empty because it applies to thin pools, snapshots or mirrors, which are not simulated. */
 function empty(heading: string, leastWidth = 0): Field {
   return { ...text(heading, () => ''), leastWidth };
 }
@@ -85,7 +85,7 @@ export const FIELDS: Readonly<Record<string, Field>> = {
   }),
 };
 
-/** What `pvs`, `vgs` and `lvs` show when nothing else is asked for. */
+/** The default columns of `pvs`, `vgs` and `lvs`. */
 export const USUAL_FIELDS = {
   pv: ['pv_name', 'vg_name', 'pv_fmt', 'pv_attr', 'pv_size', 'pv_free'],
   vg: ['vg_name', 'pv_count', 'lv_count', 'snap_count', 'vg_attr', 'vg_size', 'vg_free'],
@@ -97,7 +97,7 @@ export const USUAL_FIELDS = {
 
 export type Kind = keyof typeof USUAL_FIELDS;
 
-/** The field of a name, which may leave out the beginning that is the same for the whole report. */
+/** Resolves a field name, which may omit the report's prefix (`size` for `lv_size`). */
 export function fieldName(kind: Kind, typed: string): string | undefined {
   const name = typed.toLowerCase();
   return [name, `${kind}_${name}`, `vg_${name}`].find((each) => Object.hasOwn(FIELDS, each));

@@ -1,4 +1,4 @@
-/** `pvcreate`, `pvremove`, `vgcreate`, `vgremove`: disks for LVM, and groups on them. */
+/** `pvcreate`, `pvremove`, `vgcreate` and `vgremove`: create and remove physical volumes and volume groups. */
 
 import type { BlockDevice } from '../../../simulator/os/disks/block-devices.ts';
 import { dropGroup, makeGroup, removeLogicalVolume } from '../../../simulator/os/disks/volume-edit.ts';
@@ -16,7 +16,7 @@ function memberAt({ ctx, host }: Process, path: string): Member | undefined {
   return membersOf(ctx.world, host).find((member) => member.path === path);
 }
 
-/** The device when LVM may have it; what is found on it is wiped, if that is meant. */
+/** Returns the device if LVM can use it. Asks for confirmation to wipe an existing signature. */
 function* takeDevice(
   process: Process,
   options: Options,

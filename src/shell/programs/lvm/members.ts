@@ -1,4 +1,4 @@
-/** Volume groups of a host with what they lie on. */
+/** Lists the LVM physical volumes of a host with their volume groups. */
 import type { World } from '../../../simulator/cluster.ts';
 import { disksOf, partitionName } from '../../../simulator/hardware/disks.ts';
 import type { Disk, VolumeGroup } from '../../../simulator/hardware/types.ts';
@@ -10,16 +10,16 @@ export interface Member {
   readonly group: VolumeGroup;
   /** `/dev/nvme0n1p3`, `/dev/sdb` */
   readonly path: string;
-  /** Of the partition or disk. */
+  /** Size of the partition or disk. */
   readonly deviceBytes: number;
-  /** Of its extents. */
+  /** Total size of the extents. */
   readonly bytes: number;
   readonly usedBytes: number;
-  /** Names of volumes that something uses: the system, an OSD, a mount. */
+  /** Names of the logical volumes in use by the system, an OSD or a mount. */
   readonly open: readonly string[];
 }
 
-/** Name and size of what the group lies on; undefined when the partition is gone. */
+/** Path and size of the group's disk or partition. Undefined if the partition no longer exists. */
 function placeOf(disk: Disk, { partition }: VolumeGroup): Pick<Member, 'path' | 'deviceBytes'> | undefined {
   if (partition === undefined) return { path: `/dev/${disk.device}`, deviceBytes: disk.sizeBytes };
   const found = disk.partitions?.find(({ number }) => number === partition);
@@ -27,7 +27,7 @@ function placeOf(disk: Disk, { partition }: VolumeGroup): Pick<Member, 'path' | 
   return found && { path, deviceBytes: found.sectors * SECTOR };
 }
 
-/** The physical volumes of a host by their names, each with its group. */
+/** The physical volumes of a host, sorted by path. */
 export function membersOf(world: World, host: string): readonly Member[] {
   const members = disksOf(world, host).flatMap((disk): Member[] => {
     const group = disk.isPulled ? undefined : groupOn(disk);

@@ -1,11 +1,11 @@
-/** What LVM's programs have in common: where they are, and how they read what is typed. */
+/** Factories for LVM programs, which share their install directory and option parsing. */
 import { immediate } from '../../immediate.ts';
 import type { Process, Program, Run } from '../../types.ts';
 import { type OptionSpec, type Options, parseOptions } from '../options.ts';
 import { EXIT } from './chosen.ts';
 import { MISSING, MISSING_IN_ALL } from './missing-options.ts';
 
-/** A program of a node that may ask before it does something. */
+/** Defines an LVM program that can wait, for example at a confirmation prompt. */
 export function lvmCommand(
   name: string,
   summary: Program['summary'],
@@ -28,7 +28,7 @@ export function lvmCommand(
   };
 }
 
-/** A program of a node; `run` gives its exit code. */
+/** Defines an LVM program that never waits. `run` returns the exit code. */
 export function lvmProgram(
   name: string,
   summary: Program['summary'],

@@ -1,4 +1,4 @@
-/** `pvs`, `vgs`, `lvs`: tables of what LVM has (lvm2 2.03). */
+/** `pvs`, `vgs` and `lvs`: LVM's tabular reports (lvm2 2.03). */
 
 import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process, Program } from '../../types.ts';
@@ -20,10 +20,10 @@ const OPTIONS = declareOptions(
   ],
 );
 
-/** Real options that nobody needs for so few. */
+/** Real options that are not simulated, because the reports are too short to need them. */
 const PENDING = declareOptions('-O/--sort=', '-S/--select=', '-v/--verbose', '--segments');
 
-/** The names of the fields; undefined, after saying which, when one is unknown. */
+/** Resolves the `-o` field names. Prints an error and returns undefined if one is unknown. */
 function fieldsOf(process: Process, kind: Kind, options: Options): readonly string[] | undefined {
   let names: readonly string[] = USUAL_FIELDS[kind];
   for (const list of options.values('options')) {
@@ -48,7 +48,7 @@ function styleOf(options: Options): SizeStyle {
   return { unit: options.value('units') ?? USUAL.unit, hasSuffix: !options.has('nosuffix') };
 }
 
-/** `--reportformat json`: as LVM breaks its lines. */
+/** Output for `--reportformat json`, with LVM's line breaks. */
 function jsonText(kind: Kind, names: readonly string[], cells: readonly (readonly string[])[]): string {
   const rows = cells.map((row) => {
     const pairs = row.map((cell, at) => `${JSON.stringify(names[at])}:${JSON.stringify(cell)}`);
@@ -59,7 +59,7 @@ function jsonText(kind: Kind, names: readonly string[], cells: readonly (readonl
   return `  {\n${report}      ,\n      "log": [\n      ]\n  }\n`;
 }
 
-/** Every column is filled up, the last one too. */
+/** Formats the table. Every column is padded, including the last. */
 function tableText(
   names: readonly string[],
   cells: readonly (readonly string[])[],
@@ -80,13 +80,13 @@ function tableText(
   return lines.map((line) => `  ${padded(line).join(' ')}\n`).join('');
 }
 
-/** Rows go by logical volume as soon as a field is about them. */
+/** Expands the rows to one per logical volume if any field describes logical volumes. */
 function rowsFor(rows: readonly ReportRow[], names: readonly string[]): readonly ReportRow[] {
   const isByVolume = names.some((name) => /^lv_(?!count)|^devices$/.test(name));
   return isByVolume ? rows.flatMap((row) => (row.volume ? [row] : volumeRows(row))) : rows;
 }
 
-/** As LVM sorts them: physical volumes by their devices, all else by group and volume. */
+/** LVM's sort order: physical volumes by device, everything else by group and volume. */
 function sortKey(kind: Kind, { path, group, volume }: ReportRow): string {
   return `${kind === 'pv' ? path : group.name} ${volume?.name ?? ''}`;
 }

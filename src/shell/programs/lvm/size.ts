@@ -1,7 +1,10 @@
 /** Sizes as LVM writes them (`dm_size_to_string()` of lvm2 2.03). */
 
 export interface SizeStyle {
-  /** `r`: fitting units, with `<` where the number was rounded up; `h` without that; or one unit for all. */
+  /**
+   * `r` picks a suitable unit and marks rounded-up numbers with `<`; `h` does the same without the mark. Any other
+   * letter is a fixed unit.
+   */
   readonly unit: string;
   /** ` GiB` in place of `g`. */
   readonly isLong?: boolean;
@@ -12,7 +15,7 @@ export const USUAL: SizeStyle = { unit: 'r' };
 
 const LETTERS = 'bkmgtpe';
 
-/** Bytes of a unit that was asked for: small letters count by 1024, capitals by 1000. */
+/** Bytes per unit. Lower-case letters are powers of 1024, upper-case letters powers of 1000. */
 function unitBytes(unit: string): number | undefined {
   if (/^[sS]$/.test(unit)) return 512;
   const exponent = LETTERS.indexOf(unit.toLowerCase());
@@ -43,7 +46,7 @@ function fittingSize(bytes: number, { unit, isLong }: SizeStyle): string {
   return `${mark}${value.toFixed(exponent === 0 ? 0 : 2)}${isLong ? longSuffix(letter) : letter}`;
 }
 
-/** A size: `<118.24g`, `8.00 GiB`. */
+/** Formats a size: `<118.24g`, `8.00 GiB`. */
 export function lvmSize(bytes: number, style: SizeStyle): string {
   const { unit, isLong, hasSuffix = true } = style;
   const one = unitBytes(unit);

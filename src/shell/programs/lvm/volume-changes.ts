@@ -21,14 +21,14 @@ import { lvmSize } from './size.ts';
 const THIN = declareOptions('-T/--thin', '--thinpool=', '-V/--virtualsize=', '-s/--snapshot', '--type=');
 const SIZES = declareOptions('-L/--size=', '-l/--extents=');
 
-/** There is room enough, yet not in one place: LVM would lay the volume in several. */
+/** Error for free space that is sufficient but not contiguous. Real LVM would allocate several segments. */
 const PIECES = 'volumes in several pieces: not simulated yet';
 
 function longSize(bytes: number): string {
   return lvmSize(bytes, { unit: 'r', isLong: true });
 }
 
-/** Where the extents of a group begin on its disk. */
+/** Offset of the group's first extent on its disk. */
 function firstOf({ ctx, host }: Process, { path }: Member): number {
   const device = blockNode(ctx.world, host, path)?.device?.disk ?? '';
   const disk = findDisk(ctx.world, host, device);
@@ -77,7 +77,7 @@ function create(process: Process, options: Options): number {
   return 0;
 }
 
-/** Who uses a volume: the system itself, or a mount; undefined when nobody does. */
+/** Returns the end of LVM's error message if the volume is used by swap, an OSD or a mount, otherwise undefined. */
 function useOf({ ctx, host }: Process, { group }: Member, { name }: LogicalVolume): string | undefined {
   const node = blockNode(ctx.world, host, `/dev/${group.name}/${name}`);
   if (node?.mountPoints.includes('[SWAP]')) return 'in use.';

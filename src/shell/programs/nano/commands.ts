@@ -1,4 +1,4 @@
-/** What nano's keys do in the text. */
+/** nano's key bindings and editing commands. */
 
 import type { Key } from '../../lineeditor/key.ts';
 import { EMPTY_LINE, wordEnd, wordStart } from '../../lineeditor/line.ts';
@@ -29,7 +29,7 @@ function step(buffer: TextBuffer, isForward: boolean): void {
   if (to) moveTo(buffer, to.row, to.index);
 }
 
-/** A page less two lines; the cursor stays where it is on the screen. */
+/** Scrolls by a page minus two lines. The cursor keeps its screen position. */
 function page(direction: 1 | -1): Command {
   return (editor, size) => {
     const { buffer } = editor;
@@ -59,7 +59,7 @@ function cutBetween(editor: Editor, from: Spot, to: Spot): void {
   editor.isCutting = true;
 }
 
-/** The line of the cursor with its line feed. */
+/** Cuts the current line, including its line feed. */
 function cutLine(editor: Editor): void {
   const { lines, cursor } = editor.buffer;
   const row = Math.min(cursor.row + 1, lines.length - 1);
@@ -185,7 +185,7 @@ const ALT: Readonly<Record<string, Command>> = {
   },
 };
 
-/** What a key does; undefined for one that nano has no use for here. */
+/** Returns the command bound to a key, or undefined if the key is not simulated. */
 export function commandFor(key: Key): Command | undefined {
   const table = key.ctrl ? CTRL : key.alt ? ALT : PLAIN;
   return Object.hasOwn(table, key.name) ? table[key.name] : undefined;

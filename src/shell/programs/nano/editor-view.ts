@@ -1,4 +1,4 @@
-/** What the nano in a terminal is doing, for a page that shows its text in a field of its own. */
+/** A read-only view of a running nano, for pages that show its buffer in a separate text field. */
 import type { Frame } from '../../frames.ts';
 import { isMemory } from '../../memory.ts';
 import type { ShellWorld } from '../../types.ts';
@@ -6,13 +6,13 @@ import type { Editor } from './editor.ts';
 import { questionText } from './question-text.ts';
 
 export interface EditorView {
-  /** Where the file is: another host than that of the terminal inside `ssh`. */
+  /** The host that holds the file. Inside `ssh` it differs from the terminal's host. */
   readonly host: string;
   /** Empty for a new buffer. */
   readonly fileName: string;
   readonly text: string;
   readonly message: string;
-  /** What it asks; `typed` is absent where yes and no are the answers. */
+  /** The open prompt. `typed` is absent for yes/no prompts. */
   readonly question?: { readonly text: string; readonly typed?: string };
 }
 
@@ -26,7 +26,7 @@ function editorIn(world: Readonly<ShellWorld>, session: string): Editor | undefi
   return undefined;
 }
 
-/** The editor that has the keyboard of a session; undefined while none does. */
+/** Returns the view of the editor in the session's foreground, or undefined if there is none. */
 export function editorView(world: Readonly<ShellWorld>, session: string): EditorView | undefined {
   const state = world.shell.sessions[session];
   const editor = state?.mode === 'keys' ? editorIn(world, session) : undefined;

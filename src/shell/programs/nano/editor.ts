@@ -1,11 +1,11 @@
-/** What nano keeps while it runs, and the measures of its screen. */
+/** nano's editor state and screen dimensions. */
 import type { Line } from '../../lineeditor/line.ts';
 import type { TextBuffer } from './text-buffer.ts';
 
-/** Something asked in the third line from below. */
+/** A prompt in the status line, the third row from the bottom. */
 export type Question =
   | { readonly kind: 'save-modified' }
-  /** `isLeaving`: nano ends once the file is written. */
+  /** With `isLeaving`, nano exits once the file is written. */
   | { readonly kind: 'file-name'; line: Line; readonly isLeaving: boolean }
   | { readonly kind: 'other-name' | 'overwrite'; readonly name: string; readonly isLeaving: boolean }
   | { readonly kind: 'search' | 'line-number' | 'insert-file'; line: Line };
@@ -16,20 +16,20 @@ export interface Editor {
   readonly buffer: TextBuffer;
   /** First line on the screen. */
   top: number;
-  /** What Ctrl-K took. */
+  /** The cut buffer, filled by Ctrl-K. */
   cut: string;
-  /** The last key cut as well: the next adds to it. */
+  /** Whether the previous key was a cut, so that the next cut appends to the cut buffer. */
   isCutting: boolean;
-  /** In the third line from below; empty for none. */
+  /** The message in the status line, or an empty string. */
   message: string;
-  /** How many keys the message stays. */
+  /** Key presses remaining until the message is cleared. */
   messageKeys: number;
   question: Question | null;
   isHelpShown: boolean;
-  /** What was searched for last. */
+  /** The last search string. */
   sought: string;
   hasEnded: boolean;
-  /** What the terminal shows; null when all of it has to be drawn anew. */
+  /** The rows currently on the terminal. Null forces a full redraw. */
   shown: { readonly columns: number; readonly rows: readonly string[] } | null;
 }
 
@@ -44,9 +44,9 @@ export interface Size {
   readonly rows: number;
 }
 
-/** A message goes after so many keys. */
+/** Number of key presses after which a message is cleared. */
 const MESSAGE_KEYS = 20;
-/** Fewer rows than this have no room for the keys below. */
+/** Minimum terminal height for showing the shortcut list. */
 const ROWS_WITH_KEYS = 6;
 
 export function say(editor: Editor, message: string): void {
@@ -63,7 +63,7 @@ export function textRows(size: Size): number {
   return Math.max(1, size.rows - (hasKeys(size) ? 4 : 2));
 }
 
-/** Brings the cursor onto the screen: a step beyond the edge moves it by a line, a leap puts the cursor in the middle. */
+/** Scrolls the cursor into view: by one line if it is just off screen, otherwise by centring it. */
 export function follow(editor: Editor, size: Size): void {
   const rows = textRows(size);
   const { row } = editor.buffer.cursor;

@@ -1,4 +1,4 @@
-/** How nano reads and writes files, with its messages. */
+/** Reading and writing files in nano, with its status messages. */
 import { isBulk } from '../../../simulator/os/files/content.ts';
 import type { Errno } from '../../../simulator/os/types.ts';
 import { isDirectory, readFile, splitPath, statFile, writeFile } from '../../files.ts';
@@ -12,14 +12,14 @@ function linesText(count: number): string {
 }
 
 interface Opened {
-  /** Empty where there is no file of that name, or none that can be read. */
+  /** Empty if the file does not exist or cannot be read. */
   readonly text: string;
   readonly message: string;
-  /** Another name than was asked for: none. */
+  /** The buffer stays unnamed instead of taking the requested file name. */
   readonly isNameless?: boolean;
 }
 
-/** What stands in a file, and what nano says about it. */
+/** Returns a file's contents and nano's status message for opening it. */
 export function openFile(process: Process, name: string): Opened {
   if (name === '') return { text: '', message: 'Welcome to nano.  For basic help, type Ctrl+G.' };
   if (isDirectory(process, name)) return { text: '', message: `"${name}" is a directory`, isNameless: true };
@@ -41,7 +41,7 @@ export function fileExists(process: Process, name: string): boolean {
   return statFile(process, name).ok;
 }
 
-/** Writes the text and says how that went; false when it could not be written. */
+/** Writes the buffer and shows the result in the status line. Returns false on failure. */
 export function writeOut(process: Process, editor: Editor, name: string): boolean {
   const { buffer } = editor;
   const written = writeFile(process, name, textOf(buffer));
@@ -55,7 +55,7 @@ export function writeOut(process: Process, editor: Editor, name: string): boolea
   return true;
 }
 
-/** Puts the text of a file at the cursor. */
+/** Inserts a file's contents at the cursor. */
 export function insertFile(process: Process, editor: Editor, name: string): void {
   const { text, message } = openFile(process, name);
   const isMissing = !fileExists(process, name);

@@ -1,4 +1,7 @@
-/** `nano`, also called as `editor`: changes files on the whole screen. Its state is in the World, so that one can rewind. */
+/**
+ * `nano` and its alias `editor`: a full-screen text editor. Its state is stored in the World so that it can be
+ * rewound.
+ */
 
 import type { Key } from '../../lineeditor/key.ts';
 import { typedIn } from '../../lineeditor/typed-keys.ts';
@@ -12,7 +15,7 @@ import { answer, answerText } from './questions.ts';
 import { draw, FORMER_SCREEN, OWN_SCREEN } from './screen.ts';
 import { bufferOf, insertText, moveTo } from './text-buffer.ts';
 
-/** The terminal as it is now: it may have another size than when the program began. */
+/** The terminal's current size, which may have changed since the program started. */
 function sizeOf({ session: { columns, rows } }: Process): Size {
   return { columns, rows };
 }
@@ -64,7 +67,7 @@ function typeText(process: Process, editor: Editor, text: string): void {
   }
 }
 
-/** Enter and Tab are text, too, except as the answer to a question. */
+/** Handles raw terminal input. Enter and Tab are inserted as text unless a prompt is open. */
 function take(process: Process, editor: Editor, data: string): void {
   for (const typed of typedIn(data)) {
     if (editor.hasEnded) return;

@@ -1,6 +1,6 @@
 import type { Editor, Question } from './editor.ts';
 
-/** The words before the answer. */
+/** The label of a nano prompt, shown before the user's answer. */
 export function questionText(question: Question, editor: Editor): string {
   switch (question.kind) {
     case 'save-modified':

@@ -1,4 +1,4 @@
-/** What nano asks below the text, and what it does with the answers. */
+/** nano's status-line prompts and the handling of their answers. */
 import { editFor } from '../../lineeditor/edits.ts';
 import type { Key } from '../../lineeditor/key.ts';
 import { EMPTY_LINE, insert, withText } from '../../lineeditor/line.ts';
@@ -19,7 +19,7 @@ export function askFileName(editor: Editor, isLeaving: boolean, name = editor.fi
   editor.question = { kind: 'file-name', line: withText(EMPTY_LINE, name), isLeaving };
 }
 
-/** Ctrl-X: ends nano at once when there is nothing to lose. */
+/** Ctrl-X: exits immediately if the buffer is unmodified, otherwise asks whether to save. */
 export function leave(editor: Editor): void {
   if (isModified(editor.buffer)) editor.question = { kind: 'save-modified' };
   else editor.hasEnded = true;
@@ -30,7 +30,7 @@ function write(process: Process, editor: Editor, name: string, isLeaving: boolea
   if (writeOut(process, editor, name) && isLeaving) editor.hasEnded = true;
 }
 
-/** Another name than the file's own is asked about first: so that nobody overwrites a file by mistake. */
+/** Saving under a different name needs confirmation, so that no file is overwritten by mistake. */
 function takeName(process: Process, editor: Editor, name: string, isLeaving: boolean): void {
   if (name === '') cancel(editor);
   else if (name === editor.fileName) write(process, editor, name, isLeaving);
@@ -46,7 +46,7 @@ function takeLineNumber(editor: Editor, text: string): void {
   else {
     const wanted = Number(row);
     moveTo(editor.buffer, wanted < 0 ? editor.buffer.lines.length + wanted : wanted - 1, Number(column) - 1);
-    // Far from every line: the one gone to is put in the middle, even where it was on the screen.
+    // An out-of-range scroll position forces the target line to be centred, even if it was already visible.
     editor.top = Number.POSITIVE_INFINITY;
   }
 }
@@ -90,7 +90,7 @@ function cancel(editor: Editor): void {
   say(editor, 'Cancelled');
 }
 
-/** A key while something is asked. */
+/** Handles a key while a prompt is open. */
 export function answer(process: Process, editor: Editor, question: Question, key: Key): void {
   if (key.ctrl && key.name === 'c') cancel(editor);
   else if (isTyped(question)) {
@@ -100,7 +100,7 @@ export function answer(process: Process, editor: Editor, question: Question, key
   else if (/^n$/i.test(key.name)) takeNo(editor, question);
 }
 
-/** Text while something is asked: an answer, or a part of one. */
+/** Handles typed text while a prompt is open. */
 export function answerText(process: Process, editor: Editor, question: Question, text: string): void {
   if (isTyped(question)) question.line = insert(question.line, text);
   else answer(process, editor, question, { name: text.slice(0, 1), ctrl: false, alt: false });

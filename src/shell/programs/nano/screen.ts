@@ -1,4 +1,4 @@
-/** nano's screen: title, text, a line for messages and questions, and the most important keys. */
+/** Renders nano's screen: title bar, text, status line and shortcut list. */
 import { type Editor, hasKeys, type Size, textRows } from './editor.ts';
 import { questionText } from './question-text.ts';
 import { columnAt, isModified, lineAt, shownLine } from './text-buffer.ts';
@@ -7,13 +7,13 @@ const ESC = '\u001b';
 const CSI = `${ESC}[`;
 const VERSION = 'GNU nano 8.4';
 
-/** Switches to a screen of its own, and back to what was there before. */
+/** Escape sequences that enter and leave the terminal's alternate screen. */
 export const OWN_SCREEN = `${CSI}?1049h`;
 export const FORMER_SCREEN = `${CSI}?1049l`;
 
 const reverse = (text: string) => (text === '' ? '' : `${CSI}7m${text}${CSI}m`);
 
-/** The name stands in the middle; what there is no room for goes: first the version, then the name's beginning. */
+/** The title bar with the file name centred. If space is short, drops the version first, then the start of the name. */
 function title(editor: Editor, columns: number): string {
   const name = editor.fileName || 'New Buffer';
   const state = isModified(editor.buffer) ? 'Modified' : '';
@@ -29,7 +29,7 @@ function title(editor: Editor, columns: number): string {
   return `${shown.padEnd(columns - state.length)}${state}`.slice(0, columns);
 }
 
-/** First column that is shown of the line with the cursor: a long one moves on by whole pieces. */
+/** The first visible column of the cursor's line. Long lines scroll horizontally a page at a time. */
 function firstColumn(column: number, columns: number): number {
   if (column + 2 < columns || columns <= 8) return 0;
   return column - 6 - ((column - 6) % (columns - 8));
@@ -65,7 +65,7 @@ function messageRow(editor: Editor, columns: number): string {
 
 type Keys = readonly (readonly [key: string, meaning: string])[];
 
-/** In pairs, one above the other, by importance. */
+/** Shortcuts in order of importance. Each consecutive pair forms one column. */
 const MAIN_KEYS: Keys = [
   ['^G', 'Help'],
   ['^X', 'Exit'],
@@ -133,7 +133,7 @@ function cursorPosition(editor: Editor, size: Size): { readonly row: number; rea
   return { row: buffer.cursor.row - top + 1, column: column - firstColumn(column, size.columns) };
 }
 
-/** What the terminal must be sent to show the editor: the rows that differ from those it shows, and the cursor. */
+/** Returns the terminal output that redraws the changed rows and positions the cursor. */
 export function draw(editor: Editor, size: Size, help: readonly string[]): string {
   const rows = screenRows(editor, size, help);
   const { shown } = editor;

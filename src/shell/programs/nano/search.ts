@@ -1,4 +1,4 @@
-/** Finding text, without regard to capitals, from the cursor on and round the end. */
+/** nano's search: case-insensitive, starting at the cursor and wrapping at the end. */
 import { type Editor, say } from './editor.ts';
 import { lineAt, moveTo, type Spot, type TextBuffer } from './text-buffer.ts';
 
@@ -11,7 +11,7 @@ function nextAfter({ lines }: TextBuffer, { row, index }: Spot, text: string): S
   return undefined;
 }
 
-/** Goes to the next place behind the cursor where the text stands. */
+/** Moves the cursor to the next occurrence of the text. */
 export function findText(editor: Editor, text: string): void {
   const { buffer } = editor;
   const { row, index } = buffer.cursor;

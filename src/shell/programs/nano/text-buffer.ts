@@ -1,17 +1,17 @@
-/** A text that is being edited: its lines, the cursor, and what can be undone. Plain data; the functions change it. */
+/** nano's text buffer: lines, cursor and undo history. It is plain data that these functions mutate. */
 import { after, before } from '../../lineeditor/line.ts';
 
-/** A place between two characters. */
+/** A position between two characters. */
 export interface Spot {
   readonly row: number;
   /** Index into the line, not a column of the screen. */
   readonly index: number;
 }
 
-/** As nano calls them when it takes them back. */
+/** The names that nano uses in its undo and redo messages. */
 type ChangeKind = 'addition' | 'line break' | 'deletion' | 'line join' | 'cut' | 'paste' | 'insertion';
 
-/** Some lines that were replaced by others. */
+/** An undo record: a range of lines and their replacement. */
 interface Change {
   readonly row: number;
   readonly removed: readonly string[];
@@ -22,14 +22,14 @@ interface Change {
 }
 
 export interface TextBuffer {
-  /** Without their line feeds. The last one is always empty: it is what comes after the last line feed. */
+  /** Lines without line feeds. The last entry is the empty text after the final line feed. */
   lines: string[];
   cursor: Spot;
-  /** Column of the screen that Up and Down keep to. */
+  /** The screen column that Up and Down try to preserve. */
   column: number;
   changes: Change[];
   undone: Change[];
-  /** How many changes there were when the text was written to its file; -1 when there is no way back to that. */
+  /** Length of `changes` at the last save, or -1 if undo and redo can no longer reach that state. */
   savedAt: number;
 }
 
@@ -45,7 +45,7 @@ export function textOf({ lines }: TextBuffer): string {
   return lines.join('\n');
 }
 
-/** Lines with their line feeds. */
+/** Number of lines, not counting the empty final entry. */
 export function lineCount({ lines }: TextBuffer): number {
   return lines.length - 1;
 }
@@ -58,7 +58,7 @@ export function markSaved(buffer: TextBuffer): void {
   buffer.savedAt = buffer.changes.length;
 }
 
-/** A character as the screen shows it when it begins in this column: tabs reach to the next stop. */
+/** Renders a character that starts at `column`. Tabs extend to the next tab stop. */
 function shownAt(column: number, character: string): string {
   if (character === '\t') return ' '.repeat(TAB_STOP - (column % TAB_STOP));
   return character < ' ' ? `^${String.fromCharCode(character.charCodeAt(0) + 64)}` : character;
@@ -76,7 +76,7 @@ export function columnAt(line: string, index: number): number {
   return shownLine(line.slice(0, index)).length;
 }
 
-/** The last place of a line that lies at or before a column of the screen. */
+/** The last index in a line that is at or before a screen column. */
 function indexAt(line: string, column: number): number {
   let [index, reached] = [0, 0];
   for (const character of line) {
@@ -99,14 +99,14 @@ export function moveTo(buffer: TextBuffer, row: number, index: number): void {
   buffer.column = columnAt(line, buffer.cursor.index);
 }
 
-/** Up (negative) or down by so many lines, in the same column where the line is long enough. */
+/** Moves the cursor down by `count` lines (up if negative), keeping its column where possible. */
 export function moveLines(buffer: TextBuffer, count: number): void {
   const { column } = buffer;
   const row = Math.min(Math.max(0, buffer.cursor.row + count), buffer.lines.length - 1);
   buffer.cursor = { row, index: indexAt(lineAt(buffer, row), column) };
 }
 
-/** The place one character before the cursor, or behind it; undefined at the end of the text. */
+/** The position one character after or before the cursor. Undefined at either end of the text. */
 export function beside({ lines, cursor: { row, index } }: TextBuffer, isBehind: boolean): Spot | undefined {
   const line = lines[row] ?? '';
   if (isBehind) {
@@ -126,12 +126,12 @@ function replace(
   return buffer.lines.splice(row, count, ...lines);
 }
 
-/** Do these letters follow those typed before? Then they are undone together. */
+/** Whether a change continues the previous run of typing, so that both are undone together. */
 function continues(last: Change | undefined, { kind, row, from }: Change): last is Change {
   return kind === 'addition' && last?.kind === kind && last.row === row && last.to.index === from.index;
 }
 
-/** Puts other lines in the place of some. Every edit is one of these. */
+/** Replaces `count` lines and records the change for undo. Every edit goes through this function. */
 function change(
   buffer: TextBuffer,
   row: number,
@@ -157,7 +157,7 @@ function change(
   moveTo(buffer, to.row, to.index);
 }
 
-/** Puts text at the cursor, which stands behind it then. */
+/** Inserts text at the cursor and moves the cursor past it. */
 export function insertText(buffer: TextBuffer, text: string, kind: ChangeKind = 'addition'): void {
   const { row, index } = buffer.cursor;
   const line = lineAt(buffer, row);
@@ -167,7 +167,7 @@ export function insertText(buffer: TextBuffer, text: string, kind: ChangeKind = 
   change(buffer, row, 1, lines, to, kind);
 }
 
-/** Removes what lies between two places, the first of which comes first. */
+/** Removes the text between two positions. `from` must not come after `to`. */
 export function removeBetween(
   buffer: TextBuffer,
   from: Spot,
@@ -181,7 +181,7 @@ export function removeBetween(
   else change(buffer, from.row, to.row - from.row + 1, [joined], from, kind);
 }
 
-/** Takes out what lies between two places, and gives it. */
+/** Cuts the text between two positions and returns it. */
 export function takeBetween(buffer: TextBuffer, from: Spot, to: Spot): string {
   const lines = buffer.lines.slice(from.row, to.row + 1);
   const behind = lineAt(buffer, to.row).length - to.index;
@@ -190,7 +190,7 @@ export function takeBetween(buffer: TextBuffer, from: Spot, to: Spot): string {
   return text.slice(from.index, text.length - behind);
 }
 
-/** Takes the last change back and says what it was; undefined when there is none. */
+/** Undoes the last change and returns its kind, or undefined if there is none. */
 export function undo(buffer: TextBuffer): ChangeKind | undefined {
   const last = buffer.changes.pop();
   if (last === undefined) return undefined;
@@ -200,7 +200,7 @@ export function undo(buffer: TextBuffer): ChangeKind | undefined {
   return last.kind;
 }
 
-/** Makes the change again that was taken back last, and says what it was; undefined when there is none. */
+/** Redoes the last undone change and returns its kind, or undefined if there is none. */
 export function redo(buffer: TextBuffer): ChangeKind | undefined {
   const next = buffer.undone.pop();
   if (next === undefined) return undefined;

@@ -1,16 +1,16 @@
-/** What becomes of a client's connection to a server in the network that has no service for it. */
+/** Simulates failing connections to network services that do not exist. */
 import { resolveName } from '../../../simulator/os/network/names.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
 import { reach } from './reach.ts';
 
-/** How long the kernel looks for a neighbour, and how long a client waits for an answer that never comes. */
+/** The kernel's neighbour lookup timeout, and a client's connection timeout. */
 const NO_ROUTE_MS = 3100;
 const SILENCE_MS = 10_000;
 
-/** `refused`: the host is there. */
+/** `refused` means that the host is up; `silent` means a timeout. */
 export type Outcome = 'refused' | 'unreachable' | 'silent';
 
-/** Tries to connect to an address; the outcome comes when a client would know it. */
+/** Attempts a connection and returns how it failed, after the delay that a real client would see. */
 export function* connectTo({ ctx, host }: Process, address: string): Generator<Wait, Outcome, Resume> {
   const { kind } = reach(ctx.world, host, address);
   if (kind === 'answers') return 'refused';
@@ -25,7 +25,7 @@ const REASONS: Readonly<Record<Outcome, string>> = {
   silent: 'Connection timed out',
 };
 
-/** Why a web server does not answer, as Perl's LWP words it: `500 Can't connect to nas:8007 (No route to host)`. */
+/** Returns the error of Perl's LWP for a failed connection: `500 Can't connect to nas:8007 (No route to host)`. */
 export function* webFailure(process: Process, server: string, port: string): Generator<Wait, string, Resume> {
   const address = resolveName(process.ctx.world, process.host, server);
   const why =

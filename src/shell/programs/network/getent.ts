@@ -1,4 +1,4 @@
-/** `getent` and `nslookup`: what a name stands for. */
+/** `getent`: looks up hosts and user accounts. */
 
 import { parseIpv4 } from '../../../simulator/hardware/ipv4.ts';
 import { nameOfAddress, resolveName } from '../../../simulator/os/network/names.ts';
@@ -22,7 +22,7 @@ function hostsLine(process: Process, key: string): string | undefined {
   return `${address.padEnd(ADDRESS_WIDTH)} ${shown.join(' ')}\n`;
 }
 
-/** Lines of `/etc/passwd` by name or number. */
+/** Finds a line of `/etc/passwd` by user name or UID. */
 function passwdLine(process: Process, key: string): string | undefined {
   const text = process.ctx.world.os[process.host]?.files['/etc/passwd']?.content ?? '';
   const line = text.split('\n').find((row) => [row.split(':')[0], row.split(':')[2]].includes(key));

@@ -1,4 +1,4 @@
-/** Network interfaces as a container or a VM has them. */
+/** The network interfaces visible inside a container or VM. */
 import type { World } from '../../../simulator/cluster.ts';
 import { type GuestCard, guestCards } from '../../../simulator/guests/guest-addresses.ts';
 import type { ContainerView } from '../../types.ts';
@@ -21,7 +21,7 @@ export function guestInterfaces(world: World, host: string, view: ContainerView)
       kind: 'card' as const,
       mac,
       ...common,
-      // What its host has at the other end comes after the host's own cards and bridge.
+      // The index of the veth peer on the host, which follows the host's own cards and bridge.
       ...(view.isVm ? {} : { peer: hostCards + number + 4 }),
       ...(address === undefined ? {} : { nic: { address, prefixLength } }),
     })),

@@ -10,7 +10,7 @@ export interface InterfaceView {
   readonly name: string;
   readonly kind: 'loopback' | 'card' | 'bridge';
   readonly mac: string;
-  /** Taken up by the administrator? */
+  /** Whether the interface is administratively up. */
   readonly isUp: boolean;
   readonly hasCarrier: boolean;
   /** The bridge this card is a port of. */
@@ -19,7 +19,7 @@ export interface InterfaceView {
   readonly nic?: Nic;
 }
 
-/** An interface of which only its address matters; `peer`: number of a container's card on its host. */
+/** An interface whose `nic` is reduced to its address. `peer` is the host-side index of a container's veth pair. */
 export type AddressedView = Omit<InterfaceView, 'nic'> & {
   readonly nic?: Pick<Nic, 'address' | 'prefixLength'>;
   readonly peer?: number;
@@ -51,7 +51,7 @@ export function interfacesOf(world: World, host: string): readonly InterfaceView
   return views;
 }
 
-/** The card behind an interface: a bridge stands or falls with its port. */
+/** The physical card behind an interface. For a bridge this is its port, whose link state it shares. */
 export function cardOf(world: World, host: string, name: string): string | undefined {
   return world.hardware.hosts[host]?.nics.find((nic) => nic.name === name || nic.bridge === name)?.name;
 }

@@ -7,7 +7,7 @@ const PACKET_BYTES = { RX: 212, TX: 187 } as const;
 const MIN_WIDTHS = [10, 7, 6, 7, 7, 7];
 const LABEL_INDENT = '    ';
 
-/** For how long the interface has had a link since the boot. */
+/** Total time with a link since boot. */
 function linkedMs(world: World, host: string, name: string): number {
   const { nowMs } = world.kernel;
   if (cardOf(world, host, name) === undefined) return nowMs - (world.os[host]?.upSinceMs ?? 0);
@@ -18,7 +18,7 @@ function linkedMs(world: World, host: string, name: string): number {
   );
 }
 
-/** `-s` twice adds the kinds of errors, and `transns`: how often the link came or went. */
+/** Formats the counters. `-s -s` adds error details and `transns`, the number of carrier transitions. */
 export function statisticsBlock(world: World, host: string, name: string, isDetailed: boolean): string {
   const packets = Math.floor((linkedMs(world, host, name) / 1000) * PACKETS_PER_SECOND);
   const widest = [packets * PACKET_BYTES.RX, packets];

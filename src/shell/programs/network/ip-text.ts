@@ -1,8 +1,10 @@
-/** The lines of `ip`, in the long and the brief form. */
+/** Formats the output of `ip`, in long and brief form. */
 import { broadcastAddress } from './address.ts';
 import type { AddressedView } from './interfaces.ts';
 
-/** `fe80::be24:11ff:fe01:203`: the address a card gives itself from its MAC (RFC 4291, appendix A). */
+/**
+ * The IPv6 link-local address derived from a MAC address, such as `fe80::be24:11ff:fe01:203` (RFC 4291, appendix A).
+ */
 export function linkLocalAddress(mac: string): string {
   const bytes = mac.split(':').map((part) => Number.parseInt(part, 16));
   const [a = 0, b = 0, c = 0, d = 0, e = 0, f = 0] = bytes;

@@ -28,7 +28,7 @@ interface IpOptions {
   readonly statistics: number;
 }
 
-/** `ip` takes any beginning of an object's name; of several the first in its own order wins. */
+/** `ip` accepts any prefix of an object name. If several match, the first in its built-in order wins. */
 function findObject(word: string): IpObject | undefined {
   return OBJECTS.find((object) => object.startsWith(word));
 }
@@ -96,7 +96,7 @@ function showInterfaces(
   return 0;
 }
 
-/** Routes of a guest: its networks, and its gateway first. */
+/** Prints a guest's default route, then the routes to its networks. */
 function showGuestRoutes({ ctx: { world }, host, out }: Process, guest: ContainerView): number {
   const cards = cardsOf(world, host, guest);
   const exit = cards.find(({ gateway }) => gateway !== undefined);
@@ -130,7 +130,7 @@ function showRoutes(process: Process): number {
   return 0;
 }
 
-/** Everybody on the same networks this host has asked for: answered, or failed. */
+/** Lists every other host on the same networks as REACHABLE or FAILED. */
 function showNeighbours(process: Process): number {
   const { world } = process.ctx;
   for (const view of interfacesOf(world, process.host)) {
@@ -148,7 +148,7 @@ function showNeighbours(process: Process): number {
   return 0;
 }
 
-/** `ip link set [dev] NAME up|down`; the card goes down for everybody who uses it, corosync too. */
+/** `ip link set [dev] NAME up|down`. Taking a card down affects every service that uses it, including corosync. */
 function setLink(process: Process, words: readonly string[]): number {
   const [name, ...actions] = words[0] === 'dev' ? words.slice(1) : words;
   const { ctx, host } = process;

@@ -19,7 +19,7 @@ const FIXED: readonly Listener[] = [
   { unit: 'corosync-qnetd', protocol: 'tcp', address: '*', port: 5403, backlog: 10 },
 ];
 
-/** The first of corosync's ports; link N has the one N further on. */
+/** The port of corosync's link 0. Link N uses this port plus N. */
 const COROSYNC_PORT = 5405;
 
 /** corosync listens on each of its own link addresses. */

@@ -1,4 +1,4 @@
-/** `nc -z`: whether a port is open. Debian installs netcat-traditional, whose messages these are. */
+/** `nc -z`: tests whether a port is open. The messages are those of netcat-traditional, which Debian installs. */
 import { cephClusterOf } from '../../../simulator/ceph/config.ts';
 import { parseIpv4 } from '../../../simulator/hardware/ipv4.ts';
 import { nameOfAddress, resolveName } from '../../../simulator/os/network/names.ts';
@@ -19,7 +19,7 @@ interface Probe {
 
 declare module '../../memory.ts' {
   interface MemoryMap {
-    /** `done` counts the ports; `probe` is the attempt that it waits for. */
+    /** `done` counts the ports already scanned; `probe` is the attempt in progress. */
     nc: {
       readonly address: string;
       readonly name: string;
@@ -44,10 +44,10 @@ const REFUSED = 'Connection refused';
 const TIMED_OUT = 'Connection timed out';
 const NO_ROUTE_MS = 3070;
 const TCP_TIMEOUT_MS = 134_000;
-/** How long it waits for an error after a UDP packet, unless `-w` is given. */
+/** Time to wait for an error after a UDP packet, unless `-w` is given. */
 const UDP_WAIT_MS = 5000;
 
-/** The program's own complaint. */
+/** An error that nc prints before it exits with status 1. */
 class Refusal extends Error {}
 
 /** @throws NotSimulated for the ports of rpcbind, Postfix and Ceph, which a real node has open */
@@ -90,7 +90,7 @@ function probePort(process: Process, address: string, port: number, options: Opt
   return waitMs > 0 && waitMs < probe.ms ? { error: TIMED_OUT, ms: waitMs } : probe;
 }
 
-/** A number, a service's name, or a range, which is scanned from the top. */
+/** Parses a port number, service name or range. Ranges are scanned in descending order. */
 function portsOf(word: string): number[] {
   const [low = 0, high = low] = word.split('-', 2).map((text) => {
     const port = Number.parseInt(Object.entries(SERVICES).find(([, name]) => name === text)?.[0] ?? text, 10);

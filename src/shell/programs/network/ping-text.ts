@@ -1,4 +1,4 @@
-/** The lines of ping. */
+/** Formats the reply lines and statistics of `ping`. */
 
 export interface PingReply {
   readonly sequence: number;
@@ -8,16 +8,16 @@ export interface PingReply {
 export interface PingStatistics {
   readonly target: string;
   readonly sent: number;
-  /** Requests the own kernel reported as undeliverable. */
+  /** Requests that the local kernel reported as undeliverable. */
   readonly errors: number;
-  /** Most requests under way at a time; told when it is more than one. */
+  /** Maximum number of outstanding requests. Printed only if greater than one. */
   readonly pipe: number;
-  /** From the first request to the last. */
+  /** Time from the first request to the last. */
   readonly elapsedMs: number;
   readonly trips: RoundTrips;
 }
 
-/** What is left of the round trips once their lines are printed. */
+/** Running totals of the round-trip times. `leastMs` and `mostMs` are the minimum and maximum. */
 export interface RoundTrips {
   count: number;
   totalMs: number;
@@ -27,12 +27,12 @@ export interface RoundTrips {
   mostMs: number;
 }
 
-/** Before the first reply. */
+/** The totals before the first reply. */
 export function noTrips(): RoundTrips {
   return { count: 0, totalMs: 0, squares: 0, leastMs: 0, mostMs: 0 };
 }
 
-/** Counts one more reply in. */
+/** Adds one round-trip time to the totals. */
 export function addTrip(trips: RoundTrips, ms: number): void {
   trips.leastMs = trips.count === 0 ? ms : Math.min(trips.leastMs, ms);
   trips.mostMs = Math.max(trips.mostMs, ms);
@@ -41,7 +41,7 @@ export function addTrip(trips: RoundTrips, ms: number): void {
   trips.squares += ms * ms;
 }
 
-/** Four significant digits at least, as ping writes a round trip: `0.312`, `4.21`, `40.2`. */
+/** Formats a round-trip time with ping's precision: `0.312`, `4.21`, `40.2`. */
 function tripText(ms: number): string {
   if (ms >= 100) return ms.toFixed(0);
   if (ms >= 10) return ms.toFixed(1);
@@ -66,7 +66,7 @@ function lossText(sent: number, received: number): string {
   return String(Number(percent.toPrecision(6)));
 }
 
-/** The last lines; those about round trips only when there were any. An empty line or `^C` stands before them. */
+/** The closing statistics, which follow an empty line or `^C`. The rtt line appears only if there were replies. */
 export function statistics(run: PingStatistics): string {
   const { sent, errors, trips, pipe } = run;
   const pipeText = pipe > 1 ? `pipe ${pipe}` : '';

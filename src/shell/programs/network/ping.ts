@@ -1,4 +1,4 @@
-/** `ping`: one echo request after the other, over the network as it is at that moment. */
+/** `ping`: sends echo requests, each evaluated against the current state of the network. */
 
 import { parseIpv4 } from '../../../simulator/hardware/ipv4.ts';
 import type { Nic } from '../../../simulator/hardware/types.ts';
@@ -17,23 +17,23 @@ declare module '../../memory.ts' {
   interface MemoryMap {
     ping: {
       readonly address: string;
-      /** Name of the interface it was told to use. */
+      /** The interface selected with `-I`. */
       readonly through: string | null;
       readonly startMs: number;
       lastSentMs: number;
       sent: number;
       errors: number;
-      /** Most requests that were under way when one of them came to an end. */
+      /** Maximum number of requests outstanding when one completed. */
       pipe: number;
       readonly trips: RoundTrips;
-      /** When the requests were sent that nobody has answered for yet. */
+      /** Send times of the requests to an unreachable host that have not yet been reported. */
       unreachable: number[];
-      /** What comes next; `receive`, `pause` and `linger` are waited for. */
+      /** The next step. `receive`, `pause` and `linger` involve a wait. */
       step: 'send' | 'receive' | 'decide' | 'pause' | 'linger';
       waitMs: number;
-      /** Round trip of the request under way. */
+      /** Round-trip time of the outstanding request. */
       tripMs: number;
-      /** Whose report it is that nobody answers to the last request. */
+      /** The local address that reports the last request as unreachable. */
       reporter: string | null;
     };
   }
@@ -87,7 +87,7 @@ Options:
 For more details see ping(8).
 `;
 
-/** The kernel gives up asking for the owner of an address after three questions, a second apart. */
+/** The kernel gives up ARP resolution after three requests, one second apart. */
 const ADDRESS_QUESTIONS_MS = 3_050;
 
 class Refusal extends Error {
@@ -98,7 +98,7 @@ class Refusal extends Error {
   }
 }
 
-/** A whole number within bounds, with ping's complaints. */
+/** Parses an integer within bounds, with ping's error messages. */
 function wholeNumber(text: string | undefined, fallback: number, min: number, max: number): number {
   if (text === undefined) return fallback;
   if (!/^-?\d+$/.test(text)) throw new Refusal(`ping: invalid argument: '${text}'`, 1);
@@ -109,7 +109,7 @@ function wholeNumber(text: string | undefined, fallback: number, min: number, ma
   return value;
 }
 
-/** Seconds, with a decimal point allowed, as milliseconds. */
+/** Parses decimal seconds into milliseconds. */
 function seconds(text: string | undefined, fallbackMs: number): number {
   if (text === undefined) return fallbackMs;
   if (!/^\d+(\.\d*)?$|^\.\d+$/.test(text)) throw new Refusal(`ping: bad timing interval: ${text}`, 1);
@@ -156,7 +156,7 @@ function readCall(process: Process, options: Options): PingCall {
   return { ...call, address };
 }
 
-/** Tenths of a millisecond up and down that every network has, plus what was put on top. */
+/** The configured latency in both directions, plus a random fraction of a millisecond. */
 function roundTripMs(process: Process, oneWayMs: number, isLocal: boolean): number {
   const thousandths = isLocal
     ? process.ctx.randomInt('ping', 18, 61)
@@ -164,7 +164,6 @@ function roundTripMs(process: Process, oneWayMs: number, isLocal: boolean): numb
   return 2 * oneWayMs + thousandths / 1000;
 }
 
-/** Before the first request. */
 function newMemory(process: Process, call: PingCall): MemoryOf<'ping'> {
   return {
     kind: 'ping',
@@ -199,7 +198,7 @@ class PingRun {
     if (!this.call.isQuiet) this.process.out(text);
   }
 
-  /** One request and what comes of it, up to the moment at which the next one is due. */
+  /** Sends one request, handles its result and waits until the next one is due. */
   *round(): Generator<Wait, void, Resume> {
     const { process, call, memory } = this;
     if (memory.step === 'send') this.#send();
@@ -238,7 +237,7 @@ class PingRun {
     return sent >= this.call.count || this.process.ctx.nowMs - startMs >= this.call.deadlineMs;
   }
 
-  /** What becomes of a request now; remembers who would report that nobody answers. */
+  /** Checks reachability now and records which address would report a failure. */
   #reach(): Reach {
     const { process, call, memory } = this;
     const fate = reach(process.ctx.world, process.host, call.address, call.through);
@@ -276,7 +275,7 @@ class PingRun {
     const firstMs = memory.unreachable[0] ?? now;
     if (memory.reporter === null || now - firstMs < ADDRESS_QUESTIONS_MS - 60) return;
     const first = memory.sent - memory.unreachable.length + 1;
-    // The kernel gives up on the first just after the next one was sent.
+    // The kernel gives up on the first request just after the next one has been sent.
     const next = memory.sent < call.count ? 1 : 0;
     memory.pipe = Math.max(memory.pipe, memory.unreachable.length + next);
     for (let sequence = first; sequence <= memory.sent; sequence++) {
@@ -294,7 +293,7 @@ function finish({ process, call, memory }: PingRun): number {
   return trips.count > 0 ? 0 : 1;
 }
 
-/** Sends until the count, the deadline or Ctrl-C; the statistics come in each case. */
+/** Sends until the count, the deadline or Ctrl-C, then always prints the statistics. */
 function* pingOnAndOn(process: Process, call: PingCall): Run {
   if (!process.recall('ping')) {
     const from = call.through ? ` from ${call.through.address} ${call.source}:` : '';

@@ -1,4 +1,4 @@
-/** What becomes of a packet that a host sends to an address. */
+/** Determines whether a packet from a host reaches an IP address. */
 
 import type { World } from '../../../simulator/cluster.ts';
 import { isOnLink, parseIpv4 } from '../../../simulator/hardware/ipv4.ts';
@@ -11,11 +11,11 @@ import {
 import type { Host, Nic } from '../../../simulator/hardware/types.ts';
 
 export type Reach =
-  /** An answer comes back; `oneWayMs` is what the network adds. */
+  /** A reply arrives. `oneWayMs` is the network latency. */
   | { readonly kind: 'answers'; readonly host: string; readonly oneWayMs: number; readonly isLocal: boolean }
-  /** Nobody on the link says that the address is his: the own kernel reports it. */
+  /** No host on the link answers ARP, so the local kernel reports the error. */
   | { readonly kind: 'unreachable'; readonly source: string }
-  /** Sent and never heard of again. */
+  /** The packet is dropped without a reply or an error. */
   | { readonly kind: 'silent' }
   | { readonly kind: 'no-route' };
 
@@ -36,7 +36,7 @@ export function outgoingNic(world: World, host: string, address: string): Nic | 
   return longest ?? (gateway === undefined ? undefined : nics.find((nic) => isOnLink(nic, gateway)));
 }
 
-/** Is the operating system of this host there to answer? */
+/** Whether the host's operating system is running and can reply. */
 export function isAnswering(world: World, host: string): boolean {
   const boot = world.os[host]?.boot;
   return world.hardware.hosts[host]?.power === 'on' && (boot === 'up' || boot === 'shutting-down');
@@ -46,7 +46,7 @@ function isOwnAddress(host: Host | undefined, address: string): boolean {
   return /^127\./.test(address) || host?.nics.some((nic) => nic.address === address) === true;
 }
 
-/** Follows a packet from `host` to an IPv4 address and back, as things are now. */
+/** Traces a packet from `host` to an IPv4 address and back, in the current state of the network. */
 export function reach(world: World, host: string, address: string, through?: Nic): Reach {
   const machine = world.hardware.hosts[host];
   if (parseIpv4(address) === undefined || !machine) return { kind: 'no-route' };

@@ -1,4 +1,4 @@
-/** `ss`: who listens on which port. Follows from the units that run. */
+/** `ss`: lists listening sockets, derived from the running units. */
 
 import { immediate } from '../../immediate.ts';
 import { NotSimulated } from '../../not-simulated.ts';
@@ -45,7 +45,7 @@ function rowOf(process: Process, listener: Listener, isNumeric: boolean, showsPr
   };
 }
 
-/** With one kind of socket asked for, the column that names the kind is left out. */
+/** Prints the table. The Netid column is omitted if only one protocol was requested. */
 function print(process: Process, rows: readonly Row[], hasHeader: boolean, hasKind: boolean): void {
   const head: Row = {
     cells: ['Netid', 'State', 'Recv-Q', 'Send-Q'],

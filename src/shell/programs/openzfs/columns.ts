@@ -1,13 +1,16 @@
-/** Tables of properties, laid out as zfs and zpool do: `list`, one row an object, and `get`, one row a property. */
+/**
+ * Column layout for the property tables of zfs and zpool. `list` prints one row per object, `get` one row per
+ * property.
+ */
 
-/** What is known of a property before any value is. */
+/** The layout of one property's column. */
 export interface Column {
-  /** As it was asked for. */
+  /** The property name as requested. */
   readonly name: string;
   readonly heading: string;
   readonly isRight: boolean;
   readonly width: number;
-  /** Its values are cut to the column's width by their nature: it does not grow with them. */
+  /** The values always fit the initial width, so the column does not grow. */
   readonly isFixed: boolean;
 }
 
@@ -19,7 +22,7 @@ interface Described {
   readonly isFlexible?: boolean;
 }
 
-/** Longest number that people are shown: `20.4M`. */
+/** Width of the longest human-readable number, such as `20.4M`. */
 const NUMBER_WIDTH = 5;
 
 function leastWidth({ header, type, words }: Described): number {
@@ -39,12 +42,12 @@ export function nativeColumn(property: Described): Column {
   };
 }
 
-/** The column of a property that is in no table. */
+/** The column of a non-native property, such as a user property. */
 export function freeColumn(name: string, isRight = false): Column {
   return { name, heading: name.toUpperCase(), isRight, width: name.length, isFixed: false };
 }
 
-/** Columns as wide as their values; exact numbers fit into no fixed width. */
+/** Widens columns to fit their values. With `isLiteral` (exact numbers), fixed columns grow too. */
 export function grownColumns(
   columns: readonly Column[],
   rows: readonly (readonly string[])[],

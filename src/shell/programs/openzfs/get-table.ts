@@ -1,4 +1,4 @@
-/** What `zfs get` and `zpool get` print: one line a property of an object. */
+/** The table printed by `zfs get` and `zpool get`: one line per object and property. */
 import type { Column } from './columns.ts';
 
 export type Field = 'name' | 'property' | 'value' | 'received' | 'source';
@@ -30,7 +30,10 @@ function fieldText(row: GetRow, field: Field): string {
   return field === 'received' ? (row.received ?? '-') : row[field];
 }
 
-/** Every property asked for counts, also where it is not shown; a source may be as long as the longest name. */
+/**
+ * Column widths. Every requested property counts, even if it is not shown. SOURCE must fit "inherited from" plus the
+ * longest name.
+ */
 function widthsOf(columns: readonly Column[], nameWidth: number): Readonly<Record<Field, number>> {
   return {
     name: Math.max('NAME'.length, nameWidth),
@@ -41,7 +44,11 @@ function widthsOf(columns: readonly Column[], nameWidth: number): Readonly<Recor
   };
 }
 
-/** `columns`: one a property, as wide as its widest value. `nameWidth`: of the longest name. */
+/**
+ * Formats the table.
+ * @param columns one per property, as wide as its widest value
+ * @param nameWidth length of the longest object name
+ */
 export function getTable(
   rows: readonly GetRow[],
   columns: readonly Column[],

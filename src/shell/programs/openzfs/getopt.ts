@@ -1,31 +1,31 @@
 /**
- * getopt(3) and getopt_long(3) of glibc as zpool and zfs call them: options may stand between the operands, and are
- * handed over one by one, so that what a program says about the third comes before it looks at the fourth.
+ * glibc's getopt(3) and getopt_long(3) as zpool and zfs use them. Options may appear between operands. They are
+ * yielded one at a time, so a program reports an error in one option before the next is parsed.
  */
 
 export interface LongOption {
   readonly name: string;
-  /** What it stands for: a letter of the short ones, or a key of its own. */
+  /** The letter of the equivalent short option, or a unique key if there is none. */
   readonly key: string;
   readonly argument?: 'required';
 }
 
 export interface OptionTable {
-  /** In getopt's notation: letters, each with `:` behind it that takes an argument. */
+  /** Short options in getopt notation: a letter followed by `:` takes an argument. */
   readonly short: string;
-  /** Only with these does getopt_long read `--word`. */
+  /** Long options. If absent, `--word` is not parsed as a long option. */
   readonly long?: readonly LongOption[];
-  /** A forgotten argument is told apart from an unknown option (the notation begins with `:`). */
+  /** Distinguishes a missing argument from an unknown option, like a leading `:` in getopt notation. */
   readonly tellsMissing?: boolean;
 }
 
 export type OptionUse =
   | { readonly kind: 'option'; readonly key: string; readonly value: string }
-  /** `letter` is empty where getopt_long does not know a word. */
+  /** `letter` is empty for an unknown long option. */
   | { readonly kind: 'unknown'; readonly letter: string; readonly word: string }
   | { readonly kind: 'missing'; readonly letter: string };
 
-/** The letter as getopt reports it: options without one count as the character 0. */
+/** The option letter that getopt reports: NUL for an option without a short form. */
 function letterOf(key: string): string {
   return key.length === 1 ? key : '\0';
 }
@@ -72,7 +72,7 @@ function readLong(table: OptionTable, long: readonly LongOption[], word: string,
     : { kind: 'option', key: option.key, value: given };
 }
 
-/** Reads a command line; gives the operands when all options are through. */
+/** Yields each option of a command line, then returns the operands. */
 export function* readOptions(
   table: OptionTable,
   args: readonly string[],

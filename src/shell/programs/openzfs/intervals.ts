@@ -1,6 +1,6 @@
 import type { Call } from './call.ts';
 
-/** How often a listing is repeated: every so many seconds, so many times (0: for ever). */
+/** The `[interval [count]]` of a repeating listing and the remaining operands. A `count` of 0 repeats forever. */
 export interface Repetition {
   readonly operands: readonly string[];
   readonly seconds: number;

@@ -1,4 +1,4 @@
-/** What `-j` prints: one line of JSON with the version of its form first. */
+/** Output for `-j`: one line of JSON that starts with the format version. */
 
 export type Json = string | number | bigint | null | readonly Json[] | { readonly [key: string]: Json };
 
@@ -6,7 +6,7 @@ export function outputVersion(command: string): { readonly output_version: Json 
   return { output_version: { command, vers_major: 0, vers_minor: 1 } };
 }
 
-/** One line. Whole numbers of 64 bits come as bigint and are written in full. */
+/** Serialises a value on one line. 64-bit integers are passed as bigint and written exactly. */
 export function jsonText(value: Json): string {
   return `${render(value)}\n`;
 }

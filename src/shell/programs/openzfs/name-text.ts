@@ -17,7 +17,7 @@ const TEXTS: Readonly<Record<Exclude<NameProblem['rule'], 'name.character'>, str
   'name.percent': 'invalid character % in name',
 };
 
-/** Why a name is refused, as libzfs words it: of a pool, or of something in a pool. */
+/** The libzfs error message for an invalid pool or dataset name. */
 export function nameProblemText(problem: NameProblem, of: 'pool' | 'dataset'): string {
   if (problem.rule === 'name.character') {
     return `invalid character '${problem.character}' in ${of === 'pool' ? 'pool name' : 'name'}`;

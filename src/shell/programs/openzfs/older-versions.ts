@@ -1,4 +1,4 @@
-/** Subcommands as older versions of OpenZFS have them. */
+/** Adapts subcommand declarations to older OpenZFS versions. */
 import { isAtLeast } from '../../../simulator/zfs/features.ts';
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
 import type { Subcommand } from './declaration.ts';

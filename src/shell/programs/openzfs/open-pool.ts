@@ -5,7 +5,7 @@ import type { Pool } from '../../../simulator/zfs/types.ts';
 import type { Call } from './call.ts';
 import { nameProblemText } from './name-text.ts';
 
-/** The imported pool of this name; says why there is none. */
+/** Returns the imported pool of this name, or prints an error and returns undefined. */
 export function findPool(call: Call, name: string): Pool | undefined {
   const problem = poolNameProblem(name, true);
   const pool = problem ? undefined : poolByName(call.ctx.world, call.host, name);
@@ -19,7 +19,7 @@ export function openPool(call: Call, name: string, exitCode = 1): Pool {
   return findPool(call, name) ?? call.end(exitCode);
 }
 
-/** The named pools that there are, or all of them when none is named; sorted by name. */
+/** Returns the named pools that exist, or all pools if none is named, sorted by name. */
 export function selectPools(
   call: Call,
   names: readonly string[],
@@ -30,7 +30,7 @@ export function selectPools(
   return { pools: all.filter((pool) => found.includes(pool)), areAllThere: !found.includes(undefined) };
 }
 
-/** Does something with each of the named pools; exit status 1 when one was missing or something failed. */
+/** Runs `act` on each named pool. Returns exit status 1 if a pool is missing or any call fails. */
 export function forEachPool(call: Call, names: readonly string[], act: (pool: Pool) => number): number {
   const { pools, areAllThere } = selectPools(call, names);
   const results = pools.map(act);

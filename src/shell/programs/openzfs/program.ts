@@ -1,4 +1,4 @@
-/** zpool and zfs as programs of the shell, made from their declarations. */
+/** Builds the zpool and zfs shell programs from their declarations. */
 
 import { isAtLeast } from '../../../simulator/zfs/features.ts';
 import { zfsOf } from '../../../simulator/zfs/pool-state.ts';
@@ -13,18 +13,18 @@ import { usageText } from './usage.ts';
 import { openZfsRelease } from './version.ts';
 import { withWrittenGroups } from './written-group.ts';
 
-/** What a program's `return (-1)` becomes. */
+/** The exit status that results from `return (-1)` in C. */
 const FAILED = 255;
 const USAGE_EXIT = 2;
 
-/** Topics of `help` with a page of their own that is no subcommand's. */
+/** `help` topics that have a manual page but are not subcommands. */
 const TOPICS = ['concepts', 'props'];
 
 function allSubcommands(tool: Tool): readonly Subcommand[] {
   return tool.groups.flat();
 }
 
-/** By its name or one of its aliases. */
+/** Finds a subcommand by name or alias. */
 function findSubcommand(tool: Tool, name: string): Subcommand | undefined {
   return allSubcommands(tool).find(
     (subcommand) => subcommand.name === name || subcommand.aliases?.includes(name) === true,
@@ -57,7 +57,7 @@ function unrecognized(tool: Tool, process: Process, name: string | undefined): n
   return USAGE_EXIT;
 }
 
-/** The files of the system are not kept in its root data set, so these commands would give wrong results. */
+/** The simulator does not store the system's files in its root dataset, so these commands would give wrong results. */
 function rejectSystemChange({ ctx, host, args }: Process): void {
   if (!ctx.world.os[host]?.zfsRoot || !args.some((word) => word.startsWith('rpool/ROOT'))) return;
   const needsFiles =
@@ -120,7 +120,7 @@ function complete(
   return kind === undefined ? [] : completions(tool.candidates(process, kind), typed);
 }
 
-/** The tool as the host's version of OpenZFS has it. */
+/** Adapts the tool's subcommands to the host's OpenZFS version. */
 function toolOn({ ctx, host }: Pick<Process, 'ctx' | 'host'>, tool: Tool): Tool {
   const version = zfsOf(ctx.world, host)?.version;
   if (!version) return tool;
@@ -129,7 +129,7 @@ function toolOn({ ctx, host }: Pick<Process, 'ctx' | 'host'>, tool: Tool): Tool 
   return { ...tool, groups };
 }
 
-/** Makes the program of a declared tool. */
+/** Creates a shell program from a tool declaration. */
 export function openZfsProgram(tool: Tool, summary: Program['summary']): Program {
   return {
     name: tool.name,

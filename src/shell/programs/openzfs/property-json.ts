@@ -1,8 +1,8 @@
-/** Properties and data sets in the JSON of zfs and zpool. */
+/** Formats properties for the JSON output of zfs and zpool. */
 import type { GetRow } from './get-table.ts';
 import type { Json } from './json.ts';
 
-/** `--json-int`: what is a whole number stands there as one. */
+/** With `asNumber` (`--json-int`), integers become JSON numbers instead of strings. */
 export function jsonNumber(text: string, asNumber: boolean): Json {
   return asNumber && /^\d+$/.test(text) ? BigInt(text) : text;
 }

@@ -1,11 +1,11 @@
-/** Listings that come again every few seconds, until they came often enough or somebody ends them. */
+/** Repeats a listing at an interval until the count is reached or the user interrupts it. */
 import type { Process, Run } from '../../types.ts';
 import type { Repetition } from './intervals.ts';
 
 declare module '../../memory.ts' {
   interface MemoryMap {
     'openzfs.rounds': {
-      /** How many were shown. */
+      /** Number of rounds printed so far. */
       rounds: number;
       isPausing: boolean;
     };
@@ -14,11 +14,11 @@ declare module '../../memory.ts' {
 
 export interface Round {
   readonly exitCode: number;
-  /** There is nothing to come back to. */
+  /** Stops the repetition because nothing is left to list. */
   readonly isLast: boolean;
 }
 
-/** `show` is called for each round; its number begins at 0. */
+/** Calls `show` once per round with the zero-based round number. */
 export function* repeatedly(
   process: Process,
   { seconds, count }: Repetition,

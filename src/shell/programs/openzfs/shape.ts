@@ -1,26 +1,26 @@
-/** How zpool and zfs are declared: parser, usage texts and completion all come from this. */
+/** Types for declaring zpool and zfs. Parsing, usage texts and completion are all derived from these declarations. */
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
 import type { Process } from '../../types.ts';
 import type { OptionTable } from './getopt.ts';
 
-/** What an operand names, for completion. */
+/** The kind of object that an operand names, for completion. */
 export type OperandKind = 'pool' | 'vdev' | 'device' | 'dataset' | 'filesystem' | 'snapshot' | 'property';
 
 export interface SubcommandShape {
   readonly name: string;
-  /** Other names it answers to. */
+  /** Alternative names of the subcommand. */
   readonly aliases?: readonly string[];
-  /** First version of OpenZFS that has it; every one when absent. */
+  /** The first OpenZFS version with this subcommand. If absent, all versions have it. */
   readonly since?: OpenZfsVersion;
-  /** What it looked like before later versions changed its options, oldest first. */
+  /** The synopsis and options that applied before each listed `version`, oldest first. */
   readonly before?: readonly ({ readonly version: OpenZfsVersion } & Pick<
     SubcommandShape,
     'synopsis' | 'options'
   >)[];
-  /** Lines of its usage text, as the program prints them behind a tab. */
+  /** Lines of the usage text, without the leading tab. */
   readonly synopsis: readonly string[];
   readonly options: OptionTable;
-  /** By position; the last one stands for all that follow. */
+  /** Operand kinds by position. The last entry applies to all further operands. */
   readonly operands?: readonly OperandKind[];
 }
 
@@ -29,9 +29,9 @@ export type PropertyList = 'pool' | 'vdev';
 
 export interface ToolShape {
   readonly name: 'zpool' | 'zfs';
-  /** In the order of the usage text; an empty line stands between two groups. */
+  /** Subcommands in the order of the usage text, which separates groups with a blank line. */
   readonly groups: readonly (readonly SubcommandShape[])[];
-  /** Follows the synopsis: notes, or the list of properties. */
+  /** Returns the text after the synopsis: notes or the list of properties. */
   readonly usageNote: (
     subcommand: SubcommandShape | undefined,
     properties: PropertyList | undefined,

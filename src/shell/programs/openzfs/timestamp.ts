@@ -1,4 +1,4 @@
-/** `-T u` and `-T d`: the time above each round of a listing. */
+/** `-T u` and `-T d`: the timestamp above each round of a listing. */
 
 import { clockText, epochMsOf, wallTime } from '../../../simulator/os/wall-clock.ts';
 import type { Process } from '../../types.ts';
@@ -6,12 +6,12 @@ import type { Call } from './call.ts';
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
-/** Only the first letter counts; another one ends the command. */
+/** Ends the command with its usage text unless the value starts with `u` or `d`. */
 export function checkTimestamp(call: Call, value: string): void {
   if (!/^[ud]/.test(value)) call.usage();
 }
 
-/** Empty where no time was asked for. */
+/** Returns the timestamp line, or an empty string without `-T`. */
 export function timestampLine(
   { ctx, host }: Pick<Process, 'ctx' | 'host'>,
   format: string | undefined,

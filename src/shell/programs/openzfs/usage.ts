@@ -5,7 +5,7 @@ function synopsis({ synopsis: lines }: SubcommandShape): string {
   return lines.map((line) => `\t${line}\n`).join('');
 }
 
-/** Of the whole program, or of one subcommand. */
+/** Returns the usage text of the whole program or of one subcommand. */
 export function usageText(tool: ToolShape, subcommand?: SubcommandShape, properties?: PropertyList): string {
   const note = tool.usageNote(subcommand, properties);
   if (subcommand !== undefined) return `usage:\n${synopsis(subcommand)}${note}`;

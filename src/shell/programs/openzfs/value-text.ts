@@ -1,11 +1,11 @@
-/** Values of properties as zfs and zpool write them: for people, or exactly (`-p`). */
+/** Formats property values as zfs and zpool do: human-readable or exact (`-p`). */
 
 import { epochMsOf, type WallTime, wallTime } from '../../../simulator/os/wall-clock.ts';
 import { nicebytes, nicenum } from '../../../simulator/zfs/texts/nicenum.ts';
 import type { PlainValue } from '../../../simulator/zfs/views/plain-value.ts';
 import type { Process } from '../../types.ts';
 
-/** The largest number of 64 bits stands for no limit. */
+/** The largest unsigned 64-bit value means no limit. */
 const NO_LIMIT = '18446744073709551615';
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];

@@ -1,7 +1,7 @@
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
 import type { Process } from '../../types.ts';
 
-/** Releases whose rules the versions of the World stand for, as Proxmox VE or upstream numbers them. */
+/** The release that each simulated OpenZFS version models, as numbered by Proxmox VE or upstream. */
 const RELEASES: Readonly<Record<OpenZfsVersion, string>> = {
   '0.7': '0.7.13-pve1~bpo2',
   '0.8': '0.8.6-pve1',
@@ -11,7 +11,7 @@ const RELEASES: Readonly<Record<OpenZfsVersion, string>> = {
   '2.4': '2.4.4-1',
 };
 
-/** What `zfs version` tells of a host: of the programs and of the kernel module. */
+/** The userland and kernel module versions that `zfs version` prints on a host. */
 export function openZfsRelease({ ctx, host }: Pick<Process, 'ctx' | 'host'>): {
   readonly user: string;
   readonly kernel: string;

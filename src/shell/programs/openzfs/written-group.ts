@@ -1,16 +1,19 @@
-/** A command that changes a pool returns when its transaction group is written, and a scan works in each of these. */
+/**
+ * Delays commands during a scrub or resilver. A command that changes a pool returns only when its transaction group
+ * (txg) has synced, and a running scan uses part of every txg.
+ */
 import { importedPools, poolByGuid } from '../../../simulator/zfs/pool-state.ts';
 import type { Pool, Scan } from '../../../simulator/zfs/types.ts';
 import type { Process, Run } from '../../types.ts';
 
-/** At least so long in each group, or to its end (`zfs_scrub_min_time_ms`, `zfs_resilver_min_time_ms`). */
+/** Minimum scan time per txg, unless the scan finishes first (`zfs_scrub_min_time_ms`, `zfs_resilver_min_time_ms`). */
 const LEAST_MS: Readonly<Record<Scan['function'], number>> = { scrub: 1000, resilver: 3000 };
 
 declare module '../../memory.ts' {
   interface MemoryMap {
     'openzfs.written': {
       readonly exitCode: number;
-      /** Guids of pools that hold up the command, until when at most. */
+      /** The pools that delay the command, each with the latest time at which the wait ends. */
       readonly pools: readonly { readonly guid: string; readonly untilMs: number }[];
     };
   }
@@ -27,7 +30,7 @@ function heldUp({ ctx, host }: Process): readonly { readonly guid: string; reado
   });
 }
 
-/** Runs a command, then waits for the groups that were written at its end. */
+/** Runs a command, then waits for the transaction groups that it synced on completion. */
 export function* withWrittenGroups(process: Process, run: () => Run): Run {
   const { ctx, host } = process;
   let memory = process.recall('openzfs.written');

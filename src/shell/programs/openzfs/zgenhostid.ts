@@ -1,4 +1,4 @@
-/** `zgenhostid`: makes /etc/hostid, by which pools know their host (OpenZFS 2.4). */
+/** `zgenhostid`: creates /etc/hostid, which pools use to identify their host (OpenZFS 2.4). */
 import { contentOfBytes } from '../../../simulator/os/files/content.ts';
 import { setHostId } from '../../../simulator/zfs/host-id.ts';
 import { statFile, writeFile } from '../../files.ts';
@@ -23,7 +23,7 @@ If the value is 0 or no value is provided, a random one will be generated.
 The value must be unique among your systems.
 `;
 
-/** The number as the file has it: four bytes, the lowest first. */
+/** Encodes the host id as four little-endian bytes. */
 function fileContent(hostId: number): string {
   return contentOfBytes(Uint8Array.of(...[0, 8, 16, 24].map((shift) => (hostId >>> shift) & 0xff)));
 }

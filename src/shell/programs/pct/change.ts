@@ -35,12 +35,15 @@ import { complainOfDevices, pendingSettings, refusePending, SETTINGS, writtenSet
 
 const REQUIRED = ['memory', 'ostype', 'rootfs'];
 
-/** @throws Failure when the storage has refused */
+/** @throws Failure if the storage operation failed */
 function done<T>(result: StorageResult<T>): T {
   return result.ok ? result.value : fail(storageRefusalText(result.refusal));
 }
 
-/** Without a setting: the volume of a mount point is kept unused, an unused one is removed unless a snapshot needs it. */
+/**
+ * Deletes a setting. A mount point's volume becomes an unused disk; an unused disk is destroyed unless a snapshot
+ * needs it.
+ */
 function without(process: Process, { config, snapshots }: GuestText, gone: string): GuestConfig {
   if (REQUIRED.includes(gone)) fail(`unable to delete required option '${gone}'`);
   const { [gone]: text = '', ...kept } = config;
@@ -85,7 +88,7 @@ function* destroyHere(
   const disks = [config, ...Object.values(snapshots)].flatMap(guestDisks);
   for (const volume of new Set([...disks.map((disk) => disk.volume), ...unreferenced])) {
     const found = findVolume(ctx.world, host, volume);
-    // A volume of another guest is not this one's to remove.
+    // Never remove a volume that belongs to another guest.
     if (!volume.includes(':') || (found.ok && found.value.vmid !== vmid)) continue;
     const gone = freeVolume(ctx, host, volume);
     if (!gone.ok && gone.refusal.rule !== 'volume.missing') fail(storageRefusalText(gone.refusal));

@@ -1,6 +1,6 @@
 /**
- * `pct suspend` and `resume` have `lxc-checkpoint` write down the processes of a container. That fails for those of today's
- * systems: the container goes on as it was.
+ * `pct suspend` and `resume`, which checkpoint and restore a container's processes with `lxc-checkpoint`. That fails
+ * on current systems, so the container is left unchanged.
  */
 import { CT } from '../../../simulator/guests/kinds.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';

@@ -1,4 +1,4 @@
-/** `pct clone`: another container with the same files. */
+/** `pct clone`: creates a full or linked clone of a container. */
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
 import { filesOfDisk } from '../../../simulator/guests/container-disk.ts';
 import { attachedDisks, type GuestDisk, writeDisk } from '../../../simulator/guests/disks.ts';
@@ -31,7 +31,7 @@ import { containerView } from './mounts.ts';
 import { newContainerDisk } from './new-disk.ts';
 import { copyMs } from './volume.ts';
 
-/** Settings of the copy: other addresses, nothing of its snapshots or unused disks. */
+/** The clone's settings: new MAC addresses, and no snapshot keys or unused disks. */
 function copiedSettings({ ctx, host }: Process, config: GuestConfig): GuestConfig {
   const { parent: _, snaptime: _time, snapstate: _state, ...kept } = config;
   const settings = Object.entries(kept)
@@ -59,7 +59,10 @@ function linkedCopy({ ctx, host }: Process, volume: VolumeId, vmid: string): Vol
   return made.ok ? made.value : fail(storageRefusalText(made.refusal));
 }
 
-/** Copies a disk, or makes a clone of it; gives the text of the new one. @throws Failure */
+/**
+ * Creates a full or linked clone of a disk and returns its configuration value.
+ * @throws Failure
+ */
 function copyDisk(worker: Process, disk: GuestDisk, copy: Copy): string {
   const { ctx, host } = worker;
   const { volume, options, key } = disk;
@@ -97,7 +100,7 @@ function* cloneHere(worker: Process, source: GuestConfig, copy: Copy, descriptio
   return 0;
 }
 
-/** @throws Failure when this cannot be copied that way */
+/** @throws Failure if the container cannot be cloned with these options */
 function requireCopyable(process: Process, from: string, source: GuestConfig, copy: Copy): void {
   if (copy.isLinked) {
     if (copy.storage !== undefined) fail("parameter 'storage' not allowed for linked clones");

@@ -1,4 +1,4 @@
-/** `pct console`: what stands on the terminal of a container, where one logs in (`lxc-console`, `agetty`, `login`). */
+/** `pct console`: a container's login terminal (`lxc-console`, `agetty`, `login`). */
 import { CT } from '../../../simulator/guests/kinds.ts';
 import { passwordMatches } from '../../../simulator/os/shadow.ts';
 import { readFile } from '../../files.ts';
@@ -15,13 +15,13 @@ import { openContainer } from './mounts.ts';
 declare module '../../memory.ts' {
   interface MemoryMap {
     console: {
-      /** What comes next: keys of a name or a password, the wait after a wrong one, a shell. */
+      /** The login step: reading the name, reading the password, the delay after a failed login, or the shell. */
       stage: 'name' | 'password' | 'wrong' | 'shell';
       typed: string;
       name: string;
-      /** Keys that were pressed and not looked at yet. */
+      /** Keys received but not yet processed. */
       pending: string;
-      /** The key before was the one that commands of the console begin with. */
+      /** Whether the previous key was the console's escape prefix. */
       isEscaped: boolean;
     };
   }
@@ -29,7 +29,7 @@ declare module '../../memory.ts' {
 
 type State = MemoryOf<'console'>;
 
-/** `login` lets whoever was wrong wait. */
+/** The delay that `login` imposes after a failed attempt. */
 const WRONG_MS = 3000;
 
 function textOf({ ctx, host }: Process, container: ContainerView, path: string): string {
@@ -49,7 +49,7 @@ function isRight(process: Process, container: ContainerView, { name, typed }: St
   return name === 'root' && passwordMatches(line, typed);
 }
 
-/** A name or a password is complete. */
+/** Handles Enter after a user name or password. */
 function answer(process: Process, container: ContainerView, state: State): void {
   process.out('\n');
   if (state.stage === 'password') {
@@ -63,7 +63,7 @@ function answer(process: Process, container: ContainerView, state: State): void 
   state.typed = '';
 }
 
-/** What a key does that is no command of the console. A password is not shown. */
+/** Handles a key that is not a console escape. Passwords are not echoed. */
 function press(process: Process, container: ContainerView, state: State, key: string): void {
   const show = (text: string) => {
     if (state.stage === 'name') process.out(text);
@@ -78,7 +78,7 @@ function press(process: Process, container: ContainerView, state: State, key: st
   }
 }
 
-/** Goes on until the console is left or the container ends. */
+/** Runs until the user leaves the console or the container stops. */
 function* converse(process: Process, container: ContainerView, state: State, prefix: string): Run {
   while (isRunning(process, container.vmid)) {
     if (state.stage === 'shell') {

@@ -1,4 +1,4 @@
-/** `pct create`: a container from a template. */
+/** `pct create`: creates a container from a template. */
 import { archiveBytes } from '../../../simulator/guests/container-disk.ts';
 import { containerFiles } from '../../../simulator/guests/container-files.ts';
 import { diskSizeText, writeDisk } from '../../../simulator/guests/disks.ts';
@@ -31,9 +31,9 @@ import { complainOfDevices, pendingSettings, refusePending, SETTINGS, writtenSet
 type Settings = Readonly<Record<string, string>>;
 
 const MIB = 2 ** 20;
-/** What an archive is unpacked with, in bytes per second. */
+/** Extraction speed of an archive, in bytes per second. */
 const UNPACK_RATE = 200 * MIB;
-/** Settings of a container that nobody has set otherwise. */
+/** Default settings of a new container. */
 const DEFAULTS = { arch: 'amd64', memory: '512', ostype: 'debian', swap: '512' };
 const KEYS = ['ecdsa', 'ed25519', 'rsa'];
 const KEY_MS = 150;
@@ -47,7 +47,10 @@ function rootDisk({ rootfs = DEFAULT_GIB, storage = 'local' }: Settings) {
   return { sizeBytes: asked.sizeBytes, storage: asked.storage ?? storage };
 }
 
-/** @throws Failure when there is no such file */
+/**
+ * Reads a file of SSH public keys.
+ * @throws Failure if it does not exist
+ */
 function keysIn(process: Process, path: string): string {
   const file = readFile(process, path);
   return file.ok ? file.value : fail(`unable to open file '${path}' - No such file or directory`);
@@ -111,11 +114,14 @@ interface NewContainer {
   readonly disk: ReturnType<typeof rootDisk>;
   readonly bwlimit: string | undefined;
   readonly password?: string;
-  /** With which root may log in by SSH. */
+  /** Authorised SSH public keys for root. */
   readonly keys?: string;
 }
 
-/** Makes all volumes, then fills them. When that fails or is interrupted nothing is left. @throws Failure */
+/**
+ * Allocates all volumes and extracts the template. Cleans up after a failure or interruption.
+ * @throws Failure
+ */
 function* fill(worker: Process, { vmid, archive, config, disk, bwlimit, ...secret }: NewContainer): Run {
   const { ctx, host } = worker;
   const files = filesFor({ worker, archive, config, ...secret });
@@ -134,7 +140,7 @@ function* fill(worker: Process, { vmid, archive, config, disk, bwlimit, ...secre
     isDone = true;
     return 0;
   } finally {
-    // A node that loses its power leaves everything as it is.
+    // A node that has lost power cannot clean up.
     if (!isDone && ctx.world.os[host]?.boot === 'up') {
       freeMade(worker, made);
       if (isWritable(ctx.world, host)) dropGuest(worker, CT, vmid);

@@ -1,4 +1,4 @@
-/** `pct enter`, `exec`, `push`, `pull`, `fstrim`: what is done inside a container. */
+/** `pct enter`, `exec`, `push`, `pull` and `fstrim`: commands that act inside a container. */
 
 import { CT } from '../../../simulator/guests/kinds.ts';
 import { bytesText } from '../../../simulator/os/amounts.ts';
@@ -15,7 +15,10 @@ import { isRunning } from '../guest/running.ts';
 import { requireGuest, requireUnlocked, vmidArgument } from '../guest/words.ts';
 import { openContainer } from './mounts.ts';
 
-/** A container that runs here. @throws Failure when it does not */
+/**
+ * Returns the view of a container running on this node.
+ * @throws Failure if it is not running
+ */
 function requireRunning(process: Process, vmid: string, complaint: string): ContainerView {
   const container = openContainer(process, vmid, requireGuest(process, CT, vmid));
   return container && isRunning(process, vmid) ? container : fail(complaint);
@@ -25,7 +28,7 @@ function notRunning(vmid: string): string {
   return `container '${vmid}' not running!`;
 }
 
-/** The variables that a shell in a container has: those of this shell, unless they are to stay here. */
+/** The environment passed into the container: the calling shell's, or undefined with `--keep-env 0`. */
 function keptVariables({ env }: Process, { text }: Parameters): Process['env'] | undefined {
   return text['keep-env'] === '0' ? undefined : env;
 }
@@ -52,11 +55,11 @@ interface Copy {
   readonly path: string;
   readonly to: Place;
   readonly target: string;
-  /** Octal. */
+  /** File mode in octal. */
   readonly perms: string | undefined;
 }
 
-/** @throws Failure with what is in the way */
+/** @throws Failure if the file cannot be read or written, or the mode is invalid */
 function copy({ from, path, to, target, perms }: Copy): number {
   const content = readFile(from, path);
   if (!content.ok) return fail(`failed to open ${path}: ${strerror(content.errno)}`);
@@ -85,7 +88,7 @@ function transfer(process: Process, { text }: Parameters, isPush: boolean): Run 
   });
 }
 
-/** ZFS gives free space back by itself: what is mounted of it knows no such request. */
+/** `pct fstrim`. ZFS datasets release free space themselves and do not support discard. */
 function* trim(process: Process, { text }: Parameters): Run {
   const { vmid = '', 'ignore-mountpoints': ignoresMounts } = text;
   const { root, mounts } =

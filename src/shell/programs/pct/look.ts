@@ -1,4 +1,4 @@
-/** `pct list` and `df`. */
+/** The read-only subcommands of `pct`, including `list` and `df`. */
 import { attachedDisks } from '../../../simulator/guests/disks.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';

@@ -1,4 +1,4 @@
-/** `pct mount` and `unmount`: the files of a container, seen from its host. */
+/** `pct mount` and `unmount`: mount a container's file systems on its host. */
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
 import { bind, unbind } from '../../../simulator/os/files/binds.ts';
@@ -12,7 +12,10 @@ import { openContainer } from './mounts.ts';
 
 const LOCK = 'mounted';
 
-/** Where the host shows what, the root directory first. @throws Failure when the container's disk is not there */
+/**
+ * The bind mounts to create on the host, root directory first.
+ * @throws Failure if the root disk is missing
+ */
 function shownPlaces(process: Process, vmid: string, config: GuestConfig): readonly Bind[] {
   const { root, mounts } =
     openContainer(process, vmid, config) ?? fail(`no such volume '${config.rootfs?.split(',')[0]}'`);

@@ -1,4 +1,4 @@
-/** Mount points of containers: further volumes, and directories of the host. */
+/** Container mount points: additional volumes and bind-mounted host directories. */
 
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
 import {
@@ -26,14 +26,14 @@ function isOnServer({ ctx, host }: Process, { volume }: GuestDisk): boolean {
   return storage.ok && storage.value.type === 'nfs';
 }
 
-/** Where something of a container lies on its host; undefined where it is not there. */
+/** The host path or device behind a container's disk, or undefined if the volume is missing. */
 function sourceOf({ ctx, host }: Process, { volume }: GuestDisk): string | undefined {
   if (volume.startsWith('/')) return volume;
   const found = findVolume(ctx.world, host, volume);
   return found.ok ? (found.value.device ?? found.value.path) : undefined;
 }
 
-/** A container as those in it see it; undefined when its files are not there. */
+/** The container as processes inside it see it. Undefined if its root disk is missing or a disk is on NFS. */
 export function containerView(
   process: Process,
   vmid: string,
@@ -61,7 +61,10 @@ export function openContainer(
   return containerView(process, vmid, config);
 }
 
-/** The volume of a mount point: `vmdata:4` asks for a new one of so many GiB, which goes into `made`. @throws Failure */
+/**
+ * Returns a mount point's configuration value. `vmdata:4` allocates a new 4 GiB volume, which is appended to `made`.
+ * @throws Failure
+ */
 function madeMount(
   process: Process,
   vmid: string,
@@ -76,7 +79,10 @@ function madeMount(
   return writeDisk({ volume: disk, options: { ...options, size: diskSizeText(sizeBytes) } });
 }
 
-/** Settings with the volumes that their mount points ask for, and which of those are new. @throws Failure, and then nothing is left */
+/**
+ * Allocates the volumes that the mount points request. Returns the updated settings and the new volumes.
+ * @throws Failure after freeing any volumes already allocated
+ */
 export function withMounts(
   process: Process,
   vmid: string,
@@ -94,12 +100,12 @@ export function withMounts(
   }
 }
 
-/** Removes volumes that were made for something that failed then. */
+/** Frees the volumes allocated by an operation that then failed. */
 export function freeMade({ ctx, host }: Process, made: readonly VolumeId[]): void {
   for (const volume of made) freeVolume(ctx, host, volume);
 }
 
-/** Makes the directories that something is mounted on. */
+/** Creates the mount point directories inside the container. */
 export function makeMountDirectories(process: Process, vmid: string, config: GuestConfig): void {
   const container = containerView(process, vmid, config);
   const { ctx, host } = process;

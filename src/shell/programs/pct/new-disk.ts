@@ -1,4 +1,4 @@
-/** Volumes that `pct` makes for containers, and what it says of them. */
+/** Allocates container volumes and prints the corresponding output of `pct`. */
 import { imageTreeOn, makeContainerDisk, type NewDisk } from '../../../simulator/guests/container-disk.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
@@ -10,7 +10,10 @@ import type { Process } from '../../types.ts';
 import { newFileSystemText } from '../block/ext4-text.ts';
 import { tellMade } from '../pvesm/words.ts';
 
-/** Makes a volume with these files. Gives its id. @throws Failure */
+/**
+ * Creates a volume containing `files` and returns its id.
+ * @throws Failure
+ */
 export function newContainerDisk(process: Process, wanted: NewDisk, files: FilesToUnpack): VolumeId {
   const { ctx, host, out } = process;
   const made = makeContainerDisk(ctx, host, wanted, files);
@@ -20,7 +23,7 @@ export function newContainerDisk(process: Process, wanted: NewDisk, files: Files
     tellMade(process, made.value);
     const volume = findVolume(ctx.world, host, made.value);
     const device = volume.ok ? volume.value.device : undefined;
-    // What `rbd map` says.
+    // The output of `rbd map`.
     if (device) out(`${mountedImage(ctx.world, host, device)?.device}\n`);
     out(newFileSystemText(wanted.sizeBytes, image.uuid));
   }

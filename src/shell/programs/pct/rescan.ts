@@ -8,7 +8,7 @@ import { catchFailure } from '../../pve-cli/failure.ts';
 import { rescanGuests, withUnreferenced } from '../guest/rescan.ts';
 import { vmidArgument } from '../guest/words.ts';
 
-/** The settings as the storages have it: volumes that the container does not name, and sizes. */
+/** Updates the configuration to match the storages: adds unreferenced volumes and corrects sizes. */
 function update(config: GuestConfig, volumes: readonly Volume[], say: (line: string) => void): GuestConfig {
   let next = withUnreferenced(config, volumes, (id, key) =>
     say(`add unreferenced volume '${id}' as '${key}' to config.`),

@@ -1,4 +1,4 @@
-/** `pct resize`: a larger disk, and a file system that fills it. */
+/** `pct resize`: grows a container's disk and its file system. */
 import { imageTreeOn } from '../../../simulator/guests/container-disk.ts';
 import { diskSizeText, guestDisks, writeDisk } from '../../../simulator/guests/disks.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
@@ -18,12 +18,15 @@ import { isRunning } from '../guest/running.ts';
 import { digestOption, requireUnchanged, requireUnlocked, vmidArgument, writeGuest } from '../guest/words.ts';
 import { tellResized } from '../pvesm/words.ts';
 
-/** @throws Failure when the storage has refused */
+/** @throws Failure if the storage operation failed */
 function done<T>(result: StorageResult<T>): T {
   return result.ok ? result.value : fail(storageRefusalText(result.refusal));
 }
 
-/** The file system on an image fills it at once; says how, of one that runs with its disk mounted and of one that is off. */
+/**
+ * Prints the output of an online or offline file system resize. The simulated file system already fills the grown
+ * image.
+ */
 function growFileSystem(
   worker: Process,
   vmid: string,
@@ -44,7 +47,10 @@ function growFileSystem(
   }
 }
 
-/** The new size, from `12G` or `+4G`. @throws Failure when it is none, or a smaller one */
+/**
+ * Computes the new size from `12G` or `+4G`.
+ * @throws Failure if it is invalid or not larger than the current size
+ */
 function newSize(text: string, bytes: number): number {
   const read = readSize(text.replace(/^\+/, ''));
   const asked = read.ok ? Number(read.value) : fail('invalid size string');

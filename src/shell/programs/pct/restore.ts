@@ -1,4 +1,4 @@
-/** `pct restore`: a container from a backup. */
+/** `pct restore`: restores a container from a backup. */
 import type { SavedVolume } from '../../../simulator/guests/backup.ts';
 import { archiveBytes } from '../../../simulator/guests/container-disk.ts';
 import { diskSizeText, guestDisks, writeDisk } from '../../../simulator/guests/disks.ts';
@@ -29,15 +29,21 @@ import { newContainerDisk } from './new-disk.ts';
 import { complainOfDevices, pendingSettings, refusePending, SETTINGS, writtenSettings } from './settings.ts';
 
 const MIB = 2 ** 20;
-/** What an archive is unpacked with, in bytes per second. */
+/** Extraction speed of an archive, in bytes per second. */
 const RATE = 200 * MIB;
 
-/** Makes a volume with what was in it. @throws Failure */
+/**
+ * Recreates a volume with its backed-up files.
+ * @throws Failure
+ */
 function remake(worker: Process, vmid: string, storage: string, { sizeBytes, files }: SavedVolume): VolumeId {
   return newContainerDisk(worker, { storage, vmid, sizeBytes }, files);
 }
 
-/** Volumes of the container that is written over, those of its snapshots too. @throws Failure when it runs */
+/**
+ * The volumes of the container being overwritten, including those of its snapshots.
+ * @throws Failure if it is running
+ */
 function oldVolumes(worker: Process, vmid: string): ReadonlySet<VolumeId> {
   if (isRunning(worker, vmid)) fail("can't overwrite running container");
   requireUnlocked(worker, CT, vmid);
@@ -46,7 +52,7 @@ function oldVolumes(worker: Process, vmid: string): ReadonlySet<VolumeId> {
   return new Set(disks.flatMap(({ volume }) => (volume.includes(':') ? [volume] : [])));
 }
 
-/** What a restore leaves that did not get to its end: nothing, also of the container that it was to write over. */
+/** Cleans up an incomplete restore. This also removes the container that was being overwritten. */
 function abandon(worker: Process, vmid: string, made: readonly VolumeId[], old: ReadonlySet<VolumeId>): void {
   if (worker.ctx.world.os[worker.host]?.boot !== 'up') return;
   freeMade(worker, [...made, ...old]);
@@ -93,7 +99,7 @@ function* fill(
     if (!isDone) abandon(worker, vmid, made, old);
   }
   out('merging backed-up and given configuration..\n');
-  // Mount points that were not in the backup have nothing to come back.
+  // Drop mount points whose volumes were not in the backup.
   const settings = Object.entries(restoredSettings(worker, backup, unique === '1')).filter(
     ([key, value]) => !/^mp\d+$/.test(key) || value.startsWith('/'),
   );

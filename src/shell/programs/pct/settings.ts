@@ -1,4 +1,4 @@
-/** What `pct create` and `pct set` take: the keys of pct.conf(5). */
+/** Options of `pct create` and `pct set`: the keys of pct.conf(5). */
 
 import { readOptions } from '../../../simulator/guests/disks.ts';
 import { newMacAddress } from '../../../simulator/guests/network-card.ts';
@@ -25,7 +25,7 @@ const MOUNT_PARTS = 'volume mp acl backup keepattrs mountoptions quota replicate
 const CARD_PARTS =
   `name bridge firewall gw gw6 host-managed hwaddr ip ip6 link_down mtu rate tag trunks type`.split(' ');
 
-/** Settings that are kept in the container's file. */
+/** Settings stored in the container's configuration file. */
 export const SETTINGS: readonly OptionDeclaration[] = [
   text('arch', 'Architecture.'),
   number('cores', 1, 'Cores it may use.'),
@@ -60,7 +60,7 @@ export const SETTINGS: readonly OptionDeclaration[] = [
   text('tags', 'Tags.'),
 ];
 
-/** Settings that are known by name but do nothing here. */
+/** Settings that are recognised but not simulated. */
 const PENDING = ['cmode', 'dev[n]', 'entrypoint', 'env', 'hookscript', 'timezone', 'tty', 'unused[n]'];
 const PENDING_NAME = new RegExp(`^(?:${PENDING.map((name) => name.replace('[n]', '\\d+')).join('|')})$`);
 
@@ -69,13 +69,13 @@ export const pendingSettings: readonly OptionDeclaration[] = PENDING.map((name) 
   ...(name.endsWith('[n]') ? { highestNumber: 255 } : {}),
 }));
 
-/** @throws Failure when one of them was given */
+/** @throws Failure if an unsimulated setting was given */
 export function refusePending(settings: Settings): void {
   const name = Object.keys(settings).find((key) => PENDING_NAME.test(key));
   if (name !== undefined) fail(`pct --${name}: not simulated yet`);
 }
 
-/** What is wrong with cards and mount points: each card needs a name, each mount point a place. */
+/** Returns an error for each network interface without `name` and each mount point without `mp`. */
 export function complainOfDevices({ text: given }: Parameters): readonly string[] {
   return Object.entries(given).flatMap(([key, value]) => {
     const needed = /^net\d+$/.test(key) ? 'name' : /^mp\d+$/.test(key) ? 'mp' : undefined;
@@ -84,7 +84,10 @@ export function complainOfDevices({ text: given }: Parameters): readonly string[
   });
 }
 
-/** A card as it is written: its name, then the rest in order, with an address of its own. */
+/**
+ * Normalises a `net[n]` value: the name first, then the other properties sorted. Generates a MAC address if none is
+ * given.
+ */
 function cardText({ ctx, host }: Pick<Process, 'ctx' | 'host'>, value: string): string {
   const { name, ...given } = readOptions(value);
   const options: Settings = { hwaddr: given.hwaddr ?? newMacAddress(ctx, host), type: 'veth', ...given };
@@ -92,7 +95,7 @@ function cardText({ ctx, host }: Pick<Process, 'ctx' | 'host'>, value: string): 
   return [`name=${name}`, ...words.map((word) => `${word}=${options[word]}`)].join(',');
 }
 
-/** Settings as they are kept. */
+/** Converts settings to the form stored in the configuration file. */
 export function writtenSettings(process: Pick<Process, 'ctx' | 'host'>, settings: Settings): Settings {
   const written = Object.entries(settings).map(([key, value]) => {
     if (/^net\d+$/.test(key)) return [key, cardText(process, value)];

@@ -1,4 +1,4 @@
-/** `pct move-volume` and `fsck`: single volumes of containers. */
+/** `pct move-volume` and `fsck`, which act on a single container volume. */
 import type { GuestConfig } from '../../../simulator/guests/config-text.ts';
 import { archiveBytes, filesOfDisk, imageTreeOn } from '../../../simulator/guests/container-disk.ts';
 import { type GuestDisk, guestDisks, writeDisk } from '../../../simulator/guests/disks.ts';
@@ -26,7 +26,7 @@ import { newContainerDisk } from './new-disk.ts';
 /** `rsync` takes about this long for the files of a small system. */
 const COPY_MS = 6000;
 
-/** How long copying the files of a volume takes under a limit in bytes per second. */
+/** Time to copy a volume's files, given a bandwidth limit in bytes per second. */
 export function copyMs({ ctx, host }: Process, volume: VolumeId, limit: number): number {
   return Math.max(COPY_MS, Math.ceil((archiveBytes(filesOfDisk(ctx.world, host, volume)) / limit) * 1000));
 }
@@ -98,7 +98,7 @@ function moveVolume(process: Process, { text }: Parameters): Run {
   );
 }
 
-/** A data set is no file system on a device that could be checked; an image has one. */
+/** `pct fsck`. Only images can be checked; a ZFS dataset has no block device. */
 function check(process: Process, { text: { vmid = '', device = 'rootfs', force } }: Parameters): number {
   const { ctx, host, out } = process;
   const config = requireGuest(process, CT, vmid);

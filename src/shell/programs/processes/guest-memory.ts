@@ -1,4 +1,4 @@
-/** What a container may have of its host's memory, and the memory of a VM. */
+/** Memory and swap figures as seen inside a container or VM. */
 import type { World } from '../../../simulator/cluster.ts';
 import { guestConfig, guestMemoryBytes } from '../../../simulator/guests/config.ts';
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
@@ -8,7 +8,7 @@ import type { MemoryView } from './memory.ts';
 
 const MIB = 2 ** 20;
 
-/** Memory of a running guest in bytes, as `free` splits it there. */
+/** A running guest's memory in bytes, in the categories of `free`. */
 export function guestMemoryOf(world: World, host: string, { vmid }: ContainerView): MemoryView {
   const guest = runningGuest(world, host, vmid);
   const config = (guest && guestConfig(world, host, guest.type, vmid)) ?? {};
@@ -18,7 +18,7 @@ export function guestMemoryOf(world: World, host: string, { vmid }: ContainerVie
   return { total, used, free: total - used - cache, shared: 0, cache, available: total - used };
 }
 
-/** Swap that a container may use, in bytes; a VM was installed without. */
+/** A container's swap limit in bytes. Simulated VMs have no swap. */
 export function guestSwapBytes(world: World, host: string, { vmid, isVm }: ContainerView): number {
   return isVm ? 0 : Number(guestConfig(world, host, 'lxc', vmid)?.swap ?? 512) * MIB;
 }

@@ -1,9 +1,9 @@
-/** `/proc/meminfo`: the lines that the model of `memory.ts` has an answer to. */
+/** `/proc/meminfo`, limited to the values that `memory.ts` models. */
 import type { World } from '../../../simulator/cluster.ts';
 import { swapOf } from '../../block-devices/swap.ts';
 import { memoryOf, swapUsage } from './memory.ts';
 
-/** Of what is cached, the part that belongs to block devices and not to files. */
+/** The share of the cache that holds block device buffers rather than files. */
 const BUFFERS_SHARE = 1 / 16;
 
 /** The file as the kernel writes it, in KiB. */

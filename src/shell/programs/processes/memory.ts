@@ -1,4 +1,7 @@
-/** How much memory a host has and who holds it: its services, guests and the read cache of ZFS, a model as in `unit-usage.ts`. */
+/**
+ * Models a host's memory use by services, guests and the ZFS read cache (ARC). As in `unit-usage.ts`, the figures
+ * come from a model.
+ */
 import type { World } from '../../../simulator/cluster.ts';
 import { guestConfig } from '../../../simulator/guests/config.ts';
 import { guestUsage } from '../../../simulator/guests/usage.ts';
@@ -10,7 +13,7 @@ import { unitUsage } from '../systemd/unit-usage.ts';
 
 const MIB = 2 ** 20;
 const KERNEL_USED_BYTES = 310 * MIB;
-/** What was read from disk since the boot and is still there. */
+/** Size of the page cache. */
 const CACHE_BYTES = 720 * MIB;
 const SHARED_BYTES = 46 * MIB;
 
@@ -23,13 +26,13 @@ export interface MemoryView {
   readonly available: number;
 }
 
-/** Memory the kernel hands out on this host. */
+/** The host's usable RAM. */
 export function hostMemoryBytes(world: World, host: string): number {
   const machine = world.hardware.hosts[host];
   return machine ? usableMemoryBytes(machine) : 0;
 }
 
-/** What kernel, services and guests of a host hold, in bytes. */
+/** Memory used by the kernel, services and guests, in bytes. */
 function heldBytes(world: World, host: string): number {
   const units = Object.values(world.os[host]?.units ?? {}).filter((unit) => unit.pid !== undefined);
   const held = units.reduce((sum, unit) => sum + unitUsage(world, host, unit).memoryBytes, 0);
@@ -45,7 +48,7 @@ export function arcOf(world: World, host: string): ArcView | undefined {
   return zfsOf(world, host) ? arcView(world, host, heldBytes(world, host)) : undefined;
 }
 
-/** Memory of a host in bytes, as `free` splits it: the kernel counts the read cache of ZFS as used. */
+/** A host's memory in bytes, in the categories of `free`. The kernel counts the ARC as used. */
 export function memoryOf(world: World, host: string): MemoryView {
   const total = hostMemoryBytes(world, host);
   const held = heldBytes(world, host);

@@ -1,4 +1,4 @@
-/** `pgrep` and `pkill`: processes by what they are called. */
+/** `pgrep` and `pkill`: find or signal processes by name. */
 
 import { immediate } from '../../immediate.ts';
 import { compileRegex } from '../../regex/on-demand.ts';
@@ -17,7 +17,7 @@ const OPTIONS = declareOptions(
   '-o/--oldest',
   '-x/--exact',
 );
-/** Nothing matched; the call was wrong. */
+/** Exit codes for no match and for a usage error. */
 const NONE = 1;
 const WRONG = 2;
 
@@ -52,7 +52,7 @@ function list(process: Process, options: Options, found: readonly ProcessView[])
   return found.length > 0 ? 0 : NONE;
 }
 
-/** The signal of `-9`, `-KILL`, `-SIGHUP`; undefined for a word that is none. */
+/** Parses `-9`, `-KILL` or `-SIGHUP` into a signal number. Returns undefined for anything else. */
 export function signalOf(word: string): number | undefined {
   const name = word.replace(/^-(SIG)?/, '');
   if (/^\d+$/.test(name)) return Number(name) <= 64 ? Number(name) : undefined;

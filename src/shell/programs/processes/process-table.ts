@@ -1,4 +1,4 @@
-/** The processes of a host: init, services with their workers, logins, and what runs in the background of a shell. */
+/** A host's process table: init, services and their workers, login shells, background jobs, tasks and VMs. */
 
 import { residentVms } from '../../../simulator/guests/host-memory.ts';
 import type { UnitState } from '../../../simulator/os/types.ts';
@@ -23,25 +23,25 @@ export interface ProcessView {
   readonly command: string;
   readonly cpuMs: number;
   readonly residentBytes: number;
-  /** `Ss`, `R+`: state, and whether it leads a session or stands in the foreground. */
+  /** The STAT code, such as `Ss` or `R+`: the state, plus flags for session leader and foreground. */
   readonly state: string;
-  /** The service it is the main process of. */
+  /** The unit whose main process this is. */
   readonly unit?: string;
 }
 
 const KIB = 1024;
 const BASH_BYTES = 5120 * KIB;
 const TOOL_BYTES = 4096 * KIB;
-/** A Perl process with the libraries of Proxmox VE. */
+/** Memory of a Perl process that has loaded the Proxmox VE libraries. */
 const WORKER_BYTES = 128 * 1024 * KIB;
-/** The kernel counts the start of a process in these, and keeps so much of its name. */
+/** The kernel's clock tick for process start times, and its maximum length of a process name. */
 const TICK_MS = 10;
 const NAME_LENGTH = 15;
 const INIT_BYTES = 14_336 * KIB;
 const INIT_CPU_MS = 1500;
-/** Of a service's memory, what one of its workers holds. */
+/** A worker's memory as a share of its service's main process. */
 const WORKER_SHARE = 0.8;
-/** Services that give up root. */
+/** The users of services that drop root privileges. */
 const USERS: Readonly<Record<string, string>> = {
   chrony: '_chrony',
   pveproxy: 'www-data',
@@ -66,7 +66,7 @@ function initProcess({ ctx, host }: Process): ProcessView {
   };
 }
 
-/** Ids of the processes a service's main process has started: they follow its own. */
+/** The PIDs of a service's workers, which directly follow the main PID. */
 export function workerPids(state: UnitState): number[] {
   const { pid } = state;
   const count = unitDefinition(state.name)?.workers ?? 0;
@@ -156,7 +156,7 @@ function jobProcesses(process: Process): ProcessView[] {
   }));
 }
 
-/** Workers of Proxmox VE call themselves by their task. */
+/** Proxmox VE task workers are named after their UPID. */
 function taskProcesses({ ctx, host }: Process): ProcessView[] {
   return (ctx.world.tasks[host] ?? []).map(({ upid, program }) => {
     const { pid = 0, startTicks = 0 } = parseUpid(upid) ?? {};
@@ -187,7 +187,7 @@ function vmProcesses({ ctx, host }: Process): ProcessView[] {
   }));
 }
 
-/** All processes of the host a program runs on, by their ids; the program itself comes last. */
+/** All processes on the caller's host, sorted by PID, with the calling program last. */
 export function processTable(process: Process, command: string): ProcessView[] {
   const os = process.ctx.world.os[process.host];
   const own: ProcessView = {

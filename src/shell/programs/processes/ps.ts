@@ -1,4 +1,4 @@
-/** `ps`: the processes of a host in the three forms people type. */
+/** `ps`: lists a host's processes in the common formats (default, `-ef`, `aux`). */
 import { takePid } from '../../../simulator/os/units.ts';
 import { immediate } from '../../immediate.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
@@ -9,18 +9,18 @@ import { hostMemoryBytes } from './memory.ts';
 import { type ProcessView, processTable } from './process-table.ts';
 
 const KIB = 1024;
-/** Address space of a process beyond what it holds: libraries that are mapped and not touched. */
+/** Virtual size in excess of the resident size: libraries that are mapped but not touched. */
 export const MAPPED_KIB = 4200;
 const DAY_MS = 86_400_000;
 
 interface Column {
   readonly head: string;
-  /** Right-aligned when positive, left-aligned when negative; 0 = as long as it is, the last column. */
+  /** Positive widths are right-aligned, negative ones left-aligned. 0 means unpadded, for the last column. */
   readonly width: number;
   readonly text: (view: ProcessView, process: Process) => string;
 }
 
-/** `00:01:05`, with days in front when there are any. */
+/** Formats a duration as `00:01:05`. */
 function longTime(ms: number): string {
   const seconds = Math.floor(ms / 1000);
   const two = (value: number) => String(value).padStart(2, '0');
@@ -32,7 +32,7 @@ function shortTime(ms: number): string {
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
 
-/** The clock of today, the day of another. */
+/** The start time for processes younger than a day, otherwise the date. */
 function startText({ startedAtMs }: ProcessView, process: Process): string {
   const { startEpochMs, nowMs } = process.ctx.world.kernel;
   const isToday = nowMs - startedAtMs < DAY_MS;
@@ -45,7 +45,7 @@ export function cpuShare({ cpuMs, startedAtMs }: ProcessView, process: Process):
   return ranMs <= 0 ? 0 : (100 * cpuMs) / ranMs;
 }
 
-/** What a process holds in memory. */
+/** A process's resident set size in KiB. */
 export function residentKib({ residentBytes }: ProcessView): number {
   return Math.floor(residentBytes / KIB);
 }
@@ -117,7 +117,7 @@ const BY_KEYWORD: Readonly<Record<string, Column>> = {
 interface Call {
   columns: readonly Column[];
   hasHeader: boolean;
-  /** Which processes; undefined = those of the own terminal. */
+  /** The process filter. Undefined selects the processes on the caller's terminal. */
   chosen: ((view: ProcessView) => boolean) | undefined;
 }
 
@@ -140,7 +140,7 @@ function columnsOf(text: string): Column[] {
   });
 }
 
-/** Takes letters without a dash, as BSD has them. */
+/** Parses BSD-style options, which have no dash. */
 function readBsd(call: Call, letters: string): void {
   for (const letter of letters) {
     rejectIfListed('{H,L,O,S,T,U,X,Z,c,e,g,h,j,k,l,m,n,o,p,q,r,s,t,v}', letter);
@@ -151,7 +151,7 @@ function readBsd(call: Call, letters: string): void {
   if (call.columns === PLAIN) call.columns = BSD_SHORT;
 }
 
-/** Takes one dashed word; gives how many further words it used. */
+/** Parses one argument that starts with a dash. Returns the number of following arguments consumed. */
 function readDashed(call: Call, word: string, next: string | undefined): number {
   rejectIfListed(MISSING.ps, word);
   const letters = word.slice(1);

@@ -1,4 +1,4 @@
-/** `bash` and `sh` as programs: a command line of their own, or the lines of a file or of standard input. */
+/** `bash` and `sh` as programs: run a `-c` command, a script file, standard input or an interactive shell. */
 import { readFile } from '../../files.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import { strerror } from '../../strerror.ts';
@@ -8,7 +8,7 @@ import { MISSING } from '../system/missing-options.ts';
 
 declare module '../../memory.ts' {
   interface MemoryMap {
-    /** The commands of a shell that was started as a program, and what it calls itself. */
+    /** The script of a shell started as a program, and the shell's name (`$0`). */
     shell: { readonly text: string; readonly name: string };
   }
 }
@@ -18,7 +18,7 @@ const WRONG = 2;
 
 type Source = { readonly text: string; readonly name: string } | { readonly exitCode: number };
 
-/** The words after the commands become `$0`, `$1`, …: `set --` gives them to the new shell. */
+/** Prepends `set --` to pass positional parameters to the new shell. */
 function withParameters(text: string, words: readonly string[]): string {
   return words.length === 0 ? text : `set -- ${words.map(shellQuoted).join(' ')}\n${text}`;
 }

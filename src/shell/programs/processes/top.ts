@@ -1,4 +1,4 @@
-/** `top`: the busiest processes, again and again, until `q` (procps-ng 4.0). */
+/** `top`: a periodically refreshed list of the busiest processes, until `q` is pressed (procps-ng 4.0). */
 
 import { processorLoad } from '../../api/nodes.ts';
 import { Interrupted } from '../../interrupted.ts';
@@ -14,7 +14,7 @@ import { cpuShare, MAPPED_KIB, residentKib } from './ps.ts';
 declare module '../../memory.ts' {
   interface MemoryMap {
     top: {
-      /** How often it has shown the table. */
+      /** Number of times the table has been printed. */
       rounds: number;
       isPausing: boolean;
     };
@@ -39,7 +39,7 @@ function statesLine(table: readonly ProcessView[]): string {
   return `Tasks: ${cells.join(', ')}\n`;
 }
 
-/** All that is computed counts as work of users: nothing here tells it from that of the kernel. */
+/** All CPU load is shown as user time, because the simulator does not distinguish kernel time. */
 function processorLine({ ctx, host }: Process): string {
   const busy = 100 * processorLoad(ctx.world, host);
   const shares = [busy, 0, 0, 100 - busy, 0, 0, 0, 0];

@@ -1,4 +1,4 @@
-/** `watch`: the same command again and again, each time on an empty screen. */
+/** `watch`: runs a command repeatedly, clearing the screen each time. */
 
 import { asctimeText, wallTime } from '../../../simulator/os/wall-clock.ts';
 import { besides, Interrupted } from '../../interrupted.ts';
@@ -10,9 +10,9 @@ import { MISSING } from '../system/missing-options.ts';
 declare module '../../memory.ts' {
   interface MemoryMap {
     watch: {
-      /** What the command printed the time before, where `-g` compares; null before the first time. */
+      /** The previous output, which `-g` compares against. Null before the first run or without `-g`. */
       before: string | null;
-      /** What it has printed this time. */
+      /** The output of the current run so far. */
       text: string;
       isPausing: boolean;
     };
@@ -51,7 +51,7 @@ Options:
 For more details see watch(1).
 `;
 
-/** Cursor home, rest of the screen empty. */
+/** Moves the cursor home and clears the screen. */
 const CLEAR = '\u001b[H\u001b[2J';
 const INTERVAL_MIN_MS = 100;
 
@@ -65,7 +65,7 @@ function titleLine(process: Process, intervalMs: number, command: string): strin
   return `${left.padEnd(room)} ${right}`;
 }
 
-/** What fits on the screen: lines beyond it are not shown, long ones go on in the next row. */
+/** Wraps long lines and crops the text to the given number of rows. */
 function cropped(process: Process, text: string, rows: number): string {
   const lines = text.replace(/\n$/, '').split('\n');
   const shown: string[] = [];
@@ -112,7 +112,7 @@ function* watchOn(process: Process, call: WatchCall): Run {
   }
 }
 
-/** Ctrl-C is the usual way out: the handler of procps-ng 4 ends with EXIT_SUCCESS. */
+/** Ctrl-C is the normal way to quit: the signal handler of procps-ng 4 exits with EXIT_SUCCESS. */
 function* untilInterrupted(process: Process, call: WatchCall): Run {
   try {
     return yield* watchOn(process, call);

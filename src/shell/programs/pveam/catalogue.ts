@@ -1,4 +1,4 @@
-/** Templates of containers that download.proxmox.com offers: those whose system is simulated. */
+/** The container templates from download.proxmox.com whose operating system is simulated. */
 export interface Template {
   readonly name: string;
   readonly bytes: number;
@@ -19,7 +19,7 @@ export function urlOf({ name }: Template): string {
 const REAL_TEMPLATE =
   /^(?:almalinux|alpine|archlinux|centos|debian|devuan|fedora|gentoo|openeuler|opensuse|proxmox-mail-?gateway|rockylinux|ubuntu)-.+_.+\.tar\.(?:gz|xz|zst)$/;
 
-/** Whether Proxmox may offer a template of this name, which the simulator lacks. */
+/** Whether the name looks like a real Proxmox template that is not simulated. */
 export function isMissingTemplate(name: string): boolean {
   return REAL_TEMPLATE.test(name) && !TEMPLATES.some((template) => template.name === name);
 }

@@ -1,4 +1,4 @@
-/** `pveam download`: what `wget` says of a file, and whether it is the right one (`download_file_from_url`). */
+/** `pveam download`: the `wget` progress output and checksum verification (upstream `download_file_from_url`). */
 
 import { randomContent } from '../../../simulator/os/files/content.ts';
 import { storeFile } from '../../../simulator/storage/directory/files.ts';
@@ -27,7 +27,7 @@ function clock({ ctx, ...place }: Process, format: string): string {
   return formatDate({ ...place, ctx }, startEpochMs + nowMs, format);
 }
 
-/** The dots of a line that holds so many bytes. */
+/** The progress dots for one line covering `bytes`. */
 function dots(bytes: number): string {
   const count = Math.ceil(bytes / MIB);
   const groups = Array.from({ length: LINE.groups }, (_, group) =>
@@ -36,7 +36,10 @@ function dots(bytes: number): string {
   return groups.join(' ');
 }
 
-/** Fetches a file as `wget --progress=dot:giga` tells it. @throws Failure when the way out is cut */
+/**
+ * Simulates a download with the output of `wget --progress=dot:giga`.
+ * @throws Failure if the server is unreachable
+ */
 function* wget(worker: Process, template: Template, path: string): Run {
   const { ctx, host, out } = worker;
   const url = urlOf(template);
@@ -69,7 +72,10 @@ Saving to: '${path}'
   return 0;
 }
 
-/** @throws Failure */
+/**
+ * Downloads a template to a storage, as a task.
+ * @throws Failure
+ */
 export function* download(process: Process, storage: string, name: string): Run {
   if (isMissingTemplate(name)) throw new NotSimulated(`download ${name}`);
   const template =

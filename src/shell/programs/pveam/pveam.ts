@@ -1,4 +1,4 @@
-/** `pveam`: templates of containers. */
+/** `pveam`: manages container templates. */
 
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
@@ -82,7 +82,7 @@ const downloadCommand: CommandDeclaration = {
     catchFailure(process, () => download(process, storage, template)),
 };
 
-/** @throws Failure when there is none */
+/** @throws Failure if the volume does not exist or is not a template */
 function remove({ ctx, host }: Process, id: string): number {
   const found = findVolume(ctx.world, host, id);
   if (!found.ok) return fail(storageRefusalText(found.refusal));

@@ -22,7 +22,7 @@ import {
   type Values,
 } from './words.ts';
 
-/** The networks of a host with its address there: `10.10.10.0/24` → `10.10.10.11`. */
+/** Maps each network of the host to its address in that network: `10.10.10.0/24` → `10.10.10.11`. */
 function addressesByNetwork({ ctx, host }: Process): ReadonlyMap<string, string> {
   const { nics = [] } = ctx.world.hardware.hosts[host] ?? {};
   return new Map(nics.map((nic) => [`${networkAddress(nic)}/${nic.prefixLength}`, nic.address]));

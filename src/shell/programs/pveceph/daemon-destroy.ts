@@ -47,7 +47,11 @@ function* destroyManager(process: Process, id: string): Run {
   );
 }
 
-/** Has this node a metadata server? @throws Failure when another node has it: that one loses its key and runs on */
+/**
+ * Whether the metadata server `id` exists.
+ * @throws Failure if it is on another node. Upstream would remove its key and leave it running, which is not
+ * simulated.
+ */
 function hasServer({ host }: Process, { metadataServers }: CephCluster, id: string): boolean {
   const isThere = metadataServers.includes(id);
   if (isThere && id !== host) fail(`pveceph mds destroy: that of another node: not simulated yet`);

@@ -10,7 +10,10 @@ import { requireCeph, requireMonitors, WORKER_TIMEOUT_MS } from './words.ts';
 
 interface Daemon {
   readonly kind: 'mds' | 'mgr';
-  /** What the worker says before it starts the service. @throws Failure when the node has one already */
+  /**
+   * Returns the task's log lines before the service starts.
+   * @throws Failure if the node already has such a daemon
+   */
   readonly steps: (host: string, hasOne: boolean) => readonly string[];
 }
 

@@ -11,7 +11,7 @@ import type { Process, Run } from '../../types.ts';
 import { removeStorages } from './pool-change.ts';
 import { requireCeph, requireMonitors, type Values } from './words.ts';
 
-/** Entries of a CephFS; one that names none has the first. */
+/** The storages that use a CephFS. A storage without `fs-name` uses the first file system. */
 function storagesFor({ ctx, host }: Process, cluster: CephCluster, name: string): readonly Storage[] {
   const [first] = cluster.fileSystems;
   return storagesOf(ctx.world, host).filter(

@@ -15,11 +15,13 @@ interface NewPool {
   readonly name: string;
   readonly kind: 'data' | 'metadata';
   readonly pgCount: number;
-  /** What the worker says that it sets. */
+  /** The pool settings that the task log reports. */
   readonly told: Values;
 }
 
-/** Pools of a file system: that of the directories has a quarter of the placement groups. */
+/**
+ * The data and metadata pools of a CephFS. The metadata pool gets a quarter as many placement groups, but at least 8.
+ */
 function poolsOf(name: string, pgCount: number): readonly NewPool[] {
   const few = pgCount >= 32 ? Math.floor(pgCount / 4) : 8;
   return [
@@ -33,7 +35,7 @@ function poolsOf(name: string, pgCount: number): readonly NewPool[] {
   ];
 }
 
-/** @throws Failure when nothing is there to keep the directories, or a name is taken */
+/** @throws Failure if no standby metadata server is available, or a pool or storage name is taken */
 function requireRoom({ ctx, host }: Process, cluster: CephCluster, name: string, isStorage: boolean): void {
   const isTaken = (pool: string) => cluster.pools.some((other) => other.name === pool);
   if (isTaken(`${name}_data`) || isTaken(`${name}_metadata`)) {

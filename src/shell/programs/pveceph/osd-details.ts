@@ -16,10 +16,10 @@ import type { Process, Run } from '../../types.ts';
 import { unitUsage } from '../systemd/unit-usage.ts';
 import { requireCeph, requireMonitors } from './words.ts';
 
-/** Releases of Ceph by their first number. */
+/** Ceph release names by major version. */
 const RELEASES: Readonly<Record<string, string>> = { 16: 'pacific', 17: 'quincy', 18: 'reef', 19: 'squid' };
 const FIRST_PORT = 6800;
-/** Each OSD listens at four addresses, and there with the old and the new protocol. */
+/** Each OSD listens on four addresses, each with both protocol versions (v1 and v2). */
 const ADDRESSES = ['back_addr', 'front_addr', 'hb_back_addr', 'hb_front_addr'] as const;
 
 function addressesOf({ ctx, host }: Process, cluster: CephCluster, osd: Osd): ApiObject {
@@ -45,7 +45,7 @@ function processOf({ ctx, host }: Process, { id }: Osd): ApiObject {
   };
 }
 
-/** The volume it keeps its data on. */
+/** Describes the logical volume that holds the OSD's data. */
 function deviceOf({ ctx, host }: Process, { id, device, madeAtMs = 0 }: Osd) {
   const disk = findDisk(ctx.world, host, device);
   const group = disk && !disk.isPulled ? groupOn(disk) : undefined;

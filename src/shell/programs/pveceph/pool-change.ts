@@ -11,13 +11,13 @@ import { removeStorage } from '../pvesm/define.ts';
 import { poolOptions } from './pool.ts';
 import { requireCeph, requireMonitors, type Values, WORKER_TIMEOUT_MS } from './words.ts';
 
-/** @throws Failure in the words of the monitors when there is no such pool */
+/** @throws Failure with the monitors' error message if the pool does not exist */
 export function requirePool(cluster: CephCluster, name: string): Pool {
   const pool = cluster.pools.find((other) => other.name === name);
   return pool ?? fail(`error with 'osd pool get': mon_cmd failed - unrecognized pool '${name}'`);
 }
 
-/** What the monitors tell of a pool; its application is not among it. */
+/** The pool properties that the monitors report, which do not include the application. */
 function propertiesOf({ size, minSize, autoscale, pgCount }: Pool): Values {
   return {
     size: String(size),
@@ -27,7 +27,7 @@ function propertiesOf({ size, minSize, autoscale, pgCount }: Pool): Values {
   };
 }
 
-/** The size comes first: it brings another `min_size` with it. */
+/** Sorts `size` first, because setting it also changes `min_size`. */
 function inOrder(settings: Values): readonly (readonly [string, string])[] {
   const rank = (key: string) => (key === 'size' ? '' : key);
   return Object.entries(settings).toSorted(([a], [b]) => (rank(a) < rank(b) ? -1 : 1));
@@ -56,7 +56,7 @@ function* set(process: Process, { name = '', ...settings }: Values): Run {
   });
 }
 
-/** Takes the entries out of storage.cfg; one that cannot go does not keep the others. */
+/** Removes storages from storage.cfg. Continues after an error and fails at the end. */
 export function* removeStorages(worker: Process, ids: readonly string[]): Run {
   let hasFailed = false;
   for (const id of ids) {

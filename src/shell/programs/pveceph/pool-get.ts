@@ -10,7 +10,7 @@ import type { Process, Run } from '../../types.ts';
 import { requirePool } from './pool-change.ts';
 import { requireCeph, requireMonitors } from './words.ts';
 
-/** What nobody can change here, as a new pool has it. */
+/** Properties that cannot be changed in the simulator, with a new pool's defaults. */
 const FIXED = {
   crush_rule: 'replicated_rule',
   fast_read: 0,

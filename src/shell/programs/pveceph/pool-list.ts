@@ -18,7 +18,7 @@ import { printResult } from '../../pve-cli/print-result.ts';
 import type { Process, Run } from '../../types.ts';
 import { requireCeph, requireMonitors } from './words.ts';
 
-/** In the order of the columns. */
+/** Listed in column order. */
 const PROPERTIES: Properties = {
   pool_name: titled('Name', text),
   size: titled('Size', integer),

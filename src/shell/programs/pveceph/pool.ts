@@ -16,12 +16,15 @@ import { addStorage } from '../pvesm/define.ts';
 import { STORAGE_ID } from '../pvesm/words.ts';
 import { copiesOptions, requireCeph, requireMonitors, type Values } from './words.ts';
 
-/** Says what a new pool is set to. */
+/** Prints one "applying" line for each setting of a new pool. */
 export function tellSettings({ out }: Process, name: string, settings: Values): void {
   for (const [key, value] of Object.entries(settings)) out(`pool ${name}: applying ${key} = ${value}\n`);
 }
 
-/** What a new pool is set to, as typed or by default; its size comes first, as it would change the next one. */
+/**
+ * The settings of a new pool, with defaults filled in. `told` holds them as they are printed: `size` first, because
+ * setting it changes `min_size`.
+ */
 function settingsOf(values: Values): { readonly told: Values; readonly settings: PoolSettings } {
   const { size = '3', min_size: minSize = '2', pg_num: pgCount = '128' } = values;
   const application = APPLICATIONS.find((word) => word === values.application) ?? 'rbd';
@@ -58,14 +61,14 @@ function* createPoolHere(process: Process, { name = '', ...values }: Values): Ru
   return yield* asTask(process, { tool: 'pveceph', type: 'cephcreatepool', id: name }, function* (worker) {
     const { told, settings } = settingsOf(values);
     tellSettings(worker, name, told);
-    // Monitors take it for done when there is such a pool; it gets these settings then.
+    // The monitors report success if the pool already exists; the settings are then applied to it.
     if (cluster.pools.some((pool) => pool.name === name)) changePool(worker.ctx, cluster, name, settings);
     else createPool(worker.ctx, cluster, { name, ...settings });
     return isStorage ? yield* addAsStorage(worker, name) : 0;
   });
 }
 
-/** What a pool can be set to. */
+/** Options shared by `pool create` and `pool set`. */
 export const poolOptions: readonly ParameterDeclaration[] = [
   { name: 'application', type: 'string', refuse: refuseUnlessIn(APPLICATIONS), description: 'Who uses it.' },
   ...copiesOptions,

@@ -1,4 +1,7 @@
-/** `pveceph purge`: what has to go first, as long as the node has a part in the cluster. */
+/**
+ * `pveceph purge`: lists the steps required before Ceph can be purged from this node. The purge itself is not
+ * simulated.
+ */
 import type { CephCluster } from '../../../simulator/ceph/types.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchFailure, fail } from '../../pve-cli/failure.ts';

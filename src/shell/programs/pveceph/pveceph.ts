@@ -21,7 +21,7 @@ import { purgeCommand } from './purge.ts';
 import { startCommand, stopCommand } from './services.ts';
 import { requireCeph } from './words.ts';
 
-/** How long `pveceph status` lets `ceph -s` wait. */
+/** Timeout that `pveceph status` applies to `ceph -s`. */
 const STATUS_TIMEOUT_MS = 15_000;
 
 function* status(process: Process): Run {

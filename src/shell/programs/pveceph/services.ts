@@ -10,7 +10,10 @@ import { requireCeph } from './words.ts';
 
 const SERVICE = /^(ceph|mon|mds|osd|mgr)(\.[a-zA-Z0-9]([a-zA-Z0-9-]*[a-zA-Z0-9])?)?$/;
 
-/** The units that a service names: `osd.0` one, `osd` all of the OSDs. Other daemons have none of their own here. */
+/**
+ * The systemd units for a service name: one for `osd.0`, all OSDs for `osd`. Other Ceph daemons have no units in the
+ * simulator.
+ */
 function unitsOf({ ctx, host }: Process, verb: string, service: string): readonly string[] {
   const [kind, id] = service.split('.');
   if (kind !== 'osd') return fail(`pveceph ${verb} --service ${service}: not simulated yet`);

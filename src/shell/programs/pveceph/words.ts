@@ -1,4 +1,4 @@
-/** What the commands of `pveceph` need before they begin. */
+/** Precondition checks and options shared by the `pveceph` commands. */
 import { cephClusterOf } from '../../../simulator/ceph/config.ts';
 import type { CephCluster } from '../../../simulator/ceph/types.ts';
 import type { ParameterDeclaration } from '../../pve-cli/declaration.ts';
@@ -12,7 +12,10 @@ export function requireBinary({ ctx, host }: Process): void {
   if (ctx.world.os[host]?.packages['ceph-mon'] === undefined) fail('binary not installed: /usr/bin/ceph-mon');
 }
 
-/** The node's Ceph cluster, or a refusal. */
+/**
+ * Returns the node's Ceph cluster.
+ * @throws Failure if Ceph is not installed or not initialised
+ */
 export function requireCeph(process: Process): CephCluster {
   requireBinary(process);
   const { ctx, host } = process;
@@ -22,12 +25,15 @@ export function requireCeph(process: Process): CephCluster {
   );
 }
 
-/** How long the Perl bindings of librados wait for the monitors (`$rados_default_timeout`). */
+/** Timeout for reaching the monitors in the Perl bindings of librados (`$rados_default_timeout`). */
 export const RADOS_TIMEOUT_MS = 5000;
-/** How long workers have them wait (`long_rados_timeout`). */
+/** The longer timeout used by task workers (`long_rados_timeout`). */
 export const WORKER_TIMEOUT_MS = 60_000;
 
-/** Waits for monitors that have a majority. @throws Failure when none answers in time */
+/**
+ * Waits for a monitor quorum.
+ * @throws Failure on timeout
+ */
 export function* requireMonitors(
   process: Process,
   timeoutMs = RADOS_TIMEOUT_MS,

@@ -1,4 +1,4 @@
-/** The cluster's side of a join: the new node is entered into corosync.conf. */
+/** The cluster's side of a join: adds the new node to corosync.conf. */
 
 import { fail } from '../../pve-cli/failure.ts';
 import type { Resume, ShellContext, Wait } from '../../types.ts';
@@ -40,7 +40,10 @@ function requireFreeAddresses(links: Links, nodes: readonly KnownNode[], name: s
   }
 }
 
-/** Enters the node; throws a Failure with the cluster's reason when that is not possible. Gives the new file. */
+/**
+ * Adds the node and returns the new corosync.conf.
+ * @throws Failure with the reason why the cluster rejects it
+ */
 export function* enterNode(
   ctx: ShellContext,
   host: string,

@@ -1,3 +1,4 @@
+/** `pvecm add`: joins this node to an existing cluster. */
 import { isUnitActive, startUnit, stopUnit } from '../../../simulator/os/units.ts';
 import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
 import { isMounted, isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
@@ -17,7 +18,7 @@ import { LINK_OPTION, linksOf, NODE_ID_OPTION, numberOf } from './link-options.t
 import { contact } from './remote.ts';
 import { writeNodeFiles } from './updatecerts.ts';
 
-/** Virtual time of the steps on a usual server. */
+/** Simulated duration of each step on a typical server. */
 const LOGIN_MS = 450;
 const REQUEST_MS = 700;
 const STOP_MS = 900;
@@ -26,7 +27,10 @@ const POLL_MS = 1000;
 
 const FINGERPRINT = /^([A-Fa-f0-9]{2}:){31}[A-Fa-f0-9]{2}$/;
 
-/** Asks for the password and, when no fingerprint was given, whether this is the right host. Gives the member. */
+/**
+ * Logs in to a cluster member's API and returns that member's name. Without `--fingerprint`, asks the user to confirm
+ * the certificate.
+ */
 function* logIn(
   process: Process,
   target: string,
@@ -71,7 +75,9 @@ function connectionFailure(target: string, reason: string): string {
   return `500 Can't connect to ${target}:8006 (${reason})`;
 }
 
-/** The member's answer; its refusal is shown as the cluster's own words. */
+/**
+ * Sends the join request and returns the new corosync.conf. A rejection is reported as an error on the cluster node.
+ */
 function* requestJoin(
   process: Process,
   target: string,
@@ -87,7 +93,7 @@ function* requestJoin(
   }
 }
 
-/** Replaces everything the node knew by what the cluster says, and starts with it. */
+/** Replaces this node's key, database and corosync.conf with the cluster's, then restarts the services. */
 function* takeOver(process: Process, member: string, conf: string): Run {
   const { ctx, host } = process;
   const seconds = Math.floor((ctx.world.kernel.startEpochMs + ctx.nowMs) / 1000);

@@ -1,13 +1,13 @@
 import type { World } from '../../../simulator/cluster.ts';
 
-/** FNV-1a, run on with a salt: enough to give every host its own stable print. */
+/** A salted FNV-1a hash, sufficient to give every host a distinct, stable fingerprint. */
 function hash(text: string, salt: number): number {
   let value = 0x811c9dc5 ^ salt;
   for (let i = 0; i < text.length; i++) value = Math.imul(value ^ text.charCodeAt(i), 0x01000193);
   return (value ^ (value >>> 15)) >>> 0;
 }
 
-/** SHA-256 fingerprint of the web certificate of a host: 32 pairs, the same each time it is asked for. */
+/** A deterministic stand-in for the SHA-256 fingerprint of a host's web certificate: 32 hex pairs. */
 export function webFingerprint(world: World, host: string): string {
   const pairs = Array.from(
     { length: 32 },

@@ -1,4 +1,4 @@
-/** Changes of corosync.conf that pvecm makes; each raises config_version by one. */
+/** Edits that pvecm makes to corosync.conf. Each increments config_version. */
 import {
   type ConfSection,
   emptySection,
@@ -125,7 +125,7 @@ export function withoutNode(text: string, name: string): string {
   return raised(root);
 }
 
-/** Adds the vote device: ffsplit has one vote, lms as many as nodes minus one (written nowhere). */
+/** Adds the QDevice. With ffsplit it has one vote; with lms it implicitly has the number of nodes minus one. */
 export function withDevice(text: string, host: string, algorithm: 'ffsplit' | 'lms'): string {
   const root = parseConf(text);
   const device = ensureSection(ensureSection(root, 'quorum'), 'device');

@@ -1,4 +1,4 @@
-/** The files pvecm reads and writes, in /etc/pve and beside it. */
+/** The files that pvecm reads and writes, inside and outside /etc/pve. */
 
 import { localText } from '../../../simulator/os/files/config-files.ts';
 import { placeFile } from '../../../simulator/os/files/local-space.ts';
@@ -24,7 +24,7 @@ export function readClusterConf(ctx: ShellContext, host: string): string | undef
   return result.ok ? result.value : undefined;
 }
 
-/** The same for commands that need a cluster. */
+/** Like `readClusterConf`, but fails if the node is not in a cluster. */
 export function requireClusterConf(ctx: ShellContext, host: string): string {
   return (
     readClusterConf(ctx, host) ??
@@ -32,7 +32,7 @@ export function requireClusterConf(ctx: ShellContext, host: string): string {
   );
 }
 
-/** Most Proxmox VE tools look at the write bit of /etc/pve/local before they begin. */
+/** Fails without quorum. Most Proxmox VE tools detect this from the write bit of /etc/pve/local. */
 export function requireQuorum(ctx: ShellContext, host: string): void {
   if (!isWritable(ctx.world, host)) fail('cluster not ready - no quorum?');
 }
@@ -57,14 +57,14 @@ export function* writeClusterConf(
   if (!moved.ok) fail(`unable to write '${CLUSTER_CONF}' - Permission denied`);
 }
 
-/** A notice in the cluster log, by a process of its own called `tag`. */
+/** Writes a notice to the cluster log under the process name `tag` and a new PID. */
 export function tellCluster(ctx: ShellContext, host: string, tag: string, message: string): void {
   const os = ctx.world.os[host];
   if (os === undefined) return;
   writeClusterLog(ctx, host, { tag, priority: 5, pid: takePid(os), user: 'root@pam', message });
 }
 
-/** Writes a file outside /etc/pve, with the mode root gives such files. */
+/** Writes a root-owned file outside /etc/pve, creating its parent directories. */
 export function writeLocalFile(
   ctx: ShellContext,
   host: string,

@@ -1,4 +1,4 @@
-/** corosync.conf as a tree of sections that can be changed and is written the way Proxmox VE does. */
+/** A mutable tree of corosync.conf sections, serialised in the format of Proxmox VE. */
 import { type ConfigSection, formatSection, parseConfigText } from '../../../simulator/quorum/config-text.ts';
 
 export interface ConfSection {
@@ -23,7 +23,7 @@ export function parseConf(text: string): ConfSection {
   return tree.ok ? changeable(tree.root) : emptySection();
 }
 
-/** Nodes are sorted by name, interfaces by link number; both inside their place in the alphabet. */
+/** Orders sections of the same kind: nodes by name, interfaces by link number. */
 function sortKey(section: ConfSection): string {
   return section.values.name ?? (section.values.linknumber ?? '').padStart(4, '0');
 }
@@ -45,7 +45,7 @@ export function formatConf(root: ConfSection): string {
     .join('');
 }
 
-/** The section of this name, made when it is not there. */
+/** Returns the named section, creating it if necessary. */
 export function ensureSection(parent: ConfSection, name: string): ConfSection {
   const known = findSection(parent, name);
   if (known !== undefined) return known;

@@ -1,3 +1,4 @@
+/** `pvecm create`: creates a cluster with this node as its first member. */
 import { isUnitActive, restartUnit, startUnit, stopUnit } from '../../../simulator/os/units.ts';
 import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
 import { hostAddress } from '../../../simulator/pmxcfs/host-address.ts';
@@ -16,13 +17,13 @@ import {
 } from './cluster-files.ts';
 import { LINK_OPTION, linksOf, NODE_ID_OPTION, numberOf, refuseNodeName } from './link-options.ts';
 
-/** Virtual time the steps take on a usual server. */
+/** Simulated duration of each step on a typical server. */
 const KEYGEN_MS = 350;
 const RESTART_MS = 1800;
-/** New clusters since Proxmox VE 9.1 (before: corosync's own 650). */
+/** Default for new clusters since Proxmox VE 9.1. Earlier releases use corosync's default of 650. */
 const TOKEN_COEFFICIENT_MS = 125;
 
-/** The key itself is never shown; its name tells the cluster it was made for. */
+/** Generates the corosync key unless one exists. The simulated key is only a label that identifies the cluster. */
 function* generateKey(process: Process): Run {
   const { ctx, host } = process;
   if (ctx.world.os[host]?.files[AUTHKEY] !== undefined) return 0;
@@ -40,7 +41,7 @@ function linksOrDefault(process: Process, parameters: Parameters): Links {
   return { 0: { address: hostAddress(process.ctx.world, process.host) ?? process.host } };
 }
 
-/** Stops and starts what runs on the new configuration, as `systemctl restart corosync pve-cluster` does. */
+/** Applies the new configuration, as `systemctl restart corosync pve-cluster` does. */
 function* restartCluster(process: Process): Run {
   const { ctx, host } = process;
   if (isUnitActive(ctx.world, host, 'corosync')) stopUnit(ctx, host, 'corosync');

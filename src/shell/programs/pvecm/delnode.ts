@@ -16,7 +16,7 @@ function* deleteNode(process: Process, name: string): Run {
   );
   if (node === undefined) return fail(`Node/IP: ${name} is not a known host of the cluster.`);
   tellCluster(ctx, host, 'pvecm', `deleting node ${node.name} from cluster`);
-  // A node that is off cannot be killed: the tool says so and the removal goes on, as documented.
+  // Killing a powered-off node fails. As documented, the error is printed and the removal continues.
   runCfgtool(process, ['-k', String(node.nodeId)]);
   yield* writeClusterConf(ctx, host, withoutNode(conf, node.name));
   return 0;

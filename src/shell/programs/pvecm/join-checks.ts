@@ -1,4 +1,4 @@
-/** What must be so before a node may join a cluster. */
+/** Preconditions for joining a cluster. */
 
 import { resolveName } from '../../../simulator/os/network/names.ts';
 import { isUnitActive } from '../../../simulator/os/units.ts';
@@ -32,7 +32,7 @@ function addressProblems(process: Process, links: Links): string[] {
     .map(({ label, address }) => `${label}: cannot use IP '${address}', not found on local node!`);
 }
 
-/** Everything that speaks against a join, in the order the real check finds it. */
+/** All problems that prevent a join, in the order of the upstream checks. */
 function joinProblems(process: Process, links: Links): string[] {
   const { ctx, host } = process;
   const database = ctx.world.pmxcfs.hosts[host]?.database;

@@ -5,7 +5,7 @@ import type { Links } from './cluster-config.ts';
 
 const HOST_NAME = /^[a-zA-Z0-9]([a-zA-Z0-9-]*[a-zA-Z0-9])?(\.[a-zA-Z0-9-]+)*$/;
 
-/** `10.10.10.11`, `address=10.10.10.11`, `10.10.10.11,priority=5` in parts. */
+/** Parses `10.10.10.11`, `address=10.10.10.11` or `10.10.10.11,priority=5`. */
 function linkParts(value: string): { address: string; priority?: string; unknown?: string } {
   const parts: { address: string; priority?: string; unknown?: string } = { address: '' };
   for (const part of value.split(',')) {

@@ -1,4 +1,4 @@
-/** What the certificate tools of the QDevice say, and the files they leave. Texts as recorded (3.0.3). */
+/** The output and files of the QDevice certificate tools. Texts as recorded (3.0.3). */
 
 import { dropFile } from '../../../simulator/os/files/local-space.ts';
 import { CERTIFICATES, QDEVICE_STORE, QNETD_STORE } from '../../../simulator/quorum/qdevice-requirements.ts';
@@ -40,7 +40,7 @@ export const CERTIFICATE_IMPORT =
 
 export const KEY_IMPORT = 'Importing cluster certificate and key\npk12util: PKCS12 IMPORT SUCCESSFUL\n';
 
-/** `rm -rf` of a certificate store; a node's unless another is named. */
+/** Deletes a certificate store like `rm -rf`. The default is the node's QDevice store. */
 export function deleteStore(ctx: ShellContext, host: string, store = QDEVICE_STORE): void {
   const { files = {} } = ctx.world.os[host] ?? {};
   for (const path of Object.keys(files)) {

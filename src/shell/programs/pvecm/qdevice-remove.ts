@@ -9,7 +9,7 @@ import { requireClusterConf, requireQuorum, writeClusterConf } from './cluster-f
 import { deleteStore } from './qdevice-certificates.ts';
 import { requireSsh } from './remote.ts';
 
-/** Virtual time: the new configuration reaches all nodes; stopping the daemon of one node. */
+/** Simulated time for the new configuration to reach all nodes, and for stopping one node's daemon. */
 const CONFIG_MS = 1200;
 const NODE_MS = 400;
 

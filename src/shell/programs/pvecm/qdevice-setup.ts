@@ -1,3 +1,4 @@
+/** `pvecm qdevice setup`: distributes certificates and adds the QDevice to corosync.conf. */
 import { localText } from '../../../simulator/os/files/config-files.ts';
 import { enableUnit, startUnit } from '../../../simulator/os/units.ts';
 import { sshFailure } from '../../../simulator/pmxcfs/ssh-command.ts';
@@ -51,13 +52,16 @@ function fromNode(process: Process, node: string, text: string): void {
   }
 }
 
-/** What the remote shell says if a certificate tool is not installed. */
+/** Returns the remote shell's error message if a certificate tool is not installed. */
 function missingTool({ ctx }: Process, host: string, tool: string): string | undefined {
   const packageName = tool === NODE_TOOL ? 'corosync-qdevice' : 'corosync-qnetd';
   return ctx.world.os[host]?.packages[packageName] ? undefined : `bash: line 1: ${tool}: command not found`;
 }
 
-/** Creates the stores and returns the authority. As in the real tool, errors of the two tools do not stop it. */
+/**
+ * Creates the certificate stores and returns the CA certificate. As upstream, it continues after errors of the two
+ * certutil tools.
+ */
 function* initialiseStores({ process, address, witness, nodes }: Setup): Generator<Wait, string, Resume> {
   const { ctx, host } = process;
   step(process, 'initializing qnetd server');

@@ -1,4 +1,4 @@
-/** Other hosts as pvecm reaches them: by address, through the API or ssh. */
+/** Connections from pvecm to other hosts, through the API or SSH. */
 
 import { resolveName } from '../../../simulator/os/network/names.ts';
 import { isSshListening } from '../../../simulator/os/network/sshd.ts';
@@ -10,12 +10,12 @@ import { fail } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
 import { reach } from '../network/reach.ts';
 
-/** `host`: who answers there; `failure`: why nobody does, in the words of the system. */
+/** The result of a connection attempt: the host reached, or the system's error message. */
 export type Contact =
   | { readonly ok: true; readonly host: string; readonly address: string }
   | { readonly ok: false; readonly failure: string };
 
-/** Finds who answers at a name or address on a service's port. */
+/** Tries to connect to the service `unit` at a host name or address. */
 export function contact({ ctx, host }: Process, target: string, unit: string): Contact {
   const address = resolveName(ctx.world, host, target);
   if (address === undefined) return { ok: false, failure: 'Name or service not known' };
@@ -37,7 +37,7 @@ export function contact({ ctx, host }: Process, target: string, unit: string): C
   }
 }
 
-/** Why root cannot log in at a host outside the cluster with its key. */
+/** Returns the SSH error if root cannot log in to a host outside the cluster with its key, otherwise undefined. */
 export function loginFailure(process: Process, address: string): string | undefined {
   const { ctx, host } = process;
   const answer = contact(process, address, 'ssh');
@@ -47,13 +47,13 @@ export function loginFailure(process: Process, address: string): string | undefi
   return `root@${address}: Permission denied (${offeredMethods(ctx.world, answer.host).join()}).`;
 }
 
-/** Prints what a command said and ends pvecm as a failed command does. */
+/** Prints an external command's error output and fails pvecm with "command … failed". */
 export function failCommand(process: Process, command: string, error: string, exitCode: number): never {
   process.err(`${error}\n`);
   return fail(`command '${command}' failed: exit code ${exitCode}`);
 }
 
-/** The same for a command on a node. */
+/** Like `failCommand`, for a command run on a node over SSH. */
 export function failOnNode(
   process: Process,
   node: string,

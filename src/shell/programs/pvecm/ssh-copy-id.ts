@@ -39,7 +39,7 @@ function* givePassword(process: Process, target: string, route: SshRoute): Askin
   return false;
 }
 
-/** Returns the host that has the key now; undefined, with the reason printed, if it failed. */
+/** Installs the key and returns the target host's name. Prints the reason and returns undefined on failure. */
 export function* copyKey(
   process: Process,
   target: string,

@@ -21,7 +21,7 @@ function clusterHeader(conf: string): string {
   return `Cluster information\n-------------------\n${lines.join('')}\n`;
 }
 
-/** pvecm hands over to corosync-quorumtool, exit status included. */
+/** Runs corosync-quorumtool and returns its exit status. */
 function handOver(process: Process, args: readonly string[]): number {
   requireClusterConf(process.ctx, process.host);
   return runQuorumtool(process, args);

@@ -6,11 +6,14 @@ import { catchFailure, fail } from '../../pve-cli/failure.ts';
 import type { Process, Run } from '../../types.ts';
 
 const CERTIFICATE_MS = 900;
-/** How often and how long updatecerts looks for the mount and for quorum. */
+/** Polling interval and timeout while updatecerts waits for the pmxcfs mount and for quorum. */
 const POLL_MS = 5000;
 const PATIENCE_MS = 80_000;
 
-/** Directories, certificate and keys of this node, with the lines the tool prints; `isForced`: a new certificate in any case. */
+/**
+ * Creates this node's directories, certificate and keys, and prints the progress. `isForced` always generates a new
+ * certificate.
+ */
 export function* writeNodeFiles(
   process: Process,
   isForced: boolean,

@@ -18,7 +18,7 @@ const TRIES = 4;
 const CALL_MS = 600;
 const KEY_MS = 1500;
 
-/** Does it as a task, and says at its end how that went. */
+/** Runs a task and then prints its result: `Task OK` or the error. */
 export function* asTold(process: Process, type: string, run: (worker: Process) => Run): Run {
   try {
     yield* asTask(process, { tool: 'pvenode', type, id: '' }, run);
@@ -32,7 +32,10 @@ export function* asTold(process: Process, type: string, run: (worker: Process) =
   }
 }
 
-/** A request to an authority outside. @throws Failure when the way there is cut */
+/**
+ * Simulates a request to the certificate authority.
+ * @throws Failure without internet access
+ */
 export function* callAuthority({ ctx, host }: Process, url: string): Generator<Wait, void, Resume> {
   yield { for: 'time', ms: CALL_MS };
   const [, server = ''] = /^https?:\/\/([^/]+)/.exec(url) ?? [];
@@ -40,7 +43,10 @@ export function* callAuthority({ ctx, host }: Process, url: string): Generator<W
   fail(`Error: GET to ${url}\n500 Can't connect to ${server}:443 (Temporary failure in name resolution)`);
 }
 
-/** Asks for one of those that are known, or for another. @throws Failure after too many wrong answers */
+/**
+ * Prompts for a known ACME directory or a custom URL.
+ * @throws Failure after too many invalid answers
+ */
 function* chooseDirectory(process: Process): Generator<Wait, string, Resume> {
   process.out('Directory endpoints:\n');
   for (const [index, [name, url]] of DIRECTORIES.entries()) process.out(`${index}) ${name} (${url})\n`);
@@ -87,7 +93,7 @@ function* register(process: Process, { text, rest }: Parameters): Run {
   });
 }
 
-/** @throws Failure when there is none */
+/** @throws Failure if the account does not exist */
 function requireAccount(process: Process, name: string) {
   return (
     readAccount(process, name) ?? failParameter('name', `ACME account config file '${name}' does not exist.`)

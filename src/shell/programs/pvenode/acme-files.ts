@@ -1,4 +1,4 @@
-/** Accounts with certificate authorities, and plugins for their checks: files below `/etc/pve/priv/acme`. */
+/** Reads and writes ACME accounts and challenge plugins under `/etc/pve/priv/acme`. */
 import { readText } from '../../../simulator/ha/live/files.ts';
 import { commitFile, commitMove } from '../../../simulator/pmxcfs/replicate.ts';
 import { formatSections, readSections, type Section } from '../../../simulator/pmxcfs/section-config.ts';
@@ -20,7 +20,7 @@ export interface Account {
 const FOLDER = 'priv/acme';
 const PLUGINS = `${FOLDER}/plugins.cfg`;
 
-/** How messages name the file. */
+/** The absolute path of an account file, for messages. */
 export function accountPath(name: string): string {
   return `/etc/pve/${FOLDER}/${name}`;
 }
@@ -41,7 +41,7 @@ export function writeAccount({ ctx, host }: Where, name: string, account: Accoun
   commitFile(ctx, host, `${FOLDER}/${name}`, text, text);
 }
 
-/** A deactivated account keeps its file under a name that nobody takes; gives its path. */
+/** Renames a deactivated account's file to an unused name and returns the new path. */
 export function setAside({ ctx, host }: Where, name: string): string {
   let number = 0;
   while (readText(ctx.world, host, `${FOLDER}/_deactivated_${name}_${number}`) !== undefined) number++;
@@ -50,7 +50,7 @@ export function setAside({ ctx, host }: Where, name: string): string {
   return accountPath(aside);
 }
 
-/** The plugins; one is there in any case. */
+/** Returns the configured plugins, always including `standalone`. */
 export function readPlugins({ ctx, host }: Where): readonly Section[] {
   const written = readSections(readText(ctx.world, host, PLUGINS) ?? '');
   const standalone = { type: 'standalone', id: 'standalone', properties: {} };

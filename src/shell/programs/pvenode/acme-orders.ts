@@ -1,6 +1,6 @@
 /**
- * `pvenode acme cert`: certificates from an authority. It has to reach the node under its name from outside, which nobody
- * can with a node of this lab: an order gets as far as that check.
+ * `pvenode acme cert`: orders ACME certificates. The authority must reach the node by name from the internet, which
+ * is impossible for a simulated node, so every order fails at validation.
  */
 import { readOptions } from '../../../simulator/guests/disks.ts';
 import { charactersFrom } from '../../../simulator/os/steady-ids.ts';
@@ -13,7 +13,7 @@ import { readAccount } from './acme-files.ts';
 
 const SLEEP_MS = 5000;
 
-/** Names that the node wants to be certified, and the account that asks. */
+/** The ACME account and domains from the node's configuration. */
 function orderOf({ ctx, host }: Process): { readonly account: string; readonly domains: readonly string[] } {
   const config = readNodeConfig(ctx.world, host);
   const { account = 'default', domains = '' } = readOptions(config.acme ?? '');

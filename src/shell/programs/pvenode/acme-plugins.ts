@@ -1,4 +1,4 @@
-/** `pvenode acme plugin`: how a node proves to an authority that a name is its own. */
+/** `pvenode acme plugin`: manages the challenge plugins that prove ownership of a domain. */
 import { utf8Bytes } from '../../../simulator/os/files/utf8.ts';
 import type { Section } from '../../../simulator/pmxcfs/section-config.ts';
 import { flag, optional, type Properties, text as textProperty } from '../../api/schema.ts';
@@ -32,7 +32,10 @@ function rowOf({ id, type, properties }: Section) {
   return { plugin: id, type, ...properties };
 }
 
-/** `--data` names a file with the settings of the API. @throws Failure when it is not there */
+/**
+ * Replaces the `--data` file name with the file's API settings in Base64.
+ * @throws Failure if the file does not exist
+ */
 function settingsOf(process: Process, { data, ...given }: Parameters['text']): Parameters['text'] {
   if (data === undefined) return given;
   const file = readFile(process, data);

@@ -1,4 +1,4 @@
-/** `pvenode startall`, `stopall` and `migrateall`: a task that has others do the work, one for each guest. */
+/** `pvenode startall`, `stopall` and `migrateall`: bulk tasks that run one subtask per guest. */
 import { CT, VM } from '../../../simulator/guests/kinds.ts';
 import { BACKUP_BUSY, isBackupRunning, removeBackupLocks } from '../../../simulator/guests/locks.ts';
 import { PROCESSORS } from '../../../simulator/hardware/processors.ts';
@@ -16,11 +16,16 @@ import { type ListedGuest, listedGuests, startList } from './guest-list.ts';
 
 const CLASS = 'PVE::API2::Nodes::Nodeinfo';
 const SECOND_MS = 1000;
-/** After the start of a VM, so that not all boot at once; containers take nothing that could run short. Seconds. */
+/**
+ * Delay after starting a VM, in seconds, so that they do not all boot at once. Containers need too few resources to
+ * require one.
+ */
 const START_DELAY_S = 3;
 const STOP_TIMEOUT_S = 180;
 
-/** Workers of the single guests write their own logs; only what they come to matters here. */
+/**
+ * Runs a guest's command and discards its output. The subtask writes its own log; only the exit status matters here.
+ */
 function silently(worker: Process, line: string): Run {
   return worker.spawn(worker.host, line, { capture: () => undefined });
 }
@@ -77,7 +82,7 @@ function* stopAll(worker: Process, { text }: Parameters): Run {
   return 0;
 }
 
-/** VMs move while they run; containers end here and start there. */
+/** Running VMs migrate live; running containers use restart mode. */
 function migrateOptions({ kind, isRunning }: ListedGuest, withLocalDisks: boolean): string[] {
   if (!isRunning) return [];
   if (kind === CT) return ['--restart'];

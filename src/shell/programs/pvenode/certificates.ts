@@ -1,4 +1,4 @@
-/** `pvenode cert info`: by what this node proves who it is; and who signs such things for it. */
+/** `pvenode cert info` and `pvenode acme account list`. */
 import { CERTIFICATE_PROPERTIES, certificateRows } from '../../api/certificates.ts';
 import { listDirectory } from '../../files.ts';
 import { immediate } from '../../immediate.ts';
@@ -8,7 +8,7 @@ import type { Process } from '../../types.ts';
 
 const COLUMNS = Object.keys(CERTIFICATE_PROPERTIES).filter((name) => name !== 'pem');
 
-/** As text a table for each certificate, without titles. */
+/** In text format, prints one table per certificate, without a header. */
 function showInfo(process: Process, parameters: Parameters): number {
   const rows = certificateRows(process.ctx.world, process.host);
   const { text } = parameters;
@@ -22,7 +22,7 @@ function showInfo(process: Process, parameters: Parameters): number {
   return 0;
 }
 
-/** Accounts with authorities outside, each in a file of its name. */
+/** Lists the ACME accounts. Each is stored in a file named after it. */
 function listAccounts(process: Process): number {
   const found = listDirectory(process, '/etc/pve/priv/acme');
   for (const name of found.ok ? found.value : []) if (name !== 'plugins.cfg') process.out(`${name}\n`);

@@ -1,4 +1,4 @@
-/** The guests of this node that a command for all of them is about. */
+/** Selects the local guests that a bulk command acts on. */
 import { type GuestConfig, guestConfig } from '../../../simulator/guests/config.ts';
 import { CT, type GuestKind, VM } from '../../../simulator/guests/kinds.ts';
 import { type Startup, startupOf } from '../../../simulator/guests/startup.ts';
@@ -14,7 +14,7 @@ export interface ListedGuest extends Startup {
   readonly config: GuestConfig;
 }
 
-/** All guests of this node, or those that were named, by number. */
+/** All guests of this node, or only those in `vms`, sorted by VMID. */
 export function listedGuests({ ctx, host }: Process, vms: string | undefined): ListedGuest[] {
   const named = vms === undefined ? undefined : splitList(vms);
   return [VM, CT]
@@ -29,7 +29,7 @@ export function listedGuests({ ctx, host }: Process, vms: string | undefined): L
     .sort((a, b) => Number(a.vmid) - Number(b.vmid));
 }
 
-/** The same without templates and without what HA looks after, in the order in which they start. */
+/** Like `listedGuests`, but in startup order and without templates or HA-managed guests. */
 export function startList(process: Process, vms: string | undefined): ListedGuest[] {
   return listedGuests(process, vms)
     .filter(({ vmid, kind, config }) => config.template !== '1' && !isHaManaged(process, kind, vmid))

@@ -1,4 +1,4 @@
-/** Writing the options of a node, and what one of them says. */
+/** Writes a node's configuration and parses its `wakeonlan` option. */
 import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
 import { formatNodeConfig, type NodeConfig, nodeConfigPath } from '../../../simulator/pmxcfs/node-config.ts';
 import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
@@ -16,7 +16,7 @@ export function writeNodeConfig({ ctx, host }: Pick<Process, 'ctx' | 'host'>, co
   commitFile(ctx, host, path, text, text);
 }
 
-/** `mac=…,broadcast-address=…`, where the MAC may stand alone. */
+/** Extracts the MAC address from `mac=…,broadcast-address=…`. The `mac=` prefix is optional. */
 export function macOf({ wakeonlan }: NodeConfig): string | undefined {
   const parts = (wakeonlan ?? '').split(',').filter((part) => part !== '');
   return parts.map((part) => /^(?:mac=)?([^=]+)$/.exec(part)?.[1]).find((mac) => mac !== undefined);

@@ -1,4 +1,4 @@
-/** What the real `pvenode` has and the simulator has not: certificates. */
+/** The `pvenode` commands that are not simulated: setting and deleting custom certificates. */
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { pendingCommand } from '../../pve-cli/pending.ts';
 

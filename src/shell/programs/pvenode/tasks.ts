@@ -1,4 +1,4 @@
-/** `pvenode task`: what this node has done, and how it went. */
+/** `pvenode task`: lists this node's tasks and shows their logs and status. */
 import * as schemas from '../../api/schemas.ts';
 import { taskOptions, wantedTasks } from '../../api/task-filter.ts';
 import { taskLog, taskStatus, tasksOfNode } from '../../api/tasks.ts';
@@ -19,7 +19,7 @@ const upidArgument = {
   description: 'Name of the task.',
 } as const;
 
-/** The list has words for errors; the log tells them in full. */
+/** The list shortens every failure to `ERROR`; the task log has the full message. */
 function shownStatus(status: string | undefined): string {
   if (status === undefined) return 'UNKNOWN';
   return status === 'OK' || status === 'RUNNING' || status.startsWith('WARNINGS: ') ? status : 'ERROR';

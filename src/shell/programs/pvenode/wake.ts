@@ -1,4 +1,4 @@
-/** `pvenode wakeonlan`: a packet that a card with power hears though its host is off. */
+/** `pvenode wakeonlan`: powers on another node with a Wake-on-LAN packet. */
 import { powerOn } from '../../../simulator/hardware/power.ts';
 import { hasCarrier } from '../../../simulator/hardware/reachability.ts';
 import { readNodeConfig } from '../../../simulator/pmxcfs/node-config.ts';
@@ -12,7 +12,7 @@ import { macOf } from './node-config.ts';
 
 const BROADCAST = '255.255.255.255';
 
-/** The packet goes out through the card that leads to the gateway, and to all that hang on the same switch. */
+/** Broadcasts the packet from the interface of the default route to all hosts on the same switch. */
 function wake({ ctx, host }: Process, mac: string): void {
   const { world } = ctx;
   const from = outgoingNic(world, host, BROADCAST);

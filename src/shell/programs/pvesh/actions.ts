@@ -1,6 +1,6 @@
 /**
- * What `set`, `create` and `delete` do: each path has a command of another tool that calls the same function of the
- * API, with the same parameters.
+ * Maps `pvesh set`, `create` and `delete` on each API path to the command of another tool that calls the same API
+ * function with the same parameters.
  */
 import type { FoundPath } from '../../api/find-path.ts';
 import {
@@ -28,7 +28,10 @@ import type { Method } from './methods.ts';
 import { nodePower } from './node-power.ts';
 import { servicePower } from './service-power.ts';
 
-/** Path, then what each method calls there; `{guests}` stands for both kinds of guests and their tools. */
+/**
+ * Each line has a path and the command for each method. `{guests}` expands to `qemu` and `lxc`, and `{tool}` to `qm`
+ * and `pct`.
+ */
 const TABLE = `
 /access/acl set=pveum acl modify
 /access/domains create=pveum realm add
@@ -127,7 +130,7 @@ function findDeclared(tool: ToolDeclaration, words: string): CommandDeclaration 
   );
 }
 
-/** The command that does what a method does on a path, as this host's release has it; undefined when there is none. */
+/** Returns the command that implements a method on a path in this host's release, or undefined if there is none. */
 export function actionOf(
   where: Pick<Process, 'ctx' | 'host'>,
   method: Method,
@@ -139,7 +142,7 @@ export function actionOf(
   return findDeclared(toolOn(where, tool), words.join(' '));
 }
 
-/** What jobs of this kind are told apart by: the tools have a command for each. */
+/** The API requires a replication job's `type`, which pvesr encodes in the command name. */
 const JOB_TYPE: OptionDeclaration = {
   name: 'type',
   type: 'string',
@@ -150,7 +153,7 @@ const JOB_TYPE: OptionDeclaration = {
   description: 'Kind of job.',
 };
 
-/** The parameters of a command that the path does not name; arguments of the tool are options here. */
+/** The command's parameters that are not part of the path. Its positional arguments become options in pvesh. */
 export function optionsOfAction(command: CommandDeclaration, path: FoundPath): readonly OptionDeclaration[] {
   const named = command.arguments
     .filter(({ name }) => path.names[name] === undefined)

@@ -1,4 +1,4 @@
-/** `pvesh create /cluster/backup`: enters a job in `jobs.cfg`. The simulator does not run it. */
+/** `pvesh create /cluster/backup`: adds a job to `jobs.cfg`. The simulator does not run it. */
 import { formatSections, readSections } from '../../../simulator/pmxcfs/section-config.ts';
 import { scheduleProblem } from '../../../simulator/replication/calendar.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';

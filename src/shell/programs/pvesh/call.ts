@@ -1,3 +1,4 @@
+/** Proxies a pvesh request over SSH to the node that its path names. */
 import { sshCommand } from '../../../simulator/pmxcfs/ssh-command.ts';
 import { nodeOf } from '../../api/ask.ts';
 import type { FoundPath } from '../../api/find-path.ts';
@@ -9,13 +10,13 @@ import type { Process, Resume, Wait } from '../../types.ts';
 import { shellQuoted } from '../core/shell-quote.ts';
 import type { Method } from './methods.ts';
 
-/** Options of pvesh itself: the API does not see them. */
+/** Options that pvesh handles itself and does not pass to the API. */
 const OWN_OPTIONS = new Set([
   ...['api_path', 'noproxy', 'quiet'],
   ...['human-readable', 'noborder', 'noheader', 'output-format'],
 ]);
 
-/** The options that are for the API. */
+/** Returns the options to pass to the API. */
 export function optionsOf({ text }: Parameters): Record<string, string> {
   return Object.fromEntries(Object.entries(text).filter(([name]) => !OWN_OPTIONS.has(name)));
 }
@@ -26,7 +27,7 @@ function requireNode({ ctx, host }: Process, node: string): void {
   fail(`hostname lookup '${node}' failed - ${reason}`);
 }
 
-/** What a node has printed: an answer as JSON, or the log of a task before it, which is taken as it is. */
+/** Parses a remote node's output as JSON. Falls back to plain text, for example if a task log precedes the JSON. */
 function readAnswer(printed: string): ApiValue {
   try {
     const answer: ApiValue = JSON.parse(printed);
@@ -36,7 +37,10 @@ function readAnswer(printed: string): ApiValue {
   }
 }
 
-/** Has pvesh over there print the answer as JSON, and reads it. @throws Failure when that does not work */
+/**
+ * Runs pvesh on another node over SSH and parses its JSON output.
+ * @throws Failure if the remote command fails
+ */
 function* askNode(
   process: Process,
   node: string,
@@ -59,7 +63,7 @@ function* askNode(
   return fail(`proxy handler failed: command '${command}' failed: exit code ${exitCode}`);
 }
 
-/** A path as it was typed, and what it was found to be. */
+/** An API request: the method, the path as typed and the resolved path. */
 export interface Call {
   readonly method: Method;
   readonly typed: string;
@@ -67,8 +71,9 @@ export interface Call {
 }
 
 /**
- * The answer of the node that the path names; undefined when that is this one, or none in particular.
- * @throws Failure with the reason why there is no answer
+ * Forwards a request to the node in its path and returns the response. Returns undefined if the path names this node
+ * or none.
+ * @throws Failure if the request cannot be forwarded or fails
  */
 export function* callElsewhere(
   process: Process,

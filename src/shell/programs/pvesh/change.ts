@@ -9,7 +9,7 @@ import { callElsewhere, optionsOf } from './call.ts';
 import type { Method } from './methods.ts';
 import { requirePath } from './resolve.ts';
 
-/** Prints what a change gives; most give nothing. */
+/** Prints the result of a change. Most changes return nothing. */
 function printAnswer(process: Process, parameters: Parameters, answer: ApiValue): number {
   if (answer === undefined || answer === '') return 0;
   const returns = isObject(answer)
@@ -18,14 +18,17 @@ function printAnswer(process: Process, parameters: Parameters, answer: ApiValue)
   return printResult(process, parameters, returns, answer);
 }
 
-/** A storage that was entered or changed: its name and its type. */
+/** The API's response after adding or changing a storage: its name and type. */
 function storageAnswer({ ctx, host }: Process, storage: string | undefined): ApiValue {
   return storage === undefined
     ? undefined
     : { storage, type: storageConfig(ctx.world, host, { storage }).type };
 }
 
-/** Has the API change something, here or on another node. A task is named at its end, however it ends. */
+/**
+ * Executes a modifying API call on this or another node. If the call starts a task, prints its UPID at the end, even
+ * after a failure.
+ */
 export function* changePath(process: Process, method: Method, parameters: Parameters): Run {
   const typed = parameters.text.api_path ?? '';
   const path = requirePath(process, typed, method, `no '${method}' handler for '${typed}'`);

@@ -35,7 +35,7 @@ const integer = typed('integer', /^\d+$/);
 const boolean = typed('boolean', /^(?:[01]|on|off|yes|no|true|false)$/i);
 const TRAFFIC = { type: oneOf('secure insecure'), network: formatted('CIDR network', /^[\da-f.:]+\/\d+$/i) };
 
-/** A property string. `type` may stand without its name. */
+/** Declares an option whose value is a property string (`key=value,…`). The key `type=` may be omitted. */
 function withParts(
   name: string,
   description: string,

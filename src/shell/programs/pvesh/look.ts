@@ -24,7 +24,7 @@ function* ask(
   return askApi(process.ctx.world, process.host, path, optionsOf(parameters));
 }
 
-/** Asks the API and prints what it gives. */
+/** `pvesh get`: queries the API and prints the result. */
 export function* getPath(process: Process, parameters: Parameters): Run {
   const typed = parameters.text.api_path ?? '';
   const path = requirePath(process, typed, 'get', `no 'get' handler for '${typed}'`);
@@ -32,7 +32,7 @@ export function* getPath(process: Process, parameters: Parameters): Run {
   return printResult(process, parameters, returnsOf(path), answer);
 }
 
-/** What can be done with one thing below a path. */
+/** The capability letters of one child of a path. */
 function capabilitiesOf(path: FoundPath, name: string): string {
   const below = childrenOf(path.pattern);
   const own = below.find(({ pattern }) => pattern.endsWith(`/${name}`));
@@ -44,7 +44,7 @@ function namesIn(answer: ApiValue, key: string): string[] {
   return rows.flatMap((row) => (isObject(row) ? [String(row[key])] : [])).sort();
 }
 
-/** Lists what lies below a path, with what can be done there. */
+/** `pvesh ls`: lists the children of a path with their capabilities. */
 export function* listPath(process: Process, parameters: Parameters): Run {
   const typed = parameters.text.api_path ?? '';
   const path = requirePath(process, typed, 'get', `no such resource '${typed}'`);

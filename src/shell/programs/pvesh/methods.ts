@@ -1,6 +1,6 @@
-/** What can be done with a path of the API. */
+/** The methods that pvesh can call on an API path. */
 
-/** Command → its letter among the capabilities of a path. */
+/** Maps each method to its letter in a path's capability string. */
 export const METHODS = { get: 'r', set: 'w', create: 'c', delete: 'd' } as const;
 export type Method = keyof typeof METHODS;
 

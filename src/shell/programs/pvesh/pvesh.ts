@@ -1,4 +1,4 @@
-/** `pvesh`: the API on the command line. Which options a command takes depends on the path behind it. */
+/** `pvesh`: the API on the command line. A command's options depend on its API path. */
 import { endpointOf } from '../../api/ask.ts';
 import { apiPaths } from '../../api/path-table.ts';
 import { immediate } from '../../immediate.ts';
@@ -22,7 +22,7 @@ import { resolvePath } from './resolve.ts';
 
 const CLASS = 'PVE::CLI::pvesh';
 
-/** Paths without names that only a look into the cluster can tell. */
+/** Paths for completion: those whose only placeholder is `{node}`, expanded for each node, and those with none. */
 function knownPaths(where: Pick<Process, 'ctx' | 'host'>): string[] {
   const nodes = clusterNodes(where);
   return apiPaths
@@ -38,7 +38,7 @@ const pathArgument = {
 } as const;
 const noProxy: OptionDeclaration = { name: 'noproxy', type: 'boolean', description: 'Ask no other node.' };
 
-/** A path that was typed on a host. */
+/** An API path as typed, and the host on which it is resolved. */
 interface Typed {
   readonly where: Pick<Process, 'ctx' | 'host'>;
   readonly path: string;
@@ -77,7 +77,7 @@ function methodCommand(method: Method, typed: Typed | undefined): CommandDeclara
   };
 }
 
-/** How a method is called on a path. */
+/** `pvesh usage`: prints the usage of a method on a path. */
 function showUsage(process: Process, { text }: Parameters): number {
   const { api_path: path = '', command: word = 'get' } = text;
   const method = isMethod(word) ? word : 'get';
@@ -157,7 +157,7 @@ DESCRIPTION
        qm start 100. What a task does is logged, and then the task is named.`,
 } as const;
 
-/** Two options may stand before the command, from the time when pvesh had a prompt of its own. */
+/** Options that may precede the command, a legacy of pvesh's interactive shell. */
 const EARLY_OPTIONS: Readonly<Record<string, string>> = { '--noproxy': '--noproxy', '--nooutput': '--quiet' };
 
 function withOwnOptions(args: readonly string[]): string[] {

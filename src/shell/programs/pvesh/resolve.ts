@@ -1,4 +1,4 @@
-/** What a typed path and a command come to. */
+/** Resolves an API path and method given to pvesh. */
 import { endpointOf } from '../../api/ask.ts';
 import { type FoundPath, findPath, isBeyondKnown } from '../../api/find-path.ts';
 import { fail } from '../../pve-cli/failure.ts';
@@ -8,7 +8,9 @@ import { METHODS, type Method } from './methods.ts';
 
 type Where = Pick<Process, 'ctx' | 'host'>;
 
-/** `pending`: Proxmox VE has it, the simulator has not. */
+/**
+ * Returns `pending` for a real Proxmox VE endpoint that is not simulated, and `unknown` for one that does not exist.
+ */
 export function resolvePath(where: Where, typed: string, method: Method): FoundPath | 'pending' | 'unknown' {
   const path = findPath(typed);
   if (path === undefined) return isBeyondKnown(typed) ? 'pending' : 'unknown';
@@ -17,7 +19,10 @@ export function resolvePath(where: Where, typed: string, method: Method): FoundP
   return answer === undefined ? 'pending' : path;
 }
 
-/** The path to call. @throws Failure: `complaint` when there is none */
+/**
+ * Resolves a path.
+ * @throws Failure if it is not simulated or, with `unknownMessage`, does not exist
+ */
 export function requirePath(where: Where, typed: string, method: Method, complaint: string): FoundPath {
   const path = resolvePath(where, typed, method);
   if (path === 'unknown') return fail(complaint);

@@ -1,9 +1,9 @@
-/** `pvesm apiinfo`: which interface plugins of storages find. */
+/** `pvesm apiinfo`: prints the version of the storage plugin API. */
 import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
 import { immediate } from '../../immediate.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 
-/** Since which release there is which version. */
+/** Each Proxmox VE release with the API version that it introduced, newest first. */
 const VERSIONS = [
   ['9.1', 13],
   ['9', 12],

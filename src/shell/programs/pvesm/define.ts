@@ -24,7 +24,7 @@ import { refuseOtherType } from './other-types.ts';
 import { requireStorage, storageArgument } from './words.ts';
 
 const OWNER = 'PVE::API2::Storage::Config';
-/** What makes a storage of one type the one it is: `set` does not know it at all. */
+/** Properties that are fixed when a storage is created. `set` does not accept them as options. */
 const FIXED =
   'authsupported base datastore export iscsiprovider path portal share target thinpool vgname'.split(' ');
 
@@ -47,7 +47,10 @@ function changeUnderLock(
   );
 }
 
-/** The settings of a storage of this type, without content it cannot hold. @throws Failure when one does not belong there */
+/**
+ * Validates the properties for a storage type and drops unsupported content types with a warning.
+ * @throws Failure if a property is unknown or the remaining content is invalid
+ */
 function checked(process: Process, type: string, properties: StorageProperties): StorageProperties {
   const options = storageOptions(type) ?? fail(`storages of type ${type}: not simulated yet`);
   const strange = Object.keys(properties).find(
@@ -64,7 +67,7 @@ function checked(process: Process, type: string, properties: StorageProperties):
   return { ...properties, content: content.join(',') };
 }
 
-/** Where the data set of a new ZFS storage is mounted goes into its entry. */
+/** Adds the dataset's mount point to the properties of a new ZFS storage. */
 function withMountpoint(
   { ctx, host }: Process,
   type: string,
@@ -77,11 +80,14 @@ function withMountpoint(
   return mounted.startsWith('/') ? { ...properties, mountpoint: mounted } : properties;
 }
 
-/** Enters a storage with these settings. @throws Failure when one does not belong there, or this node cannot use it */
+/**
+ * Adds a storage to storage.cfg.
+ * @throws Failure if a property is invalid or this node cannot activate the storage
+ */
 export function* addStorage(process: Process, type: string, id: string, typed: StorageProperties): Run {
   const lacksServer = type === 'nfs' && !exportsAt(process.ctx.world, process.host, typed.server);
   if (!storageOptions(type) || lacksServer) return yield* refuseOtherType(process, type, id, typed);
-  // Where CephFS or NFS is mounted goes without saying.
+  // CephFS and NFS have a default mount path.
   const mounted: StorageProperties = type === 'cephfs' || type === 'nfs' ? { path: `/mnt/pve/${id}` } : {};
   const properties = checked(process, type, { ...mounted, ...typed });
   const required = storageOptions(type)?.required;
@@ -108,7 +114,7 @@ function isFor(host: string, nodes: string | undefined): boolean {
   return nodes === undefined || splitList(nodes).includes(host);
 }
 
-/** @throws Failure when one of the settings cannot be taken away */
+/** @throws Failure if one of the properties cannot be deleted */
 function requireDeletable(type: string, names: readonly string[], properties: StorageProperties): void {
   const { required, optional = [] } = storageOptions(type) ?? {};
   for (const name of names) {
@@ -139,7 +145,10 @@ function* set(process: Process, { text }: Parameters): Run {
   });
 }
 
-/** Takes out the entry of a storage. @throws Failure when there is none */
+/**
+ * Removes a storage from storage.cfg.
+ * @throws Failure if it does not exist
+ */
 export function* removeStorage(process: Process, id: string): Run {
   yield* waitForDelivery(process.ctx, process.host);
   return changeUnderLock(process, 'delete', (sections) => {

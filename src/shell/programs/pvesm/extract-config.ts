@@ -1,4 +1,4 @@
-/** `pvesm extractconfig`: the settings in a backup. */
+/** `pvesm extractconfig`: prints the guest configuration stored in a backup. */
 import { readBackup } from '../../../simulator/guests/backup.ts';
 import { formatGuestText } from '../../../simulator/guests/config-text.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
@@ -10,7 +10,7 @@ import { catchFailure, fail } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
 import { volumeArgument } from './words.ts';
 
-/** Which disk of a VM came from where: a restore without other orders puts it there again. */
+/** The `#qmdump#map` lines. They record each disk's source storage, which a restore uses by default. */
 function mapLines(volumes: readonly { readonly key: string; readonly volume: string }[]): string {
   return volumes
     .map(({ key, volume }) => `#qmdump#map:${key}:drive-${key}:${volume.replace(/:.*/, '')}:raw:\n`)

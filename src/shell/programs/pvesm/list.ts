@@ -7,7 +7,7 @@ import { catchFailure } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
 import { requireStorage, storageArgument } from './words.ts';
 
-/** Volumes of guests first, then the others by format, without a column for the guest. */
+/** Lists guest volumes first, then the other volumes sorted by format and without a VMID. */
 function formatVolumes(volumes: readonly Volume[]): string {
   const idWidth = Math.max(0, ...volumes.map(({ id }) => id.length));
   const sizeWidth = String(Math.max(0, ...volumes.map(({ sizeBytes }) => sizeBytes))).length;

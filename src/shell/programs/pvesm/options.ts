@@ -1,4 +1,4 @@
-/** Options of `pvesm add` and `set`. Those of types that are not simulated are known by name. */
+/** Options of `pvesm add` and `set`. Options of unsimulated storage types are only recognised by name. */
 
 import { refuseBadNodeName } from '../../pve-cli/cluster-nodes.ts';
 import type { OptionDeclaration } from '../../pve-cli/declaration.ts';
@@ -37,7 +37,7 @@ const WORDS = {
   server: 'Name or address of the server.',
 } as const;
 
-/** Of types that are not simulated. */
+/** Options of storage types that are not simulated. */
 const OTHERS =
   `authsupported base comstar_hg comstar_tg data-pool datastore domain encryption-key fingerprint iscsiprovider
   keyring lio_tpg master-pubkey monhost namespace nocow nowritecache options password port portal

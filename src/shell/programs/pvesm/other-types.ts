@@ -1,11 +1,14 @@
-/** Storages whose servers and pools are not in this lab: entering one fails as it does where they are not reached. */
+/**
+ * Storage types whose servers or pools do not exist in the simulation. Adding one fails as it would if they were
+ * unreachable.
+ */
 import { resolveName } from '../../../simulator/os/network/names.ts';
 import type { StorageProperties } from '../../../simulator/storage/edit.ts';
 import { fail } from '../../pve-cli/failure.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
 import { connectTo, webFailure } from '../network/connecting.ts';
 
-/** What they cannot be without. */
+/** Required properties by storage type. */
 const REQUIRED: Readonly<Record<string, readonly string[]>> = {
   cifs: ['server', 'share'],
   iscsi: ['portal', 'target'],
@@ -15,7 +18,10 @@ const REQUIRED: Readonly<Record<string, readonly string[]>> = {
 };
 const PBS_PORT = '8007';
 
-/** Tries to use such a storage. @throws Failure always; with what is missing, or who does not answer */
+/**
+ * Simulates an attempt to add such a storage.
+ * @throws Failure always, naming the missing option or the unreachable backend
+ */
 export function* refuseOtherType(
   process: Process,
   type: string,

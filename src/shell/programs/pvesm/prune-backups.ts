@@ -1,4 +1,4 @@
-/** `pvesm prune-backups`: lets old backups go. */
+/** `pvesm prune-backups`: removes old backups according to a retention policy. */
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { usableStorage } from '../../../simulator/storage/config.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
@@ -21,7 +21,7 @@ import {
 } from '../backup/retention.ts';
 import { requireStorage, storageArgument } from './words.ts';
 
-/** What would go. */
+/** The `--dry-run` table of backups to keep and remove. */
 function previewText(backups: readonly MarkedBackup[]): string {
   if (backups.length === 0) return 'No backups found\n';
   const width = Math.max(...backups.map(({ id }) => id.length)) + 1;

@@ -1,6 +1,6 @@
 /**
- * `pvesm scan` of servers in the network. None of the hosts here serves files, targets or backups: what comes back is
- * what the client's tool says of a host that refuses, is not there, or is known by no name.
+ * `pvesm scan` for network servers. Only NFS exports are simulated. Every other scan gives the client tool's result
+ * for a refused connection, an unreachable host or an unknown name.
  */
 
 import { resolveName } from '../../../simulator/os/network/names.ts';
@@ -47,7 +47,7 @@ function* scanCifs(process: Process, { text: { server = '' } }: Parameters): Run
   return fail(`unexpected status: NT_STATUS_${SMB[outcome]})`);
 }
 
-/** A portal that does not answer has no targets: nobody complains. */
+/** An unreachable portal yields an empty list of targets, not an error. */
 function* scanIscsi(process: Process, { text: { portal = '' } }: Parameters): Run {
   const [server = ''] = portal.split(':');
   const address = resolveName(process.ctx.world, process.host, server);

@@ -1,4 +1,4 @@
-/** `pvesm scan`: what of this node, or of a server, a storage could be made of. */
+/** `pvesm scan`: lists pools, volume groups and network shares that could back a storage. */
 import { zfsScan } from '../../api/zfs-pools.ts';
 import { immediate } from '../../immediate.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
@@ -18,7 +18,10 @@ function scanLvm({ ctx, host, out }: Process): number {
   return 0;
 }
 
-/** Pools of thin volumes; a volume group that is not there is a mistake. @throws Failure */
+/**
+ * Scans for LVM thin pools, of which the simulator has none.
+ * @throws Failure if the volume group does not exist
+ */
 function scanThin({ ctx, host, err }: Process, name: string): number {
   if (membersOf(ctx.world, host).some(({ group }) => group.name === name)) return 0;
   err(`  Volume group "${name}" not found\n  Cannot process volume group ${name}\n`);

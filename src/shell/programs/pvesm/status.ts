@@ -1,4 +1,4 @@
-/** `pvesm status`: what this node has of each storage. */
+/** `pvesm status`: the state and usage of each storage on this node. */
 
 import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
 import { readList } from '../../../simulator/pmxcfs/section-config.ts';
@@ -48,7 +48,7 @@ interface Wanted {
   readonly target?: string;
 }
 
-/** Storages whose content the other node has too, when one is named. */
+/** Applies the filter options. `--target` selects shared storages that are also available on that node. */
 function isWanted(
   { storage, state }: StorageStatus,
   { content, enabled, target, ...wanted }: Wanted,

@@ -1,4 +1,7 @@
-/** `pvesm export` and `import`: a volume as a stream, as migrations copy it. On ZFS these are snapshots of it. */
+/**
+ * `pvesm export` and `import`: transfer a volume as a stream, as migrations do. On ZFS, the stream consists of
+ * snapshots.
+ */
 import type { Storage } from '../../../simulator/storage/types.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
 import {
@@ -23,7 +26,10 @@ interface Values {
   readonly 'with-snapshots'?: string;
 }
 
-/** The storage and the data set of a volume on ZFS. @throws Failure for other formats and types */
+/**
+ * The storage and dataset of a ZFS volume.
+ * @throws Failure for other stream formats and storage types
+ */
 function placeOf(
   process: Process,
   { volume = '', format = '' }: Values,
@@ -36,7 +42,7 @@ function placeOf(
   return { storage, dataset: `${storage.properties.pool}/${name.replace(/^.*\//, '')}` };
 }
 
-/** Runs a command of ZFS between a file, or what this command itself reads and writes. */
+/** Runs a zfs command. With an empty `redirect`, it uses this process's standard input and output. */
 function* zfs(process: Process, words: readonly string[], redirect: string): Run {
   const line = words.map(shellQuoted).join(' ');
   const exitCode = yield* process.spawn(process.host, `${line}${redirect}`);

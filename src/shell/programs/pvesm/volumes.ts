@@ -43,7 +43,10 @@ function allocate(process: Process, { text }: Parameters): number {
   return 0;
 }
 
-/** The storage and the name that an id means. @throws Failure when it is none */
+/**
+ * Splits a volume id into its storage and name.
+ * @throws Failure if the id is malformed or the storage does not exist
+ */
 function parsed(
   { ctx, host }: Process,
   volume: string,
@@ -69,7 +72,7 @@ function* freeHere(worker: Process, volume: string): Run {
     if (busy && tried === busy.tries) fail(busy.problem(storage, volume.replace(/^.*[:/]/, '')));
   }
   const gone = freeVolume(ctx, host, volume);
-  // What is not there counts as removed.
+  // A missing volume counts as removed.
   if (!gone.ok && gone.refusal.rule !== 'volume.missing') fail(storageRefusalText(gone.refusal));
   worker.out(`Removed volume '${volume}'\n`);
   return 0;

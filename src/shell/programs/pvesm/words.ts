@@ -1,4 +1,4 @@
-/** Storages and volumes as typed. */
+/** Argument declarations, output and precondition checks for commands that take a storage or volume. */
 import { activateStorage } from '../../../simulator/storage/activate.ts';
 import { isForNode, storagesOf, usableStorage } from '../../../simulator/storage/config.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
@@ -36,21 +36,24 @@ export const volumeArgument = {
   description: 'Name of a volume, as vmdata:vm-100-disk-0.',
 } as const;
 
-/** Says of a new volume what the tool says that made it. */
+/** Prints the storage tool's output for a newly created volume, if there is any. */
 export function tellMade({ ctx, host, out }: Pick<Process, 'ctx' | 'host' | 'out'>, id: VolumeId): void {
   const disk = findGuestDisk(ctx.world, host, id);
   const line = disk.ok && disk.value.plugin.madeLine?.(disk.value.volume);
   if (line) out(`${line}\n`);
 }
 
-/** Says of a volume what the tool says that has given it another size. */
+/** Prints the storage tool's output for a resized volume, if there is any. */
 export function tellResized({ ctx, host, out }: Pick<Process, 'ctx' | 'host' | 'out'>, id: VolumeId): void {
   const disk = findGuestDisk(ctx.world, host, id);
   const line = disk.ok && disk.value.plugin.resizedLine;
   if (line) out(`${line}\n`);
 }
 
-/** Makes the storage of this name ready. @throws Failure when it cannot be used on this node */
+/**
+ * Activates and returns the named storage.
+ * @throws Failure if it cannot be used on this node
+ */
 export function requireStorage(process: Pick<Process, 'ctx' | 'host' | 'err'>, id: string): Storage {
   const { ctx, host } = process;
   const found = usableStorage(ctx.world, host, id);

@@ -11,7 +11,7 @@ import { jobArgument, settingOptions, underLock } from './words.ts';
 
 type Settings = Readonly<Record<string, string>>;
 
-/** The job with these settings; an empty text takes one away. */
+/** Returns the job with these settings applied. An empty string clears a setting. */
 function withSettings(job: ReplicationJob, settings: Settings): ReplicationJob {
   const { comment, disable, rate, remove_job: removal, schedule, source } = settings;
   return {

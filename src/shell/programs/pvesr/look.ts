@@ -13,7 +13,7 @@ import { prettyJson } from '../../pve-cli/perl-json.ts';
 import type { Process } from '../../types.ts';
 import { guestOption, jobArgument } from './words.ts';
 
-/** Widths of a row; negative = left. The last cell is as long as it is. */
+/** Formats a row. A negative width left-aligns the cell; a cell without a width is not padded. */
 function row(widths: readonly number[], cells: readonly (string | number)[]): string {
   const padded = cells.map((cell, at) => {
     const width = widths[at] ?? 0;
@@ -63,7 +63,10 @@ function statusRow(process: Process, { job, state, nextSyncS }: LocalJob): strin
   ]);
 }
 
-/** Reading the states takes the lock of the list, since jobs of guests that came from elsewhere are turned round. */
+/**
+ * Reading the status needs the lock on replication.cfg, because it reverses the jobs of guests that have moved to
+ * this node.
+ */
 function status(process: Process, guest: string | undefined): number {
   const { ctx, host, out } = process;
   if (!isWritable(ctx.world, host)) fail("cfs-lock 'file-replication_cfg' error: no quorum!");

@@ -1,4 +1,4 @@
-/** `pvesr run`, `schedule-now`, and what nodes call on each other. */
+/** `pvesr run`, `schedule-now` and the internal commands that nodes call on each other. */
 
 import { findGuest } from '../../../simulator/guests/config.ts';
 import { secondsAt } from '../../../simulator/os/wall-clock.ts';
@@ -17,10 +17,10 @@ import type { Process, Run } from '../../types.ts';
 import { jobArgument } from './words.ts';
 
 const LOOK_MS = 100;
-/** How long a command waits for the lock of a guest. */
+/** Maximum wait for a guest's migration lock. */
 const LOCK_MS = 2000;
 
-/** Runs a job and prints what it says. */
+/** Runs a job to completion and, if verbose, prints its log. */
 function* follow(process: Process, job: ReplicationJob, isVerbose: boolean, iterationS?: number): Run {
   const { ctx, host, out } = process;
   const options = iterationS === undefined ? {} : { iterationS };
@@ -63,7 +63,7 @@ function* runDue(process: Process, isVerbose: boolean): Run {
   }
 }
 
-/** A job that never ran is due anyway. */
+/** Makes a job due by clearing its last attempt. A job that has never run is already due. */
 function scheduleNow({ ctx, host }: Process, id: string): number {
   const job = findJob(ctx.world, host, id) ?? fail(`no such replication job '${id}'`);
   const node = findGuest(ctx.world, host, job.guest)?.node ?? host;

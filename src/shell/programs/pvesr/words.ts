@@ -1,4 +1,4 @@
-/** What the commands of `pvesr` share: job ids, settings, the lock of the list. */
+/** Arguments, options and locking shared by the `pvesr` commands. */
 import { clusterGuests } from '../../../simulator/guests/config.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
 import { scheduleProblem } from '../../../simulator/replication/calendar.ts';
@@ -43,7 +43,7 @@ function refuseBadRate(text: string): string | undefined {
   return Number(text) < 1 ? 'value must have a minimum value of 1' : undefined;
 }
 
-/** What can be set of a job. */
+/** Options that set the properties of a replication job. */
 export const settingOptions: readonly OptionDeclaration[] = [
   { name: 'comment', type: 'string', maxLength: 4096, description: 'Free text.' },
   { name: 'disable', type: 'boolean', description: 'It does not run.' },
@@ -64,7 +64,10 @@ export const settingOptions: readonly OptionDeclaration[] = [
   { name: 'source', type: 'string', description: 'Internal: node that the guest was on.' },
 ];
 
-/** Changes the list of jobs under its lock. @throws Failure without quorum */
+/**
+ * Runs a change to replication.cfg once its lock is available.
+ * @throws Failure without quorum
+ */
 export function* underLock(process: Process, act: () => void): Run {
   yield* waitForDelivery(process.ctx, process.host);
   if (!isWritable(process.ctx.world, process.host)) fail("cfs-lock 'file-replication_cfg' error: no quorum!");

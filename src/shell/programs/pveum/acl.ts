@@ -1,4 +1,4 @@
-/** `pveum acl`: who may do what where. */
+/** `pveum acl`: grants and revokes roles on paths. */
 import { permissionRows } from '../../access/rows.ts';
 import * as schemas from '../../access/schemas.ts';
 import type { Permission, UserConfig } from '../../access/user-config.ts';
@@ -10,7 +10,7 @@ import { allRoles, changeUserConfig, groupsOption, listing, userArgument } from 
 
 const OWNER = 'PVE::API2::ACL';
 const NAME = '[A-Za-z0-9._-]+';
-/** Paths that permissions can be given at. */
+/** Valid ACL paths. */
 const PATHS = new RegExp(
   `^(?:/|/access(?:/(?:groups|realm)(?:/${NAME})?)?|/(?:nodes|pool|storage)(?:/${NAME})?|` +
     `/sdn(?:/zones(?:/${NAME}(?:/${NAME}(?:/[1-9]\\d{0,3})?)?)?)?|/vms(?:/[1-9]\\d{2,})?|` +
@@ -27,7 +27,10 @@ function refuse(problems: Readonly<Record<string, string>>): never {
   throw new ParameterFailure(['400 Parameter verification failed.', ...lines].join('\n'));
 }
 
-/** Those who are named, each as the file knows it. @throws Failure for somebody who does not exist */
+/**
+ * The groups, users and tokens named in the options.
+ * @throws Failure if one does not exist
+ */
 function namedBy(config: UserConfig, given: Parameters['text']): readonly Pick<Permission, 'type' | 'id'>[] {
   const who = (['group', 'user', 'token'] as const).flatMap((type) =>
     splitList(given[`${type}s`] ?? '').map((id) => ({ type, id })),

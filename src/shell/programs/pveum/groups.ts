@@ -56,7 +56,7 @@ function deleteGroup(process: Process, { groupid = '' }: Text): Run {
   });
 }
 
-/** @throws Failure for a role that every cluster has */
+/** @throws Failure for a built-in role */
 function refuseSpecial({ ctx, host }: Process, role: string, what: string): void {
   if (specialRoles(ctx.world.os[host])[role]) fail(`auto-generated role '${role}' cannot be ${what}`);
 }
@@ -83,7 +83,7 @@ function deleteRole(process: Process, { roleid = '' }: Text): Run {
   refuseSpecial(process, roleid, 'deleted');
   return changeUserConfig(process, 'delete role failed', (config) => {
     if (config.roles[roleid] === undefined) fail(`role '${roleid}' does not exist`);
-    // What nobody can have any more is ignored when the file is read.
+    // Drop the role's permissions, which would be ignored when the file is read anyway.
     const permissions = config.permissions.filter(({ role }) => role !== roleid);
     return { ...config, roles: without(config.roles, roleid), permissions };
   });
@@ -122,7 +122,7 @@ const privileges: OptionDeclaration = {
   description: 'Privileges: VM.Audit,VM.PowerMgmt.',
 };
 
-/** @throws Failure for privileges that this release has not */
+/** Wraps a command so that it fails on privileges unknown in this release. */
 function withKnownPrivileges(run: (process: Process, given: Text) => Run) {
   return (process: Process, given: Text): Run => {
     const known = allPrivileges(process.ctx.world.os[process.host]);

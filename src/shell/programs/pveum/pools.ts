@@ -1,4 +1,4 @@
-/** `pveum pool`: guests and storages that belong together. */
+/** `pveum pool`: manages resource pools of guests and storages. */
 import { userConfigOf } from '../../access/rows.ts';
 import type { UserConfig } from '../../access/user-config.ts';
 import { optional, type Properties, text } from '../../api/schema.ts';
@@ -27,7 +27,10 @@ function add(process: Process, { poolid = '', comment = '' }: Text): Run {
   });
 }
 
-/** A guest is in one pool at most. @throws Failure when it is in another one */
+/**
+ * A guest can belong to only one pool.
+ * @throws Failure if a guest is already in this pool, or in another one without `mayMove`
+ */
 function refuseShared(
   { pools }: UserConfig,
   poolid: string,

@@ -1,4 +1,4 @@
-/** `pveum realm`: directories whose users may log in. */
+/** `pveum realm`: manages authentication realms. */
 import { resolveName } from '../../../simulator/os/network/names.ts';
 import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
 import { formatSections, type Section } from '../../../simulator/pmxcfs/section-config.ts';
@@ -24,7 +24,7 @@ const OWNER = 'PVE::API2::Domains';
 const TYPES = ['ad', 'ldap', 'openid', 'pam', 'pve'];
 const SCOPES = ['both', 'groups', 'users'];
 
-/** What a realm of a type cannot be without. */
+/** Required properties by realm type. */
 const REQUIRED: Readonly<Record<string, readonly string[]>> = {
   ad: ['domain', 'server1'],
   ldap: ['base_dn', 'server1', 'user_attr'],
@@ -34,7 +34,7 @@ const OF_DIRECTORIES =
   `bind_dn capath cert certkey filter group_classes group_dn group_filter group_name_attr mode port secure server1 server2
   sslversion sync-defaults-options sync_attributes user_classes verify`.split(/\s+/);
 const ANYWHERE = ['comment', 'default', 'tfa'];
-/** What a realm of a type may have beside. */
+/** Properties that each realm type accepts in addition to the common ones. */
 const OPTIONAL: Readonly<Record<string, readonly string[]>> = {
   ad: [...OF_DIRECTORIES, 'case-sensitive', 'domain'],
   ldap: [...OF_DIRECTORIES, 'base_dn', 'user_attr'],
@@ -44,7 +44,7 @@ const OPTIONAL: Readonly<Record<string, readonly string[]>> = {
     ),
 };
 
-/** @throws Failure when these do not make a realm of this type */
+/** @throws Failure if a property is unknown for this realm type or a required one is missing */
 function checked(type: string, properties: Text): Text {
   const known = [...(OPTIONAL[type] ?? []), ...ANYWHERE];
   const strange = Object.keys(properties).find((key) => !known.includes(key));
@@ -54,7 +54,7 @@ function checked(type: string, properties: Text): Text {
   return properties;
 }
 
-/** Only one realm is offered first where people log in. */
+/** Adds or replaces a realm. Only one realm can be the default for logins. */
 function withRealm(realms: readonly Section[], realm: Section): readonly Section[] {
   const isDefault = realm.properties.default === '1';
   const others = realms
@@ -106,7 +106,7 @@ function remove(process: Process, { realm: id = '' }: Text): Run {
   });
 }
 
-/** No host here is a directory server: a sync gets as far as its connection. */
+/** No simulated host is a directory server, so a sync always fails to connect. */
 function sync(process: Process, { realm: id = '', scope, 'dry-run': dryRun }: Text): Run {
   const realm = realmsOf(process.ctx.world, process.host).find((other) => other.id === id);
   const { type, properties } = realm ?? failParameter('realm', 'Realm does not exist.');

@@ -1,4 +1,4 @@
-/** `pveum ticket` and `pveum user tfa`: what one logs in with. */
+/** `pveum ticket` and `pveum user tfa`: login tickets and two-factor authentication. */
 import { charactersFrom } from '../../../simulator/os/steady-ids.ts';
 import { isPassword } from '../../access/passwords.ts';
 import { immediate } from '../../immediate.ts';
@@ -9,10 +9,10 @@ import { userArgument, userConfig, word } from './words.ts';
 
 const SIGNATURE = { characters: 342, ending: '==' } as const;
 const BASE64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
-/** Whoever was wrong has to wait. */
+/** Delay after a failed login. */
 const WRONG_MS = 3000;
 
-/** A ticket as it looks; it opens nothing. */
+/** Builds a realistic-looking ticket that grants no access. */
 function ticketOf({ ctx }: Process, userid: string): string {
   const { startEpochMs, nowMs } = ctx.world.kernel;
   const time = Math.floor((startEpochMs + nowMs) / 1000)
@@ -35,7 +35,10 @@ function* logIn(process: Process, username: string, realm: string | undefined): 
   return 0;
 }
 
-/** Second factors are set up in the web interface: here nobody has one. */
+/**
+ * Declares a `user tfa` command that does nothing. Second factors are set up in the web interface, so no simulated
+ * user has one.
+ */
 function tfa(
   verb: string,
   implementedBy: string,

@@ -1,4 +1,4 @@
-/** `pveum user token`: keys for programs that use the API. */
+/** `pveum user token`: manages API tokens. */
 
 import { randomGuid } from '../../../simulator/hardware/disks.ts';
 import { runningPmxcfs } from '../../../simulator/pmxcfs/cluster-link.ts';
@@ -24,7 +24,7 @@ import {
 } from './words.ts';
 
 const OWNER = 'PVE::API2::User';
-/** Where the secrets lie. */
+/** The file that stores the token secrets. */
 const SECRETS = 'priv/token.cfg';
 
 const TOKEN_PROPERTIES: Properties = {
@@ -34,7 +34,7 @@ const TOKEN_PROPERTIES: Properties = {
   privsep: optional(flag),
 };
 
-/** Writes the secret of a token, or takes it out. */
+/** Stores a token's secret, or deletes it if `secret` is undefined. */
 function writeSecret({ ctx, host }: Process, id: string, secret: string | undefined): void {
   const before = entryAt(runningPmxcfs(ctx.world, host)?.pmxcfs.database, SECRETS)?.content ?? '';
   const others = before.split('\n').filter((line) => line !== '' && !line.startsWith(`${id} `));
@@ -67,7 +67,7 @@ function* add(process: Process, parameters: Parameters): Run {
   return printResult(process, parameters, { kind: 'object', properties: {} }, answer);
 }
 
-/** What changes stands alone in the answer. */
+/** Changes a token. Unlike `add`, it prints only the token's settings. */
 function* modify(process: Process, parameters: Parameters): Run {
   const { userid = '', tokenid = '', privsep, expire, comment } = parameters.text;
   const id = `${userid}!${tokenid}`;
@@ -109,7 +109,7 @@ function list(process: Process, parameters: Parameters): number {
   return printResult(process, parameters, { kind: 'list', properties: TOKEN_PROPERTIES }, rows);
 }
 
-/** A token with separate privileges may do what it and its user may both. */
+/** A privilege-separated token has the intersection of its own and its user's privileges. */
 function showPermissions(process: Process, parameters: Parameters): number {
   const { userid = '', tokenid = '' } = parameters.text;
   const id = `${userid}!${tokenid}`;

@@ -26,10 +26,10 @@ import {
 
 const OWNER = 'PVE::API2::User';
 const ACCESS = 'PVE::API2::AccessControl';
-/** Of a password, in characters. */
+/** Minimum password length in characters. */
 const LEAST_PASSWORD = 8;
 
-/** Settings of a user as options give them, over what was there. */
+/** Applies the command-line options to a user's settings. */
 function changedUser(before: User, { enable, expire, ...given }: Parameters['text']): User {
   const names = ['firstname', 'lastname', 'email', 'comment', 'keys'] as const;
   const texts = names.flatMap((name) => (given[name] === undefined ? [] : [[name, given[name]]]));
@@ -41,7 +41,10 @@ function changedUser(before: User, { enable, expire, ...given }: Parameters['tex
   };
 }
 
-/** Puts a user into groups; `isExact`: and out of all others. @throws Failure for a group that is none */
+/**
+ * Adds a user to groups and, with `isExact`, removes the user from all others.
+ * @throws Failure if a group does not exist
+ */
 function inGroups(config: UserConfig, user: string, names: readonly string[], isExact: boolean): UserConfig {
   const missing = names.find((name) => config.groups[name] === undefined);
   if (missing !== undefined) fail(`no such group '${missing}'`);
@@ -93,7 +96,7 @@ const PERMISSION_PROPERTIES: Properties = {
 
 type Privileges = Readonly<Record<string, Readonly<Record<string, boolean>>>>;
 
-/** Prints privileges by path, one a line. */
+/** Prints privileges by path, one per line. */
 export function printPermissions(process: Process, parameters: Parameters, found: Privileges): number {
   const { 'output-format': format = 'text', quiet } = parameters.text;
   if (format !== 'text') {
@@ -128,7 +131,7 @@ function showPermissions(process: Process, parameters: Parameters): number {
   return printPermissions(process, parameters, found);
 }
 
-/** Asks twice. */
+/** Prompts for the new password twice, then sets it. */
 function* changePassword(process: Process, userid: string): Run {
   const first = yield* askNewPassword(process);
   if (userConfig(process).users[userid] === undefined) fail(`no such user ('${userid}')`);

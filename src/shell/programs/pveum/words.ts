@@ -1,4 +1,4 @@
-/** What the commands of `pveum` share: reading and changing user.cfg, and the form of names in it. */
+/** Helpers shared by the `pveum` commands: access to user.cfg, name validation and argument declarations. */
 
 import type { World } from '../../../simulator/cluster.ts';
 import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
@@ -22,7 +22,10 @@ export function allRoles({ ctx, host }: Where): Readonly<Record<string, readonly
   return rolesOf(ctx.world, host);
 }
 
-/** Changes the file under its lock. @param what stands before the message of what fails */
+/**
+ * Changes user.cfg while holding its lock.
+ * @param what prefix for error messages
+ */
 export function* changeUserConfig(
   process: Process,
   what: string,
@@ -36,7 +39,7 @@ export function* changeUserConfig(
   });
 }
 
-/** The same without one entry. */
+/** Returns a copy of `entries` without the key `name`. */
 export function without<T>(entries: Readonly<Record<string, T>>, name: string): Readonly<Record<string, T>> {
   return Object.fromEntries(Object.entries(entries).filter(([other]) => other !== name));
 }
@@ -52,7 +55,7 @@ function refuseBadUser(name: string): string | undefined {
     : `invalid format - value '${name}' does not look like a valid user name`;
 }
 
-/** Names of groups, roles and pools. */
+/** Returns a validator for group, role or pool names. */
 export function refuseBadName(kind: string): (name: string) => string | undefined {
   return (name) =>
     /^[A-Za-z0-9._-]+$/.test(name)
@@ -85,14 +88,14 @@ export const groupsOption: OptionDeclaration = {
   description: 'Groups.',
 };
 
-/** An option whose text goes into the file as it is. */
+/** Declares a string option without validation. */
 export function word(name: string, description: string): OptionDeclaration {
   return { name, type: 'string', description };
 }
 
 export const commentOption = word('comment', 'Notes.');
 
-/** A command that lists what a part of the API gives. */
+/** Declares a `list` command that prints the rows of an API endpoint. */
 export function listing(
   [what, owner]: readonly [string, string],
   returns: Returns,

@@ -1,4 +1,4 @@
-/** What the agent in a VM answers to `qm guest cmd`. */
+/** The guest agent's responses to `qm guest cmd`. */
 import { guestMemoryBytes } from '../../../simulator/guests/config.ts';
 import { guestCards } from '../../../simulator/guests/guest-addresses.ts';
 import { shutDownGuest } from '../../../simulator/guests/lifecycle.ts';
@@ -92,7 +92,7 @@ function trim(process: Process, link: AgentLink): string {
   return prettyJson({ paths: [{ minimum: 0, path: '/', trimmed }] });
 }
 
-/** By command; it is silent about what needs no answer. */
+/** Response by command. Commands without a result print nothing. */
 export const ANSWERS: Readonly<Record<string, Answer>> = {
   'fsfreeze-status': () => 'thawed\n',
   'fsfreeze-thaw': () => '0\n',

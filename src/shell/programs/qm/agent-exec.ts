@@ -10,21 +10,23 @@ import { type AgentLink, requireAgent, requireLinux } from './agent-link.ts';
 
 declare module '../../memory.ts' {
   interface MemoryMap {
-    /** `qm guest exec` waits for this process in the VM, until then at the latest. */
+    /** The guest process that `qm guest exec` is waiting for, and the deadline. */
     agentCommand: { readonly pid: number; readonly untilMs: number };
   }
 }
 
 type Steps<T> = Generator<Wait, T, Resume>;
 
-/** Where the agent keeps what its programs print: here, and seen from the VM. */
+/** The directory for the input and output of agent processes, on the host and as mounted in the VM. */
 const HERE = '/run/qemu-agent';
 const INSIDE = '/run/qemu-ga';
 const INPUT_MAX = 2 ** 20;
 const TIMEOUT_S = 30;
 const SECOND_MS = 1000;
 
-/** Files of a process of the agent; a VM that was started anew knows nothing of those before. */
+/**
+ * Base name of an agent process's files. It includes the VM's PID, so a restarted VM does not see earlier processes.
+ */
 function stemOf({ guest }: AgentLink, pid: number): string {
   return `${guest.vmid}-${guest.pid}-${pid}`;
 }
@@ -33,7 +35,7 @@ function withResults(view: ContainerView): ContainerView {
   return { ...view, mounts: [{ at: INSIDE, source: HERE }] };
 }
 
-/** What the agent says of a program that is not in the VM. @throws Failure when there is none */
+/** @throws Failure with the agent's error message if the program does not exist in the VM */
 function* requireProgram(process: Process, container: ContainerView, words: readonly string[]): Steps<void> {
   const [name = ''] = words;
   const quoted = shellQuoted(name);
@@ -43,7 +45,7 @@ function* requireProgram(process: Process, container: ContainerView, words: read
   const capture = (text: string) => {
     said += text;
   };
-  // Nothing runs: the shell says whether a real VM would have it.
+  // This runs nothing. The shell's error message reveals whether a real VM would have the program.
   yield* process.spawn(process.host, quoted, { container, capture });
   if (said.includes('not simulated'))
     fail(`qm guest exec ${container.vmid} -- ${words.join(' ')}: not simulated yet`);
@@ -66,7 +68,7 @@ function* begin(process: Process, link: AgentLink, words: readonly string[], inp
   return pid;
 }
 
-/** How far a process is; its result is there once. Undefined for one that is not known. */
+/** Returns a process's status, or undefined for an unknown PID. The final result can be read only once. */
 function statusOf(process: Process, link: AgentLink, pid: number): Record<string, unknown> | undefined {
   const stem = `${HERE}/${stemOf(link, pid)}`;
   const textOf = (ending: string) => {

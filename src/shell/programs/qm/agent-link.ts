@@ -1,4 +1,4 @@
-/** The way to the agent in a VM, and what it sees there. */
+/** The connection to a VM's guest agent, including its view of the VM's file system. */
 import { hasAgent } from '../../../simulator/guests/config-text.ts';
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
 import type { RunningGuest } from '../../../simulator/guests/types.ts';
@@ -13,7 +13,10 @@ export interface AgentLink {
   readonly view: ContainerView;
 }
 
-/** A VM whose agent answers. @throws Failure when none does */
+/**
+ * Connects to a VM's guest agent.
+ * @throws Failure if the agent is not configured or not running
+ */
 export function requireAgent(process: Process, vmid: string): AgentLink {
   const config = requireVm(process, vmid);
   const { world } = process.ctx;
@@ -25,7 +28,7 @@ export function requireAgent(process: Process, vmid: string): AgentLink {
   return { guest, config, view: { vmid, isVm: true, root: `vm:${vmid}`, hostname, mounts: [] } };
 }
 
-/** @throws Failure when the VM is no Linux: what runs in others is not simulated */
+/** @throws Failure if the VM does not run Linux, the only guest system that is simulated */
 export function requireLinux(process: Process, { config, guest: { vmid } }: AgentLink, what: string): void {
   const isOther = /^(?:w|solaris|other)/.test(config.ostype ?? 'l26');
   if (isOther || !vmTree(process.ctx.world, process.host, vmid)) fail(`${what}: not simulated yet`);

@@ -1,4 +1,4 @@
-/** `qm guest`: asks the agent in a VM, and lets it run programs. */
+/** `qm guest`: queries a VM's guest agent and runs programs through it. */
 import { immediate } from '../../immediate.ts';
 import { type CommandDeclaration, type Parameters, refuseUnlessIn } from '../../pve-cli/declaration.ts';
 import { catchFailure, fail } from '../../pve-cli/failure.ts';
@@ -32,7 +32,7 @@ const COMMANDS = [
   'suspend-ram',
 ];
 
-/** What is asked of an agent on whatever system. */
+/** Commands that are simulated for every guest operating system. */
 const ANYWHERE = ['ping', 'get-host-name', 'get-time', 'shutdown', 'fsfreeze-status'];
 
 function ask(process: Process, { text: { vmid = '', command = '' } }: Parameters): number {

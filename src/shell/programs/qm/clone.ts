@@ -1,4 +1,4 @@
-/** `qm clone`: another VM with the same disks. */
+/** `qm clone`: creates a full or linked clone of a VM. */
 
 import { cloudInitDrive } from '../../../simulator/guests/cloud-init.ts';
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
@@ -36,7 +36,7 @@ interface Copy {
   readonly bwlimit: string | undefined;
 }
 
-/** Settings of the copy: other addresses and ids, nothing of snapshots or unused disks. */
+/** The clone's settings: new MAC addresses and ids, and no snapshot parent or unused disks. */
 function copiedSettings({ ctx, host }: Process, source: GuestConfig): GuestConfig {
   const { parent: _, template: __, lock: ___, ...kept } = source;
   const settings = Object.entries(kept)
@@ -95,7 +95,7 @@ function* cloneHere(worker: Process, source: GuestConfig, copy: Copy, notes: Gue
   return 0;
 }
 
-/** @throws Failure when this cannot be copied that way */
+/** @throws Failure if the VM cannot be cloned with these options */
 function requireCopyable(process: Process, source: GuestConfig, { storage, isLinked }: Copy): void {
   if (storage !== undefined) requireStorage(process, storage);
   if (!isLinked) return;

@@ -1,4 +1,4 @@
-/** What can be set for cloud-init in a VM. */
+/** The cloud-init options of a VM. */
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
 import { readOptions } from '../../../simulator/guests/disks.ts';
 import { hashOf } from '../../../simulator/os/shadow.ts';
@@ -11,7 +11,7 @@ const TYPES = ['configdrive2', 'nocloud', 'opennebula'];
 const BYTE = '(?:25[0-5]|2[0-4]\\d|1?\\d?\\d)';
 const IPV4 = `${BYTE}(?:\\.${BYTE}){3}`;
 
-/** Parts of `ipconfig0`, what they look like, and what is said of others. */
+/** The properties of `ipconfig[n]`, each with its pattern and the noun for its error message. */
 const PARTS: Readonly<Record<string, { readonly form: RegExp; readonly noun: string }>> = {
   ip: {
     form: new RegExp(`^(?:dhcp|${IPV4}/(?:[89]|[12]\\d|3[0-2]))$`),
@@ -69,7 +69,10 @@ export const cloudInitOptions: readonly OptionDeclaration[] = [
   word('sshkeys', 'File with public keys, one a line.'),
 ];
 
-/** The settings as they are kept: keys from their file, and of a password what lets it be checked. @throws Failure */
+/**
+ * Converts settings to their stored form: reads and encodes the `sshkeys` file and hashes `cipassword`.
+ * @throws Failure if the key file cannot be read
+ */
 export function keptSettings(process: Process, settings: GuestConfig): GuestConfig {
   const { sshkeys, cipassword } = settings;
   const kept = { ...settings };

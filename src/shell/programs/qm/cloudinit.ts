@@ -1,4 +1,4 @@
-/** `qm cloudinit`: what cloud-init is told in a VM. */
+/** `qm cloudinit`: shows and regenerates a VM's cloud-init data. */
 import {
   CLOUD_INIT_SETTINGS,
   cloudInitData,
@@ -27,7 +27,7 @@ function dump({ ctx, host, out }: Process, vmid: string, type: string): number {
   return 0;
 }
 
-/** What cloud-init was told, and what it will be told: of settings that are gone nothing is said. */
+/** Prints the current and pending cloud-init settings. Deleted settings are not listed. */
 function showPending(process: Process, vmid: string): number {
   const { config, cloudInit = {} } = requireText(process, VM, vmid);
   const { added, ...told } = cloudInit;
@@ -43,7 +43,7 @@ function showPending(process: Process, vmid: string): number {
   return 0;
 }
 
-/** A VM without a drive for it has nothing to be made anew. */
+/** Regenerates the cloud-init drive. Does nothing if the VM has none. */
 function update(process: Process, vmid: string): number {
   const drive = cloudInitDrive(requireVm(process, vmid));
   if (drive === undefined) return 0;

@@ -1,4 +1,4 @@
-/** Copying a disk to a new volume, with the lines that QEMU's tools show meanwhile. */
+/** Copies a disk to a new volume and prints the progress output of QEMU's tools. */
 
 import { mirrorError, mirrorLine } from '../../../simulator/migration/target.ts';
 import { bytesText } from '../../../simulator/os/amounts.ts';
@@ -19,17 +19,17 @@ interface Copy {
   readonly vmid: string;
   readonly storage: string;
   readonly sizeBytes: number;
-  /** Fills the new volume; false when that has no room for it. */
+  /** Fills the new volume. Returns false if it runs out of space. */
   readonly fill: (copy: VolumeId) => boolean;
-  /** How much there is to write to it, in bytes. */
+  /** Number of bytes to write to the new volume. */
   readonly bytesFor: (copy: VolumeId) => number;
-  /** The source disk, when a running VM goes on using it meanwhile. */
+  /** The source disk, if a running VM keeps using it during the copy. */
   readonly mirrored?: { readonly key: string; readonly volume: VolumeId };
-  /** Bytes per second. */
+  /** Bandwidth limit in bytes per second. */
   readonly limit?: number;
 }
 
-/** What `qemu-img convert` says: one line for each percent. */
+/** Prints the progress of `qemu-img convert`, one line per percent. */
 function* convert(
   { out }: Process,
   sizeBytes: number,
@@ -49,7 +49,7 @@ function* convert(
   line(100);
 }
 
-/** What is said of a mirror: one line each second, until both disks are the same. */
+/** Prints the progress of a drive mirror, one line per second, until both disks are in sync. */
 function* mirror(
   { out }: Process,
   key: string,
@@ -70,7 +70,10 @@ function* mirror(
     out(`${job}: ${word}\n`);
 }
 
-/** Makes a volume for a VM and fills it. Gives its id. @throws Failure, and then the volume is gone again */
+/**
+ * Allocates and fills a volume for a VM, and returns its id.
+ * @throws Failure after freeing the new volume
+ */
 export function* copyToNewVolume(process: Process, copy: Copy): Generator<Wait, VolumeId, Resume> {
   const { ctx, host } = process;
   const { vmid, storage, sizeBytes, mirrored, limit = Number.POSITIVE_INFINITY } = copy;

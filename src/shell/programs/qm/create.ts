@@ -18,7 +18,7 @@ import { checkDisks, completeCards, makeDisks, withoutAlias } from './devices.ts
 import { handToHa, requireQuorum, vmidArgument, writeVm } from './guest-words.ts';
 import { settingOptions } from './settings.ts';
 
-/** What is not a setting but says how the VM is made. */
+/** Options that control creation and are not stored as settings. */
 interface Manner {
   readonly vmid: string;
   readonly storage?: string;

@@ -20,26 +20,26 @@ import { isRunning } from '../guest/running.ts';
 import { dropGuest, requireText, requireUnlocked } from '../guest/words.ts';
 import { requireQuorum, requireVm, vmidArgument } from './guest-words.ts';
 
-/** @throws Failure when something still counts on the VM */
+/** @throws Failure if the VM is protected, running or, without purging, referenced by HA or replication */
 function refuseNeeded(process: Process, vmid: string, hasToPurge: boolean): void {
   if (requireVm(process, vmid).protection === '1') fail(`can't remove VM ${vmid} - protection mode enabled`);
   if (!hasToPurge) requireUnrelated(process, VM, vmid);
   if (isRunning(process, vmid)) fail(`VM ${vmid} is running - destroy failed`);
 }
 
-/** Volumes that the VM or one of its snapshots names, attached or not. */
+/** The VM's own volumes that its configuration or snapshots reference, attached or not. */
 function namedVolumes({ config, snapshots }: GuestText, vmid: string): VolumeId[] {
   const disks = [config, ...Object.values(snapshots)].flatMap(guestDisks);
   return disks.map(({ volume }) => volume).filter((volume) => isOwnVolume(volume, vmid));
 }
 
-/** Volumes with its number on all storages of this node. */
+/** All volumes with this VMID on this node's storages, except backups. */
 export function allVolumes({ ctx, host }: Process, vmid: string): VolumeId[] {
   const volumes = storagesOf(ctx.world, host).flatMap((storage) => volumesOf(ctx.world, host, storage));
   return volumes.filter((volume) => volume.vmid === vmid && volume.content !== 'backup').map(({ id }) => id);
 }
 
-/** Do other disks share the blocks of this one? */
+/** Whether linked clones depend on this base volume. */
 function isCloned({ ctx, host }: Process, volume: VolumeId): boolean {
   const storage = storagesOf(ctx.world, host).find(({ id }) => id === storageOf(volume));
   return !!storage && volumesOf(ctx.world, host, storage).some(({ id }) => id.startsWith(`${volume}/`));

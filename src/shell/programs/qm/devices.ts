@@ -1,4 +1,4 @@
-/** Disks and cards of VMs as typed: what is asked for is made on the storages. */
+/** Processes a VM's disk and network options: validates and allocates disks, and generates MAC addresses. */
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
 import { readDisk } from '../../../simulator/guests/disks.ts';
 import { DRIVE_NAMES } from '../../../simulator/guests/vm-boot.ts';
@@ -15,7 +15,7 @@ import { requireStorage, tellMade } from '../pvesm/words.ts';
 interface Wanted {
   readonly vmid: string;
   readonly settings: GuestConfig;
-  /** Where new volumes go that name no storage. */
+  /** Default storage for new volumes. */
   readonly storage?: string;
 }
 
@@ -29,14 +29,14 @@ function drivesOf(settings: GuestConfig): readonly string[] {
   return DRIVE_NAMES.filter((name) => settings[name] !== undefined).sort();
 }
 
-/** @throws Failure when a disk is asked for on a storage that has no room for disks of VMs. */
+/** @throws Failure if a disk is requested on a storage that does not exist or does not support VM images */
 export function checkDisks(process: Process, { settings, storage }: Wanted): void {
   for (const key of drivesOf(settings)) {
     const { volume, options } = readDisk(key, settings[key] ?? '');
     const isFile = (id: string) =>
       storagesOf(process.ctx.world, process.host).some((one) => one.id === id && one.type === 'dir');
     const forCloudInit = cloudInitStorage(volume, storage);
-    // On a directory it is a qcow2 file, if no other format is asked for.
+    // On a directory storage, the cloud-init drive defaults to qcow2.
     const isQcow = forCloudInit !== undefined && isFile(forCloudInit) && options.format !== 'raw';
     if (options['import-from'] !== undefined || isQcow || volume.startsWith('/dev/'))
       fail(`qm --${key} ${settings[key]}: not simulated yet`);
@@ -50,7 +50,7 @@ export function checkDisks(process: Process, { settings, storage }: Wanted): voi
   }
 }
 
-/** The settings with a MAC address for each card. */
+/** Adds a MAC address to each network card that lacks one. */
 export function completeCards(process: Process, settings: GuestConfig): GuestConfig {
   return Object.fromEntries(
     Object.entries(settings).map(([key, value]) => [
@@ -60,7 +60,10 @@ export function completeCards(process: Process, settings: GuestConfig): GuestCon
   );
 }
 
-/** Makes one disk and says so when it is new. @throws Failure */
+/**
+ * Sets up one disk and prints a message if a volume was allocated.
+ * @throws Failure
+ */
 function makeDisk(process: Process, { vmid, settings, storage }: Wanted, key: string): [string, VolumeId[]] {
   const text = settings[key] ?? '';
   const { volume } = readDisk(key, text);
@@ -82,7 +85,10 @@ function makeDisk(process: Process, { vmid, settings, storage }: Wanted, key: st
   return [disk.value.text, made === undefined ? [] : [made]];
 }
 
-/** Makes the volumes of all disks. Gives the settings as they are written down. @throws Failure, and then nothing is left */
+/**
+ * Allocates the volumes of all disks and returns the settings to store.
+ * @throws Failure after freeing any volumes already allocated
+ */
 export function makeDisks(process: Process, wanted: Wanted): GuestConfig {
   const made: VolumeId[] = [];
   const disks: Record<string, string> = {};

@@ -1,4 +1,4 @@
-/** What can be said of a drive, by its bus. */
+/** The properties that a drive accepts on each bus. */
 import { refuseOtherParts } from '../../pve-cli/property-string.ts';
 
 const COMMON =
@@ -13,7 +13,7 @@ const OWN: Readonly<Record<string, readonly string[]>> = {
   virtio: ['iothread', 'ro'],
 };
 
-/** What is wrong with the words of a drive: `scsi0: vmdata:8,foo=1`. */
+/** Returns an error message if a drive has an unknown property, as in `scsi0: vmdata:8,foo=1`. */
 export function refuseBadDrive(text: string, name: string): string | undefined {
   return refuseOtherParts([...COMMON, ...(OWN[name.replace(/\d+$/, '')] ?? [])])(text, name);
 }

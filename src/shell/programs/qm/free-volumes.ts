@@ -7,12 +7,15 @@ import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { fail } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
 
-/** Removes volumes that a VM no longer has. @throws Failure when a snapshot of it still needs one */
+/**
+ * Frees volumes that a VM no longer uses.
+ * @throws Failure if a snapshot still needs one
+ */
 export function freeVolumes({ ctx, host }: Process, text: GuestText, volumes: readonly VolumeId[]): void {
   for (const volume of volumes) {
     if (isInSnapshot(text, volume)) fail(`unable to delete '${volume}' - volume is still in use (snapshot?)`);
     const gone = freeVolume(ctx, host, volume);
-    // What is not there counts as removed.
+    // A missing volume counts as removed.
     if (!gone.ok && gone.refusal.rule !== 'volume.missing') fail(storageRefusalText(gone.refusal));
   }
 }

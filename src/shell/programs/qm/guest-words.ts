@@ -1,4 +1,4 @@
-/** VMs as typed: the words that `pct` shares (../guest/words.ts), for VMs. */
+/** VM-specific wrappers around the guest helpers that `qm` shares with `pct`. */
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
 import type { Process, ShellContext } from '../../types.ts';

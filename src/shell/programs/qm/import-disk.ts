@@ -17,7 +17,7 @@ import { changeVm } from './set.ts';
 
 const SECTOR = 512;
 
-/** Writes an image to a volume, from its beginning. False when there is no room for it. */
+/** Writes an image to the start of a volume. Returns false if there is not enough space. */
 function writeImage({ ctx, host }: Process, id: VolumeId, image: string): boolean {
   const found = findGuestDisk(ctx.world, host, id);
   return found.ok && found.value.plugin.write(ctx, host, found.value.volume, 0, image);

@@ -1,6 +1,6 @@
 /**
- * `qm import` and `importovf`: VMs of other hypervisors. Neither an ESXi host nor an archive of one can be had here, so
- * they come as far as looking for it.
+ * `qm import` and `importovf`: import VMs from other hypervisors. The simulator has no ESXi host or exported archive,
+ * so both commands stop after looking up the source.
  */
 
 import { VM } from '../../../simulator/guests/kinds.ts';
@@ -19,7 +19,7 @@ import { settingOptions } from './settings.ts';
 
 const FORMATS = ['qcow2', 'raw', 'vmdk'];
 
-/** @throws Failure with what is in the way; something always is */
+/** @throws Failure always, with the reason why the source cannot be imported */
 function importFrom(process: Process, vmid: string, source: string): number {
   requireFreeVmid(process, VM, vmid);
   const found = findVolume(process.ctx.world, process.host, source);

@@ -20,7 +20,7 @@ import { ownVms, requireVm } from './guest-words.ts';
 const MIB = 2 ** 20;
 const GIB = 2 ** 30;
 
-/** Size of the disk it boots from, as its file has it. */
+/** The configured size of the boot disk in GiB. */
 function bootDiskText(config: GuestConfig): string {
   const size = readSize(bootDisk(config)?.options.size ?? '');
   return (size.ok ? Number(size.value) / GIB : 0).toFixed(2);

@@ -1,4 +1,4 @@
-/** `qm monitor`: what QEMU itself says of a VM, and does with it. */
+/** `qm monitor`: an interactive QEMU monitor for a VM. */
 
 import { readOptions } from '../../../simulator/guests/disks.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
@@ -13,10 +13,10 @@ import { requireGuest } from '../guest/words.ts';
 import { vmidArgument } from './guest-words.ts';
 
 interface MonitorCommand {
-  /** As it may be typed, the whole word first. */
+  /** The command's full name, followed by its abbreviations. */
   readonly words: readonly string[];
   readonly help: string;
-  /** Gives what is shown. */
+  /** Runs the command and returns its output. */
   readonly run: (process: Process, vmid: string) => string;
 }
 
@@ -81,11 +81,14 @@ const HELP = [
   'quit|q  -- quit the emulator\n',
 ].sort();
 
-/** Other commands that QEMU has. */
+/** Real monitor commands that are not simulated. */
 const PENDING =
   /^(?:balloon|block|change|chardev|commit|cpu|del|device|drive|dump|eject|expire|getfd|gpa|gva|hostfwd|i|info|log|mce|mem|migrate|mouse|nbd|netdev|nmi|o|object|p|pmem|print|qemu-io|qom|ringbuf|savevm|screendump|sendkey|set|snapshot|sum|sync|trace|watchdog|x|xp)(?:[_-].*)?$/;
 
-/** What QEMU answers to a line. @throws Failure */
+/**
+ * Executes one monitor line and returns its output.
+ * @throws Failure
+ */
 function answer(process: Process, vmid: string, line: string): string {
   const [word = '', second] = line.trim().split(/\s+/);
   if (!isRunning(process, vmid)) fail(`VM ${vmid} not running`);

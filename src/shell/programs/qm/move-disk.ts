@@ -30,7 +30,10 @@ interface Move {
   readonly isSourceDeleted: boolean;
 }
 
-/** The disk as it is. @throws Failure when it cannot be moved there */
+/**
+ * Returns the disk to move.
+ * @throws Failure if it cannot be moved to the target storage
+ */
 function movable(process: Process, { vmid, key, storage, isSourceDeleted }: Move): GuestDisk {
   const config = requireUnlocked(process, VM, vmid);
   const disk = readDisk(key, config[key] ?? fail(`disk '${key}' does not exist`));
@@ -43,7 +46,7 @@ function movable(process: Process, { vmid, key, storage, isSourceDeleted }: Move
   return disk;
 }
 
-/** The VM uses the copy from now on; one that runs goes on writing there. */
+/** Switches the VM to the copy. A running VM continues writing there. */
 function switchDisk(
   worker: Process,
   { vmid, key, isSourceDeleted }: Move,

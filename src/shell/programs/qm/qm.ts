@@ -24,7 +24,7 @@ import { showcmdCommand } from './showcmd/showcmd.ts';
 import { terminalCommand } from './terminal.ts';
 import { waitCommand } from './wait.ts';
 
-/** What the real `qm` has and the simulator has not, by the class that implements it. */
+/** Real `qm` commands that are not simulated, by upstream Perl module. */
 const PENDING = {
   'PVE::CLI::qm': [
     'cleanup <vmid> <clean-shutdown> <guest-requested>',

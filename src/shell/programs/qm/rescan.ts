@@ -7,7 +7,7 @@ import type { Parameters } from '../../pve-cli/declaration.ts';
 import type { Process, Run } from '../../types.ts';
 import { rescanGuests, withUnreferenced } from '../guest/rescan.ts';
 
-/** The settings as the storages have it: sizes of disks, and volumes that the VM does not name. */
+/** Updates the configuration to match the storages: corrects disk sizes and adds unreferenced volumes. */
 function update(config: GuestConfig, volumes: readonly Volume[], say: (line: string) => void): GuestConfig {
   let next = config;
   for (const disk of attachedDisks(config)) {

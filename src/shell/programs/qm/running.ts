@@ -1,4 +1,4 @@
-/** `qm reset`, `suspend`, `resume`: for VMs that run. */
+/** `qm reset`, `suspend` and `resume`, which require a running VM. */
 
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { resetGuest } from '../../../simulator/guests/lifecycle.ts';
@@ -28,7 +28,7 @@ function reset(process: Process, vmid: string): Run {
   );
 }
 
-/** `qm suspend` and `resume`: QEMU itself stays. */
+/** Returns the handler for `qm suspend` or `resume`. The QEMU process keeps running. */
 function pause(isPaused: boolean): (process: Process, vmid: string) => Run {
   const type = isPaused ? 'qmsuspend' : 'qmresume';
   return (process, vmid) => {

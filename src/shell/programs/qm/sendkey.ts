@@ -1,4 +1,4 @@
-/** `qm sendkey`: keys on the keyboard of a VM. */
+/** `qm sendkey`: sends key presses to a VM. */
 import { resetGuest } from '../../../simulator/guests/lifecycle.ts';
 import { immediate } from '../../immediate.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
@@ -7,14 +7,14 @@ import type { Process } from '../../types.ts';
 import { isRunning } from '../guest/running.ts';
 import { requireVm, vmidArgument } from './guest-words.ts';
 
-/** Names of keys beside single letters, digits and F keys (`QKeyCode`). */
+/** Key names other than single letters, digits and function keys (`QKeyCode`). */
 const NAMES = new Set(
   `alt alt_r apostrophe asterisk backslash backspace bracket_left bracket_right caps_lock comma ctrl ctrl_r delete dot down end
   equal esc grave_accent home insert left less menu meta_l meta_r minus num_lock pgdn pgup print ret right scroll_lock semicolon
   shift shift_r slash spc sysrq tab up`.split(/\s+/),
 );
 const PLAIN = /^(?:[a-z\d]|f(?:[1-9]|1[0-2])|kp_\w+|0x[\da-f]+)$/;
-/** systemd starts the machine anew for it. */
+/** systemd reboots the guest on this key combination. */
 const RESTART = /^ctrl-alt-delete$/;
 
 function sendKey(process: Process, vmid: string, keys: string): number {

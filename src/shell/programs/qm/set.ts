@@ -33,14 +33,14 @@ interface Change extends VmChange {
   readonly vmid: string;
 }
 
-/** @throws Failure when the same setting is to be changed and to go */
+/** @throws Failure if a setting is both set and deleted */
 function refuseBoth({ settings, gone }: Change): void {
   const both = gone.find((key) => settings[key] !== undefined);
   if (both !== undefined)
     failParameter('delete', `you can't use '-${both}' and -delete ${both}' at the same time`);
 }
 
-/** @throws Failure when a disk is to go from a VM that is protected */
+/** @throws Failure if a disk would be removed from a protected VM */
 function refuseProtected({ config }: GuestText, gone: readonly string[]): void {
   if (config.protection !== '1') return;
   for (const key of gone) {
@@ -53,7 +53,7 @@ function refuseProtected({ config }: GuestText, gone: readonly string[]): void {
   }
 }
 
-/** @throws Failure when the VM has a drive for cloud-init in another place */
+/** @throws Failure if a cloud-init drive is already attached under another key */
 function refuseSecondDrive({ config, pending }: GuestText, { settings }: Change): void {
   const key = Object.keys(settings).find((name) => /(?:^|:)cloudinit(?:,|$)/.test(settings[name] ?? ''));
   const other = [config, pending ?? {}].map((one) => cloudInitDrive(one)?.key).find(Boolean);
@@ -61,7 +61,7 @@ function refuseSecondDrive({ config, pending }: GuestText, { settings }: Change)
     fail(`${key} - cloud-init drive is already attached at '${other}'`);
 }
 
-/** What the boot order is after the change; undefined when that leaves it alone. */
+/** Returns the new boot order, or undefined if the change does not affect it. */
 function nextBoot({ config, pending }: GuestText, { settings, gone }: Change): string | undefined {
   if (settings.boot !== undefined) {
     const devices = bootOrder(settings);
@@ -78,7 +78,7 @@ function nextBoot({ config, pending }: GuestText, { settings, gone }: Change): s
   return order.join() === before.join() ? undefined : writeBootOrder(order);
 }
 
-/** @throws Failure for disks of this change that a running VM booted from: they stay until it is off */
+/** @throws Failure if the change would unplug a running VM's boot disk, which stays attached until the VM stops */
 function refuseBootDisks({ config, pending = {} }: GuestText, { settings, gone }: Change): void {
   const waiting = splitList(pending.delete ?? '').map((word) => word.replace('!', ''));
   const isWaiting = (key: string) => (gone.includes(key) ? waiting.includes(key) : isSwapped(key));
@@ -90,7 +90,10 @@ function refuseBootDisks({ config, pending = {} }: GuestText, { settings, gone }
   if (key !== undefined) failParameter(key, `hotplug problem - can't unplug bootdisk '${key}'`);
 }
 
-/** Writes the changes down and makes those that can be made. @throws Failure */
+/**
+ * Records the changes as pending and applies those that can take effect now.
+ * @throws Failure
+ */
 export function changeVm(process: Process, change: Change): void {
   const { vmid, settings, gone } = change;
   const before = requireText(process, VM, vmid);
@@ -121,7 +124,10 @@ export function changeVm(process: Process, change: Change): void {
   refuseBootDisks(text, change);
 }
 
-/** What `qm set` does with these options. @throws Failure */
+/**
+ * Runs `qm set` with these options.
+ * @throws Failure
+ */
 export function* setVm(process: Process, text: GuestConfig): Run {
   const { vmid = '', digest, ...options } = text;
   const { delete: names = '', force, skiplock, ...typed } = options;

@@ -1,4 +1,4 @@
-/** What can be set of a VM: options of `qm create` and `qm set`. */
+/** VM settings, as options of `qm create` and `qm set`. */
 
 import { cardProblems } from '../../../simulator/guests/vm-card.ts';
 import { type OptionDeclaration, refuseUnlessIn } from '../../pve-cli/declaration.ts';
@@ -69,7 +69,7 @@ const KEPT = {
     spice_enhancements startdate startup tags vga vmgenid vmstatestorage watchdog`,
 } as const;
 
-/** Known to the real tool; a VM that has one is not simulated. */
+/** Real settings that are not simulated. */
 const PENDING = 'amd-sev args bootdisk cicustom hookscript hugepages intel-tdx ivshmem smp template'.split(
   ' ',
 );

@@ -1,4 +1,6 @@
-/** `qm terminal`: the serial port of a VM. Nothing answers there: its operating system has not been told to. */
+/**
+ * `qm terminal`: connects to a VM's serial port. It stays silent, because the guest has no serial console configured.
+ */
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { type CommandDeclaration, type Parameters, refuseUnlessIn } from '../../pve-cli/declaration.ts';
 import { catchFailure, fail } from '../../pve-cli/failure.ts';
@@ -9,11 +11,14 @@ import { requireGuest } from '../guest/words.ts';
 import { vmidArgument } from './guest-words.ts';
 
 const PORTS = ['serial0', 'serial1', 'serial2', 'serial3'];
-/** Bits of a letter that Ctrl leaves. */
+/** Mask that turns a letter into its control character. */
 const CONTROL = 0x1f;
 const LETTERS = 0x40;
 
-/** The byte that leaves the terminal, from `^O`, `0xf` or `15`; 0 for none. @throws Failure */
+/**
+ * Parses the escape character from `^O`, `0xf` or `15`. 0 means none.
+ * @throws Failure
+ */
 function escapeByte(text: string): number {
   const [, letter] = /^\^([@-z])$/.exec(text) ?? [];
   if (letter !== undefined) return letter.charCodeAt(0) & CONTROL;
@@ -21,7 +26,10 @@ function escapeByte(text: string): number {
   return fail(`invalid escape character definition: ${text}`);
 }
 
-/** The port that is meant, or the first that is a socket. @throws Failure */
+/**
+ * Returns the requested port, or the first one configured as a socket.
+ * @throws Failure
+ */
 function portOf(process: Process, vmid: string, asked: string | undefined): string {
   const config = requireGuest(process, VM, vmid);
   if (asked === undefined) {

@@ -1,6 +1,6 @@
-/** The line with which `scp` tells how far a file is (progressmeter.c of OpenSSH). */
+/** The progress meter of `scp` (progressmeter.c of OpenSSH). */
 
-/** Beside the name: percent, amount, rate, time. */
+/** Width of the columns after the file name: percentage, size, rate and time. */
 const FIGURES_WIDTH = 35;
 const UNITS = ' KMGT';
 
@@ -29,7 +29,7 @@ function duration(seconds: number): string {
   return hours > 0 ? `${hours}:${rest}` : `  ${rest}`;
 }
 
-/** A file on its way; amounts in bytes, times in milliseconds. */
+/** Progress of a file transfer. Sizes are in bytes; `lastsMs` is the elapsed time. */
 export interface Sending {
   readonly name: string;
   readonly bytes: number;
@@ -37,7 +37,7 @@ export interface Sending {
   readonly lastsMs: number;
 }
 
-/** One state of the line, written over the one before. */
+/** Formats the progress line, which overwrites the previous one. */
 export function meterLine({ name, bytes, sentBytes, lastsMs }: Sending, columns: number): string {
   const nameWidth = Math.max(0, columns - FIGURES_WIDTH - 1);
   const isDone = sentBytes >= bytes;

@@ -1,4 +1,4 @@
-/** `scp`: files from one host to another, as OpenSSH copies them since it speaks SFTP (scp.c, sftp-client.c). */
+/** `scp`: copies files between hosts, like OpenSSH in SFTP mode (scp.c, sftp-client.c). */
 import { SSH_BYTES_PER_SECOND } from '../../../simulator/storage/pace.ts';
 import {
   isDirectory,
@@ -38,15 +38,15 @@ const USAGE = `usage: scp [-346ABCOpqRrsTv] [-c cipher] [-D sftp_server_path] [-
 
 const SECOND_MS = 1000;
 
-/** A file or directory that is named in the call, and whose it is. */
+/** The source or target of a copy: a path and the host on which it is resolved. */
 interface End {
   readonly place: Place;
   readonly path: string;
-  /** It lies behind a connection. */
+  /** Whether it is accessed over SSH. */
   readonly isRemote: boolean;
 }
 
-/** Why nothing more is copied. */
+/** An error that aborts the whole copy. */
 class Fatal extends Error {}
 
 interface Call {
@@ -70,7 +70,10 @@ function* reachEnd({ process, options }: Call, text: string): Generator<Wait, En
   return { place, path: path.replace(/^~\/?/, '') || '.', isRemote: true };
 }
 
-/** Waits as long as the bytes take, and tells each second how far they are. False when the host has gone. */
+/**
+ * Waits for the transfer time and updates the progress meter every second. Returns false if the remote host goes
+ * down.
+ */
 function* wait(
   { process, options }: Call,
   host: string,
@@ -113,7 +116,7 @@ function* copyFile(call: Call, from: End, to: End): Generator<Wait, boolean, Res
   if (!isThere) throw new Fatal('Connection closed');
   const written = writeFile(to.place, to.path, content.value);
   if (written.ok) return true;
-  // SFTP has no word for a full disk.
+  // SFTP has no status code for a full disk.
   const reason = to.isRemote ? 'Failure' : strerror(written.errno);
   return complain(call, `write ${to.isRemote ? 'remote' : 'local'} "${to.path}": ${reason}`);
 }
@@ -137,7 +140,7 @@ function* copyOne(call: Call, from: End, to: End): Generator<Wait, boolean, Resu
   return isTree ? yield* copyTree(call, from, to) : yield* copyFile(call, from, to);
 }
 
-/** Copies what one source stands for; a pattern on another host is read there. */
+/** Copies one source argument. A remote glob pattern is expanded on the remote host. */
 function* copySource(call: Call, from: End, to: End): Generator<Wait, boolean, Resume> {
   const matches = from.isRemote ? filesMatching(from.place, from.path) : [from.path];
   const [first] = matches;

@@ -1,4 +1,4 @@
-/** A connection of OpenSSH: the way there, its questions about the key, the key or the password. */
+/** Opens an SSH connection: TCP connect, host key check, then key or password authentication. */
 
 import { localText } from '../../../simulator/os/files/config-files.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
@@ -15,7 +15,7 @@ import { checkHostKey, type Destination } from './ssh-host-key.ts';
 
 declare module '../../memory.ts' {
   interface MemoryMap {
-    /** Nobody answers: why, and how long it takes to know. */
+    /** A connection attempt that will fail: the reason, and the delay until the failure. */
     'ssh-in-vain': { readonly reason: string; readonly ms: number };
   }
 }
@@ -48,7 +48,7 @@ function* waitInVain(
   return refusal(call, reason);
 }
 
-/** Opens the connection. Gives the host at the other end, or the reason why there is none. */
+/** Connects to the SSH port. Returns the remote host or an error message. */
 function* connect(process: Process, call: Destination): Generator<Wait, Connection, Resume> {
   const { world } = process.ctx;
   const kept = process.recall('ssh-in-vain');
@@ -84,7 +84,7 @@ function usableMethods({ ctx }: Process, { options }: Destination, server: strin
   );
 }
 
-/** Key first, then the password, three times at most. */
+/** Tries public key authentication, then up to three passwords. */
 function* authenticate(
   process: Process,
   call: Destination,
@@ -119,7 +119,10 @@ function* authenticate(
   return false;
 }
 
-/** Name and user of `root@PMX2`; without a user it is root, or the one given. */
+/**
+ * Parses a destination such as `root@PMX2` and the connection options. The user defaults to `-o User`, then to
+ * `defaultUser`.
+ */
 export function readDestination(
   text: string,
   port: string | undefined,
@@ -144,7 +147,7 @@ export function readDestination(
   };
 }
 
-/** Gives the host at the other end once root may work there; undefined, with the reason told, when it comes to nothing. */
+/** Connects and authenticates, and returns the remote host. Prints the error and returns undefined on failure. */
 export function* openConnection(
   process: Process,
   destination: Destination,

@@ -1,3 +1,4 @@
+/** The SSH client's host key verification and its prompts. */
 import { resolveName } from '../../../simulator/os/network/names.ts';
 import { fingerprintOf } from '../../../simulator/os/network/ssh-keys.ts';
 import { hostKeys } from '../../../simulator/os/network/sshd.ts';
@@ -5,16 +6,16 @@ import { changedKeyWarning } from '../../../simulator/pmxcfs/ssh-trust.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
 import { lookUpHost, rememberHost } from './ssh-keys.ts';
 
-/** Whom to reach, and how. */
+/** The target of an SSH connection and its options. */
 export interface Destination {
   readonly user: string;
   readonly name: string;
   readonly port: number;
-  /** Of `-o`, names in small letters. */
+  /** Settings of `-o`, with lower-case names. */
   readonly options: ReadonlyMap<string, string>;
 }
 
-/** The question about an unknown key. False when the user does not trust it. */
+/** Verifies the server's host key, prompting about an unknown one. Returns false if it is not trusted. */
 export function* checkHostKey(
   process: Process,
   call: Destination,

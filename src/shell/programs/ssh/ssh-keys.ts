@@ -31,7 +31,7 @@ export function lookUpHost(
   return verifyHostKey(world, host, server, server, published) === 'known' ? 'known' : 'unknown';
 }
 
-/** Saves a server's key under the name it was called by. */
+/** Appends a server's key to known_hosts under the name used to connect. */
 export function rememberHost(process: Process, name: string, key: string, settings: Settings): void {
   writeFile(process, userFile(settings), `${name} ${key}\n`, true);
 }

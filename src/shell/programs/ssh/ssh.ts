@@ -1,4 +1,4 @@
-/** `ssh`: to another host, with its questions, for one command or a session. */
+/** `ssh`: runs a command or a login shell on another host. */
 
 import { resolveName } from '../../../simulator/os/network/names.ts';
 import { recordLogin, recordLogout } from '../../session/logins.ts';
@@ -13,7 +13,7 @@ import type { Destination } from './ssh-host-key.ts';
 
 declare module '../../memory.ts' {
   interface MemoryMap {
-    /** A connection that stands: the host at its other end and how often that had booted. */
+    /** An established connection: the server and its boot count, which reveals a reboot. */
     ssh: { readonly server: string; readonly bootCount: number };
   }
 }
@@ -66,7 +66,10 @@ function ownAddress({ ctx: { world }, host }: Process, { name }: SshCall): strin
   return (!address.startsWith('127.') && outgoingNic(world, host, address)?.address) || address;
 }
 
-/** The session itself: one command, or a login shell until it ends. A broken connection has reported itself. */
+/**
+ * Runs the remote command or login shell. "Connection closed" is not printed for a broken connection, which has
+ * already been reported.
+ */
 function* useConnection(process: Process, call: SshCall, server: string): Run {
   const bootCount = process.ctx.world.os[server]?.bootCount ?? 0;
   const memory = process.memory('ssh', () => ({ kind: 'ssh', server, bootCount }));

@@ -1,4 +1,4 @@
-/** `dmesg`: what the kernel has said since it started (util-linux 2.41). */
+/** `dmesg`: kernel messages since boot (util-linux 2.41). */
 
 import { journalOf } from '../../../simulator/journal.ts';
 import { NotSimulated } from '../../not-simulated.ts';

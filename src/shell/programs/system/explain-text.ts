@@ -1,4 +1,7 @@
-/** What `explain` prints: a story line by line, for one reader. */
+/**
+ * Formats the output of `explain` in the user's language: the story of a fault, that is, the fault and its effects in
+ * order.
+ */
 import { clockText, dateText, two, wallTime } from '../../../simulator/os/wall-clock.ts';
 import { guestLabel, type Outage, outagesOf } from '../../../simulator/story/outages.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
@@ -47,12 +50,12 @@ export const explainTexts = {
   },
 } as const;
 
-/** Below this width a line begins at the edge under its time. */
+/** In narrower terminals, an entry's text goes below its label instead of beside it. */
 const WIDE_COLUMNS = 60;
 const EDGE_COLUMNS = 17;
 const WIDTH_MAX = 100;
 
-/** Everything that is written for the reader of one session. */
+/** Formats stories for one session's language, time zone and terminal width. */
 export class Teller {
   readonly #process: Process;
   readonly #reader: Reader;
@@ -67,7 +70,7 @@ export class Teller {
     };
   }
 
-  /** Some sentences beside what stands at the edge, each on lines of its own. */
+  /** Formats a label in the left column and its sentences, each starting on a new line. */
   #entry(edge: string, ...sentences: readonly string[]): string {
     const isWide = this.#process.columns >= WIDE_COLUMNS;
     const indent = isWide ? EDGE_COLUMNS : 2;
@@ -78,7 +81,7 @@ export class Teller {
 
   #step(step: Step, startMs: number): string {
     const clock = this.#reader.clock(step.atMs);
-    // Whole seconds of both moments, so that it is the difference of what the clock shows.
+    // Round both times down to seconds, so that the offset matches the displayed clock times.
     const sinceS = Math.floor(step.atMs / 1000) - Math.floor(startMs / 1000);
     const since = `+${Math.floor(sinceS / 60)}:${two(sinceS % 60)}`;
     const waited = step.waitedFor ? [waitText(step.waitedFor, this.#reader)] : [];
@@ -100,7 +103,7 @@ export class Teller {
     return this.#entry(guest(vmid), `${name === undefined ? '' : `${name}: `}${when}`, ...why, ...missing);
   }
 
-  /** All of it, or only what became of one guest. */
+  /** Formats a story. With `vmid`, lists only that guest's outages. */
   story(story: Story, vmid?: string): string {
     const { ctx, host } = this.#process;
     const { faults, before, steps } = story;

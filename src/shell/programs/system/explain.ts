@@ -1,4 +1,6 @@
-/** `explain`: tells what the last fault led to, step by step. Not a program of Proxmox VE: our own. */
+/**
+ * `explain`: prints the effects of the last fault, step by step. It exists only in the simulator, not in Proxmox VE.
+ */
 
 import { guestLabel, guestName, outagesOf } from '../../../simulator/story/outages.ts';
 import { type Story, storiesOf, storyOfGuest } from '../../../simulator/story/stories.ts';
@@ -8,19 +10,22 @@ import type { Process, Program } from '../../types.ts';
 import { explainTexts, Teller } from './explain-text.ts';
 import { wholeWords } from './whole-words.ts';
 
-/** The guest a word means, by number or name. */
+/** Resolves a VMID or guest name to a VMID. */
 function guestOf({ ctx: { world } }: Process, word: string): string | undefined {
   const known = Object.keys(world.guests.answering);
   return known.find((vmid) => vmid === word || guestName(world, vmid) === word);
 }
 
-/** What a story says of a guest; all of it where nobody got through to the guest: that is no step of its own. */
+/**
+ * The part of a story that concerns a guest. If the guest was merely unreachable, no step mentions it, so the whole
+ * story is returned.
+ */
 function partOf({ ctx }: Process, story: Story, vmid: string): Story | undefined {
   const wasAway = outagesOf(ctx.world, story).some((outage) => outage.vmid === vmid);
   return storyOfGuest(story, vmid) ?? (wasAway ? story : undefined);
 }
 
-/** Numbers of guests begin here: smaller ones count faults. */
+/** The lowest VMID. Smaller numbers select a fault, counting back from the latest. */
 const FIRST_VMID = 100;
 
 function runExplain(process: Process): number {

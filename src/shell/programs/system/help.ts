@@ -1,4 +1,4 @@
-/** `help`: what this terminal can do, in the reader's language. */
+/** `help`: lists the available commands and keys in the user's language. */
 
 import { immediate } from '../../immediate.ts';
 import { expandNames } from '../../not-simulated.ts';
@@ -83,7 +83,7 @@ function runHelp(process: Process, programs: ProgramTable): number {
   return 0;
 }
 
-/** `help` about a set of programs. */
+/** Creates the `help` program for a table of programs. */
 export function helpProgram(programs: ProgramTable): Program {
   return {
     name: 'help',

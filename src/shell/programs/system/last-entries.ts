@@ -8,7 +8,7 @@ export interface Boot {
   readonly sinceMs: number;
   /** When it reached multi-user.target. */
   upAtMs?: number;
-  /** When it shut down in order; absent after a crash, a fence or a power loss. */
+  /** Time of the clean shutdown. Absent after a crash, fencing or a power loss. */
   downAtMs?: number;
 }
 

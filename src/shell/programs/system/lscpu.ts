@@ -6,10 +6,10 @@ import { BOGOMIPS } from './processors.ts';
 
 interface Line {
   readonly label: string;
-  /** Absent: it is only the heading of a section. */
+  /** Absent for a section heading. */
   readonly value?: string | number;
   readonly depth?: number;
-  /** Where there are no sections it needs a longer name. */
+  /** A longer label for output without sections. */
   readonly plainLabel?: string;
 }
 

@@ -1,4 +1,4 @@
-/** `man`: pages of the manual for everything that can be typed here. */
+/** `man`: manual pages for the simulated commands. */
 
 import { immediate } from '../../immediate.ts';
 import { headingLine, renderPage } from '../../manual/page.ts';
@@ -18,10 +18,10 @@ const OPTIONS = [
 
 const pages = { ...manualPages, ...topicPages };
 
-/** Programs outside /usr/sbin whose pages are among those for administration. */
+/** Programs outside /usr/sbin whose pages are in section 8 (administration). */
 const SECTION_8 = 'ceph pmxcfs pve{-firewall,daemon,proxy,scheduler,statd} rbd spiceproxy';
 
-/** No such page. */
+/** Exit code for a missing page. */
 const NOT_FOUND = 16;
 
 interface Topic {
@@ -31,7 +31,7 @@ interface Topic {
   readonly text: (columns: number) => string;
 }
 
-/** The first line of a text's NAME section, behind the dash. */
+/** Extracts the summary after the dash in a page's NAME section. */
 function briefOf(text: string): string | undefined {
   return /^NAME\n\s+\S+ - (.*)$/m.exec(text)?.[1];
 }
@@ -89,7 +89,7 @@ function apropos(process: Process, programs: ProgramTable, words: readonly strin
   return found.length === 0 ? NOT_FOUND : 0;
 }
 
-/** On a terminal a long page goes through the pager, where there is one. */
+/** Prints a page. On a terminal, long pages use the pager if it is available. */
 function* show(process: Process, programs: ProgramTable, topic: Topic, pager: string): Run {
   const text = `${headingLine(topic.name, topic.section, process.columns)}\n${topic.text(process.columns)}`;
   const hasPager = pager !== 'cat' && programs.has(pager);
@@ -132,7 +132,7 @@ function* showAll(process: Process, programs: ProgramTable, words: readonly stri
   return exitCode;
 }
 
-/** `man` for a set of programs; their own `manual` texts come first. */
+/** Creates the `man` program for a table of programs. A program's own `manual` takes precedence over other pages. */
 export function manProgram(programs: ProgramTable): Program {
   return {
     name: 'man',

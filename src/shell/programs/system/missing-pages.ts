@@ -18,7 +18,7 @@ const PAGES = `
   {modprobe,modules-load,sysctl,tmpfiles}.d bash-builtins bootup builtins exports ext4 fstab group hosts nanorc nfs
   os-release services shadow`;
 
-/** Pages of a section whose name the simulator knows from another one, or not at all. */
+/** Unsimulated pages as `name.section`. The simulator may have a page of the same name in another section. */
 const SECTION_PAGES = 'zfs.4 hostname.{5,7} {kill,mount,reboot,stat,sync,umount,uname}.2 {man,regex}.7';
 
 export function isMissingPage(process: Process, name: string): boolean {

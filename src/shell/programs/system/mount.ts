@@ -1,4 +1,4 @@
-/** `mount`, `umount`, `findmnt`: file systems in the tree of files. */
+/** `mount`, `umount`, `findmnt` and `mountpoint`. */
 
 import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
 import {
@@ -90,14 +90,14 @@ function mountDevice(process: Process, typed: string, directory: string): number
   return 0;
 }
 
-/** The mount that a directory or a device means: the last one made there. */
+/** Finds the most recent mount of a directory or device. */
 function diskMount({ ctx, host, cwd }: Process, typed: string): DiskMount | undefined {
   const path = normalise(typed, cwd);
   const source = blockDevice(ctx.world, host, path)?.path;
   return diskMounts(ctx.world, host).findLast((each) => each.target === path || each.source === source);
 }
 
-/** A running system holds on to all of its own mounts; pmxcfs keeps /etc/pve open for every service. */
+/** Unmounts one target. System mounts are always busy, including /etc/pve, which pmxcfs keeps open for the services. */
 function umountOne(process: Process, typed: string): boolean {
   const path = typed.replace(/(?<=.)\/+$/, '');
   if (unbind(process.ctx, process.host, path)) return true;

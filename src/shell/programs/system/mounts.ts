@@ -1,4 +1,4 @@
-/** What is mounted on a host, as the kernel lists it. */
+/** A host's mount table, as the kernel lists it. */
 
 import type { World } from '../../../simulator/cluster.ts';
 import { diskMounts } from '../../../simulator/os/disks/disk-file-systems.ts';
@@ -19,7 +19,7 @@ const KIB = 1024;
 /** systemd gives `/run` a tenth of the memory. */
 const RUN_SHARE = 0.1;
 
-/** The mounts of a host in the order they were made; `/etc/pve` while pmxcfs runs. */
+/** A host's mounts in the order of mounting. Includes `/etc/pve` while pmxcfs runs. */
 export function mountsOf(world: World, host: string): readonly Mount[] {
   const runKib = Math.floor((hostMemoryBytes(world, host) * RUN_SHARE) / KIB);
   const safe = 'rw,nosuid,nodev,noexec,relatime';
@@ -51,7 +51,7 @@ export function mountsOf(world: World, host: string): readonly Mount[] {
   const options = 'rw,nosuid,nodev,relatime,user_id=0,group_id=0,default_permissions,allow_other';
   const cluster = { source: '/dev/fuse', target: '/etc/pve', type: 'fuse', options };
   const disks = diskMounts(world, host).map((mount) => ({ ...mount, options: 'rw,relatime' }));
-  // With root on ZFS, `/` is among the data sets.
+  // With root on ZFS, `/` is one of the dataset mounts.
   const all = [
     ...own.filter(({ source }) => source !== ''),
     ...(isMounted(world, host) ? [cluster] : []),
@@ -62,7 +62,7 @@ export function mountsOf(world: World, host: string): readonly Mount[] {
   return [...all, ...binds];
 }
 
-/** What a directory shows that lies in an image or below another mount. */
+/** The table entry of a bind mount, derived from the image or the mount that contains its source. */
 function boundMount(
   world: World,
   host: string,
@@ -77,7 +77,7 @@ function boundMount(
   return { source, type: 'none', options: 'rw,relatime', ...around, target };
 }
 
-/** Mounted data sets. */
+/** Mounted datasets. */
 function zfsMounts(world: World, host: string): Mount[] {
   return dataSetMounts(world, host).map(({ dataset, mountpoint, isReadOnly }) => ({
     source: dataset,

@@ -1,7 +1,7 @@
 /** `/proc/cpuinfo`. */
 import { PROCESSORS, processorModel } from '../../../simulator/hardware/processors.ts';
 
-/** The kernel's measure of speed: twice the clock. */
+/** BogoMIPS is twice the clock frequency in MHz. */
 export const BOGOMIPS = (2 * processorModel.mhz).toFixed(2);
 
 const { cachesKib, family, flags, mhz, model, name, stepping, vendor } = processorModel;
@@ -33,14 +33,14 @@ function processorText(number: number): string {
     ['address sizes', `${physicalAddressBits} bits physical, ${virtualAddressBits} bits virtual`],
     ['power management', ''],
   ];
-  // Names end at the second tab stop.
+  // Labels are padded to the second tab stop.
   const lines = rows.map(([label, value]) =>
     `${label}${label.length < 8 ? '\t\t' : '\t'}: ${value}`.trimEnd(),
   );
   return `${lines.join('\n')}\n\n`;
 }
 
-/** One paragraph for each processor. */
+/** The contents of `/proc/cpuinfo`, with one block per processor. */
 export function processorsText(): string {
   return Array.from({ length: PROCESSORS }, (_, number) => processorText(number)).join('');
 }

@@ -1,4 +1,6 @@
-/** `update-initramfs`: the first file system of a boot, made anew with what is configured (initramfs-tools 0.148). */
+/**
+ * `update-initramfs`: regenerates the initial RAM file system from the current configuration (initramfs-tools 0.148).
+ */
 import { release } from '../../../simulator/os/release.ts';
 import { configuredParameters } from '../../../simulator/zfs/parameters.ts';
 import { syncEsps } from '../block/esp-sync.ts';

@@ -1,6 +1,6 @@
 import type { Completion } from '../../types.ts';
 
-/** Words that may follow, each finished; the line editor keeps those that begin as what was typed. */
+/** Turns complete words into tab completions. The line editor filters them by the typed prefix. */
 export function wholeWords(choices: readonly string[]): readonly Completion[] {
   return choices.map((text) => ({ text, isFinal: true }));
 }

@@ -1,4 +1,4 @@
-/** `hostnamectl`: the names of a host, and what it runs (systemd 257). */
+/** `hostnamectl`: shows and sets the host name, and shows system information (systemd 257). */
 import { release } from '../../../simulator/os/release.ts';
 import { readFile, writeFile } from '../../files.ts';
 import { immediate } from '../../immediate.ts';
@@ -38,7 +38,7 @@ function status(process: Process): number {
   return 0;
 }
 
-/** For now and for the next boots. */
+/** Sets both the current and the persistent host name. */
 function rename(process: Process, name: string): number {
   const os = process.ctx.world.os[process.host];
   if (!os || !isHostName(name)) {

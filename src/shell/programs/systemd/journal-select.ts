@@ -1,4 +1,4 @@
-/** Which entries of the journal a call of `journalctl` wants. */
+/** Filters journal entries for `journalctl`. */
 
 import type { World } from '../../../simulator/cluster.ts';
 import type { JournalLine } from '../../../simulator/journal.ts';
@@ -9,7 +9,7 @@ import type { Regex } from '../../regex/types.ts';
 export interface JournalFilter {
   readonly units: readonly string[];
   readonly identifiers: readonly string[];
-  /** Least and most urgent syslog priority wanted. */
+  /** The inclusive range of syslog priorities, most urgent first. */
   readonly priorities: readonly [number, number] | undefined;
   readonly isKernelOnly: boolean;
   readonly boot: number | undefined;
@@ -27,7 +27,10 @@ function levelOf(text: string): number | undefined {
   return at < 0 ? undefined : at;
 }
 
-/** `warning` = that and worse; `err..alert` = a range. Undefined when a name is unknown. */
+/**
+ * Parses `warning` (that level and more urgent ones) or a range such as `err..alert`. Returns undefined for an
+ * unknown level.
+ */
 export function parsePriorities(text: string): readonly [number, number] | undefined {
   const ends = text.split('..');
   const levels = ends.map(levelOf);
@@ -37,7 +40,7 @@ export function parsePriorities(text: string): readonly [number, number] | undef
   return second === undefined ? undefined : [Math.min(first, second), Math.max(first, second)];
 }
 
-/** `*` and `?` stand for anything, as with file names. */
+/** Matches a unit name, with `*` and `?` as glob wildcards. */
 function unitMatches(pattern: string, unit: string): boolean {
   const name = unitName(pattern === 'sshd' ? 'ssh' : pattern);
   if (!/[*?]/.test(name)) return name === unit;
@@ -52,7 +55,7 @@ function fieldOf(entry: JournalLine, field: string): string | undefined {
   return field === 'MESSAGE' ? entry.text : undefined;
 }
 
-/** Does an entry pass? */
+/** Whether an entry passes the filter. */
 export function isWanted(filter: JournalFilter, entry: JournalLine): boolean {
   const { units, identifiers, priorities, pattern } = filter;
   const unit = entry.unit;
@@ -68,7 +71,7 @@ export function isWanted(filter: JournalFilter, entry: JournalLine): boolean {
   return filter.matches.every(([field, value]) => fieldOf(entry, field) === value);
 }
 
-/** The number of a boot from what follows `-b`: `0` the present one, `-1` the one before, `1` the first. */
+/** Resolves the argument of `-b` to a boot number: `0` is the current boot, `-1` the previous one and `1` the first. */
 export function resolveBoot(world: World, host: string, text: string): number | undefined {
   const count = world.os[host]?.bootCount ?? 0;
   if (/^[0-9a-f]{32}$/.test(text)) {
@@ -81,7 +84,7 @@ export function resolveBoot(world: World, host: string, text: string): number | 
   return boot >= 1 && boot <= count ? boot : undefined;
 }
 
-/** 32 hexadecimal digits for the boot of that number. */
+/** A deterministic boot id of 32 hexadecimal digits. */
 export function bootId(host: string, boot: number): string {
   let hash = 0x811c9dc5;
   let digits = '';

@@ -62,7 +62,7 @@ function jsonLine(world: World, host: string, entry: JournalLine): string {
   return `${JSON.stringify(fields)}\n`;
 }
 
-/** The line (or lines: further ones are indented below the first) of an entry. */
+/** Formats an entry. Continuation lines are indented to align with the first. */
 export function formatEntry(world: World, host: string, entry: JournalLine, format: JournalFormat): string {
   if (format === 'cat') return `${entry.text}\n`;
   if (format === 'json') return jsonLine(world, host, entry);

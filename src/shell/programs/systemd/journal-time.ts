@@ -1,4 +1,4 @@
-/** Moments as `journalctl --since` and `--until` take them. */
+/** Parses the time arguments of `journalctl --since` and `--until`. */
 import type { World } from '../../../simulator/cluster.ts';
 import { breakDown, epochMsOf, timezoneOf, wallTime } from '../../../simulator/os/wall-clock.ts';
 
@@ -37,7 +37,7 @@ function parseSpan(text: string): number | undefined {
   return total;
 }
 
-/** Virtual millisecond of a wall-clock time on a host. */
+/** Converts a host's wall-clock time to simulation time in milliseconds. */
 function fromWall(world: World, host: string, fields: readonly number[]): number {
   const [year = 1970, month = 1, day = 1, hour = 0, minute = 0, second = 0] = fields;
   const asUtc = Date.UTC(year, month - 1, day, hour, minute, second);
@@ -50,7 +50,7 @@ function startOfDay(world: World, host: string, nowMs: number, days: number): nu
   return fromWall(world, host, [time.year, time.month, time.day]);
 }
 
-/** Virtual millisecond meant by a text; undefined = it cannot be understood. */
+/** Parses a timestamp into simulation time in milliseconds. Returns undefined if it is invalid. */
 export function parseMoment(world: World, host: string, nowMs: number, text: string): number | undefined {
   const trimmed = text.trim();
   if (trimmed === 'now') return nowMs;

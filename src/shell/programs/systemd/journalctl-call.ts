@@ -1,4 +1,4 @@
-/** What a `journalctl` command line asks for. */
+/** Parses the `journalctl` command line. */
 import { NotSimulated } from '../../not-simulated.ts';
 import { compileRegex } from '../../regex/on-demand.ts';
 import type { Regex } from '../../regex/types.ts';
@@ -38,16 +38,16 @@ const OPTIONS = [
 
 const PENDING_FORMATS = ['verbose', 'export', 'json-pretty', 'json-sse', 'json-seq', 'with-unit'];
 
-/** The last lines `-f` and a bare `-n` show. */
+/** Default number of lines for `-f` and a bare `-n`. */
 const TAIL_LINES = 10;
 const PAGER_END_LINES = 1000;
 
 export interface JournalCall {
   readonly filter: JournalFilter;
   readonly format: JournalFormat;
-  /** How many of the last entries; undefined = all. */
+  /** Number of most recent entries to show, or undefined for all. */
   readonly lines: number | undefined;
-  /** `-n +5`: the first ones instead. */
+  /** With `-n +5`, `lines` counts from the oldest entry. */
   readonly isFromStart: boolean;
   readonly isReversed: boolean;
   readonly follows: boolean;
@@ -58,7 +58,10 @@ export interface JournalCall {
 
 class Refusal extends Error {}
 
-/** `-b -1` and `-n 20` take the next word although their argument is optional, if it looks like one. */
+/**
+ * Attaches the values in `-b -1` and `-n 20`. Although their argument is optional, these options consume a following
+ * word that looks like one.
+ */
 function joinOptional(args: readonly string[]): readonly string[] {
   const joined: string[] = [];
   for (let at = 0; at < args.length; at++) {
@@ -144,7 +147,7 @@ function formatOf(text: string | undefined): JournalFormat {
   return format;
 }
 
-/** Reads the command line; a text = the refusal. */
+/** Parses the command line. Returns an error message if it is invalid. */
 export function readJournalCall(process: Process): JournalCall | string {
   const parsed = parseOptions(OPTIONS, joinOptional(process.args), { missing: MISSING.journalctl });
   if (!parsed.ok) return `journalctl: ${parsed.message}`;

@@ -1,4 +1,4 @@
-/** `journalctl`: the log of a host, rendered from what happened to it. */
+/** `journalctl`: a host's journal, rendered from the simulation's events. */
 
 import { type JournalLine, journalOf } from '../../../simulator/journal.ts';
 import { stampText, wallTime } from '../../../simulator/os/wall-clock.ts';
@@ -12,7 +12,7 @@ import { allUnits } from './unit-view.ts';
 
 declare module '../../memory.ts' {
   interface MemoryMap {
-    /** `-f`: how many of the World's events it has looked at, and what its words meant when it began. */
+    /** State of `-f`: the number of World events processed, and the boot and time filters as resolved at the start. */
     journalctl: {
       seen: number;
       readonly boot: number | null;
@@ -49,7 +49,7 @@ function wantedEntries(process: Process, call: JournalCall, fromEvent: number): 
   return journalOf(ctx.world, host, fromEvent).filter((entry) => isWanted(call.filter, entry));
 }
 
-/** Prints entries; where another boot begins, a line says so. */
+/** Prints entries, with a separator line between boots. */
 function print(process: Process, call: JournalCall, entries: readonly JournalLine[]): void {
   let boot = entries[0]?.boot;
   for (const entry of entries) {
@@ -96,7 +96,7 @@ function newMemory(process: Process, { filter }: JournalCall): MemoryOf<'journal
   };
 }
 
-/** Shows what is there, then each new entry the moment it is written. */
+/** Prints the existing entries, then each new one as it is written. */
 function* follow(process: Process, given: JournalCall): Run {
   const { world } = process.ctx;
   if (!process.recall('journalctl')) show(process, given);

@@ -27,7 +27,7 @@ const OF_NODES = `
 
 const OF_CEPH = 'ceph-{mds,mgr,mon,osd}.target ceph-{mds,mgr,mon,volume}@* ceph-crash mnt-pve-*';
 
-/** @throws NotSimulated when one of the names is such a unit */
+/** @throws NotSimulated if a name refers to a real unit that is not simulated */
 export function rejectMissingUnits({ ctx: { world }, host }: Process, names: readonly string[]): void {
   const isNode = world.hardware.hosts[host]?.role === 'pve';
   const hasCeph = Object.keys(world.os[host]?.packages ?? {}).some((name) => name.startsWith('ceph'));

@@ -1,4 +1,4 @@
-/** `poweroff`, `reboot`, `halt`, `shutdown`: an orderly end of a host. */
+/** `poweroff`, `reboot`, `halt` and `shutdown`: shut a host down cleanly. */
 import { reboot as rebootHost, shutDown } from '../../../simulator/os/boot.ts';
 import { breakDown, clockText, epochMsOf, stampText, timezoneOf } from '../../../simulator/os/wall-clock.ts';
 import { immediate } from '../../immediate.ts';
@@ -8,11 +8,11 @@ import { MISSING } from '../system/missing-options.ts';
 
 export type PowerAction = 'poweroff' | 'reboot' | 'halt';
 
-/** The manager needs this long until it has told everybody. */
+/** Time that systemd takes to process and announce the request. */
 const REQUEST_MS = 40;
 const MINUTE_MS = 60_000;
 
-/** Asks the host to end; a host that is ending already refuses. */
+/** Requests a shutdown or reboot. Fails if the host is already shutting down. */
 export function* powerCommand(process: Process, action: PowerAction): Run {
   yield { for: 'time', ms: REQUEST_MS };
   const act = action === 'reboot' ? rebootHost : shutDown;
@@ -96,7 +96,7 @@ Options:
   -c             Cancel a pending shutdown
 `;
 
-/** Milliseconds until a time as `shutdown` takes it: `now`, `+5`, `23:15`; undefined = not a time. */
+/** Milliseconds until a `shutdown` time such as `now`, `+5` or `23:15`. Undefined if the time is invalid. */
 function delayOf(process: Process, text: string): number | undefined {
   if (text === 'now' || text === '+0') return 0;
   if (/^\+?\d+$/.test(text)) return Number(text.replace('+', '')) * MINUTE_MS;
@@ -134,7 +134,7 @@ function* runShutdown(process: Process): Run {
   return yield* waitAndEnd(process, action, delayMs);
 }
 
-/** The terminal stays with the pending shutdown; Ctrl-C takes it back. */
+/** Blocks the terminal until the scheduled shutdown. Ctrl-C cancels it. */
 function* waitAndEnd(process: Process, action: PowerAction, delayMs: number): Run {
   const { ctx, host } = process;
   const at = breakDown(epochMsOf(ctx.world, ctx.nowMs + delayMs), timezoneOf(ctx.world, host));

@@ -1,4 +1,4 @@
-/** `service`: the old name for a few jobs of `systemctl`. */
+/** `service`: the legacy wrapper around a few `systemctl` commands. */
 import type { Program, Run } from '../../types.ts';
 import { wholeWords } from '../system/whole-words.ts';
 import { allUnits } from './unit-view.ts';

@@ -1,4 +1,4 @@
-/** Lengths of time as systemd words them. */
+/** Formats time spans as systemd does. */
 
 const SECOND = 1000;
 const MINUTE = 60 * SECOND;

@@ -1,4 +1,4 @@
-/** `systemctl start`, `stop`, `enable`, `mask` and their kin. */
+/** `systemctl start`, `stop`, `enable`, `mask` and related verbs. */
 
 import { startNetworking } from '../../../simulator/os/network/networking.ts';
 import { readSshdConfig, startSshd } from '../../../simulator/os/network/sshd.ts';
@@ -32,10 +32,10 @@ export type JobVerb =
 
 const STOP_MS = 120;
 const RELOAD_MS = 60;
-/** How often it looks whether a service has ended, and for how long (`TimeoutStopSec` of the HA daemons). */
+/** Polling interval and timeout while waiting for a service to stop (`TimeoutStopSec` of the HA daemons). */
 const LOOK_MS = 1000;
 const PATIENCE_MS = 95_000;
-/** Unknown unit, as `systemctl` numbers its failures. */
+/** Exit code for an unknown unit. */
 const NOT_FOUND = 5;
 
 /** Services that read their files again on a reload. */
@@ -44,7 +44,7 @@ const RELOADS: Readonly<Record<string, (ctx: ShellContext, host: string) => unkn
   networking: startNetworking,
 };
 
-/** What a verb comes down to for a unit in its present state. */
+/** Resolves a verb to a basic action, given the unit's current state. */
 function resolveVerb(verb: JobVerb, view: UnitView): 'start' | 'stop' | 'restart' | 'reload' | 'nothing' {
   const canReload = unitFacts(view.unit).canReload === true;
   const isActive = view.state.active === 'active';
@@ -88,7 +88,7 @@ function* reload(process: Process, view: UnitView): Run {
   return 0;
 }
 
-/** A service ends in its own time, as long as systemd has patience with it. */
+/** Waits until the service is ready to stop or systemd's timeout expires. */
 function* awaitEnd({ ctx, host }: Process, { unit, state }: UnitView): Generator<Wait, void, Resume> {
   if (state.active !== 'active') return;
   const untilMs = ctx.nowMs + PATIENCE_MS;
@@ -96,7 +96,7 @@ function* awaitEnd({ ctx, host }: Process, { unit, state }: UnitView): Generator
     yield { for: 'time', ms: LOOK_MS };
 }
 
-/** One job on one unit; waits as long as the unit takes. */
+/** Runs one job on one unit and waits for it to finish. */
 function* runJob(process: Process, verb: JobVerb, name: string): Run {
   const { ctx, host } = process;
   const view = findUnit(ctx.world, host, name);
@@ -138,7 +138,7 @@ function* runJob(process: Process, verb: JobVerb, name: string): Run {
   return 1;
 }
 
-/** Runs a job on each unit; the last failure's exit code counts. */
+/** Runs a job on each unit. Returns the exit code of the last failure, or 0. */
 export function* runJobs(process: Process, verb: JobVerb, names: readonly string[]): Run {
   let exitCode = 0;
   for (const name of names) {
@@ -195,7 +195,7 @@ export function* changeFiles(
   return yield* runJobs(process, verb === 'enable' || verb === 'reenable' ? 'start' : 'stop', names);
 }
 
-/** `systemctl kill`: SIGTERM ends a service in order, SIGKILL is a failure. */
+/** `systemctl kill`: SIGTERM stops a service cleanly, while SIGKILL makes it fail. */
 export function sendSignal(process: Process, names: readonly string[], signal: string): number {
   const isKill = /^(SIG)?KILL$|^9$/.test(signal);
   for (const name of names) {

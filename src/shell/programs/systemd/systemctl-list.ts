@@ -17,7 +17,7 @@ function matchesName(view: UnitView, patterns: readonly string[]): boolean {
   return patterns.length === 0 || patterns.some((pattern) => globMatches(pattern, view));
 }
 
-/** `*` and `?` as in file names; a plain name may leave the suffix out. */
+/** Matches a glob pattern against a unit's name, with or without its suffix. */
 export function globMatches(pattern: string, view: UnitView): boolean {
   return matchesGlob(pattern, view.id) || matchesGlob(pattern, view.unit);
 }

@@ -34,7 +34,7 @@ function propertiesOf(process: Process, view: UnitView): Readonly<Record<string,
   };
 }
 
-/** What accounting knows of a unit that runs; `[not set]` of one that does not. */
+/** The resource accounting properties, which are `[not set]` unless the unit is running. */
 function usageOf(process: Process, view: UnitView): Readonly<Record<string, string>> {
   if (view.state.active !== 'active' || view.state.pid === undefined) {
     return { MemoryCurrent: '[not set]', CPUUsageNSec: '[not set]', TasksCurrent: '[not set]' };

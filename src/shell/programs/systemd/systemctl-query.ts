@@ -9,7 +9,7 @@ import { globMatches } from './systemctl-list.ts';
 import { statusBlock } from './systemctl-status.ts';
 import { allUnits, findUnit, type UnitView, withSuffix } from './unit-view.ts';
 
-/** No such unit. */
+/** Exit code for an unknown unit. */
 const NOT_FOUND = 4;
 const NOT_ACTIVE = 3;
 
@@ -32,7 +32,7 @@ function lastLines(process: Process, view: UnitView, count: number): string {
   return lines.length > 0 ? `\n${lines.join('')}` : '';
 }
 
-/** State of the machine as `systemctl status` without a unit begins. */
+/** The system summary that `systemctl status` prints without a unit. */
 function systemBlock(process: Process): string {
   const { ctx, host } = process;
   const os = ctx.world.os[host];
@@ -45,7 +45,7 @@ function systemBlock(process: Process): string {
   );
 }
 
-/** `systemctl status [UNIT…]`: 0 all active, 3 one is not, 4 one does not exist. */
+/** `systemctl status [UNIT…]`. Returns 0 if all units are active, 3 if one is not and 4 if one does not exist. */
 export function statusOf(process: Process, names: readonly string[], lines: number): number {
   if (names.length === 0) {
     process.out(systemBlock(process));
@@ -68,7 +68,7 @@ export function statusOf(process: Process, names: readonly string[], lines: numb
   return exitCode;
 }
 
-/** 0 when at least one is active. */
+/** `systemctl is-active`. Returns 0 if at least one unit is active. */
 export function isActive(process: Process, names: readonly string[], isQuiet: boolean): number {
   const views = names.map((name) => findUnit(process.ctx.world, process.host, name));
   for (const view of views) {
@@ -78,7 +78,7 @@ export function isActive(process: Process, names: readonly string[], isQuiet: bo
   return views.every((view) => view === undefined) ? NOT_FOUND : NOT_ACTIVE;
 }
 
-/** 0 when at least one has failed; without a name: the whole system. */
+/** `systemctl is-failed`. Returns 0 if at least one unit has failed. Without names, checks the whole system. */
 export function isFailed(process: Process, names: readonly string[], isQuiet: boolean): number {
   if (names.length === 0) {
     const state = systemState(process);
@@ -94,7 +94,7 @@ export function isFailed(process: Process, names: readonly string[], isQuiet: bo
   return states.includes('failed') ? 0 : 1;
 }
 
-/** 0 when all are enabled, 4 when one does not exist. */
+/** `systemctl is-enabled`. Returns 0 if all units are enabled and 4 if one does not exist. */
 export function isEnabled(process: Process, names: readonly string[], isQuiet: boolean): number {
   let exitCode = 0;
   for (const name of names) {
@@ -122,7 +122,7 @@ export function isSystemRunning(process: Process): number {
   return state === 'running' ? 0 : 1;
 }
 
-/** Failed units count as inactive from now on. */
+/** `systemctl reset-failed`: marks failed units as inactive. */
 export function resetFailed(process: Process, names: readonly string[]): number {
   for (const name of names) {
     if (expand(process, name).length > 0) continue;

@@ -1,4 +1,4 @@
-/** `systemctl status`: one unit in full. */
+/** Formats the `systemctl status` block of one unit. */
 
 import { exitCodeName, signalName } from '../../../simulator/os/exit-status.ts';
 import { isVersionAtLeast } from '../../../simulator/os/version-order.ts';
@@ -11,16 +11,16 @@ import { presetOf, unitPath } from './unit-files.ts';
 import { bytesText, unitUsage } from './unit-usage.ts';
 import { lastStart, lastUnitEvent, type UnitView } from './unit-view.ts';
 
-/** Width of the labels, their colon left out. */
+/** Width of the labels, excluding the colon. */
 const LABEL = 11;
-/** Tasks a unit may have: 15 % of what the kernel allows a machine of 16 GiB. */
+/** A unit's task limit: 15 % of the kernel's maximum on a machine with 16 GiB. */
 const TASKS_LIMIT = 18_900;
 
 function label(name: string, value: string): string {
   return `${name.padStart(LABEL)}${name === '' ? ' ' : ':'} ${value}\n`;
 }
 
-/** The dot before the name: what a glance should tell. */
+/** The status symbol before the unit's name. */
 export function statusDot(view: UnitView): string {
   if (view.state.active === 'active') return '●';
   if (view.state.active === 'failed') return '×';
@@ -37,7 +37,7 @@ function hasSystemd({ ctx, host }: Process, version: string): boolean {
   return isVersionAtLeast(ctx.world.os[host]?.packages.systemd ?? '', version);
 }
 
-/** Debian 12 still has its units below `/lib`; Debian 11 says whose preset it is. */
+/** The `Loaded:` line. Up to Debian 12, unit files are under `/lib`; Debian 11 prints "vendor preset". */
 function loadedLine(process: Process, view: UnitView): string {
   if (view.file === 'masked') return label('Loaded', `masked (Reason: Unit ${view.id} is masked.)`);
   const path = hasSystemd(process, '256') ? unitPath(view.unit) : unitPath(view.unit).replace('/usr', '');

@@ -25,5 +25,5 @@ export const powerVerbs: Readonly<Record<string, PowerAction>> = {
   halt: 'halt',
 };
 
-/** These want at least one unit. */
+/** Verbs that require at least one unit. */
 export const operandsNeeded: readonly string[] = [...changeVerbs, 'is-active', 'is-enabled', 'cat', 'kill'];

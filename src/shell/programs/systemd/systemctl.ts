@@ -1,4 +1,4 @@
-/** `systemctl`: units and the state of the machine. */
+/** `systemctl`: option parsing and dispatch of its verbs. */
 
 import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process, Program, Run } from '../../types.ts';

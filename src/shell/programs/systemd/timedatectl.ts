@@ -132,7 +132,7 @@ export const timedatectl: Program = {
   },
 };
 
-/** Starts or stops the unit that keeps the clock right. */
+/** Starts or stops the time synchronisation service. */
 function* setSynchronisation(process: Process, word: string | undefined) {
   const isOn = /^(1|yes|true|on)$/i.test(word ?? '');
   if (!isOn && !/^(0|no|false|off)$/i.test(word ?? '')) {

@@ -1,23 +1,23 @@
-/** What unit files say beyond the simulator's needs, and the appetite of each service: the base of `unit-usage.ts`. */
+/** Descriptive unit file details and the baseline resource use of each service, on which `unit-usage.ts` builds. */
 
 export interface UnitFacts {
   readonly documentation: readonly string[];
   /** Command line of the main process. */
   readonly command: string;
-  /** Name of the process where it is not that of the program (Perl daemons rename themselves). */
+  /** The process name, if it differs from the program's (Perl daemons rename themselves). */
   readonly process?: string;
   /** Threads of the main process. */
   readonly tasks: number;
-  /** What it holds right after its start. */
+  /** Memory use right after the start. */
   readonly memoryMiB: number;
-  /** Processor time of the start, in milliseconds. */
+  /** CPU time used by the start, in milliseconds. */
   readonly startCpuMs: number;
   /** Processor time used per hour of running, in milliseconds. */
   readonly cpuMsPerHour: number;
   readonly canReload?: boolean;
 }
 
-/** A Perl daemon loads half of Proxmox VE before it listens. */
+/** Perl daemons start slowly because they first load much of Proxmox VE. */
 const PERL_START_MS = 780;
 const START_MS = 40;
 
@@ -189,7 +189,7 @@ function osdFacts(id: string): UnitFacts {
   };
 }
 
-/** Facts of a unit by its name without `.service`; modest ones for a unit nobody described. */
+/** Looks up a unit by its name without `.service`. Unlisted units get small default values. */
 export function unitFacts(unit: string): UnitFacts {
   const [, osd] = /^ceph-osd@(.+)$/.exec(unit) ?? [];
   if (osd !== undefined) return osdFacts(osd);

@@ -11,12 +11,12 @@ const WANTS = `${ADMIN}/multi-user.target.wants`;
 
 export type FileState = 'enabled' | 'disabled' | 'masked';
 
-/** `/usr/lib/systemd/system/corosync.service`; what is made from a template has that one's file. */
+/** A unit's file, such as `/usr/lib/systemd/system/corosync.service`. Instances use their template's file. */
 export function unitPath(unit: string): string {
   return `/usr/lib/systemd/system/${unit.replace(/@.*/, '@')}.service`;
 }
 
-/** The line about the link that makes a unit start at boot. */
+/** The "Created symlink" message printed when a unit is enabled. */
 export function createdWants(unit: string): string {
   return `Created symlink '${WANTS}/${unit}.service' → '${unitPath(unit)}'.`;
 }
@@ -30,14 +30,12 @@ export function fileState(world: World, host: string, unit: string): FileState {
   return world.os[host]?.units[unit]?.enabled ? 'enabled' : 'disabled';
 }
 
-/** What the package would choose: its services are enabled unless it leaves them to the administrator. */
+/** The vendor preset: enabled, unless the package installs the unit disabled. */
 export function presetOf(unit: string): 'enabled' | 'disabled' {
   return unitDefinition(unit)?.isLeftDisabled ? 'disabled' : 'enabled';
 }
 
-/**
- * Masks a unit. That it was enabled is kept as the link it is on a real host, so that unmasking brings it back.
- */
+/** Masks a unit. As on a real host, a symlink records that it was enabled, so unmasking restores that state. */
 export function maskUnit(ctx: ShellContext, host: string, unit: string): void {
   const place = { ctx, host, cwd: '/' };
   if (ctx.world.os[host]?.units[unit]?.enabled) {

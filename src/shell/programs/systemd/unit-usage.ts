@@ -1,7 +1,7 @@
 /**
- * Memory, tasks and processor time of a service: a model, not a measurement. A start costs what is written in
- * `unit-facts.ts`, running costs a rate per hour of virtual time, and every piece of work that the World's history knows
- * costs its share; so two looks differ by what happened between them. Processor time never goes down while a unit runs.
+ * Models a service's memory, tasks and CPU time; the figures are not measurements. Usage is the start-up cost from
+ * `unit-facts.ts`, plus a rate per simulated hour, plus a cost for each relevant event in the World's history. Two
+ * readings therefore differ by what happened between them. CPU time never decreases while a unit runs.
  */
 import type { World } from '../../../simulator/cluster.ts';
 import type { UnitState } from '../../../simulator/os/types.ts';
@@ -18,15 +18,15 @@ export interface UnitUsage {
 
 const MIB = 2 ** 20;
 const HOUR_MS = 3_600_000;
-/** A start needs more for a moment: the highest mark is this share above what the process begins with. */
+/** Peak memory during the start exceeds the initial memory by this fraction. */
 const START_SHARE = 1 / 64;
 
 interface Work {
-  /** Events that mean work for this unit; those without a host of their own, and of the whole cluster, as said. */
+  /** Event types that cause work for this unit. Only events on its host count, unless `isClusterWide` is set. */
   readonly events: RegExp;
   readonly isClusterWide?: boolean;
   readonly cpuMs: number;
-  /** What each leaves behind in memory. */
+  /** Memory retained per event. */
   readonly bytes: number;
 }
 
@@ -39,10 +39,13 @@ const WORK: Readonly<Record<string, Work>> = {
   pvedaemon: { events: /^pmxcfs\.cluster-log$/, cpuMs: 350, bytes: 65_536 },
 };
 
-/** Counts up to an event, by host, unit and start time. The web interface asks again and again while the history grows. */
+/**
+ * Caches the count up to an event, by host, unit and start time, because the web interface polls while the history
+ * grows.
+ */
 const counted = new WeakMap<object, Map<string, number>>();
 
-/** How often this unit had work since it started. */
+/** Counts the events that have caused work for this unit since it started. */
 function piecesOfWork(world: World, host: string, state: UnitState, work: Work): number {
   const key = `${host} ${state.name} ${state.sinceMs}`;
   let count = 0;
@@ -61,13 +64,13 @@ function piecesOfWork(world: World, host: string, state: UnitState, work: Work):
   return count;
 }
 
-/** pmxcfs keeps its data base in memory, in trees and in the cache of SQLite: three times. */
+/** pmxcfs holds its database three times: in memory, in trees and in SQLite's cache. */
 function heldBytes(world: World, host: string, unit: string): number {
   const database = unit === 'pve-cluster' ? world.pmxcfs.hosts[host]?.database : undefined;
   return database === undefined ? 0 : 3 * totalBytes(database);
 }
 
-/** What an active unit uses now. */
+/** The current resource use of an active unit. */
 export function unitUsage(world: World, host: string, state: UnitState): UnitUsage {
   const facts = unitFacts(state.name);
   const work = WORK[state.name];
@@ -84,7 +87,7 @@ export function unitUsage(world: World, host: string, state: UnitState): UnitUsa
   };
 }
 
-/** `142.8M`, `43M`, `1.1G`: format_bytes of systemd, one digit behind the point unless it is 0. */
+/** `142.8M`, `43M`, `1.1G`: systemd's format_bytes, with one decimal place unless it is 0. */
 export function bytesText(bytes: number): string {
   const [size, unit] = bytes >= 2 ** 30 ? [2 ** 30, 'G'] : bytes >= MIB ? [MIB, 'M'] : [1024, 'K'];
   if (bytes < 1024) return `${bytes}B`;

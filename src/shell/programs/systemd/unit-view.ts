@@ -15,7 +15,7 @@ export interface UnitView {
   readonly sub: string;
 }
 
-/** What a name typed without a suffix means: `corosync` → `corosync.service`. */
+/** Adds the default suffix to a unit name: `corosync` → `corosync.service`. */
 export function withSuffix(name: string): string {
   return /\.(service|socket|target|timer|mount|device|slice|scope|path|swap)$/.test(name)
     ? name
@@ -28,7 +28,7 @@ function subState(state: UnitState): string {
   return state.active === 'inactive' ? 'dead' : 'start';
 }
 
-/** The unit a name means on this host; undefined when the host has none of that name. */
+/** Finds a unit on this host by name. Returns undefined if there is none. */
 export function findUnit(world: World, host: string, name: string): UnitView | undefined {
   const unit = unitName(name === 'sshd' || name === 'sshd.service' ? 'ssh' : name);
   const units = world.os[host]?.units ?? {};
@@ -37,7 +37,7 @@ export function findUnit(world: World, host: string, name: string): UnitView | u
   return { id: `${unit}.service`, unit, state, file: fileState(world, host, unit), sub: subState(state) };
 }
 
-/** All units of a host by name. */
+/** All units of a host, sorted by name. */
 export function allUnits(world: World, host: string): readonly UnitView[] {
   return Object.keys(world.os[host]?.units ?? {})
     .flatMap((unit) => findUnit(world, host, unit) ?? [])
@@ -50,7 +50,7 @@ function isUnitEvent(event: SimEvent): event is UnitEvent {
   return /^os\.unit-(started|stopped|failed|skipped)$/.test(event.type);
 }
 
-/** What last happened to a unit on this host since its boot. */
+/** A unit's most recent event since the host booted. */
 export function lastUnitEvent(world: World, host: string, unit: string): UnitEvent | undefined {
   for (let at = world.events.length - 1; at >= 0; at--) {
     const event = world.events[at];
@@ -61,7 +61,7 @@ export function lastUnitEvent(world: World, host: string, unit: string): UnitEve
   return undefined;
 }
 
-/** The latest start of a unit on this host at or before `atMs`. */
+/** A unit's most recent start event on this host. */
 export function lastStart(world: World, host: string, unit: string): SimEvent | undefined {
   return world.events.findLast(
     (event) =>

@@ -9,7 +9,7 @@ interface Account {
   readonly id: string;
 }
 
-/** Groups are named and numbered like the users they are made with. */
+/** The accounts in /etc/passwd. Each group has the same name and id as its user. */
 function accounts({ ctx, host }: AccountPlace): readonly Account[] {
   const text = ctx.world.os[host]?.files['/etc/passwd']?.content ?? '';
   return text.split('\n').flatMap((line) => {
@@ -18,7 +18,7 @@ function accounts({ ctx, host }: AccountPlace): readonly Account[] {
   });
 }
 
-/** The number of a user or group. */
+/** The numeric id of a user or group, or `name` itself if it is unknown. */
 export function accountId(place: AccountPlace, name: string): string {
   return accounts(place).find((account) => account.name === name)?.id ?? name;
 }
@@ -28,7 +28,7 @@ export function accountName(place: AccountPlace, id: string): string | undefined
   return accounts(place).find((account) => account.id === id)?.name;
 }
 
-/** Who is meant by a name or a number; a number may stand for nobody yet, a name may not. */
+/** Resolves an owner given by name or id. An unassigned id is accepted, but an unknown name returns undefined. */
 export function ownerName(
   place: AccountPlace,
   { kind, owner }: Pick<OwnerProperty, 'kind' | 'owner'>,

@@ -1,4 +1,4 @@
-/** What is typed for `zfs allow` and `unallow` (`parse_allow_args()`). */
+/** Parses the arguments of `zfs allow` and `unallow` (`parse_allow_args()`). */
 import type { Call, Given } from '../openzfs/call.ts';
 import { permissionHelp } from './permissions.ts';
 
@@ -6,9 +6,9 @@ const USAGE_EXIT = 2;
 
 export interface AllowRequest {
   readonly dataset: string;
-  /** Absent: what there is is to be shown. */
+  /** Absent when the existing permissions are only to be shown. `people` means users or groups. */
   readonly kind?: 'set' | 'create' | 'everyone' | 'people';
-  /** Name of a set, or users and groups between commas. */
+  /** The name of a permission set, or a comma-separated list of users and groups. */
   readonly who: string;
   readonly permissions: string | undefined;
 }
@@ -26,7 +26,7 @@ function helpItself(call: Call, given: Given, isRemoving: boolean): never {
   return call.end(0);
 }
 
-/** Permissions, which unallow may leave out, and the data set. */
+/** Parses the last operands: the permissions, which are optional for `unallow`, and the dataset. */
 function lastWords(
   call: Call,
   isRemoving: boolean,
@@ -39,7 +39,7 @@ function lastWords(
   return { permissions: words.at(-2), dataset };
 }
 
-/** What is asked for; a line that makes no sense ends the command. */
+/** Parses the request. Ends the command if the arguments are invalid. */
 export function allowRequest(call: Call, given: Given, isRemoving: boolean): AllowRequest {
   const { operands } = given;
   const refuse = (problem: string) => explain(call, isRemoving, problem);

@@ -1,10 +1,10 @@
-/** What `zfs allow` prints of the permissions on data sets (`print_fs_perms()`). */
+/** Formats the delegated permissions that `zfs allow` prints (`print_fs_perms()`). */
 import type { Granted } from '../../../simulator/zfs/dataset/delegation.ts';
 import type { Who } from '../../../simulator/zfs/dataset/delegation-keys.ts';
 
 const WIDTH = 70;
 
-/** Rows of one heading: each who once, with the permissions. */
+/** One section, with a row of permissions for each grantee. */
 function section(title: string, granted: readonly Granted[], nameOf: (who: Who) => string): string {
   if (granted.length === 0) return '';
   const rows = [...Map.groupBy(granted, ({ who }) => nameOf(who))].map(([name, own]) => {
@@ -14,7 +14,10 @@ function section(title: string, granted: readonly Granted[], nameOf: (who: Who) 
   return `${title}:\n${rows.join('')}`;
 }
 
-/** Everything on one data set. `accountName`: of the number of a user or group; undefined where there is none. */
+/**
+ * Formats all permissions on one dataset.
+ * @param accountName resolves a user or group id, or returns undefined if it is unknown
+ */
 export function permissionsText(
   dataset: string,
   granted: readonly Granted[],

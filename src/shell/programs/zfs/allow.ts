@@ -20,10 +20,10 @@ import { permissionsText } from './allow-text.ts';
 import { findNamed, LIVE } from './open-dataset.ts';
 import { permissionHelp } from './permissions.ts';
 
-/** What a program's `return (-1)` becomes. */
+/** The exit status that results from `return (-1)` in C. */
 const FAILED = 255;
 
-/** On this data set and on those above it that have any. */
+/** Prints the permissions on this dataset and its ancestors. */
 function show(call: Call, { name, pool }: Named): number {
   for (const place of lineage(name)) {
     const dataset = pool.content.datasets[place];
@@ -33,14 +33,14 @@ function show(call: Call, { name, pool }: Named): number {
   return 0;
 }
 
-/** The program takes it for a call for help: it says so on standard output, and all is well. */
+/** Upstream treats an invalid name like a request for help: it prints to standard output and exits with 0. */
 function refuseName(call: Call, isRemoving: boolean, kind: string, name: string): never {
   const help = permissionHelp(call.subcommand.synopsis, isRemoving);
   call.out(`${help}\nzfs: error: invalid ${kind} ${name}\n`);
   return call.end(0);
 }
 
-/** A user, or else a group. A number may stand for nobody yet when it is said which of both is meant. */
+/** Resolves a user or group. An unassigned numeric id is accepted only with `-u` or `-g`. */
 function person(call: Call, given: Given, isRemoving: boolean, word: string): Who {
   const kind = given.has('g') ? 'group' : 'user';
   const isNumber = /^\d+$/.test(word);
@@ -65,7 +65,7 @@ function delegationRefusalText(refusal: DelegationRefusal): string {
     : refusalText(refusal);
 }
 
-/** The data set itself; with `-r` those one level below it too, and no others. */
+/** The dataset and, with `-r`, its direct children only. */
 function places({ name, pool }: Named, isRecursive: boolean): readonly string[] {
   if (!isRecursive) return [name];
   const below = Object.keys(pool.content.datasets)

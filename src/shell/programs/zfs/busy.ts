@@ -1,4 +1,4 @@
-/** Is somebody in a mounted data set? */
+/** Detects datasets that are busy because of a working directory or a running guest. */
 
 import { guestConfig } from '../../../simulator/guests/config.ts';
 import { attachedDisks } from '../../../simulator/guests/disks.ts';
@@ -10,7 +10,10 @@ import type { Call } from '../openzfs/call.ts';
 
 type Seat = Pick<Place, 'host' | 'container' | 'cwd'>;
 
-/** Where a part of a running command is: a program, or a shell of its own; who logs in elsewhere leaves one behind. */
+/**
+ * The working directory that a stack frame holds: a program's, a subshell's, or that of the shell suspended by a
+ * login.
+ */
 function seatOf(frame: Frame): readonly Seat[] {
   switch (frame.kind) {
     case 'program':
@@ -25,7 +28,10 @@ function seatOf(frame: Frame): readonly Seat[] {
   }
 }
 
-/** Shells and programs on this host, in the background too, whose working directory lies there. */
+/**
+ * Returns a predicate: does any shell or program on this host, including background jobs, have its working directory
+ * under a mount point?
+ */
 export function busyIn({ ctx, host }: Call): (mountpoint: string) => boolean {
   const { sessions, strands } = ctx.world.shell;
   const seats: readonly Seat[] = [

@@ -1,4 +1,4 @@
-/** Data sets in the JSON of `zfs list` and `zfs get`. */
+/** Datasets in the JSON output of `zfs list` and `zfs get`. */
 import { datasetNameOf, type Named } from '../../../simulator/zfs/views/named.ts';
 import type { Json } from '../openzfs/json.ts';
 import { jsonNumber } from '../openzfs/property-json.ts';
@@ -8,7 +8,7 @@ function createTxg(named: Named): number {
   return named.type === 'bookmark' ? named.bookmark.createTxg : named.dataset.createTxg;
 }
 
-/** What it is, with these properties. */
+/** The JSON object for a dataset, snapshot or bookmark with the given properties. */
 export function jsonDataset(
   named: Named,
   properties: readonly (readonly [string, Json])[],

@@ -1,4 +1,4 @@
-/** Going through the data sets that a command names, with what is below them (zfs_for_each()). */
+/** Iterates over the datasets that a command names and their descendants (zfs_for_each()). */
 import type { NamedType } from '../../../simulator/zfs/names.ts';
 import { importedPools } from '../../../simulator/zfs/pool-state.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
@@ -9,13 +9,13 @@ import { findNamed } from './open-dataset.ts';
 export interface Walk {
   readonly types: readonly NamedType[];
   readonly isRecursive: boolean;
-  /** How many levels below the named ones; without it all of them. */
+  /** Maximum depth below the named datasets. Unlimited if absent. */
   readonly depth?: number;
-  /** Snapshots below come only of pools whose `listsnapshots` is on. */
+  /** Includes descendant snapshots only for pools with `listsnapshots=on`. */
   readonly asksPoolForSnapshots?: boolean;
 }
 
-/** Names that sort as strcmp() does, a data set before its snapshots and these by age. */
+/** Sorts names like strcmp(), with each dataset before its snapshots and snapshots by creation order. */
 export function compareNamed(a: Named, b: Named): number {
   const [left = '', right = ''] = [a.name.split('@', 1)[0], b.name.split('@', 1)[0]];
   if (left !== right) return left < right ? -1 : 1;
@@ -74,14 +74,16 @@ function roots({ ctx, host }: Call): readonly Named[] {
   });
 }
 
-/** What may be named: below a file system there may be snapshots, also when it is not itself wanted. */
+/**
+ * The types accepted as operands. A recursive walk may start at a file system even if only its snapshots are wanted.
+ */
 function namedTypes({ types, isRecursive }: Walk): readonly NamedType[] {
   if (!isRecursive) return types;
   const wantsDependents = types.includes('snapshot') || types.includes('bookmark');
   return [...types, 'filesystem', ...(wantsDependents ? (['volume'] as const) : [])];
 }
 
-/** Everything a command is about, sorted and each once; says what of the named there is not. */
+/** Returns all matching objects, sorted and without duplicates. Prints an error for each name that is not found. */
 export function walkDatasets(
   call: Call,
   names: readonly string[],

@@ -21,7 +21,7 @@ import { logHistory } from '../openzfs/history.ts';
 import { busyIn, openDatasets } from './busy.ts';
 import { DATASETS, LIVE, lookUp, openNamed } from './open-dataset.ts';
 
-/** What a program's `return (-1)` becomes. */
+/** The exit status that results from `return (-1)` in C. */
 const FAILED = 255;
 
 function destroyOneBookmark(call: Call, given: Given, name: string): number {
@@ -35,7 +35,7 @@ function destroyOneBookmark(call: Call, given: Given, name: string): number {
   return 0;
 }
 
-/** `a`, `a%c`, `%`: the snapshots of a data set that one part of a list means. */
+/** Expands one item of a snapshot list (`a`, the range `a%c`, or `%`) to a dataset's snapshot names. */
 function snapshotsMeant({ dataset }: Named, part: string): readonly string[] {
   const names = dataset.snapshots.map(({ name }) => name);
   if (!part.includes('%')) return names.filter((name) => name === part);
@@ -45,7 +45,7 @@ function snapshotsMeant({ dataset }: Named, part: string): readonly string[] {
   return from < 0 || to < 0 ? [] : names.slice(from, to + 1);
 }
 
-/** Full names of what a list behind the `@` means; with `-r` in everything below as well. */
+/** Expands the list after `@` to full snapshot names. With `-r`, includes descendant datasets. */
 function listedSnapshots(call: Call, name: string, isRecursive: boolean): readonly string[] {
   const at = name.indexOf('@');
   const root = openNamed(call, name.slice(0, at), LIVE);

@@ -1,11 +1,11 @@
-/** The lines of `zfs diff`. */
+/** Formats the output of `zfs diff`. */
 import type { StoredObject } from '../../../simulator/zfs/blocks/types.ts';
 import { changedAt, type ObjectChange } from '../../../simulator/zfs/views/tree-diff.ts';
 
 export interface DiffStyle {
-  /** Stands in front of every path; empty for `/`. */
+  /** Prefix of every path. Empty for `/`. */
   readonly mountpoint: string;
-  /** Moment of virtual millisecond 0. */
+  /** Unix time in milliseconds at simulation time 0. */
   readonly startEpochMs: number;
   /** `-F` */
   readonly isClassified: boolean;
@@ -25,7 +25,7 @@ const KINDS: Readonly<Record<StoredObject['kind'], string>> = {
   volume: '?',
 };
 
-/** Bytes that are no visible ASCII character are shown as octal numbers of four digits (`stream_bytes()`). */
+/** Escapes bytes other than visible ASCII as four-digit octal numbers (`stream_bytes()`). */
 function mangled(path: string): string {
   return [...new TextEncoder().encode(path)]
     .map((byte) => {
@@ -36,13 +36,13 @@ function mangled(path: string): string {
     .join('');
 }
 
-/** Seconds of the epoch with nanoseconds, as wide as the program pads them. */
+/** Unix time with nanoseconds, padded as upstream does. */
 function timeText(epochMs: number): string {
   const seconds = Math.floor(epochMs / 1000);
   return `${String(seconds).padStart(10)}.${String((epochMs - seconds * 1000) * 1_000_000).padStart(9, '0')}`;
 }
 
-/** One line for one object. */
+/** Formats the change of one object. */
 export function changeLine(change: ObjectChange, style: DiffStyle): string {
   const pathText = (below: string) => {
     const path = `${style.mountpoint}/${below}`;

@@ -16,18 +16,18 @@ function parts(name: string): { readonly dataset: string; readonly snapshot: str
   return at < 0 ? { dataset: name, snapshot: '' } : { dataset: name.slice(0, at), snapshot: name.slice(at) };
 }
 
-/** A clone may be compared with a snapshot it comes from: does the chain of origins pass it by? */
+/** A clone may be compared with its origin snapshot. Fails the command if `from` is not that origin. */
 function expectOrigin(call: Call, dataset: string, from: string): void {
   const named = findNamed(call, dataset, ['filesystem']);
   const origin = named?.dataset.origin;
-  // Only as much of both names is looked at as the snapshot's own name is long (`strncmp(origin, fromsnap, fsnlen)`).
+  // Upstream compares only as many characters as the snapshot's short name has (`strncmp(origin, fromsnap, fsnlen)`).
   const { length } = parts(from).snapshot;
   if (origin?.slice(0, length) === from.slice(0, length)) return;
   if (origin !== undefined) findNamed(call, origin, ['filesystem']);
   call.fail('Not an earlier snapshot from the same fs: invalid name');
 }
 
-/** What the two operands mean (`get_snapshot_names()`). */
+/** Resolves the two operands to the snapshots to compare (`get_snapshot_names()`). */
 function comparedBy(call: Call, from: string, to: string | undefined): Compared {
   if (to === undefined) {
     const problem = datasetNameProblem(from, ['snapshot']);

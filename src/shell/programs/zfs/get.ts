@@ -20,7 +20,7 @@ const FIELDS: readonly Field[] = ['name', 'property', 'value', 'received', 'sour
 const DEFAULT_FIELDS: readonly Field[] = ['name', 'property', 'value', 'source'];
 const SOURCES: readonly SourceKind[] = ['local', 'default', 'inherited', 'received', 'temporary', 'none'];
 
-/** The columns of `-o`; a wrong one ends the command. */
+/** Parses the columns of `-o`. An invalid one ends the command. */
 function readFields(call: Call, list: string): readonly Field[] {
   const fields: Field[] = [];
   for (const word of list.split(',')) {
@@ -40,7 +40,7 @@ function readSources(call: Call, list: string): readonly SourceKind[] {
     .map((word) => SOURCES.find((source) => source === word) ?? call.usage(`invalid source '${word}'`));
 }
 
-/** What `all` stands for: the native properties, then whatever user properties the data sets have. */
+/** Expands `all`: the native properties, then the datasets' user properties. */
 function everything(found: readonly Named[]): readonly Column[] {
   const names = new Set(found.flatMap(userPropertiesOf));
   return [...allColumns(), ...[...names].sort().map((name) => freeColumn(name))];
@@ -51,7 +51,7 @@ function receivedText(named: Named, property: string): { readonly received?: str
   return received === undefined || named.type === 'snapshot' ? {} : { received };
 }
 
-/** One row a property; `isAll`: those that do not apply are left out. */
+/** One row per property. With `isAll`, properties that do not apply are omitted. */
 function rowsOf(
   call: Call,
   named: Named,

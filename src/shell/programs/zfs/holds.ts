@@ -12,7 +12,7 @@ import { logHistory } from '../openzfs/history.ts';
 import { walkDatasets } from './dataset-walk.ts';
 import { findNamed, LIVE, lookUp } from './open-dataset.ts';
 
-/** The snapshot, and with `-r` those of the same name below. */
+/** The snapshot and, with `-r`, the snapshots of the same name in descendant datasets. */
 function snapshotsMeant(call: Call, name: string, isRecursive: boolean): readonly string[] {
   const [dataset = '', short] = name.split('@');
   const found = lookUp(call, dataset);

@@ -1,4 +1,4 @@
-/** Where a key comes from: a file, the terminal, or standard input (`get_key_material()` of libzfs). */
+/** Reads an encryption key from a file, the terminal or standard input (`get_key_material()` of libzfs). */
 import {
   type EncryptionRefusal,
   KEY_BYTES,
@@ -15,18 +15,18 @@ import type { Call } from '../openzfs/call.ts';
 export interface KeyQuestion {
   readonly format: KeyFormat;
   readonly location: string;
-  /** Named in the question; a data set that is not there yet is not. */
+  /** The dataset name shown in the prompt. Absent while the dataset is being created. */
   readonly name?: string;
-  /** A new key is asked for twice. */
+  /** A new key must be entered twice. */
   readonly isNew: boolean;
 }
 
 export type KeyAnswer =
   | { readonly ok: true; readonly digest: string; readonly isTyped: boolean }
-  /** `text`: why, as far as it is said. */
+  /** `text` is the error message. */
   | { readonly ok: false; readonly text: string; readonly isTyped: boolean };
 
-/** What is said where nobody knows more. */
+/** The fallback error message. */
 const UNKNOWN = 'encryption failure';
 
 const WORDS: Readonly<Record<KeyFormat, string>> = {
@@ -85,7 +85,7 @@ function* fromTerminal(call: Call, question: KeyQuestion): Generator<Wait, KeyAn
   return again === typed ? answer : { ok: false, text: `${name} do not match.`, isTyped: true };
 }
 
-/** Gets the key, or says why there is none. */
+/** Reads and validates a key. Returns its digest or an error message. */
 export function* askForKey(call: Call, question: KeyQuestion): Generator<Wait, KeyAnswer, Resume> {
   const { location, format } = question;
   if (location.startsWith('file://')) return fromFile(call, question);

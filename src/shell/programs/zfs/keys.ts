@@ -21,16 +21,16 @@ import { findNamed, LIVE, lookUp } from './open-dataset.ts';
 import { type Assignments, addAssignment } from './property-arguments.ts';
 import { storedValues } from './stored-values.ts';
 
-/** What a program's `return (-1)` becomes. */
+/** The exit status that results from `return (-1)` in C. */
 const FAILED = 255;
 
-/** With `-r` and `-a` only roots that are not yet as wanted count. */
+/** With `-r` or `-a`, selects only encryption roots whose key is not yet in the requested state. */
 function isWanted({ name, dataset: { encryption } }: Named, isLoading: boolean): boolean {
   return encryption?.root === name && encryption.isLoaded !== isLoading;
 }
 
 function* loadOrUnload(call: Call, isLoading: boolean): Run {
-  // Both read the same letters, and only load-key has a use for these two; unload-key does not know them.
+  // Both subcommands share one option string, but unload-key rejects `-n` and `-L`.
   const refuse = () => {
     if (!isLoading) call.usage("invalid option '\0'");
   };

@@ -14,7 +14,7 @@ import { allColumns, columnOf, readColumns, valueIn } from './property-columns.t
 import { type SortKey, sorted } from './sort.ts';
 import { checkDepth, JSON_OPTIONS, readTypes, readWalk } from './walk-options.ts';
 
-/** What is shown without `-o`. */
+/** The columns shown without `-o`. */
 const DEFAULT_COLUMNS = 'name,used,available,referenced,mountpoint';
 
 function checkSortKey(call: Call, name: string): void {

@@ -1,4 +1,4 @@
-/** Loading the key of an encryption root from where it is said to lie (zfs_crypto_load_key()). */
+/** Loads an encryption root's key from its key location (zfs_crypto_load_key()). */
 import { type KeyRefusal, loadKey, loadRefusal } from '../../../simulator/zfs/dataset/encryption.ts';
 import { datasetNamed, subtree } from '../../../simulator/zfs/dataset/lookup.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
@@ -7,7 +7,7 @@ import type { Resume, Wait } from '../../types.ts';
 import type { Call } from '../openzfs/call.ts';
 import { askForKey } from './key-material.ts';
 
-/** Attempts to type a key. */
+/** Maximum number of attempts at the key prompt. */
 const ATTEMPTS = 3;
 
 type Verb = 'load' | 'unload';
@@ -29,7 +29,7 @@ export function keyRefusalText(refusal: KeyRefusal, name: string, verb: Verb): s
   }
 }
 
-/** Loads one key from where it is said to lie; true when it is there. */
+/** Loads one key from `location` or the dataset's `keylocation`. Returns whether it succeeded. */
 export function* loadOneKey(
   call: Call,
   { name, pool, dataset }: Named,
@@ -58,7 +58,7 @@ export interface Attempted {
   readonly loaded: number;
 }
 
-/** Tries the keys of all file systems from this one down that are encryption roots without theirs. */
+/** Tries to load the missing key of each file system at or below `start` that is an encryption root. */
 export function* loadKeysBelow(call: Call, pool: Pool, start: string): Generator<Wait, Attempted, Resume> {
   let [tried, loaded] = [0, 0];
   for (const name of subtree(pool, start)) {

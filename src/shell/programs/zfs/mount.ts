@@ -16,7 +16,7 @@ import { findNamed, openNamed } from './open-dataset.ts';
 
 const PROTOCOLS = ['nfs', 'smb'];
 
-/** Behind a protocol nothing else may follow `-a`. */
+/** With `-a`, the only operand allowed is a protocol. */
 function checkProtocol(call: Call, operands: readonly string[]): void {
   const [protocol, ...more] = operands;
   if (protocol !== undefined && !PROTOCOLS.includes(protocol)) {
@@ -48,7 +48,7 @@ function* mountSeveral(call: Call, given: Given): Run {
   return exitCode;
 }
 
-/** Column of the mount points. */
+/** Width of the name column before the mount points. */
 const NAME_WIDTH = 30;
 
 function listMounts(call: Call): number {
@@ -89,7 +89,7 @@ export const mountCommand: Subcommand = {
   run: mount,
 };
 
-/** @throws NotSimulated when the file system is meant to be shared */
+/** @throws NotSimulated if `sharenfs` or `sharesmb` is enabled */
 function rejectShared(pool: Pool, name: string): void {
   if (pool.content.datasets[name]?.type !== 'filesystem') return;
   if (['sharenfs', 'sharesmb'].some((property) => propertyValue(pool, name, property) !== 'off'))
@@ -118,7 +118,7 @@ export const shareCommand: Subcommand = {
   run: (call) => immediate(() => share(call)),
 };
 
-/** The one file system to take away, by its name or the path where it is mounted. */
+/** Checks and returns the single operand: a file system's name or mount point. */
 function oneFilesystem(call: Call, operands: readonly string[]): string {
   const [name, ...more] = operands;
   if (name === undefined) call.usage('missing filesystem argument');

@@ -1,4 +1,4 @@
-/** How a new data set is encrypted: as the one above it, or with a key of its own. */
+/** Determines a new dataset's encryption: inherited from its parent or with its own key. */
 import { newEncryption } from '../../../simulator/zfs/dataset/encryption.ts';
 import type { Encryption } from '../../../simulator/zfs/dataset-types.ts';
 import type { Resume, Wait } from '../../types.ts';
@@ -6,8 +6,9 @@ import type { Call } from '../openzfs/call.ts';
 import { askForKey, encryptionRefusalText } from './key-material.ts';
 
 /**
- * Asks for the key where one is needed; a wrong one ends the command. `values`: properties as they are stored. Gives
- * undefined when nothing but `inherited` decides.
+ * Returns the new dataset's encryption, reading a key if one is needed. An invalid key ends the command. Undefined
+ * leaves the result to inheritance.
+ * @param values the properties in stored form
  */
 export function* askForEncryption(
   call: Call,

@@ -1,4 +1,4 @@
-/** Names of data sets that are to be made. */
+/** Checks the name of a dataset that is about to be created. */
 import { parentName } from '../../../simulator/zfs/dataset/names.ts';
 import { datasetNameProblem } from '../../../simulator/zfs/names.ts';
 import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
@@ -6,7 +6,7 @@ import type { Pool } from '../../../simulator/zfs/types.ts';
 import type { Call } from '../openzfs/call.ts';
 import { nameProblemText } from '../openzfs/name-text.ts';
 
-/** The pool that a new data set of this name would be in; ends the command when the name cannot be. */
+/** Returns the pool for a new dataset. Ends the command if the name is invalid or the pool does not exist. */
 export function poolForNew(call: Call, name: string): Pool {
   const refuse = (reason: string): never => call.fail(`cannot create '${name}': ${reason}`);
   const problem = datasetNameProblem(name, ['filesystem', 'volume'], true);
@@ -16,7 +16,7 @@ export function poolForNew(call: Call, name: string): Pool {
   return pool ?? refuse(`no such pool '${poolNameOf(name)}'`);
 }
 
-/** Ancestors of a name that are not there yet, the topmost first: what `-p` creates. */
+/** The missing ancestors that `-p` creates, topmost first. */
 export function missingParents(pool: Pool, name: string): readonly string[] {
   const parent = parentName(name);
   if (parent === undefined || pool.content.datasets[parent]) return [];

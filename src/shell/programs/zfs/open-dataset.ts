@@ -1,4 +1,4 @@
-/** Finding the data sets, snapshots and bookmarks that a command names. */
+/** Looks up the datasets, snapshots and bookmarks that a command names. */
 import { datasetNameProblem, type NamedType } from '../../../simulator/zfs/names.ts';
 import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
 import type { Named } from '../../../simulator/zfs/views/named.ts';
@@ -8,7 +8,7 @@ import { nameProblemText } from '../openzfs/name-text.ts';
 export const LIVE: readonly NamedType[] = ['filesystem', 'volume'];
 export const DATASETS: readonly NamedType[] = ['filesystem', 'volume', 'snapshot'];
 
-/** What has this name, whatever it is; nothing is said when there is no such thing. */
+/** Looks up a dataset, snapshot or bookmark. Returns undefined, without printing an error, if it does not exist. */
 export function lookUp({ ctx, host }: Pick<Call, 'ctx' | 'host'>, name: string): Named | undefined {
   const pool = poolByName(ctx.world, host, poolNameOf(name));
   const [datasetName = '', part = ''] = name.split(/[@#]/, 2);
@@ -31,7 +31,7 @@ function absence(call: Call, name: string): string {
   return isBookmark ? 'no such pool or dataset' : 'dataset does not exist';
 }
 
-/** What has this name and is of one of these types; says why there is none. */
+/** Looks up an object of one of the given types. Prints an error and returns undefined if there is none. */
 export function findNamed(call: Call, name: string, types: readonly NamedType[]): Named | undefined {
   const refuse = (reason: string) => {
     call.err(`cannot open '${name}': ${reason}`);
@@ -45,7 +45,7 @@ export function findNamed(call: Call, name: string, types: readonly NamedType[])
   return found;
 }
 
-/** The same; ends the command when there is none. */
+/** Like `findNamed`, but ends the command if there is none. */
 export function openNamed(call: Call, name: string, types: readonly NamedType[], exitCode = 1): Named {
   return findNamed(call, name, types) ?? call.end(exitCode);
 }

@@ -1,14 +1,14 @@
-/** The table of permissions that `zfs allow` and `unallow` explain themselves with. */
+/** The help text of `zfs allow` and `unallow`, with its table of permissions. */
 import {
   OTHER_PERMISSIONS,
   SUBCOMMAND_PERMISSIONS,
 } from '../../../simulator/zfs/dataset/delegation-permissions.ts';
 import { datasetProperties } from '../../../simulator/zfs/dataset-property-table.ts';
 
-/** Where a note goes on in its column. */
+/** A line break that continues in the NOTES column. */
 const ON = '\n\t\t\t\t';
 
-/** Permissions named after subcommands, with what they let do or need besides. */
+/** The notes on permissions that are named after subcommands. */
 const SUBCOMMANDS: Readonly<Record<(typeof SUBCOMMAND_PERMISSIONS)[number], string>> = {
   allow: `Must also have the permission that is being${ON}allowed`,
   clone: `Must also have the 'create' ability and 'mount'${ON}ability in the origin file system`,
@@ -56,7 +56,7 @@ function row(name: string, type: string, note: string): string {
   return `${name.padEnd(16)} ${type.padEnd(14)}\t${note}\n`;
 }
 
-/** Properties that may be given away; those that nobody can set are none of them. */
+/** Rows for the properties that can be delegated, which excludes read-only ones. */
 function propertyRows(): string {
   return datasetProperties
     .filter(({ isHidden, attribute }) => isHidden !== true && attribute !== 'readonly')
@@ -66,7 +66,7 @@ function propertyRows(): string {
     .join('');
 }
 
-/** All of it, behind the synopsis of the subcommand. */
+/** The full help text: synopsis, options and permissions. */
 export function permissionHelp(synopsis: readonly string[], isRemoving: boolean): string {
   const options = [...OPTIONS, ...(isRemoving ? [REMOVAL] : [])];
   return (

@@ -8,7 +8,7 @@ const MAX_PROJECT = 2 ** 32 - 1;
 
 type Operation = 'list' | 'check' | 'clear' | 'set';
 
-/** Which of the four things `project` does; two of them at once end the command. */
+/** Parses the options and determines the operation. Conflicting operations end the command. */
 function readOperation(call: Call): readonly [Given, Operation] {
   let operation: Operation | undefined;
   const choose = (next: Operation) => () => {

@@ -1,10 +1,10 @@
 /** `-o property=value` of zfs. */
 import type { Call } from '../openzfs/call.ts';
 
-/** As they were typed, in their order. */
+/** Property names and values as typed, in order. */
 export type Assignments = Map<string, string>;
 
-/** Adds `name=value`; says why not. */
+/** Adds `name=value`. Prints an error and returns false if it is malformed or a duplicate. */
 export function addAssignment(call: Call, props: Assignments, word: string): boolean {
   const at = word.indexOf('=');
   const name = word.slice(0, at);
@@ -20,7 +20,7 @@ export function addAssignment(call: Call, props: Assignments, word: string): boo
   return true;
 }
 
-/** Adds the property of `receive -x`, which the new data set shall not have from the stream. */
+/** Adds a `receive -x` property, whose value in the stream is ignored. */
 export function addExclusion(call: Call, props: Map<string, string | undefined>, name: string): boolean {
   if (name.includes('=')) {
     call.err("property name cannot contain '='");

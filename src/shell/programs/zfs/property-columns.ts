@@ -1,4 +1,4 @@
-/** Lists of properties as `-o` of list and the first operand of get give them. */
+/** Parses the property lists of `zfs list -o` and `zfs get` into columns. */
 import {
   findDatasetProperty,
   isUserProperty,
@@ -14,7 +14,7 @@ import type { Call } from '../openzfs/call.ts';
 import { type Column, freeColumn, nativeColumn } from '../openzfs/columns.ts';
 import { type AccountPlace, ownerName } from './accounts.ts';
 
-/** What `space` stands for. */
+/** The expansion of `space`. */
 const SPACE = 'name,avail,used,usedsnap,usedds,usedrefreserv,usedchild';
 
 export function isKnownProperty(name: string): boolean {
@@ -34,7 +34,7 @@ export function columnOf(name: string): Column | undefined {
   return isUserProperty(name) ? freeColumn(name) : undefined;
 }
 
-/** The properties of a list, undefined for `all`; what is none ends the command. */
+/** Parses a comma-separated property list. Returns undefined for `all`. An invalid property ends the command. */
 export function readColumns(call: Call, list: string): readonly Column[] | undefined {
   if (list === 'all') return undefined;
   if (list === '') call.usage('bad property list: no properties specified');
@@ -47,7 +47,7 @@ export function readColumns(call: Call, list: string): readonly Column[] | undef
     });
 }
 
-/** What a column shows of a data set; `place` knows the numbers of users. */
+/** A dataset's value for a column. `accounts` resolves user and group ids. */
 export function valueIn(named: Named, { name }: Column, place?: AccountPlace): SourcedValue | undefined {
   const known = findDatasetProperty(name);
   if (known) return nativeValue(named, known);

@@ -1,4 +1,4 @@
-/** What usage texts of zfs end with: where to read on, or the list of properties. */
+/** The footers of zfs usage texts: pointers to further help, or the list of properties. */
 import type { DatasetProperty } from '../../../simulator/zfs/dataset-property-kinds.ts';
 import { datasetProperties } from '../../../simulator/zfs/dataset-property-table.ts';
 
@@ -16,7 +16,7 @@ function propertyRow({ name, attribute, values }: DatasetProperty): string {
   return row(name, canBeSet, attribute === 'inherit' || attribute === 'onetime', values);
 }
 
-/** What cannot be set comes first. */
+/** Read-only properties come first. */
 function nativeRows(): string {
   const shown = datasetProperties
     .filter(({ isHidden }) => isHidden !== true)

@@ -24,7 +24,7 @@ function abort(call: Call, name: string): number {
 
 type Properties = Map<string, string | undefined>;
 
-/** The properties of `-o` as they are stored; those of volumes alone are given as well. */
+/** Converts the `-o` properties to stored form, including those that apply only to volumes. */
 function valuesOf(call: Call, props: Properties): Record<string, string> {
   let values: Record<string, string> = {};
   for (const [name, value] of props) {

@@ -7,13 +7,13 @@ import { errorNumber, strerror } from '../../strerror.ts';
 import type { Call, Given } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 
-/** What of each file is written anew, in bytes. */
+/** The byte range to rewrite in each file. */
 interface Extent {
   readonly offset: number;
   readonly length: number;
 }
 
-/** One file; gives the number of the error, 0 for none. */
+/** Rewrites one file. Returns the errno value, or 0 on success. */
 function rewriteOne(call: Call, given: Given, path: string, extent: Extent): number {
   const real = realPath(call.process, path);
   const done = real.ok ? rewriteFile(call.ctx, call.host, real.value, extent) : real;
@@ -25,7 +25,7 @@ function rewriteOne(call: Call, given: Given, path: string, extent: Extent): num
   return 0;
 }
 
-/** Is it another data set's mount point than the directory it lies in? */
+/** Whether `path` is in a different dataset from its parent directory. */
 function isElsewhere(call: Call, directory: string, path: string): boolean {
   const [above, here] = [directory, path].map((one) => {
     const real = realPath(call.process, one);
@@ -34,7 +34,7 @@ function isElsewhere(call: Call, directory: string, path: string): boolean {
   return above?.pool !== here?.pool || above?.dataset !== here?.dataset;
 }
 
-/** Files of a directory at once; directories in it are left for later in `waiting`. */
+/** Rewrites a directory's files and queues its subdirectories in `waiting`. */
 function rewriteDirectory(
   call: Call,
   given: Given,
@@ -71,7 +71,7 @@ function rewritePath(call: Call, given: Given, path: string, extent: Extent, wai
   return given.has('r') ? rewriteDirectory(call, given, path, extent, waiting) : 0;
 }
 
-/** As strtoull() reads a number. */
+/** Parses a number like strtoull(). */
 function byteCount(text: string | undefined, byDefault: number): number {
   const digits = /^\s*\+?(0x[0-9a-f]+|\d+)/i.exec(text ?? '')?.[1];
   return digits === undefined ? (text === undefined ? byDefault : 0) : Number(digits);

@@ -1,4 +1,4 @@
-/** The three ways of `zfs send`: one stream, a package of several, and the rest of one that was cut off. */
+/** The three modes of `zfs send`: a single stream, a package of streams, and resuming an interrupted stream. */
 import { importedPools } from '../../../simulator/zfs/pool-state.ts';
 import { encodeRecords } from '../../../simulator/zfs/stream/encode.ts';
 import { type PackageRequest, planPackage } from '../../../simulator/zfs/stream/package.ts';
@@ -20,7 +20,7 @@ import type { Named } from '../../../simulator/zfs/views/named.ts';
 import type { Call, Given } from '../openzfs/call.ts';
 import { DATASETS, findNamed, LIVE, lookUp, openNamed } from './open-dataset.ts';
 
-/** One stream and what is said of it. */
+/** A stream to send, with the name of its incremental source for verbose output. */
 interface Told {
   readonly job: SendJob;
   readonly source?: string;
@@ -30,7 +30,7 @@ function optionsOf(given: Given): SendJob['options'] {
   return { isCompressed: given.has('c'), isRaw: given.has('w'), hasLargeBlocks: given.has('L') };
 }
 
-/** Estimates go to standard output where nothing else does. */
+/** Verbose output goes to standard output in a dry run, and otherwise to standard error. */
 function say(call: Call, given: Given, text: string): void {
   if (given.has('n')) call.out(text);
   else call.process.err(text);
@@ -41,7 +41,7 @@ function refuseSend(call: Call, refusal: SendRefusal): never {
   return call.end(1);
 }
 
-/** Tells the size of each stream and of all, where somebody wants to know. */
+/** With `-v`, prints the estimated size of each stream and the total. */
 function tellSizes(call: Call, given: Given, pool: Pool, streams: readonly Told[], already = 0): void {
   if (!given.has('v')) return;
   const isParsable = given.has('P');
@@ -61,7 +61,7 @@ function emit(call: Call, given: Given, pool: Pool, { job }: Told): void {
   if (refusal) refuseSend(call, refusal);
 }
 
-/** The name of a source as typed, with the data set it may leave out. */
+/** The full name of the `-i` source, whose dataset part may be omitted on the command line. */
 function sourceName(call: Call, given: Given, name: string): string | undefined {
   const typed = given.value('i');
   if (typed === undefined) return undefined;
@@ -75,7 +75,7 @@ function sourceName(call: Call, given: Given, name: string): string | undefined 
   return /^[@#]/.test(source) ? `${name.split('@', 1)[0]}${source}` : source;
 }
 
-/** Is the snapshot older than what is sent, in the same data set or in one that it was cloned from? */
+/** Whether `earlier` precedes `later`, in the same dataset or along its chain of clone origins. */
 function isBefore(call: Call, earlier: Named, later: Named): boolean {
   const [earlierDataset, laterDataset] = [earlier, later].map(({ name }) => name.split('@', 1)[0]);
   if (earlierDataset === laterDataset) {
@@ -108,7 +108,7 @@ function sourceFor(call: Call, name: string, to: Named): SendSource {
   return { guid, createTxg, isOrigin: false };
 }
 
-/** Does something go along that only a package can carry? */
+/** Whether properties or holds are sent, which requires a package header. */
 function needsHead(given: Given): boolean {
   return given.has('p') || given.has('h') || given.has('b');
 }
@@ -131,7 +131,7 @@ function packageRequest(given: Given, dataset: string, toSnapshot: string): Pack
   };
 }
 
-/** One snapshot, or a head. */
+/** Sends one snapshot, or the current state of a file system or volume. */
 export function sendSingle(call: Call, given: Given, name: string): number {
   const to = openNamed(call, name, DATASETS);
   if (to.pool.onDisk) syncPool(call.ctx, to.pool);
@@ -152,7 +152,7 @@ export function sendSingle(call: Call, given: Given, name: string): number {
   return 0;
 }
 
-/** Takes the data set off a source that names it; only the data set's own snapshots may be one. */
+/** Checks that the incremental source is a snapshot of the dataset being sent. */
 function checkPackageSource(call: Call, given: Given, dataset: string): void {
   const typed = given.value('I') ?? given.value('i');
   if (typed === undefined) return;
@@ -164,7 +164,7 @@ function checkPackageSource(call: Call, given: Given, dataset: string): void {
   openNamed(call, `${dataset}@${short}`, ['snapshot']);
 }
 
-/** `-R` and `-I`. */
+/** Sends a package of streams (`-R` or `-I`). */
 export function sendPackage(call: Call, given: Given, name: string): number {
   const at = name.indexOf('@');
   if (at < 0) call.fail('Error: Unsupported flag with filesystem or bookmark.');
@@ -189,7 +189,7 @@ export function sendPackage(call: Call, given: Given, name: string): number {
   return warnings.length > 0 ? 1 : 0;
 }
 
-/** `-t` */
+/** Resumes an interrupted send from a token (`-t`). */
 export function sendRest(call: Call, given: Given, text: string): number {
   const read = readToken(text);
   if (!read.ok) return call.fail(`cannot resume send: ${tokenProblemText(read.problem)}`);

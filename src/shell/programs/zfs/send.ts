@@ -1,4 +1,4 @@
-/** `zfs send`, and `redact`, which prepares what is sent. */
+/** `zfs send`, and `zfs redact`, which prepares a redacted send. */
 import { datasetNameProblem } from '../../../simulator/zfs/names.ts';
 import { immediate } from '../../immediate.ts';
 import type { Call, Given } from '../openzfs/call.ts';

@@ -14,10 +14,10 @@ import { DATASETS } from './open-dataset.ts';
 import { type Assignments, addAssignment } from './property-arguments.ts';
 import { storedValues } from './stored-values.ts';
 
-/** What a program's `return (-1)` becomes. */
+/** The exit status that results from `return (-1)` in C. */
 const FAILED = 255;
 
-/** How many of the operands are assignments; they come first. */
+/** Counts the leading `property=value` operands. */
 function countAssignments(call: Call, operands: readonly string[]): number {
   const [first] = operands;
   if (first === undefined) call.usage('missing arguments');
@@ -26,7 +26,7 @@ function countAssignments(call: Call, operands: readonly string[]): number {
   }
   const count = operands.findIndex((word) => !word.includes('='));
   if (count < 0) call.usage('missing dataset name(s)');
-  // The order of the program is looked at only behind the second word.
+  // As upstream, check the argument order only if at least one assignment comes first.
   if (count > 0 && operands.slice(count).some((word) => word.includes('='))) {
     call.usage('invalid argument order');
   }

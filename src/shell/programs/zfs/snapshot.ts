@@ -29,7 +29,7 @@ function snapshot(call: Call): number {
   return take(call, names, given.operands.length === 1 && !given.has('r'), Object.fromEntries(props));
 }
 
-/** The snapshot itself, and with `-r` one of the same name of everything below. */
+/** The snapshot's name and, with `-r`, the same snapshot name for every descendant dataset. */
 function snapshotNames(call: Call, name: string, isRecursive: boolean): readonly string[] {
   const problem = datasetNameProblem(name, ['snapshot']);
   if (problem) call.fail(`cannot create snapshot '${name}': ${nameProblemText(problem, 'dataset')}`);
@@ -39,7 +39,10 @@ function snapshotNames(call: Call, name: string, isRecursive: boolean): readonly
   return subtree(found.pool, dataset).map((each) => `${each}@${short}`);
 }
 
-/** All in one transaction group. What goes wrong with the pool is said of all of them, the rest of the one it is about. */
+/**
+ * Takes all snapshots in one transaction group. Pool-wide errors are reported for the whole batch, others for the
+ * affected snapshot.
+ */
 function take(
   call: Call,
   names: readonly string[],
@@ -102,7 +105,7 @@ export const rollbackCommand: Subcommand = {
   run: (call) => immediate(() => rollback(call)),
 };
 
-/** One of the two may leave out the data set's name, which it then has from the other. */
+/** Completes both names. Either may omit the dataset, which is then taken from the other. */
 function fullNames(call: Call, source: string, bookmark: string): readonly [string, string] {
   const isShort = (name: string) => /^[@#]/.test(name);
   const datasetOf = (name: string) => name.split(/[@#]/, 1)[0] ?? '';

@@ -10,7 +10,7 @@ export interface SortKey {
   readonly isReverse: boolean;
 }
 
-/** A number that orders values; `NaN` where only the text does. */
+/** A numeric sort key, or `NaN` for values that sort as text. */
 function rank(property: string, value: PlainValue): number {
   switch (value.kind) {
     case 'ratio':
@@ -40,7 +40,7 @@ function compareValues(property: string, a: PlainValue, b: PlainValue): number {
   return text === other ? 0 : text < other ? -1 : 1;
 }
 
-/** What has no such property comes last, whichever way it goes. */
+/** Objects without the property come last in either direction. */
 function compareBy({ property, isReverse }: SortKey, a: Named, b: Named): number {
   if (property === 'name') return isReverse ? -compareNamed(a, b) : compareNamed(a, b);
   const column = columnOf(property);

@@ -1,4 +1,4 @@
-/** The table of `zfs userspace` and its relatives. */
+/** The table printed by `zfs userspace`, `groupspace` and `projectspace`. */
 
 import { nicebytes, nicenum } from '../../../simulator/zfs/texts/nicenum.ts';
 import type { OwnerKind, OwnerSpace } from '../../../simulator/zfs/views/owner-space.ts';
@@ -11,7 +11,7 @@ export interface SpaceRow extends OwnerSpace {
 }
 
 export interface SpaceKey {
-  /** Any property may be given; only a few order anything. */
+  /** Any property is accepted, but only type, name, used and quota affect the order. */
   readonly field: string;
   readonly isReverse: boolean;
 }
@@ -40,7 +40,7 @@ function compareBy(field: string, a: SpaceRow, b: SpaceRow): number {
   }
 }
 
-/** By the keys that are given, then by type and name. */
+/** Sorts by the given keys, then by type and name. */
 export function sortedRows(rows: readonly SpaceRow[], keys: readonly SpaceKey[]): readonly SpaceRow[] {
   const all = [...keys, { field: 'type', isReverse: false }, { field: 'name', isReverse: false }];
   return rows.toSorted((a, b) => {
@@ -70,7 +70,9 @@ function cellText(row: SpaceRow, field: Field, isLiteral: boolean): string {
   }
 }
 
-/** Nothing at all where there are no owners; `isScripted`: no heading, tabs. */
+/**
+ * Formats the table, or returns an empty string without rows. `isScripted` omits the heading and separates with tabs.
+ */
 export function spaceTable(
   rows: readonly SpaceRow[],
   fields: readonly Field[],

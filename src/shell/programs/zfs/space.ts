@@ -13,13 +13,13 @@ import { openNamed } from './open-dataset.ts';
 import { isKnownProperty } from './property-columns.ts';
 import { FIELDS, type Field, type SpaceRow, sortedRows, spaceTable } from './space-text.ts';
 
-/** What a program's `return (-1)` becomes. */
+/** The exit status that results from `return (-1)` in C. */
 const FAILED = 255;
 
 const OWNERS = ['posixgroup', 'posixuser', 'smbgroup', 'smbuser', 'all'] as const;
 type OwnerType = (typeof OWNERS)[number];
 
-/** Words of a list, all of them known; a wrong one ends the command. */
+/** Parses a comma-separated option value. An item not in `known` ends the command. */
 function readList<T extends string>(
   call: Call,
   given: Given,
@@ -36,7 +36,7 @@ function readList<T extends string>(
     );
 }
 
-/** By its name, or by a path in it (`zfs_path_to_zhandle()`). */
+/** Opens a dataset by name or by a path inside it (`zfs_path_to_zhandle()`). */
 function openTarget(call: Call, target: string): Named {
   if (!target.startsWith('/') && !target.startsWith('./')) {
     return openNamed(call, target, ['filesystem', 'snapshot']);
@@ -59,7 +59,7 @@ function rowsOf(call: Call, named: Named, kind: OwnerKind, isNumeric: boolean): 
   }));
 }
 
-/** Of which owners something is shown; those of SMB there are none. */
+/** The owner kinds that `-t` selects. The simulator has no SMB owners. */
 function shownKinds(types: readonly OwnerType[]): readonly OwnerKind[] {
   const isAll = types.includes('all');
   return [

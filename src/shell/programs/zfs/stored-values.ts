@@ -1,11 +1,11 @@
-/** Typed properties as they are stored, or the end of the command. */
+/** Validates property values from the command line and converts them to stored form. */
 import { storedValue, type ValueContext } from '../../../simulator/zfs/dataset/property-value.ts';
 import { valueProblemText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
 import type { Call } from '../openzfs/call.ts';
 import { ownerName } from './accounts.ts';
 import type { Assignments } from './property-arguments.ts';
 
-/** All of them; the first wrong one ends the command with `what: reason`. */
+/** Converts all properties. The first invalid one ends the command with the message `what: reason`. */
 export function storedValues(
   call: Call,
   props: Assignments,

@@ -4,7 +4,7 @@ import type { Call } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { walkDatasets } from './dataset-walk.ts';
 
-/** Version of file systems of OpenZFS, and what came with it and its predecessors. */
+/** The description of each ZFS file system version, starting with version 1. */
 const VERSIONS = [
   'Initial ZFS filesystem version',
   'Enhanced directory entries',
@@ -25,7 +25,7 @@ function describeVersions(): string {
 
 function upgradeAll(call: Call, names: readonly string[], wanted: number, isRecursive: boolean): number {
   const { found, areAllThere } = walkDatasets(call, names, { types: ['filesystem'], isRecursive });
-  // All file systems of the simulator have the newest version, for it makes no others.
+  // The simulator creates only file systems of the newest version.
   const isOlder = wanted < VERSIONS.length;
   if (isOlder) {
     for (const { name } of found) {

@@ -17,7 +17,7 @@ function wait(call: Call): number {
   if (name === undefined) call.usage("missing 'filesystem' argument");
   if (more.length > 0) call.usage('too many arguments');
   openNamed(call, name, ['filesystem']);
-  // Deleted files are gone with the transaction group that deletes them: nothing is ever left to wait for.
+  // Deleted files are freed in the same transaction group, so there is never anything to wait for.
   return 0;
 }
 

@@ -1,4 +1,4 @@
-/** Options that `list` and `get` share: which types, and how deep. */
+/** Options shared by `zfs list` and `zfs get`: object types and recursion depth. */
 import type { NamedType } from '../../../simulator/zfs/names.ts';
 import type { Call, Given } from '../openzfs/call.ts';
 import type { LongOption } from '../openzfs/getopt.ts';
@@ -22,7 +22,7 @@ const TYPES: Readonly<Record<string, readonly NamedType[]>> = {
   all: EVERYTHING,
 };
 
-/** The types of `-t`; a wrong one ends the command. */
+/** Parses the types of `-t`. An invalid one ends the command. */
 export function readTypes(call: Call, list: string): readonly NamedType[] {
   const types = list.split(',').flatMap((word) => {
     if (!Object.hasOwn(TYPES, word)) call.usage(`invalid type '${word}'`);
@@ -31,13 +31,13 @@ export function readTypes(call: Call, list: string): readonly NamedType[] {
   return EVERYTHING.filter((type) => types.includes(type));
 }
 
-/** The number of `-d`; what is none ends the command. */
+/** Ends the command unless the value of `-d` is a non-negative integer. */
 export function checkDepth(call: Call, text: string): void {
   if (!/^\s*[+-]?\d+$/.test(text)) call.usage(`${text} is not an integer`);
   if (Number(text) < 0) call.usage('Depth can not be negative.');
 }
 
-/** How to go through the data sets; with names, all snapshots or bookmarks of them may be asked for at once. */
+/** Builds the traversal options. Requesting only snapshots or only bookmarks of named datasets implies a depth of 1. */
 export function readWalk(given: Given, types: readonly NamedType[], hasNames: boolean): Walk {
   const depth = Number(given.value('d') ?? 0);
   const [only] = types;

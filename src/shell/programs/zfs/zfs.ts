@@ -53,7 +53,7 @@ const groups: readonly (readonly Subcommand[])[] = [
 
 const NAME_FORM = '\nEach dataset is of the form: pool/[dataset/]*dataset[@name]\n';
 
-/** Their usage texts list the properties. */
+/** Subcommands whose usage text lists the properties. */
 const ABOUT_PROPERTIES = ['set', 'get', 'inherit', 'list'];
 
 function usageNote(subcommand: SubcommandShape | undefined): string {

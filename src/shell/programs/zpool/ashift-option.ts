@@ -1,7 +1,10 @@
 import { ASHIFT_LIMITS } from '../../../simulator/zfs/pool-property-value.ts';
 import type { Call } from '../openzfs/call.ts';
 
-/** The sector size asked for with `-o ashift=`, as a power of two; 0 without one. Ends the command when it cannot be. */
+/**
+ * Parses `-o ashift=`, the base-2 logarithm of the sector size. Returns 0 if it is absent and ends the command if it
+ * is invalid.
+ */
 export function ashiftOption(call: Call, text: string | undefined): number {
   if (text === undefined) return 0;
   if (!/^\d+$/.test(text)) call.fail('ashift must be a number.');

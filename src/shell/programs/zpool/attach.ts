@@ -1,4 +1,4 @@
-/** `zpool attach` and `zpool replace`: one disk comes to another. */
+/** `zpool attach` and `zpool replace`. */
 import { attachDevice } from '../../../simulator/zfs/pool/attach.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import { findVdev } from '../../../simulator/zfs/vdev/find.ts';
@@ -13,13 +13,16 @@ import { attachReason, FAILED_REQUEST, reasonText } from './refusal-text.ts';
 import { readVdevSpecs } from './spec-devices.ts';
 import { type Awaited, actAndWait } from './waiting.ts';
 
-/** What `-w` waits for. */
+/** The activity that `-w` waits for. */
 function activityOf(old: string, isReplacing: boolean): string {
   if (isReplacing) return 'replace';
   return old.startsWith('raidz') ? 'raidz_expand' : 'resilver';
 }
 
-/** Ends the command when the vdev cannot be meant, before anything is said of the new device's shape. */
+/**
+ * Ends the command if the existing vdev is unknown, a spare or a cache device. This is reported before errors in the
+ * new device's layout.
+ */
 function checkTarget(call: Call, pool: Pool, old: string, what: string): void {
   const found = findVdev(pool, old);
   const rule = !found

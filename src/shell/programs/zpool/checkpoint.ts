@@ -1,3 +1,4 @@
+/** `zpool checkpoint`, `prefetch` and `ddtprune`. */
 import { discardCheckpoint, takeCheckpoint } from '../../../simulator/zfs/pool/checkpoint.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import { immediate } from '../../immediate.ts';
@@ -59,7 +60,7 @@ function prefetchTables(call: Call): number {
   return 0;
 }
 
-/** Reads tables into memory ahead of time: nothing anybody could see here. */
+/** `zpool prefetch` loads tables into memory, which has no visible effect in the simulator. */
 export const prefetch: Subcommand = {
   name: 'prefetch',
   since: '2.3',

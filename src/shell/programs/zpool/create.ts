@@ -27,7 +27,7 @@ import { poolValueProblemText } from './property-text.ts';
 import { checkReplication } from './replication.ts';
 import { readVdevSpecs } from './spec-devices.ts';
 
-/** What `zpool create` was asked for. */
+/** The parsed arguments of `zpool create`. */
 export interface CreateRequest {
   readonly name: string;
   readonly vdevs: readonly string[];
@@ -41,7 +41,7 @@ export interface CreateRequest {
   readonly temporaryName: string | undefined;
 }
 
-/** Versions from this one on have features instead of numbers. */
+/** The pool version that denotes feature flags. */
 const FEATURE_VERSION = 5000;
 
 function readRequest(call: Call): CreateRequest {
@@ -114,14 +114,14 @@ function* createPool(call: Call): Run {
   return yield* carryOut(call, request, specs);
 }
 
-/** libzfs names every feature as enabled, and features and a numbered version do not go together. */
+/** libzfs explicitly enables every feature, which conflicts with a `version` property. */
 function refuseVersionWithFeatures(call: Call, { enablesFeatures, poolProperties }: CreateRequest): void {
   if (!enablesFeatures || !poolProperties.has('version')) return;
   call.err("'feature@' and 'version' properties cannot be specified together");
   call.end(2);
 }
 
-/** Pool properties as they are stored; features apart from the rest. */
+/** Converts the pool properties to stored form, with feature flags returned separately. */
 function poolValues(call: Call, { name, poolProperties }: CreateRequest) {
   const properties: Record<string, string> = {};
   const features: Record<string, string> = {};

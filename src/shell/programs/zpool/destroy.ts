@@ -1,3 +1,4 @@
+/** `zpool destroy` and `zpool export`. */
 import { mountPool, unmountDataset } from '../../../simulator/zfs/dataset/mount.ts';
 import { destroyPool as endPool, exportPool } from '../../../simulator/zfs/pool/export.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
@@ -8,7 +9,7 @@ import { logHistory } from '../openzfs/history.ts';
 import { findPool, forEachPool } from '../openzfs/open-pool.ts';
 import { busyIn, openDatasets } from '../zfs/busy.ts';
 
-/** Everything of the pool is unmounted, or nothing: says what is in use. */
+/** Unmounts all of the pool's datasets or none. Prints the busy mount point and returns false on failure. */
 function unmountAll(call: Call, pool: Pool, isForced: boolean): boolean {
   const isBusy = isForced ? () => false : busyIn(call);
   const result = unmountDataset(call.ctx, call.host, pool, pool.name, isBusy);

@@ -21,7 +21,7 @@ import { findPool, openPool } from '../openzfs/open-pool.ts';
 import { FAILED_REQUEST, reasonText } from './refusal-text.ts';
 
 const POWER = [{ name: 'power', key: 'power' }];
-/** No enclosure here can switch a slot (`ENOTSUP`). */
+/** `ENOTSUP`: no simulated enclosure can switch a slot's power. */
 const NO_POWER_CONTROL = 95;
 
 interface Named {
@@ -35,7 +35,7 @@ function poolAndDevices(call: Call, given: Given): Named {
   if (devices.length === 0) call.usage('missing device name');
   const pool = findPool(call, name);
   if (pool) return { pool, devices };
-  // Without an end of line, as the original has it.
+  // Upstream prints this without a line feed.
   call.process.err(`failed to open pool "${name}"`);
   return call.end(1);
 }
@@ -49,7 +49,7 @@ function isServing(state: VdevState | undefined): boolean {
   return state === 'online' || state === 'degraded';
 }
 
-/** What is said of a device that does not work although it was switched on; false: the command ends there. */
+/** Warns that a device is still faulted after being brought online. Returns false if the command must stop. */
 function tellFaulty(
   call: Call,
   device: string,
@@ -109,7 +109,7 @@ export const online: Subcommand = {
   run: (call) => immediate(() => onlineDevices(call)),
 };
 
-/** `-f` names the device by its guid, and says nothing of one that is not there. */
+/** `offline -f` names the device by GUID in errors, and fails silently if it does not exist. */
 function faultOne(call: Call, pool: Pool, device: string): boolean {
   const found = findVdev(pool, device);
   if (!found) return false;
@@ -182,7 +182,7 @@ export const reopen: Subcommand = {
     immediate(() => forLoggedPools(call, call.options().operands, (pool) => reopenOne(call, pool))),
 };
 
-/** Largest number of 64 bits. */
+/** The largest unsigned 64-bit value. */
 const MAX_GUID = 2n ** 64n - 1n;
 
 function newGuidFor(call: Call): number {

@@ -1,4 +1,4 @@
-/** Devices that somebody uses already (`is_device_in_use()` of zpool_vdev.c). */
+/** Checks whether devices are already in use (`is_device_in_use()` of zpool_vdev.c). */
 
 import { findDisk, partitionName } from '../../../simulator/hardware/disks.ts';
 import type { Disk } from '../../../simulator/hardware/types.ts';
@@ -12,19 +12,19 @@ import { isBusy } from '../../block-devices/use.ts';
 import type { Call } from '../openzfs/call.ts';
 
 export interface UseCheck {
-  /** `-f`: also devices that no pool has in use now. */
+  /** `-f`: accepts devices with old contents, unless a pool is actively using them. */
   readonly isForced: boolean;
-  /** Pool whose spares may take the place of its devices. */
+  /** For `zpool replace`: the pool whose own spares are acceptable. */
   readonly replacingIn?: Pool;
 }
 
 interface Complaint {
   readonly text: string;
-  /** It comes below the heading that tells whether `-f` would help. */
+  /** Whether it is printed under the heading that states if `-f` would help. */
   readonly isHeaded: boolean;
 }
 
-/** The partitions of a whole disk by its table, or what was named itself. */
+/** The paths to check: a whole disk's partitions, or else the named device itself. */
 function slicesOf(call: Call, { path, isWholeDisk }: DeviceSpec, disk: Disk | undefined): readonly string[] {
   if (!isWholeDisk || !disk?.table?.intact.includes('main')) return [path];
   const nodeOf = (number: number) =>
@@ -59,7 +59,7 @@ function labelComplaint(
   return { text, isHeaded: true };
 }
 
-/** A partition or file by what lies on it (`check_slice()`). */
+/** Checks the contents of a partition or file (`check_slice()`). */
 function sliceComplaint(
   call: Call,
   path: string,
@@ -72,7 +72,7 @@ function sliceComplaint(
   return isForced ? undefined : { text: `${path} contains a filesystem of type '${type}'`, isHeaded: true };
 }
 
-/** A disk that is to be used as a whole (`check_disk()`). */
+/** Checks a disk that is to be used whole (`check_disk()`). */
 function wholeDiskComplaint(
   call: Call,
   path: string,
@@ -85,7 +85,7 @@ function wholeDiskComplaint(
     const type = (device && contentsOf(world, call.host, device)?.type) ?? 'unknown';
     return { text: `${path} is in use and contains a ${type} filesystem.`, isHeaded: false };
   }
-  // libefi reads the backup where the main copy is bad, and does not look at the MBR.
+  // libefi falls back to the backup GPT if the primary is corrupt, and ignores the MBR.
   const intact = disk?.table?.intact ?? [];
   if (isForced || intact.includes('main') || !intact.includes('backup')) return undefined;
   return { text: `${path} contains a corrupt primary EFI label.`, isHeaded: true };
@@ -119,7 +119,7 @@ function heading(isForced: boolean): string {
   return `invalid vdev specification\n${what}`;
 }
 
-/** Members are looked at first, then spares, then cache devices. */
+/** Pool members are checked first, then spares, then cache devices. */
 const ORDER = [
   ({ purpose }: VdevSpec) => purpose !== 'spare' && purpose !== 'cache',
   ({ purpose }: VdevSpec) => purpose === 'spare',
@@ -145,7 +145,7 @@ export function checkDevices(call: Call, specs: readonly VdevSpec[], check: UseC
   if (isRefused) call.end(1);
 }
 
-/** Refuses with lines that `-f` would override. */
+/** Ends the command with errors that `-f` would override. */
 export function refuseUnlessForced(call: Call, lines: readonly string[]): never {
   return call.fail([heading(false), ...lines].join('\n'));
 }

@@ -1,4 +1,4 @@
-/** Times as zpool writes them. */
+/** Formats durations as zpool does. */
 
 /** `00:10:05`, `2 days 03:00:00`. */
 export function dhms(seconds: number): string {
@@ -8,7 +8,7 @@ export function dhms(seconds: number): string {
   return days > 0 ? `${days} days ${clock}` : clock;
 }
 
-/** Whole seconds between two virtual milliseconds, as a clock that counts seconds sees them. */
+/** Seconds between two simulation times, each first rounded down to a whole second. */
 export function clockSeconds(fromMs: number, toMs: number): number {
   return Math.floor(toMs / 1000) - Math.floor(fromMs / 1000);
 }

@@ -11,7 +11,7 @@ import type { Subcommand } from '../openzfs/declaration.ts';
 
 declare module '../../memory.ts' {
   interface MemoryMap {
-    /** `-f`: the last event that was shown. */
+    /** State of `-f`: the id of the last event printed. */
     'zpool.events': { last: number };
   }
 }
@@ -22,7 +22,7 @@ interface Wanted {
   readonly isScripted: boolean;
 }
 
-/** Columns by which each level of the list is moved to the right. */
+/** Indentation per nesting level. */
 const INDENT = 8;
 
 function hex(value: bigint): string {
@@ -66,7 +66,7 @@ function eventText(call: Call, event: KernelEvent, { isVerbose, isScripted }: Wa
   return `${head}${pairs.map((pair) => pairText(pair, INDENT)).join('')}\n`;
 }
 
-/** Shows events behind the one with this number; gives the number of the last one. */
+/** Prints the events after id `last` and returns the newest id. */
 function showFrom(call: Call, wanted: Wanted, last: number): number {
   const events = kernelEvents(call.ctx.world, call.host).filter(({ id }) => id > last);
   for (const event of events)
@@ -75,7 +75,7 @@ function showFrom(call: Call, wanted: Wanted, last: number): number {
   return events.at(-1)?.id ?? last;
 }
 
-/** Shows what there is, then each event the moment it is posted. */
+/** Prints the existing events, then each new one as it is posted. */
 function* follow(call: Call, wanted: Wanted): Run {
   const memory = call.process.memory('zpool.events', () => ({ kind: 'zpool.events', last: 0 }));
   for (;;) {

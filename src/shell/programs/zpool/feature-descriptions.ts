@@ -1,4 +1,4 @@
-/** What `zpool upgrade -v` says of each feature. */
+/** The feature descriptions printed by `zpool upgrade -v`. */
 export const FEATURE_DESCRIPTIONS: Readonly<Record<string, string>> = {
   async_destroy: 'Destroy filesystems asynchronously.',
   empty_bpobj: 'Snapshots use less space.',

@@ -25,7 +25,7 @@ const JSON_OPTIONS = [
   { name: 'json-pool-key-guid', key: 'json-pool-key-guid' },
 ];
 
-/** The columns of `-o`; a wrong one ends the command. */
+/** Parses the columns of `-o`. An invalid one ends the command. */
 function readFields(call: Call, text: string): readonly Field[] {
   const fields: Field[] = [];
   for (const word of text.split(',')) {
@@ -106,7 +106,7 @@ interface WantedVdev {
   readonly placed: PlacedVdev;
 }
 
-/** The vdevs by the names that were typed; one that is not in the pool ends the command. */
+/** Resolves vdev names. A name that is not in the pool ends the command. */
 function wantedVdevs(call: Call, pool: Pool, names: readonly string[]): readonly WantedVdev[] {
   if (names.length === 1 && names[0] === 'all-vdevs') {
     return [...placedVdevs(pool)].map((placed) => ({ name: vdevName(placed.vdev, placed.place), placed }));
@@ -136,7 +136,7 @@ function getOfVdevs(call: Call, given: Given, list: string, pool: Pool, names: r
   );
   if (!given.has('j')) {
     const shownNames = vdevs.map(({ name }) => name);
-    // The path of a device counts for the width, whatever name it was given by.
+    // The column width is based on a device's full path, regardless of the name typed.
     const width = Math.max(
       ...vdevs.map(({ placed: { vdev }, name }) => (vdev.type === 'leaf' ? vdev.path : name).length),
     );

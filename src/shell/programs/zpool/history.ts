@@ -7,7 +7,7 @@ import type { Call } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { forEachPool, selectPools } from '../openzfs/open-pool.ts';
 
-/** Long: who did it, and where. */
+/** Formats a pool's history. The long format adds the user and host. */
 function historyText(call: Call, pool: Pool, isLong: boolean): string {
   const name = call.ctx.world.os[call.host]?.hostname ?? call.host;
   const rows = pool.history.map(({ atMs, line }) => {

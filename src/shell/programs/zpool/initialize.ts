@@ -29,13 +29,16 @@ function requestOf(letter: string | undefined): PassRequest {
   return letter === 'u' ? 'uninit' : 'start';
 }
 
-/** A device under the name it is told of by. */
+/** A device to process, with the name used in messages. */
 interface Target {
   readonly name: string;
   readonly guid: string;
 }
 
-/** The named leaves, or all of them; says which names mean none, and then none is touched. */
+/**
+ * Resolves the named devices, or all leaves if none is named. If any name is invalid, prints an error and returns
+ * undefined.
+ */
 function targetsIn(
   call: Call,
   pool: Pool,

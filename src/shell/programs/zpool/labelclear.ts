@@ -5,7 +5,7 @@ import { immediate } from '../../immediate.ts';
 import type { Call } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 
-/** The path as it is opened: a name without a slash is looked for below /dev, a whole disk means its partition 1. */
+/** Resolves the path to open. A short name is looked up in /dev and, for a whole disk, means its first partition. */
 function labelPath(call: Call, word: string): string {
   const path = word.startsWith('/') ? word : `/dev/${word}`;
   const device = blockDevice(call.ctx.world, call.host, path);
@@ -24,7 +24,7 @@ const MEMBER: Readonly<Partial<Record<LabelUse['state'], string>>> = {
   cache: 'L2CACHE',
 };
 
-/** Devices of imported pools are never cleared; those of others with `-f`. */
+/** Fails for a device that belongs to a pool. `-f` overrides this only if the pool is not imported. */
 function refuse(call: Call, path: string, { state, pool }: LabelUse, isForced: boolean): never {
   const member = MEMBER[state];
   if (member !== undefined) {

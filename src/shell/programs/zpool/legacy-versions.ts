@@ -1,4 +1,4 @@
-/** What came with each numbered version of pools; version 1 first. */
+/** The description of each legacy pool version, starting with version 1. */
 export const LEGACY_VERSIONS = [
   'Initial ZFS version',
   'Ditto blocks (replicated metadata)',

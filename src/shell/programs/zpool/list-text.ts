@@ -12,7 +12,7 @@ export interface VdevListStyle {
   readonly isLiteral: boolean;
 }
 
-/** Permyriad: two decimals below 10 percent, one below 100. */
+/** The capacity, computed in hundredths of a percent: two decimals below 10 %, one below 100 %. */
 function capacityText(allocated: number, size: number, isLiteral: boolean): string {
   const cap = Math.floor((allocated * 10_000) / size);
   if (isLiteral) return String(Math.floor(cap / 100));
@@ -24,7 +24,7 @@ function sizeText(stats: VdevStats, write: (value: number) => string): string {
   return size === 0 ? '-' : write(size);
 }
 
-/** What only top-level vdevs have. */
+/** Space properties, which only top-level vdevs have. */
 function spaceText({ space }: VdevStats, property: string, isLiteral: boolean): string {
   const write = (value: number) => (isLiteral ? String(value) : nicenum(value));
   if (!space || space.sizeBytes === 0) return '-';
@@ -52,7 +52,7 @@ export function vdevValue(stats: VdevStats, property: string, isLiteral: boolean
   return property === 'health' ? stats.state : spaceText(stats, property, isLiteral);
 }
 
-/** These rows keep to the widths of the kinds, also where a value made a column of the pool wider. */
+/** Vdev rows use each property's default width, even if a pool's value has widened the column. */
 function cellWidth(column: Column): number {
   if (column.name === 'health') return column.width;
   const known = findPoolProperty(column.name);
@@ -71,7 +71,7 @@ function vdevRow(stats: VdevStats, style: VdevListStyle): string {
   return `${' '.repeat(stats.depth)}${stats.name.padEnd(nameWidth - stats.depth)}${cells.join('')}\n`;
 }
 
-/** A heading has dashes where the others have values. */
+/** A section heading, with dashes in the value columns. */
 function headingRow(title: string, { columns, nameWidth }: VdevListStyle): string {
   const cells = columns.map(({ width }, index) =>
     index === 0 ? title.padEnd(nameWidth) : '-'.padStart(width),

@@ -18,7 +18,7 @@ import { jsonVdevList } from './vdev-json.ts';
 import { labelFor, nameWidth } from './vdev-label.ts';
 import { statsSections } from './vdev-stats.ts';
 
-/** What is shown without `-o`. */
+/** The columns shown without `-o`. */
 const DEFAULT_COLUMNS =
   'name,size,allocated,free,checkpoint,expandsize,fragmentation,capacity,dedupratio,health,altroot';
 

@@ -1,4 +1,4 @@
-/** Where a new pool would be mounted: a place that can be, and that is free. */
+/** Checks that a new pool's mount point is valid and unused. */
 import { isDirectory, listDirectory, statFile } from '../../files.ts';
 import type { Call } from '../openzfs/call.ts';
 
@@ -10,7 +10,7 @@ export interface MountRequest {
 
 const NOWHERE = ['none', 'legacy'];
 
-/** Ends the command when the place is no path, or a directory with something in it. */
+/** Ends the command if the mount point is not an absolute path, or exists and is not an empty directory. */
 export function checkMountpoint(call: Call, { name, mountpoint, altroot }: MountRequest): void {
   if (altroot !== undefined && !altroot.startsWith('/')) {
     call.fail(`invalid alternate root '${altroot}': must be an absolute path`);

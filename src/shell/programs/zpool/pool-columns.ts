@@ -1,4 +1,4 @@
-/** Lists of properties of pools as `-o` of list and the first operand of get give them. */
+/** Parses the property lists of `zpool list -o` and `zpool get` into columns. */
 import { isUserProperty } from '../../../simulator/zfs/dataset-properties.ts';
 import { featuresOf } from '../../../simulator/zfs/features.ts';
 import { findPoolProperty, poolProperties } from '../../../simulator/zfs/pool-properties.ts';
@@ -8,7 +8,7 @@ import { otherPoolValue, ownPropertiesOf, poolValue } from '../../../simulator/z
 import type { Call } from '../openzfs/call.ts';
 import { type Column, freeColumn, nativeColumn } from '../openzfs/columns.ts';
 
-/** `ONLINE`, `SUSPENDED`: a number to the program, shown as a word of up to eight letters. */
+/** `health` is numeric internally, but is shown as a word such as `ONLINE` in a column of eight characters. */
 const HEALTH_WIDTH = 8;
 
 function poolColumn(name: string): Column | undefined {
@@ -22,7 +22,7 @@ function poolColumn(name: string): Column | undefined {
   return known.name === 'health' ? { ...column, width: HEALTH_WIDTH } : column;
 }
 
-/** The properties of a list, undefined for `all`; what is none ends the command. */
+/** Parses a comma-separated property list. Returns undefined for `all`. An invalid property ends the command. */
 export function readPoolColumns(call: Call, list: string): readonly Column[] | undefined {
   if (list === 'all') return undefined;
   if (list === '') call.usage('bad property list: no properties specified');
@@ -32,7 +32,7 @@ export function readPoolColumns(call: Call, list: string): readonly Column[] | u
   });
 }
 
-/** What `all` stands for: native properties, features, and whatever the administrators made up. */
+/** Expands `all`: native properties, feature flags and user properties. */
 export function allPoolColumns(
   { ctx, host }: Pick<Call, 'ctx' | 'host'>,
   pools: readonly Pool[],

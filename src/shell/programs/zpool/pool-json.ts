@@ -9,9 +9,9 @@ import type { Call } from '../openzfs/call.ts';
 import type { Json } from '../openzfs/json.ts';
 import { jsonNumber } from '../openzfs/property-json.ts';
 
-/** Transaction group of the configuration that a new pool is written with. */
+/** The transaction group in which a new pool's configuration is written. */
 const CONFIG_TXG = '4';
-/** Pools with feature flags, and the newest file systems. */
+/** The pool version that denotes feature flags, and the newest file system version. */
 const [POOL_VERSION, FILESYSTEM_VERSION] = ['5000', '5'];
 
 export type JsonFields = Readonly<Record<string, Json>>;
@@ -28,7 +28,7 @@ export function jsonPool(pool: Pool, hasType: boolean, asNumber: boolean): JsonF
   };
 }
 
-/** How udev calls the partition: the bus, then the serial number of the disk. */
+/** The udev id of a disk or partition: the bus, then the disk's serial number. */
 function deviceId({ ctx, host }: Pick<Call, 'ctx' | 'host'>, path: string): string | undefined {
   const device = blockDevice(ctx.world, host, path);
   const disk = ctx.world.hardware.hosts[host]?.disks.find((candidate) => candidate.device === device?.disk);
@@ -44,7 +44,7 @@ function kindOf(vdev: Vdev): string {
   return isDevicePath(vdev.path) ? 'disk' : 'file';
 }
 
-/** What every vdev is described by. */
+/** The fields common to all vdevs. */
 export function jsonVdev(
   call: Pick<Call, 'ctx' | 'host'>,
   { vdev, health }: { readonly vdev: Vdev; readonly health: VdevHealth },

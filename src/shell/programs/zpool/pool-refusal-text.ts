@@ -1,4 +1,4 @@
-/** Refusals of `zpool create` and `add` as libzfs words them. */
+/** The libzfs error messages for `zpool create` and `zpool add`. */
 import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';
 import { nicebytes } from '../../../simulator/zfs/texts/nicenum.ts';
 import { reasonText } from './refusal-text.ts';

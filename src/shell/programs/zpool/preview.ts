@@ -39,7 +39,7 @@ function existingLines(pool: Pool | undefined, purpose: VdevSpec['purpose']): re
   return tops.flatMap(({ vdev, id }) => vdevLines(vdev, id, '  '));
 }
 
-/** The tree, as it is now and with what would come, each line with a tabulator in front. */
+/** The tab-indented vdev tree, with both existing and new vdevs. */
 export function previewLines(name: string, specs: readonly VdevSpec[], pool?: Pool): readonly string[] {
   const lines = SECTIONS.flatMap(([purpose, heading]) => {
     const own = [

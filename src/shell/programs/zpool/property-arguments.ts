@@ -1,4 +1,4 @@
-/** `-o property=value` of zpool: what is refused before anything else is looked at (add_prop_list()). */
+/** Parses zpool's `-o property=value` and performs the checks that precede all others (add_prop_list()). */
 import {
   findDatasetProperty,
   isUserProperty,
@@ -8,7 +8,7 @@ import { findPoolProperty } from '../../../simulator/zfs/pool-properties.ts';
 import { findVdevProperty } from '../../../simulator/zfs/vdev/properties.ts';
 import type { Call } from '../openzfs/call.ts';
 
-/** By full name, in the order in which they were given. */
+/** Property values by full name, in command-line order. */
 export type PropertyValues = Map<string, string>;
 
 function isFeature(name: string): boolean {
@@ -34,7 +34,9 @@ function addChecked(call: Call, props: PropertyValues, typed: string, name: stri
   return true;
 }
 
-/** Adds a property of the pool; says why not when it cannot be meant. */
+/**
+ * Adds a pool property. Prints an error and returns false if it is unknown, a duplicate or in conflict with another.
+ */
 export function addPoolProperty(call: Call, props: PropertyValues, typed: string, value: string): boolean {
   const known = findPoolProperty(typed);
   if (known === undefined && !isFeature(typed) && findVdevProperty(typed) === undefined) {
@@ -53,7 +55,9 @@ export function addPoolProperty(call: Call, props: PropertyValues, typed: string
   return addChecked(call, props, typed, name, value);
 }
 
-/** Adds a property of the pool's root file system; says why not when it cannot be meant. */
+/**
+ * Adds a property of the pool's root file system. Prints an error and returns false if it is unknown or a duplicate.
+ */
 export function addFilesystemProperty(
   call: Call,
   props: PropertyValues,
@@ -69,7 +73,7 @@ export function addFilesystemProperty(
   return addChecked(call, props, typed, isFitting ? known.name : typed, value);
 }
 
-/** `name=value` in its two parts; undefined without an equals sign. */
+/** Splits `name=value`. Returns undefined if there is no equals sign. */
 export function splitProperty(word: string): readonly [string, string] | undefined {
   const at = word.indexOf('=');
   return at < 0 ? undefined : [word.slice(0, at), word.slice(at + 1)];

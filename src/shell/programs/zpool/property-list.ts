@@ -18,7 +18,7 @@ function row({ name, isReadOnly, values }: Listed): string {
   return `\t${name.padEnd(19)}  ${isReadOnly ? '  NO' : ' YES'}   ${values}\n`;
 }
 
-/** What cannot be set comes first. */
+/** Read-only properties come first. */
 function rows(all: readonly Listed[]): string {
   const shown = all.filter(({ isHidden }) => isHidden !== true);
   const [fixed, free] = [shown.filter((one) => one.isReadOnly), shown.filter((one) => !one.isReadOnly)];

@@ -1,13 +1,13 @@
-/** Why a value is refused for a property of a pool, as libzfs words it. */
+/** The libzfs error messages for invalid pool property values. */
 
 import { ASHIFT_LIMITS, type PoolValueProblem } from '../../../simulator/zfs/pool-property-value.ts';
 import { sizeProblemText } from '../../../simulator/zfs/texts/size-problem.ts';
 import { isListed, NotSimulated } from '../../not-simulated.ts';
 
-/** Families of the files in `/usr/share/zfs/compatibility.d`. */
+/** Name patterns of the files in `/usr/share/zfs/compatibility.d`. */
 const COMPATIBILITY_FILES = '20{18,19,20,21} grub2* {compat,freebsd,freenas,truenas,ubuntu,zol}-* openzfs*';
 
-/** The part behind `cannot create 'tank': `. */
+/** The text after a prefix such as `cannot create 'tank': `. */
 export function poolValueProblemText(problem: PoolValueProblem): string {
   switch (problem.rule) {
     case 'pool-property.unknown':

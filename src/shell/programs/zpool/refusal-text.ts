@@ -1,4 +1,4 @@
-/** Why an operation on a pool is refused, as libzfs words it behind "cannot …:". */
+/** The reasons that libzfs prints after "cannot …:" when a pool operation fails. */
 import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';
 
 const UNSUPPORTED = 'operation not supported on this type of pool';
@@ -6,7 +6,7 @@ const UNAVAILABLE = 'one or more devices is currently unavailable';
 const NOT_ALIKE = 'invalid config; all top-level vdevs must have the same sector size and not be raidz.';
 const REMOVAL_BUSY = 'Pool busy; removal may already be in progress';
 
-/** Texts of rules that need nothing filled in. Where operations word one differently, they have a text of their own. */
+/** Messages without parameters. Operations with different wording supply their own. */
 const TEXTS: Readonly<Partial<Record<PoolRefusal['rule'], string>>> = {
   'pool.not-here': 'no such pool',
   'pool.exists': 'pool already exists',
@@ -64,21 +64,21 @@ const TEXTS: Readonly<Partial<Record<PoolRefusal['rule'], string>>> = {
   'import.logs-missing': UNAVAILABLE,
   'import.unknown-features': 'unsupported version or feature',
   'import.read-only-features': 'unsupported version or feature',
-  // The empty line belongs to it.
+  // The trailing line feed is part of upstream's message.
   'split.not-mirrored': 'Source pool must be composed only of mirrors\n',
   'split.more-than-one-each': 'Device list must include at most one disk from each mirror',
   'split.unhealthy': UNAVAILABLE,
   'split.is-required': 'pool is busy',
 };
 
-/** Exit status of subcommands that hand on what a refused request returns. */
+/** Exit status of subcommands that pass on the return value of a failed libzfs call. */
 export const FAILED_REQUEST = 255;
 
 export function reasonText({ rule }: PoolRefusal | Pick<PoolRefusal, 'rule'>): string {
   return TEXTS[rule] ?? UNSUPPORTED;
 }
 
-/** A new device that is in use, or comes at the wrong time, is named. */
+/** The reason for a failed attach or replace. It names the new device if that is busy or a removal is running. */
 export function attachReason(refusal: PoolRefusal, newDevice: string): string {
   const isBusy = refusal.rule === 'device.busy' || refusal.rule === 'removal.running';
   return isBusy ? `${newDevice} is busy, or device removal is in progress` : reasonText(refusal);

@@ -11,7 +11,10 @@ import { openPool } from '../openzfs/open-pool.ts';
 import { reasonText } from './refusal-text.ts';
 import { type Awaited, actAndWait } from './waiting.ts';
 
-/** Memory that the mapping of a removed vdev would take: none, unless it holds data. Ends the command for members. */
+/**
+ * Estimated memory for a removed vdev's mapping; 0 unless it holds data. Ends the command for a child of another
+ * vdev.
+ */
 function mappingBytes(call: Call, pool: Pool, device: string): number {
   const what = `cannot determine indirect size of ${device}`;
   const found = findVdev(pool, device);

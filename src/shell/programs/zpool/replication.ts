@@ -1,4 +1,4 @@
-/** Redundancy of what is to be created or added, compared with itself and with the pool (`check_replication()`). */
+/** Checks that new vdevs have the same redundancy as each other and as the pool (`check_replication()`). */
 import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import { type ReplicationGroup, replicationRefusals } from '../../../simulator/zfs/vdev/replication-level.ts';
@@ -9,7 +9,7 @@ import type { Call } from '../openzfs/call.ts';
 import { refuseUnlessForced } from './device-use.ts';
 import { betweenText, replicationText } from './spec-text.ts';
 
-/** What a vdev is called here: a single file is no disk. */
+/** `word` is the vdev's type in messages: a single file is a `file`, not a `disk`. */
 interface NamedGroup extends ReplicationGroup {
   readonly word: string;
 }
@@ -32,7 +32,7 @@ function specGroups(call: Call, specs: readonly VdevSpec[]): readonly NamedGroup
     });
 }
 
-/** Of a replacement or spare that is at work only the first device counts, the one it stands in for. */
+/** In an active replacing or spare group, only the first device counts, which is the one being replaced. */
 function poolGroup(call: Call, { vdev }: TopLevel): NamedGroup {
   const layout = layoutOf(vdev);
   const [leaf] = leavesOf(vdev);
@@ -46,7 +46,7 @@ function withWords(text: string, groups: readonly NamedGroup[]): string {
   return groups.some(({ word }) => word === 'file') ? text.replace(/\bdisk\b/, 'file') : text;
 }
 
-/** Ends the command where the redundancy does not fit together. */
+/** Ends the command if the redundancy levels do not match. */
 export function checkReplication(call: Call, specs: readonly VdevSpec[], pool?: Pool): void {
   const groups = specGroups(call, specs);
   if (pool && groups.length === 0) return;

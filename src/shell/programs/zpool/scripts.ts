@@ -1,6 +1,9 @@
 import type { Call } from '../openzfs/call.ts';
 
-/** `-c SCRIPT` of `zpool iostat` and `zpool status`: never for root, unless the environment allows it. */
+/**
+ * Fails `-c SCRIPT` of `zpool iostat` and `zpool status`. Root needs `ZPOOL_SCRIPTS_AS_ROOT`, and no scripts are
+ * installed anyway.
+ */
 export function refuseScripts(call: Call): never {
   const { ZPOOL_SCRIPTS_ENABLED: isEnabled, ZPOOL_SCRIPTS_AS_ROOT: isForRoot } = call.process.env;
   if (isEnabled !== undefined && !/^(1|yes|on|true)$/i.test(isEnabled)) {

@@ -20,7 +20,7 @@ const EXCLUSIVE = [
   ['e', 'C', '-e and -C'],
 ] as const;
 
-/** Seconds since 1970 of `YYYY-MM-DD [HH:MM]`. */
+/** Parses `YYYY-MM-DD [HH:MM]` into Unix seconds. */
 function dateOf(call: Call, text: string): number {
   const [, year, month, day, hour = '0', minute = '0'] =
     /^\s*(\d{1,4})-(\d{1,2})-(\d{1,2})(?:\s+(\d{1,2}):(\d{1,2}))?/.exec(text) ?? [];
@@ -77,7 +77,7 @@ function scrubOne(call: Call, given: Given, pool: Pool): number {
     }
     return 0;
   }
-  // There is nothing to pause, and that is fine (zpool_scan() of libzfs).
+  // Pausing without a running scrub is not an error (zpool_scan() of libzfs).
   if (given.has('p') && result.refusal.rule === 'scrub.not-running') return 0;
   const act = given.has('s') ? 'cancel scrubbing' : given.has('p') ? 'pause scrubbing' : 'scrub';
   call.err(`cannot ${act} ${pool.name}: ${TEXTS[result.refusal.rule]}`);

@@ -13,7 +13,7 @@ import { logHistory } from '../openzfs/history.ts';
 import { pending } from '../openzfs/pending.ts';
 import { poolValueProblemText } from './property-text.ts';
 
-/** EINVAL, which these return as it is. */
+/** EINVAL, which upstream returns directly as the exit status. */
 const INVALID = 22;
 
 function warnOfCompatibility(call: Call, pool: Pool, compatibility: string): void {

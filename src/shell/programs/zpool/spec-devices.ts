@@ -1,4 +1,4 @@
-/** Devices as they are named on the command line of zpool: found, or the end of the command (zpool_vdev.c). */
+/** Resolves the device names on a zpool command line (zpool_vdev.c). */
 
 import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
@@ -23,14 +23,14 @@ function isThere(call: Call, path: string): boolean {
   return blockDevice(call.ctx.world, call.host, path) !== undefined;
 }
 
-/** The path that a word means; undefined when it is a short name of nothing. */
+/** Resolves an argument to a path. Returns undefined for a short name that matches no device. */
 function meantPath(call: Call, word: string): string | undefined {
   if (word.startsWith('/')) return normalise(word);
   if (word.startsWith('./') || word.startsWith('../')) return normalise(word, call.process.cwd);
   return SEARCHED.map((directory) => normalise(`${directory}/${word}`)).find((path) => isThere(call, path));
 }
 
-/** The device that a word names; ends the command when there is none. */
+/** Resolves an argument to a device. Ends the command if there is none. */
 function findDevice(call: Call, word: string): DeviceSpec {
   if (DRAID_SPARE.test(word)) return { path: word, isWholeDisk: false };
   const path = meantPath(call, word);
@@ -45,7 +45,7 @@ function findDevice(call: Call, word: string): DeviceSpec {
   return call.fail(`cannot use '${word}': must be a block device or regular file`);
 }
 
-/** The vdevs that the words describe; ends the command when they describe none. */
+/** Parses a vdev specification. Ends the command if it is invalid. */
 export function readVdevSpecs(call: Call, words: readonly string[]): readonly VdevSpec[] {
   const read = findSpecs(words, (word) => findDevice(call, word));
   return read.ok ? read.groups : call.fail(specText(read.refusal));

@@ -1,10 +1,10 @@
-/** What zpool prints about vdevs that a pool cannot, or should not, be made of. */
+/** zpool's error messages for invalid vdev specifications and mismatched redundancy. */
 import type { ReplicationRefusal } from '../../../simulator/zfs/vdev/replication-level.ts';
 import type { SpecRefusal } from '../../../simulator/zfs/vdev/spec-words.ts';
 
 const INVALID = 'invalid vdev specification';
 
-/** Lines on standard error, without the line feed at the end. No `-f` helps against these. */
+/** The message for an error that `-f` cannot override, without a final line feed. */
 export function specText(refusal: SpecRefusal): string {
   switch (refusal.rule) {
     case 'spec.too-few-devices':
@@ -50,14 +50,14 @@ export function replicationText(refusal: ReplicationRefusal): string {
   }
 }
 
-/** All of it, as `zpool create` without `-f` prints it. */
+/** The full message that `zpool create` prints without `-f`. */
 export function overridableText(refusals: readonly ReplicationRefusal[]): string {
   return [`${INVALID}`, `use '-f' to override the following errors:`, ...refusals.map(replicationText)].join(
     '\n',
   );
 }
 
-/** How the pool and what comes to it differ; undefined when they may stand in one pool. */
+/** Describes a redundancy mismatch between the pool and a new vdev. Returns undefined if the difference is allowed. */
 export function betweenText(refusal: ReplicationRefusal, pool: string, added: string): string | undefined {
   const mismatched = 'mismatched replication level: pool';
   switch (refusal.rule) {

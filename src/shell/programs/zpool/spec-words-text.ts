@@ -1,7 +1,7 @@
-/** Vdevs that are yet to be made, as zpool names them. */
+/** Display names for the devices in a vdev specification. */
 import type { DeviceSpec } from '../../../simulator/zfs/vdev/spec.ts';
 
-/** A device without the directory it is found in; a file with its whole path. */
+/** A device's name without its /dev directory. Files keep their full path. */
 export function deviceWord({ path }: DeviceSpec): string {
   return path.replace(/^\/dev\/(?:disk\/by-id\/)?/, '');
 }

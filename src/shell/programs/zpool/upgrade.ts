@@ -33,7 +33,7 @@ function lackingFeatures(call: Call, features: FeatureStates): readonly Feature[
   return known(call).filter(({ name }) => !isEnabled(features, name));
 }
 
-/** What an upgrade enables: what the pool lacks and its `compatibility` allows. */
+/** The features that an upgrade enables: those that the pool lacks and its `compatibility` allows. */
 function upgradable(call: Call, pool: Pool): readonly string[] {
   const version = call.ctx.world.zfs[call.host]?.version ?? '2.4';
   const wanted = wantedFeatures(version, pool.properties.compatibility ?? 'off');
@@ -42,7 +42,7 @@ function upgradable(call: Call, pool: Pool): readonly string[] {
     .map(({ name }) => name);
 }
 
-/** Gives how many features were enabled. */
+/** Enables the upgradable features and returns their number. */
 function upgradeFeatures(call: Call, pool: Pool): number {
   const names = upgradable(call, pool);
   if (names.length === 0) return 0;

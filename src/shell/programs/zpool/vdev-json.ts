@@ -11,7 +11,7 @@ import { type JsonFields, jsonVdev } from './pool-json.ts';
 import { labelFor } from './vdev-label.ts';
 import { statsOf } from './vdev-stats.ts';
 
-/** By name, with what is below each. */
+/** The pool's vdevs by name, with their children nested. */
 export function jsonVdevList(call: Call, given: Given, pool: Pool, columns: readonly Column[]): JsonFields {
   const label = labelFor(call, given);
   const asNumber = given.has('json-int');

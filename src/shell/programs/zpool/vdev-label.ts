@@ -1,11 +1,11 @@
-/** What a listing calls vdevs and their states. */
+/** Display names of vdevs in zpool listings. */
 import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
 import { diskPath, isDevicePath, vdevName } from '../../../simulator/zfs/vdev/names.ts';
 import type { Vdev } from '../../../simulator/zfs/vdev/types.ts';
 import type { PoolTree, VdevView } from '../../../simulator/zfs/views/pool-tree.ts';
 import type { Call, Given } from '../openzfs/call.ts';
 
-/** The name of a vdev; `place` is its number in the pool or its group. */
+/** Returns a vdev's display name. `index` is its position in the pool or its parent. */
 export type Label = (vdev: Vdev, place: number) => string;
 
 function baseName(path: string): string {
@@ -17,7 +17,7 @@ interface Where {
   readonly host: string;
 }
 
-/** As options ask: `-g` guids, `-P` whole paths, `-L` what links lead to. */
+/** Applies the naming options: `-g` shows GUIDs, `-P` full paths, and `-L` resolves symlinks. */
 export function labelFor({ ctx, host }: Where, given: Pick<Given, 'has'>): Label {
   if (given.has('g')) return (vdev) => vdev.guid;
   const [isWhole, follows] = [given.has('P'), given.has('L')];
@@ -29,7 +29,7 @@ export function labelFor({ ctx, host }: Where, given: Pick<Given, 'has'>): Label
   };
 }
 
-/** Width of the column of names: everything in the pool, also what is no more. */
+/** The width of the name column, which must fit every vdev, including removed ones. */
 export function nameWidth(tree: PoolTree, label: Label, least: number): number {
   const widths = [tree.name.length, least];
   const add = (name: string, depth: number) => widths.push(name.length + depth);

@@ -5,25 +5,25 @@ import type { Pool } from '../../../simulator/zfs/types.ts';
 import { type PoolTree, stateName, type VdevView } from '../../../simulator/zfs/views/pool-tree.ts';
 import type { Label } from './vdev-label.ts';
 
-/** What a listing of vdevs needs to know of one of them. */
+/** The data for one row of a vdev listing. */
 export interface VdevStats {
   readonly name: string;
   readonly depth: number;
   readonly isLeaf: boolean;
   readonly state: string;
-  /** Bytes of its device, for a leaf that can be opened. */
+  /** The device size of a leaf that can be opened, otherwise 0. */
   readonly deviceBytes: number;
-  /** Of top-level vdevs alone. */
+  /** Set only for top-level vdevs and cache devices. */
   readonly space?: RawSpace;
 }
 
 export interface StatsSection {
-  /** Heading; the vdevs of the pool itself have none. */
+  /** The heading. Absent for the data vdevs. */
   readonly title?: string;
   readonly vdevs: readonly VdevStats[];
 }
 
-/** One vdev by itself; a cache counts all of its device as room. */
+/** The row of one vdev, without its children. */
 export function statsOf(pool: Pool, view: VdevView, depth: number, label: Label): VdevStats {
   const { vdev, place, top, health } = view;
   const isLeaf = vdev.type === 'leaf';
@@ -45,6 +45,7 @@ function rows(pool: Pool, view: VdevView, depth: number, label: Label): readonly
   ];
 }
 
+/** A cache device's whole size counts as free space. */
 function cacheRow(pool: Pool, view: VdevView, label: Label): VdevStats {
   const stats = statsOf(pool, view, 2, label);
   if (stats.deviceBytes === 0) return stats;
@@ -52,7 +53,10 @@ function cacheRow(pool: Pool, view: VdevView, label: Label): VdevStats {
   return { ...stats, space: { ...none, sizeBytes: stats.deviceBytes, freeBytes: stats.deviceBytes } };
 }
 
-/** In the order of their places; what was removed and left a mapping still has one, unless only some kind of data lay on it. */
+/**
+ * The data vdevs by id. Removed vdevs that left a mapping appear as `indirect-N`, unless they had an allocation
+ * class.
+ */
 function dataRows(pool: Pool, tree: PoolTree, label: Label): readonly VdevStats[] {
   const gone = tree.former.flatMap(({ former, id, allocationClass }) =>
     former === 'indirect' && allocationClass === undefined
@@ -63,7 +67,7 @@ function dataRows(pool: Pool, tree: PoolTree, label: Label): readonly VdevStats[
   return [...live, ...gone].toSorted((a, b) => a.id - b.id).flatMap((place) => place.rows);
 }
 
-/** Vdevs for data, then logs, dedup and special, then cache and spares. */
+/** The non-empty sections in order: data, dedup, special, logs, cache, spares. */
 export function statsSections(pool: Pool, tree: PoolTree, label: Label): readonly StatsSection[] {
   const section = (title: string, views: readonly VdevView[]): StatsSection => ({
     title,

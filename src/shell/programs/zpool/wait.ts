@@ -26,7 +26,7 @@ export const sync: Subcommand = {
   run: (call) => immediate(() => syncAll(call)),
 };
 
-/** What one can wait for. */
+/** The activities that `zpool wait -t` accepts. */
 const ACTIVITIES = [
   ...['discard', 'free', 'initialize', 'replace', 'remove', 'resilver', 'scrub', 'trim', 'raidz_expand'],
 ];

@@ -1,4 +1,4 @@
-/** Waiting until work in the background of a pool is done. */
+/** Waits for background activities of a pool to finish. */
 import { poolByGuid } from '../../../simulator/zfs/pool-state.ts';
 import { isRebuilding, isScanning } from '../../../simulator/zfs/scan.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
@@ -17,7 +17,7 @@ function isPassing(pool: Pool, what: 'trim' | 'initialize'): boolean {
   );
 }
 
-/** Is this kind of work going on in the pool? */
+/** Whether an activity is in progress in the pool. */
 function isActive(pool: Pool, activity: string): boolean {
   switch (activity) {
     case 'scrub':
@@ -38,10 +38,10 @@ function isActive(pool: Pool, activity: string): boolean {
   }
 }
 
-/** What is left to be waited for once a command has done its work. */
+/** A command's exit code, and the activities to wait for before returning it. */
 export interface Awaited {
   readonly exitCode: number;
-  /** Guids of pools. */
+  /** Pool GUIDs. */
   readonly pools: readonly string[];
   readonly activities: readonly string[];
 }
@@ -57,7 +57,7 @@ function isBusy(call: Call, guid: string, activities: readonly string[]): boolea
   return pool !== undefined && activities.some((activity) => isActive(pool, activity));
 }
 
-/** Does its work, then waits until none of what it named goes on in those pools any more. */
+/** Runs `act` once, then waits until the activities that it returns have finished in its pools. */
 export function* actAndWait(call: Call, act: () => Awaited): Run {
   const memory = call.process.memory('zpool.wait', () => ({ kind: 'zpool.wait', ...act() }));
   const { pools, activities, exitCode } = memory;

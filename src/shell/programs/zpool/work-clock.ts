@@ -1,7 +1,7 @@
-/** What all lines about work that takes time have in common. */
+/** Time and percentage helpers for the progress lines of `zpool status`. */
 import { clockSeconds } from './durations.ts';
 
-/** A clock on the wall: now, and how it writes a virtual millisecond. */
+/** The current simulation time, and a formatter from simulation time to wall-clock text. */
 export interface Clock {
   readonly nowMs: number;
   readonly text: (atMs: number) => string;
@@ -12,7 +12,7 @@ export function percent(done: number, total: number): string {
   return `${((100 * done) / total).toFixed(2)}%`;
 }
 
-/** Seconds of the wall clock since then, at least one. */
+/** Whole seconds since `startedAtMs`, at least 1. */
 export function elapsedSeconds(startedAtMs: number, { nowMs }: Clock): number {
   return Math.max(1, clockSeconds(startedAtMs, nowMs));
 }

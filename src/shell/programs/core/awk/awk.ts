@@ -15,12 +15,12 @@ declare module '../../../memory.ts' {
   }
 }
 
-/** With more values than this it is not kept what the program knows: each line would take longer than the one before. */
+/** State with more values is not saved for resuming, because copying it would slow down every line. */
 const KEPT_MAX = 200;
 
 const ASSIGNMENT = /^([A-Za-z_]\w*)=(.*)$/s;
 
-/** Runs the program over the lines of standard input as they come; false when it wants no more. */
+/** Runs the program over standard input line by line. Returns false after `exit`. */
 function* runInput(process: Process, machine: AwkMachine, isKept: boolean): Generator<Wait, boolean, Resume> {
   const memory = isKept ? process.memory('awk', () => ({ kind: 'awk', state: machine.state })) : undefined;
   let goesOn = true;
@@ -74,7 +74,7 @@ export const awk = gnuProgram(
     let exitCode = 0;
     let goesOn = isGoingOn;
     const files = operands.filter((word) => !ASSIGNMENT.test(word));
-    /** With nothing but standard input to read, what it knows is in its words and in its state. */
+    /** With standard input as the only source, the arguments and saved state suffice to resume. */
     const isKept = files.length === 0 && file === undefined;
     if (isGoingOn && machine.readsInput) {
       for (const name of files.length === 0 ? [...operands, '-'] : operands) {

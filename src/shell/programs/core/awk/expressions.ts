@@ -6,7 +6,7 @@ const END: AwkToken = { kind: 'end', text: '' };
 const NESTING_MAX = 60;
 const ASSIGNMENTS = ['=', '+=', '-=', '*=', '/=', '%=', '^='];
 
-/** Operators from weakest to strongest; concatenation stands between comparison and addition. */
+/** Operators by increasing precedence. Concatenation comes between comparison and addition. */
 const LEVELS: readonly (readonly string[])[] = [
   ['||'],
   ['&&'],
@@ -81,7 +81,7 @@ export class AwkExpressions {
     while (this.peek().kind === 'newline' || this.isOperator(';')) this.position++;
   }
 
-  /** Expressions up to a closing bracket, which is taken. */
+  /** Parses expressions up to and including the closing bracket. */
   list(close: string): AwkExpression[] {
     const isPrinting = this.isPrinting;
     this.isPrinting = false;

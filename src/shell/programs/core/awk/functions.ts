@@ -8,7 +8,7 @@ import { Failure } from '../gnu.ts';
 import type { AwkExpression } from './syntax.ts';
 import { type AwkValue, toNumber, toText } from './values.ts';
 
-/** What the functions need of the machine. */
+/** The interpreter operations that built-in functions need. */
 export interface AwkPlaces {
   evaluate(expression: AwkExpression): AwkValue;
   store(target: AwkExpression, value: AwkValue): void;

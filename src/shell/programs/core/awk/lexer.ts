@@ -65,7 +65,7 @@ function quotedText(source: string, start: number, end: string): { text: string;
   );
 }
 
-/** A slash begins a regular expression unless a value stands before it. */
+/** A slash begins a regular expression unless it follows a value. */
 function isValueBefore(token: AwkToken | undefined): boolean {
   if (!token) return false;
   if (token.kind === 'operator') return [')', ']', '$', '++', '--'].includes(token.text);

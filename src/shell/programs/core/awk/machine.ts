@@ -63,12 +63,12 @@ export class AwkMachine {
     this.exitCode = state.exitCode;
   }
 
-  /** How many values it knows. */
+  /** Number of stored variables and array elements. */
   get size(): number {
     return [...this.#arrays.values()].reduce((sum, values) => sum + values.size, this.#variables.size);
   }
 
-  /** What it knows between two lines. */
+  /** The serialisable state between two input lines. */
   get state(): AwkState {
     return {
       variables: keptTable(this.#variables),
@@ -97,14 +97,14 @@ export class AwkMachine {
     return this.#rules.some((rule) => rule.pattern !== 'BEGIN');
   }
 
-  /** Runs the rules of `BEGIN` or `END`. False when `exit` was met. */
+  /** Runs the `BEGIN` or `END` rules. Returns false after `exit`. */
   runSpecial(pattern: 'BEGIN' | 'END'): boolean {
     return this.#guarded(() => {
       for (const rule of this.#rules) if (rule.pattern === pattern && rule.action) this.run(rule.action);
     });
   }
 
-  /** Runs the rules that fit a line. False when `exit` was met. */
+  /** Runs the rules that match a line. Returns false after `exit`. */
   runLine(line: string): boolean {
     this.#variables.set('NR', toNumber(this.#variables.get('NR') ?? 0) + 1);
     this.#variables.set('FNR', toNumber(this.#variables.get('FNR') ?? 0) + 1);
@@ -170,7 +170,7 @@ export class AwkMachine {
     return pattern;
   }
 
-  /** The regular expression an argument stands for. */
+  /** Compiles an argument as a regular expression. */
   patternOf(expression: AwkExpression): Regex {
     return this.pattern(expression.kind === 'regexp' ? expression.text : toText(this.evaluate(expression)));
   }
@@ -238,7 +238,7 @@ export class AwkMachine {
     }
   }
 
-  /** False when the loop is to be left. */
+  /** Runs a loop body. Returns false after `break`. */
   #runBody(body: AwkStatement): boolean {
     try {
       this.run(body);

@@ -1,7 +1,7 @@
 /** awk's operators on numbers. */
 import { Failure } from '../gnu.ts';
 
-/** Does an order (below 0, 0, above 0) fit a comparison? */
+/** Whether a comparison result (negative, 0 or positive) satisfies the operator. */
 export function isOrdered(operator: string, order: number): boolean {
   if (operator === '<') return order < 0;
   if (operator === '<=') return order <= 0;

@@ -145,8 +145,8 @@ class AwkParser extends AwkExpressions {
 }
 
 /**
- * The rules of a program.
- * @throws Failure with awk's message when it is none.
+ * Parses a program into its rules.
+ * @throws Failure with awk's message on a syntax error.
  */
 export function parseAwk(source: string): AwkRule[] {
   return new AwkParser(tokenizeAwk(source)).rules();

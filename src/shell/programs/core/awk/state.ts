@@ -1,7 +1,7 @@
-/** What an awk program knows between two lines, as plain JSON. */
+/** The state of an awk program between two input lines, as plain JSON. */
 import type { AwkValue } from './values.ts';
 
-/** A value; numbers that JSON does not have are kept by their name. */
+/** NaN, infinities and -0 are saved as strings, because JSON cannot represent them. */
 type KeptValue = AwkValue | { readonly number: string };
 
 export interface AwkState {
@@ -14,7 +14,6 @@ export interface AwkState {
   readonly exitCode: number;
 }
 
-/** The value as JSON has it. */
 function keptValue(value: AwkValue): KeptValue {
   const isPlain = typeof value !== 'number' || (Number.isFinite(value) && !Object.is(value, -0));
   return isPlain ? value : { number: Object.is(value, -0) ? '-0' : String(value) };
@@ -24,12 +23,12 @@ function revived(kept: KeptValue): AwkValue {
   return typeof kept === 'object' && 'number' in kept ? Number(kept.number) : kept;
 }
 
-/** All values of a table, in its order. */
+/** Serialises a table, preserving its order. */
 export function keptTable(table: ReadonlyMap<string, AwkValue>): AwkState['variables'] {
   return [...table].map(([name, value]) => [name, keptValue(value)] as const);
 }
 
-/** The table these values were kept from. */
+/** The inverse of `saveTable`. */
 export function tableOf(kept: AwkState['variables']): Map<string, AwkValue> {
   return new Map(kept.map(([name, value]) => [name, revived(value)]));
 }

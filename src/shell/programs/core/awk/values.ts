@@ -1,6 +1,6 @@
 /** awk's values: texts that may look like numbers, and how they are compared and written. */
 
-/** `isInput`: came from outside and is a number when it looks like one. */
+/** `input` wraps text from outside the program, which is treated as a number if it looks like one. */
 export type AwkValue = number | string | { readonly input: string };
 
 const NUMBER = /^\s*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?/;
@@ -38,7 +38,10 @@ export function toTruth(value: AwkValue): boolean {
   return looksNumeric(value) ? toNumber(value) !== 0 : value.input !== '';
 }
 
-/** Below 0, 0 or above 0: as numbers when both are, else as texts. */
+/**
+ * Compares numerically if both values are numeric, otherwise as strings. Returns a negative number, 0 or a positive
+ * number.
+ */
 export function compareValues(left: AwkValue, right: AwkValue): number {
   if (looksNumeric(left) && looksNumeric(right)) return toNumber(left) - toNumber(right);
   const [one, other] = [toText(left), toText(right)];

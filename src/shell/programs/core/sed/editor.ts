@@ -10,7 +10,7 @@ import { substitute } from './substitute.ts';
 
 const TOO_LONG = 'the sed script needs too many steps';
 
-/** How a run of the script over one line ended. Not an Error: a stack trace for each line is too slow. */
+/** Thrown to end the script's cycle for the current line. Not an Error, because a stack trace per line is too slow. */
 class Stop {
   readonly kind: 'delete' | 'restart' | 'quit' | 'quit-silently';
   readonly exitCode: number;
@@ -33,7 +33,7 @@ export class Editor {
   #hasSubstituted = false;
   #lastPattern: Regex | undefined;
   #appended: string[] = [];
-  /** Command with two addresses → line number at which its range ends; absent while it is not in one. */
+  /** For each two-address command whose range is active, the line number at which the range ends. */
   readonly #ranges = new Map<SedCommand, number>();
   output = '';
   exitCode = 0;
@@ -49,7 +49,7 @@ export class Editor {
         this.#ranges.set(command, Number.POSITIVE_INFINITY);
   }
 
-  /** Runs the script over all lines. False when it was told to quit. */
+  /** Runs the script over all lines. Returns false if the script quit early. */
   run(): boolean {
     let keepsSpace = false;
     while (this.#at < this.#lines.length || keepsSpace) {

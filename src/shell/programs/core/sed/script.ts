@@ -1,4 +1,4 @@
-/** Reads a `sed` script into commands. */
+/** Parses a `sed` script into commands. */
 
 import { NotSimulated } from '../../../not-simulated.ts';
 import { compileRegex } from '../../../regex/compile.ts';
@@ -8,7 +8,7 @@ import { Failure } from '../gnu.ts';
 export type Address =
   | { readonly kind: 'line'; readonly number: number }
   | { readonly kind: 'last' }
-  /** Without a pattern: the one that was used last. */
+  /** An undefined pattern means the most recently used one. */
   | { readonly kind: 'match'; readonly pattern: Regex | undefined }
   | { readonly kind: 'step'; readonly first: number; readonly step: number }
   | { readonly kind: 'count'; readonly lines: number };
@@ -18,16 +18,16 @@ export interface SedCommand {
   readonly to?: Address;
   readonly isNegated: boolean;
   readonly name: string;
-  /** Of `a`, `i`, `c`: the text; of labels, files: the name. */
+  /** The text of `a`, `i` and `c`, or the name of a label or file. */
   readonly text: string;
-  /** Of `s`; undefined stands for the one that was used last. */
+  /** The pattern of `s`. Undefined means the most recently used one. */
   readonly pattern?: Regex | undefined;
-  /** Of `s`. */
+  /** The replacement of `s`. */
   readonly replacement?: string;
   readonly flags?: string;
-  /** Of `y`: character → character. */
+  /** The character mapping of `y`. */
   readonly mapping?: Readonly<Record<string, string>>;
-  /** Of `{`: how many of the following commands are in the group. */
+  /** For `{`: the number of following commands that belong to the group. */
   readonly length?: number;
 }
 
@@ -215,8 +215,8 @@ class ScriptReader {
 }
 
 /**
- * The commands of a script.
- * @throws Failure with sed's message when it is none.
+ * Parses a script.
+ * @throws Failure with sed's message if the script is invalid.
  */
 export function parseSedScript(text: string, dialect: Dialect): SedCommand[] {
   return new ScriptReader(text, dialect).read(false);

@@ -1,4 +1,4 @@
-/** `sed`: its options and files. */
+/** `sed`: option parsing and file handling. */
 
 import { readFile, splitPath, writeFile } from '../../../files.ts';
 import { NotSimulated } from '../../../not-simulated.ts';
@@ -10,7 +10,7 @@ import { linesOf, readInputs } from '../input.ts';
 import { Editor } from './editor.ts';
 import { parseSedScript, type SedCommand } from './script.ts';
 
-/** Edits a file in place: a new one is written beside it and takes its name. */
+/** Edits a file in place (`-i`). Real sed writes a temporary file and renames it, so write errors name such a file. */
 function editInPlace(
   process: Process,
   name: string,

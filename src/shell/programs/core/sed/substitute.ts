@@ -5,7 +5,7 @@ import { replaceMatches } from '../../../regex/matches.ts';
 import type { Regex } from '../../../regex/types.ts';
 import type { SedCommand } from './script.ts';
 
-/** `\1`, `&`, `\U` in what replaces a match. */
+/** Expands `\1`, `&`, `\U` and similar in a replacement. */
 function replaced(template: string, groups: readonly (string | undefined)[]): string {
   let mode = '';
   let once = '';
@@ -30,7 +30,7 @@ function replaced(template: string, groups: readonly (string | undefined)[]): st
   return result;
 }
 
-/** The text after `s`; undefined when nothing matched. */
+/** Applies an `s` command to the text. Returns undefined if nothing matched. */
 export function substitute(text: string, command: SedCommand, pattern: Regex): string | undefined {
   const { replacement = '', flags = '' } = command;
   const wanted = Number(/\d+/.exec(flags)?.[0] ?? 1);

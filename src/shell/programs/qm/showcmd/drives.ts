@@ -1,4 +1,4 @@
-/** Drives of a VM as options of QEMU (`print_drivedevice_full` and `Blockdev.pm` of qemu-server). */
+/** Builds the QEMU options for a VM's drives (`print_drivedevice_full` and `Blockdev.pm` of qemu-server). */
 
 import type { GuestConfig } from '../../../../simulator/guests/config-text.ts';
 import { type GuestDisk, readDisk } from '../../../../simulator/guests/disks.ts';
@@ -11,19 +11,19 @@ export type KvmOption = readonly [name: string, value?: string];
 
 interface Place {
   readonly config: GuestConfig;
-  /** Where a volume lies on this host. */
+  /** Resolves a volume to its path on this host. */
   readonly pathOf: (volume: string) => string;
 }
 
-/** Options of a disk that QEMU is told of, and those that are only for Proxmox VE. */
+/** The simulated disk options, including those that only Proxmox VE uses and QEMU never sees. */
 const KNOWN_OPTIONS = ['backup', 'discard', 'iothread', 'media', 'replicate', 'size', 'ssd'];
-/** Devices to boot from are numbered from here on. */
+/** The boot index of the first boot device. */
 const FIRST_BOOT_INDEX = 100;
-/** Disks of one controller of the default type. */
+/** Disks per controller of the default type, LSI. */
 const LSI_DISKS = 7;
 const VIRTIO_DISKS = 6;
 
-/** `,bootindex=100`; nothing for what is not booted from. */
+/** Returns, for example, `,bootindex=100`, or an empty string if the device is not in the boot order. */
 export function bootIndex(config: GuestConfig, key: string): string {
   const at = bootOrder(config).indexOf(key);
   return at < 0 ? '' : `,bootindex=${FIRST_BOOT_INDEX + at}`;
@@ -42,7 +42,10 @@ function numberOf(key: string): number {
   return Number(/\d+$/.exec(key)?.[0]);
 }
 
-/** Names of the drives of a VM in the order in which QEMU gets them. @throws Failure for those that are not simulated */
+/**
+ * The VM's drives in the order in which QEMU receives them.
+ * @throws Failure if one is not simulated
+ */
 function drivesOf(config: GuestConfig): readonly GuestDisk[] {
   const drives = DRIVE_NAMES.flatMap((key) =>
     config[key] === undefined ? [] : [readDisk(key, config[key])],
@@ -56,7 +59,7 @@ function drivesOf(config: GuestConfig): readonly GuestDisk[] {
   return drives;
 }
 
-/** How QEMU opens what lies at a path: a device, a file, or an RBD image, which it reaches without the kernel. */
+/** The blockdev driver options for a device, a file or an RBD image. QEMU accesses RBD without the kernel. */
 function opened(path: string): Readonly<Record<string, string>> {
   const [, pool, image] = /^rbd:([^/]+)\/([^:]+):/.exec(path) ?? [];
   if (pool !== undefined && image !== undefined)
@@ -68,7 +71,7 @@ function sorted(node: object): object {
   return Object.fromEntries(Object.entries(node).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** The chain of block nodes behind a drive: limits, format, device. Keys are sorted, as Perl's canonical JSON has them. */
+/** A drive's chain of block nodes: throttle, format, device. Keys are sorted as in Perl's canonical JSON. */
 function blockNodes({ key, volume, options, isCdrom }: GuestDisk, path: string): string {
   const hash = contentSha256(`drive=${key},volid=${volume}`).slice(0, 30);
   const isDiscarding = options.discard === 'on';
@@ -109,7 +112,7 @@ function threadOf({ key }: GuestDisk): string {
   return `iothread-${key.replace('scsi', 'virtioscsi')}`;
 }
 
-/** Threads and limits that the drives refer to. */
+/** The I/O threads and throttle groups that the drives refer to. */
 export function driveObjects(config: GuestConfig): readonly KvmOption[] {
   return drivesOf(config).flatMap((drive): KvmOption[] => {
     if (drive.volume === 'none') return [];
@@ -121,7 +124,7 @@ export function driveObjects(config: GuestConfig): readonly KvmOption[] {
   });
 }
 
-/** The controller that a SCSI disk is the first one of. */
+/** Returns the controller's option if this SCSI disk is the first on it, otherwise an empty list. */
 function controller(config: GuestConfig, drive: GuestDisk): KvmOption[] {
   const number = numberOf(drive.key);
   switch (config.scsihw) {
@@ -146,7 +149,7 @@ function controller(config: GuestConfig, drive: GuestDisk): KvmOption[] {
   }
 }
 
-/** Where on its controller a SCSI disk is. */
+/** The address of a SCSI disk on its controller. */
 function scsiPlace({ scsihw }: GuestConfig, number: number): string {
   if (scsihw === 'virtio-scsi-single') return `bus=virtioscsi${number}.0,channel=0,scsi-id=0,lun=${number}`;
   if (scsihw === 'virtio-scsi-pci') return `bus=scsihw0.0,channel=0,scsi-id=0,lun=${number}`;

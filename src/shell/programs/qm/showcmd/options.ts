@@ -8,12 +8,12 @@ import { bootIndex, driveDevices, driveObjects, type KvmOption, pciAddress } fro
 
 const MIB = 2 ** 20;
 
-/** Settings that show in the options here, or that QEMU is not told of. */
+/** Settings that are either translated here or never passed to QEMU. */
 const KNOWN =
   /^(?:agent|boot|cores|cpu|description|hotplug|lock|machine|memory|meta|name|onboot|ostype|parent|protection|scsihw|smbios1|snaptime|sockets|startup|tags|vmgenid|net[0-5]|(?:ide|scsi|virtio|unused)\d+)$/;
 
 const PARAVIRTUAL = '+kvm_pv_eoi,+kvm_pv_unhalt';
-/** What Windows is told of Hyper-V. */
+/** The Hyper-V enlightenments for Windows guests. */
 const HYPERV =
   'hv_ipi,hv_relaxed,hv_reset,hv_runtime,hv_spinlocks=0x1fff,hv_stimer,hv_synic,hv_time,hv_vapic,hv_vpindex';
 
@@ -21,7 +21,7 @@ interface Vm {
   readonly vmid: string;
   readonly config: GuestConfig;
   readonly pathOf: (volume: string) => string;
-  /** Name of this host as it asks for iSCSI disks; undefined where it has none. */
+  /** The host's iSCSI initiator name, if it has one. */
   readonly initiator: string | undefined;
 }
 
@@ -54,7 +54,7 @@ function machineOf({ machine = 'pc', ostype = '' }: GuestConfig, isWindows: bool
   return `${timer}type=${machine}+pve0`;
 }
 
-/** How the outside talks to QEMU. */
+/** Options for controlling QEMU: the QMP sockets and the PID file. */
 function sockets(vmid: string): readonly KvmOption[] {
   return [
     ['-chardev', `socket,id=qmp,path=/var/run/qemu-server/${vmid}.qmp,server=on,wait=off`],

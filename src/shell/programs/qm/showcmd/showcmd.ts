@@ -10,7 +10,7 @@ import { requireText } from '../../guest/words.ts';
 import { vmidArgument } from '../guest-words.ts';
 import { kvmOptions } from './options.ts';
 
-/** As String::ShellQuote has it: only words that no shell looks into stay bare. */
+/** Quotes like Perl's String::ShellQuote: only words without shell metacharacters stay unquoted. */
 function quoted(word: string): string {
   return /^[\w!%+,\-./:@^]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }

@@ -1,4 +1,4 @@
-/** Why a pool is not imported, as zpool and libzfs word it. */
+/** The error messages of zpool and libzfs for a failed import. */
 
 import { asctimeText, wallTime } from '../../../../simulator/os/wall-clock.ts';
 import type { Importable } from '../../../../simulator/zfs/pool/import-search.ts';
@@ -34,7 +34,7 @@ function lastUse({ ctx, host }: Call, atMs: number): string {
   return asctimeText(wallTime(ctx.world, host, atMs));
 }
 
-/** Prints why, and gives the exit status. */
+/** Prints the reason and ends the command. */
 export function refuseImport(
   call: Call,
   found: Importable,

@@ -1,4 +1,4 @@
-/** What `zpool import` prints of a pool that could be imported (`show_import()`). */
+/** Formats the description of an importable pool for `zpool import` (`show_import()`). */
 import type { Importable } from '../../../../simulator/zfs/pool/import-search.ts';
 import type { OpenZfsVersion, ZfsWorld } from '../../../../simulator/zfs/types.ts';
 import type { VdevCause } from '../../../../simulator/zfs/vdev/types.ts';
@@ -11,7 +11,7 @@ const LEAST_NAME_WIDTH = 10;
 const MISSING = 'One or more devices are missing from the system.\n';
 const DAMAGED = 'One or more devices contains corrupted data.\n';
 
-/** What is wrong, and the page about it. */
+/** The status text and OpenZFS message id for each reason. */
 const STATUS: Readonly<Partial<Record<StatusReason, { readonly text: string; readonly page?: string }>>> = {
   missing: { text: MISSING, page: 'ZFS-8000-2Q' },
   'missing-no-replicas': { text: MISSING, page: 'ZFS-8000-3C' },
@@ -89,7 +89,7 @@ class Lines {
   }
 }
 
-/** Devices go by their names here, also when they are not there. */
+/** Labels devices by name even if they are missing. */
 function asPresent(label: Label): Label {
   return (vdev, place) => label(vdev.type === 'leaf' ? { ...vdev, isNotPresent: false } : vdev, place);
 }
@@ -122,7 +122,7 @@ export interface ImportSurroundings {
   readonly label: Label;
 }
 
-/** State, what is wrong, what can be done, and the vdevs. */
+/** Formats the pool's state, status, recommended action and vdevs. */
 export function importableText(found: Importable, around: ImportSurroundings): string {
   const { world, host, hostId, version, label } = around;
   const { pool, health, isDestroyed, usedBy } = found;

@@ -30,14 +30,14 @@ function checkCombination(call: Call, given: Given): void {
   if (given.operands.length > (has('a') ? 0 : 2)) call.usage('too many arguments');
 }
 
-/** What is asked for, once the command line is read. */
+/** The parsed arguments of `zpool import`. */
 interface Request {
   readonly given: Given;
   readonly afterwards: Afterwards;
   readonly options: ImportOptions;
 }
 
-/** What is done with the data sets of an imported pool. */
+/** Actions on the pool's datasets after the import. */
 interface Afterwards {
   readonly mounts: boolean;
   readonly loadsKeys: boolean;
@@ -108,7 +108,7 @@ function showAll(call: Call, found: readonly Importable[], given: Given): number
   return 0;
 }
 
-/** A name or a guid has to mean one pool. */
+/** Imports by name or GUID, which must match exactly one pool. */
 function* importNamed(
   call: Call,
   found: readonly Importable[],
@@ -145,7 +145,7 @@ function storedProperties(
   return Object.fromEntries(stored);
 }
 
-/** `-l`: says how many keys are there now; true when none is missing. */
+/** `-l`: loads the keys and prints how many succeeded. Returns whether all did. */
 function* loadKeys(call: Call, pool: Pool): Generator<Wait, boolean, Resume> {
   const { tried, loaded } = yield* loadKeysBelow(call, pool, pool.name);
   call.out(`${loaded} / ${tried} keys successfully loaded\n`);

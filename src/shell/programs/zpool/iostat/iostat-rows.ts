@@ -1,4 +1,4 @@
-/** The rows of `zpool iostat`: pools and their vdevs with what they did since the last round. */
+/** The rows of `zpool iostat`: the I/O of pools and vdevs since the previous round. */
 import { blockDevice, bytesPerSecond } from '../../../../simulator/os/disks/block-devices.ts';
 import { poolRawSpace, topLevelSpace } from '../../../../simulator/zfs/space/space.ts';
 import type { Pool } from '../../../../simulator/zfs/types.ts';
@@ -15,13 +15,13 @@ import type { Call } from '../../openzfs/call.ts';
 import type { Label } from '../vdev-label.ts';
 import type { IostatRow } from './iostat-text.ts';
 
-/** Bytes of one request: records are read whole, and what is written is gathered less well. */
+/** Bytes per request. Reads fetch whole records, while writes are aggregated less effectively. */
 const REQUEST_BYTES = { read: 128 * 1024, write: 32 * 1024 } as const;
-/** Nanoseconds until the head is there. */
+/** Seek time of a rotating disk, in nanoseconds. */
 const SEEK_NS = 8_000_000;
 const NS_PER_SECOND = 1_000_000_000;
 
-/** What leaves did between two moments. */
+/** The leaves' transfer counters at the start and end of an interval. */
 export interface Interval {
   readonly seconds: number;
   readonly before: LeafTransfers;
@@ -66,7 +66,7 @@ function requestNs(call: Call, vdevs: readonly Vdev[], bytes: number): number {
   return Math.floor(Math.max(0, ...times));
 }
 
-/** In the order of the headings: total, disk, and the queues, in which nothing waits. */
+/** Latencies in column order: total, disk, then the queue waits, which are always 0. */
 function latenciesOf(call: Call, vdevs: readonly Vdev[], rates: IostatRow['rates']): readonly number[] {
   const read = rates.reads === 0 ? 0 : requestNs(call, vdevs, REQUEST_BYTES.read);
   const write = rates.writes === 0 ? 0 : requestNs(call, vdevs, REQUEST_BYTES.write);
@@ -125,7 +125,7 @@ function* classLines(
   }
 }
 
-/** The pool and, if asked for, all below it. */
+/** Yields the pool's row and, if verbose, those of its vdevs. */
 export function* poolLines(
   call: Call,
   pool: Pool,

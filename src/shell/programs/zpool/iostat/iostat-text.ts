@@ -1,7 +1,7 @@
-/** The tables of `zpool iostat`: how full vdevs are, what they read and write, how long requests take and wait. */
+/** Formats the tables of `zpool iostat`: capacity, throughput, latency and queues. */
 import { nicenum } from '../../../../simulator/zfs/texts/nicenum.ts';
 
-/** A heading over one or two columns, and the headings of these. */
+/** A group heading and the headings of its one or two columns. */
 interface HeadingGroup {
   readonly name: string;
   readonly columns: readonly string[];
@@ -25,7 +25,7 @@ const GROUPS: Readonly<Record<StatKind, readonly HeadingGroup[]>> = {
   ],
 };
 
-/** Widths of exact numbers; others have five characters. */
+/** Column widths for exact numbers (`-p`). Otherwise columns are five characters wide. */
 const EXACT_WIDTHS: Readonly<Record<StatKind, number>> = { default: 15, latency: 10, queues: 6 };
 const NICE_WIDTH = 5;
 
@@ -34,14 +34,14 @@ export interface IostatStyle {
   readonly isExact: boolean;
   readonly isScripted: boolean;
   readonly nameWidth: number;
-  /** Single vdevs were asked for. */
+  /** Whether individual vdevs were requested. */
   readonly isOfVdevs: boolean;
 }
 
 export interface IostatRow {
   readonly name: string;
   readonly depth: number;
-  /** Undefined where none is counted: a dash, or 0 where numbers are exact. */
+  /** Undefined for vdevs without space accounting, which show a dash, or 0 with exact numbers. */
   readonly space?: { readonly allocatedBytes: number; readonly freeBytes: number };
   readonly rates: {
     readonly reads: number;
@@ -49,7 +49,7 @@ export interface IostatRow {
     readonly readBytes: number;
     readonly writtenBytes: number;
   };
-  /** Nanoseconds, as the headings go; 0 where nothing happened. */
+  /** Nanoseconds, in column order. 0 if there was no I/O. */
   readonly latencies: readonly number[];
 }
 
@@ -57,7 +57,7 @@ function widthOf(kind: StatKind, { isExact }: IostatStyle): number {
   return isExact ? EXACT_WIDTHS[kind] : NICE_WIDTH;
 }
 
-/** Centred over its columns, in the way of the original: a name in front of the middle by half its length. */
+/** Positions a heading with upstream's formula: centred over two columns, right-aligned over one. */
 function label(name: string, columns: number, width: number): string {
   const whole = width * columns + 2 * (columns - 1);
   const start = Math.max(0, Math.trunc(whole / columns) - Math.trunc(name.length / columns));
@@ -89,7 +89,7 @@ export function iostatHeading(style: IostatStyle): string {
   return `${' '.repeat(nameWidth)}${tops.join('')}\n${title(style).padEnd(nameWidth)}${bottoms}\n${iostatSeparator(style)}`;
 }
 
-/** `logs`, `cache`: the name of what follows, and a dash in every column. */
+/** A section row such as `logs` or `cache`, with a dash in every column. */
 export function iostatSection(name: string, style: IostatStyle): string {
   if (style.isScripted || style.isOfVdevs) return '\n';
   return `${name.padEnd(style.nameWidth)}${perColumn(style, (_, width) => `  ${'-'.padStart(width)}`)}\n`;
@@ -97,7 +97,7 @@ export function iostatSection(name: string, style: IostatStyle): string {
 
 const TIME_UNITS = ['ns', 'us', 'ms', 's'];
 
-/** Nanoseconds for people (`zfs_nicetime()`): whole numbers and the unit; a dash for none. */
+/** Formats nanoseconds as an integer with a unit, or 0 as a dash (`zfs_nicetime()`). */
 function nicetime(nanoseconds: number): string {
   if (nanoseconds === 0) return '-';
   let [value, unit] = [nanoseconds, 0];
@@ -117,7 +117,7 @@ function defaultCells({ space, rates }: IostatRow, { isExact }: IostatStyle): re
 
 function cells(kind: StatKind, row: IostatRow, style: IostatStyle): readonly string[] {
   if (kind === 'default') return defaultCells(row, style);
-  // Nothing ever waits here: requests are done one after the other.
+  // The simulator handles requests sequentially, so the queues are always empty.
   if (kind === 'queues') return GROUPS.queues.flatMap(({ columns }) => columns.map(() => '0'));
   return row.latencies.map((value) => (style.isExact ? String(value) : nicetime(value)));
 }

@@ -24,13 +24,13 @@ import {
 declare module '../../../memory.ts' {
   interface MemoryMap {
     'zpool.iostat': {
-      /** How many rounds there were, in all and since the pools were last others. */
+      /** `shown` counts all rounds; `rounds` counts those since the number of pools last changed. */
       shown: number;
       rounds: number;
-      /** Of how many pools the last one was. */
+      /** Number of pools in the previous round. */
       pools: number;
       isPausing: boolean;
-      /** When the last round was, and what had been done until then; by guid of the pool. */
+      /** The time of the previous round, and the transfer counters at that time by pool GUID. */
       atMs: number;
       transfers: Readonly<Record<string, LeafTransfers>>;
     };
@@ -38,16 +38,16 @@ declare module '../../../memory.ts' {
 }
 
 const LEAST_NAME_WIDTH = 10;
-/** What the numbers take beside the names. */
+/** Width of the numeric columns. */
 const NUMBERS_WIDTH = 42;
 
-/** What is to be shown. */
+/** The parsed arguments of `zpool iostat`. */
 interface Request {
   readonly given: Given;
   readonly label: Label;
   /** Empty: all pools. */
   readonly pools: readonly string[];
-  /** Names of single vdevs; then nothing else is shown. */
+  /** If not empty, only these vdevs are shown. */
   readonly vdevs: readonly string[];
   readonly repetition: Repetition;
 }
@@ -58,7 +58,7 @@ function meaningOf(pools: readonly Pool[], pool: Pool | undefined, word: string)
   return pools.some((each) => findVdev(each, word)) ? 'vdev in another pool' : 'unknown';
 }
 
-/** Pools, or vdevs of any pool, or a pool and vdevs of it. */
+/** Accepts a list of pools, a list of vdevs of any pool, or one pool followed by its vdevs. */
 function readOperands(call: Call, operands: readonly string[]): Pick<Request, 'pools' | 'vdevs'> {
   const pools = importedPools(call.ctx.world, call.host);
   const named = (word: string) => pools.find(({ name }) => name === word);
@@ -134,7 +134,7 @@ interface Last {
   readonly transfers: Readonly<Record<string, LeafTransfers>>;
 }
 
-/** One pool; the first round tells of all the time it has been there. */
+/** Prints one pool. The first round averages over the pool's lifetime. */
 function showPool(
   call: Call,
   request: Request,
@@ -153,7 +153,7 @@ function showPool(
   if (request.given.has('v') && vdevs.length === 0 && !style.isScripted) call.out(iostatSeparator(style));
 }
 
-/** Heading and rows of one round. `number`: counted from 1 since the pools were last others. */
+/** Prints the heading and rows of one round. `number` restarts at 1 when the number of pools changes. */
 function showRound(call: Call, request: Request, number: number, last: Last | undefined): void {
   const { given, vdevs } = request;
   const pools = selected(call, request);

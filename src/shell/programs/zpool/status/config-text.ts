@@ -21,7 +21,7 @@ export interface ConfigStyle {
   readonly showsDirect: boolean;
   readonly showsTrim: boolean;
   readonly showsInitialize: boolean;
-  /** Top-level vdevs whose leaves are all well are left out. */
+  /** Omits vdevs whose leaves are all healthy (`-e`). */
   readonly isUnhealthyOnly: boolean;
   readonly time: (atMs: number) => string;
 }
@@ -143,7 +143,7 @@ function isWell({ health, errors }: VdevView, { showsSlow }: ConfigStyle): boole
   return count === 0 && health.state === 'online';
 }
 
-/** Heading, the pool and its vdevs; then dedup, special, logs, cache and spares, each under a line of its own. */
+/** Formats the heading, the pool and its data vdevs, then the dedup, special, logs, cache and spares sections. */
 export function configTable(tree: PoolTree, style: ConfigStyle): string {
   const table = new Table(tree, style);
   table.heading();

@@ -5,7 +5,7 @@ import type { RebuildView, ScanView, StatusView } from '../../../../simulator/zf
 import { clockSeconds, dhms } from '../durations.ts';
 import { type Clock, elapsedSeconds, percent } from '../work-clock.ts';
 
-/** Slower work gets no estimate. */
+/** Below this rate in bytes per second, no completion time is estimated. */
 const LEAST_RATE = 10 * 1024 * 1024;
 
 function endedScanLine(
@@ -31,7 +31,7 @@ function estimate({ doneBytes, totalBytes, processedBytes, ...scan }: ScanView, 
   return `, ${dhms(Math.floor((totalBytes - doneBytes) / rate))} to go`;
 }
 
-/** What has to be read is found within the first moments; what is read of it counts. */
+/** Scanning completes almost immediately, so progress is measured by the bytes issued. */
 function runningScanLines(scan: ScanView, clock: Clock): string {
   const { doneBytes, totalBytes, pausedAtMs, startedAtMs } = scan;
   const isPaused = pausedAtMs !== undefined;
@@ -47,7 +47,7 @@ function runningScanLines(scan: ScanView, clock: Clock): string {
   );
 }
 
-/** A sequential resilver of one vdev. Scanned and issued are the same here: nothing of it is skipped. */
+/** A sequential resilver of one vdev. Nothing is skipped, so scanned and issued are equal. */
 function rebuildLines({ vdev, topLevel, ...rebuild }: RebuildView, clock: Clock): string {
   const { state, startedAtMs, endedAtMs = 0, doneBytes, totalBytes } = rebuild;
   const name = vdev ? vdevName(vdev, topLevel) : String(topLevel);
@@ -73,7 +73,10 @@ function lastEnd(rebuilds: readonly RebuildView[]): number {
   return Math.max(0, ...rebuilds.map(({ endedAtMs = 0 }) => endedAtMs));
 }
 
-/** A scrub is always told of; of resilvers those that run, or the later kind of the two (`print_scan_status()`). */
+/**
+ * A scrub is always shown. Of a healing and a sequential resilver, the running or more recent one is shown
+ * (`print_scan_status()`).
+ */
 export function scanLines({ scan, rebuilds }: StatusView, clock: Clock): string {
   const isRunning = scan?.state === 'running' || scan?.state === 'paused';
   const lines = scan ? (isRunning ? runningScanLines(scan, clock) : endedScanLine(scan, clock)) : '';

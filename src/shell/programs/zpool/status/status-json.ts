@@ -71,13 +71,13 @@ class StatusJson {
       alloc_space: allocatedBytes,
       total_space: sizeBytes,
       def_space: deflatedBytes(createdGeometry(top), sizeBytes),
-      // What a replacement has to offer: whole metaslabs (`vdev_get_min_asize()`).
+      // The minimum size of a replacement device, in whole metaslabs (`vdev_get_min_asize()`).
       rep_dev_size: roundDown(top.spaceBytes, 2 ** top.metaslabShift),
       phys_space: vdev.type === 'leaf' ? vdev.deviceBytes : 0,
     });
   }
 
-  /** One vdev with those below it; flat: all of these, however deep, stand in it and beside it as well. */
+  /** A vdev with its children. In flat mode, all descendants appear both inside it and as its siblings. */
   vdev(
     pool: Pool,
     view: VdevView,
@@ -194,7 +194,7 @@ class StatusJson {
   }
 }
 
-/** One line for all of these pools. */
+/** Returns the status of all given pools as one line of JSON. */
 export function statusJson(call: Call, given: Given, pools: readonly Pool[]): string {
   const json = new StatusJson(call, given);
   const entries = pools.map((pool) => [

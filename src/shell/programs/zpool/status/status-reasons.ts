@@ -1,10 +1,10 @@
-/** What `zpool status` says about each reason: what is wrong, what to do, and the page that explains it. */
+/** The `status:`, `action:` and `see:` texts that `zpool status` prints for each problem. */
 import type { StatusReason } from '../../../../simulator/zfs/views/status-reason.ts';
 
 interface Advice {
   readonly status: string;
   readonly action: string;
-  /** Name of the page about it. */
+  /** The OpenZFS message id, which names the documentation page. */
   readonly page?: string;
 }
 
@@ -121,7 +121,7 @@ export const statusAdvice: Readonly<Record<StatusReason, Advice>> = {
   },
 };
 
-/** The paragraphs of a reason. */
+/** Formats the `status:`, `action:` and `see:` paragraphs for a reason. */
 export function reasonText(reason: StatusReason): string {
   const { status, action, page } = statusAdvice[reason];
   return `status: ${status}action: ${action}${page === undefined ? '' : seeLine(page)}`;

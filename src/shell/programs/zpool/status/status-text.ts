@@ -1,4 +1,4 @@
-/** What `zpool status` prints of one pool. */
+/** Formats the `zpool status` output for one pool. */
 import type { ErrorName } from '../../../../simulator/zfs/error-log.ts';
 import { stateName } from '../../../../simulator/zfs/views/pool-tree.ts';
 import type { StatusView } from '../../../../simulator/zfs/views/status-view.ts';
@@ -13,7 +13,7 @@ export interface StatusStyle {
   readonly clock: Clock;
   readonly isVerbose: boolean;
   readonly showsDedup: boolean;
-  /** How a damaged file is called: by its path where its file system is mounted. */
+  /** Names a damaged file, by its full path if its file system is mounted. */
   readonly errorName: (name: ErrorName) => string;
 }
 

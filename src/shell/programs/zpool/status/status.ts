@@ -18,7 +18,9 @@ import { labelFor } from '../vdev-label.ts';
 import { statusJson } from './status-json.ts';
 import { type StatusStyle, statusText } from './status-text.ts';
 
-/** A damaged file by its path where its file system is mounted, or by its data set; a volume by its only object. */
+/**
+ * Names a damaged file by its full path if it is mounted, otherwise by dataset. A volume is named by its only object.
+ */
 function errorName({ ctx, host }: Call, { dataset, snapshot, path }: ErrorName): string {
   if (dataset === METADATA) return `${dataset}:${path}`;
   if (path === '') return `${dataset}${snapshot === undefined ? '' : `@${snapshot}`}:<0x1>`;
@@ -47,7 +49,7 @@ function styleOf(call: Call, given: Given): StatusStyle {
   };
 }
 
-/** Not what `-x` is for: there is nothing to repair. */
+/** Reasons that `-x` treats as healthy, because nothing needs repair. */
 const HARMLESS: readonly (StatusReason | undefined)[] = [undefined, 'features-disabled'];
 
 function printPools(call: Call, given: Given, pools: readonly Pool[], isAll: boolean): void {

@@ -1,4 +1,4 @@
-/** Lines of `zpool status` about what a pool does or did last: scan, removal, checkpoint, expansion. */
+/** The `zpool status` lines about current or recent activity: scan, removal, checkpoint and expansion. */
 
 import { nicenum } from '../../../../simulator/zfs/texts/nicenum.ts';
 import type { ExpansionView, RemovalView, StatusView } from '../../../../simulator/zfs/views/status-view.ts';
@@ -41,7 +41,7 @@ function removalProgress({ startedAtMs, doneBytes, totalBytes }: RemovalView, cl
   );
 }
 
-/** A group is named by its kind alone, a single device by its whole path. */
+/** The removal lines. A group is named by its type, a single device by its full path. */
 function removalLines(removal: RemovalView, clock: Clock): string {
   const { vdev } = removal;
   const kind = vdev?.type === 'raidz' ? `raidz${vdev.parity}` : (vdev?.type ?? 'indirect');
@@ -72,7 +72,7 @@ function expansionLines(expansion: ExpansionView, clock: Clock): string {
   );
 }
 
-/** All of them, in the order of the program. */
+/** All activity lines, in upstream's order. */
 export function workLines(view: StatusView, clock: Clock): string {
   const { removal, checkpoint, expansion } = view;
   const checkpointLine = checkpoint
