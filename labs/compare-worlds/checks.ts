@@ -7,13 +7,13 @@ import { downtimeMs, missingRecords } from '../../src/simulator/experiments/clie
 /** Losses that differ by less count as the same. */
 const ALIKE_S = 60;
 
-/** How long a client got no answer from the dual node. */
+/** The dual node's downtime as seen by a client, in seconds. */
 function downtimeS(preset: FaultPreset): number {
   const run = presetRun(preset, 'dual-node');
   return run ? downtimeMs(run.client) / 1000 : 0;
 }
 
-/** The client writes one record per second. */
+/** Seconds of lost data. The client writes one record per second. */
 function lostS(preset: FaultPreset, architecture: Architecture): number {
   const run = presetRun(preset, architecture);
   return run ? missingRecords(run.client) : 0;

@@ -1,5 +1,5 @@
 import { assignmentOf } from '../../src/course/exam/tasks.ts';
 import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
 
-/** For `exercise check`. An attempt replaces them with the assignment of its own seed. */
+/** Default values for `exercise check`. An exam attempt replaces them with those of its own seed. */
 export const values: ExerciseCode['values'] = () => assignmentOf(0);

@@ -1,9 +1,8 @@
-/** What hangs on what in a dual node, and whether the service survives the loss of a part. */
+/** Models the dependencies in a dual node's rack, to find its single points of failure. */
 
-/** Parts of the rack. */
 export type Part = 'switch' | 'ups' | 'PMX1' | 'PMX2' | 'psu' | 'disk' | 'qdevice';
 
-/** What each part needs to work. */
+/** For each part, the parts that it depends on. */
 export type Rack = Readonly<Record<Part, readonly Part[]>>;
 
 /** One switch, one UPS, and the QDevice is a VM on PMX1. */
@@ -12,13 +11,13 @@ export const AS_BUILT: Rack = {
   ups: [],
   PMX1: ['ups'],
   PMX2: ['ups'],
-  /** One of two power supplies of PMX1, and one disk of its mirror: nothing needs this very one. */
+  /** One of PMX1's two power supplies, and one disk of its mirror. Both are redundant, so nothing depends on them. */
   psu: [],
   disk: [],
   qdevice: ['PMX1'],
 };
 
-/** The same with the QDevice on a small machine of its own. */
+/** The same rack with the QDevice on a separate small machine. */
 export const WITH_WITNESS: Rack = { ...AS_BUILT, qdevice: ['ups'] };
 
 const VOTERS = ['PMX1', 'PMX2', 'qdevice'] as const;
@@ -27,7 +26,7 @@ function works(rack: Rack, part: Part, lost: Part): boolean {
   return part !== lost && rack[part].every((needed) => works(rack, needed, lost));
 }
 
-/** Does its loss stop the service? Users need the switch, and a node that sees the majority of the votes. */
+/** Whether losing the part stops the service. Users need the switch, and a node that sees the majority of the votes. */
 export function isSinglePoint(rack: Rack, lost: Part): boolean {
   const votes = VOTERS.filter((voter) => works(rack, voter, lost)).length;
   const hasNode = works(rack, 'PMX1', lost) || works(rack, 'PMX2', lost);

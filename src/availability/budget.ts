@@ -1,4 +1,4 @@
-/** What fits into a downtime budget, and what failover and maintenance add to the failures. */
+/** Downtime budgets: how many interruptions fit, and how failovers and maintenance add to unavailability. */
 import { type Period, periodHours, type YearLength, yearHours } from './downtime.ts';
 import { type Expression, number, product, quantity, quotient, sum } from './expression.ts';
 import { type AvailabilityResult, fromAvailability, fromUnavailability, type Step } from './step.ts';

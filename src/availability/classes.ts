@@ -1,10 +1,10 @@
-/** Classes of availability: those of the talk's slide, and the class of nines. */
+/** Availability classes: those on slide 6 of the original talk, and the number of nines. */
 import { downtimeIn } from './downtime.ts';
 import { fromAvailability } from './step.ts';
 
 type SlideClassId = 'simple' | 'raised' | 'cluster' | 'high';
 
-/** A row of the slide: what it prints, and what (1 − A) · 8,760 h gives. */
+/** A row of the slide, with its printed downtime and the value computed as (1 − A) · 8,760 h. */
 export interface SlideClass {
   readonly id: SlideClassId;
   readonly availability: number;
@@ -33,7 +33,7 @@ export const slideClasses: readonly SlideClass[] = [
   row('high', 0.99999, 0.08, 'truncated'),
 ];
 
-/** Nines are counted with this slack, so that 1 − 0.999 is three nines in spite of binary fractions. */
+/** Floating-point tolerance, so that 1 − 0.999 still counts as three nines. */
 const roundingSlack = 1e-9;
 
 /** The highest class of the slide that an unavailability reaches, or undefined below 99.5 %. */
@@ -51,7 +51,7 @@ export function ninesOf(unavailability: number): number {
   return unavailability <= 0 ? Number.POSITIVE_INFINITY : Math.floor(nineness(unavailability));
 }
 
-/** The same without rounding down: how far between two classes, for scales. 99.95 % is about 3.3. */
+/** Like `ninesOf`, but not rounded down, for drawing scales. 99.95 % is about 3.3. */
 export function nineness(unavailability: number): number {
   return Math.max(0, -Math.log10(unavailability) + roundingSlack);
 }

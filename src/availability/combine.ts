@@ -1,6 +1,6 @@
 /**
- * Several units together, from their unavailabilities. Computed on the side of U = 1 − A, because many nines
- * vanish in the rounding of A.
+ * Combines the unavailabilities of several units. Works with U = 1 − A, because values of A with many nines lose
+ * precision.
  */
 
 /** Series: all must work. A = Π Aᵢ, so U = 1 − Π(1 − Uᵢ). */
@@ -31,13 +31,13 @@ export function kOfNUnavailability(unavailabilities: readonly number[], required
 }
 
 /**
- * β-factor: a share β of the failures hits all members at once. For equal units U ≈ β·u + ((1−β)·u)ⁿ.
- * Unequal members share the cause that the best of them allows, β·min(u): so a group is never worse than its best.
+ * β-factor model: a share β of the failures hits all members at once. For equal units U ≈ β·u + ((1−β)·u)ⁿ. For
+ * unequal members the common part is β·min(u), so a group is never worse than its best member.
  */
 interface CommonCause {
   /** Unavailability that all members share. */
   readonly shared: number;
-  /** What remains to each member by itself. */
+  /** Each member's remaining, independent unavailability. */
   readonly own: readonly number[];
 }
 
@@ -47,7 +47,10 @@ function splitCommonCause(unavailabilities: readonly number[], beta: number): Co
   return { shared, own: unavailabilities.map((u) => u - shared) };
 }
 
-/** A redundant group with common cause: U = β·u + U of the members' own rest, at most 1. */
+/**
+ * Unavailability of a redundant group with a common cause: β·u plus the group's U from independent failures, at most
+ * 1.
+ */
 export function redundantUnavailability(
   unavailabilities: readonly number[],
   required: number,

@@ -1,4 +1,4 @@
-/** How much is known about an MTTF after few failures. */
+/** Confidence intervals for an MTTF estimated from few failures. */
 import { chiSquareQuantile } from './chi-square.ts';
 import { number, product, quantity, quotient } from './expression.ts';
 import { type FieldIssue, fieldIssues } from './issue.ts';
@@ -14,12 +14,12 @@ export interface MttfConfidence {
   /** T / n; undefined without a failure. */
   readonly estimateHours: number | undefined;
   readonly lowerHours: number;
-  /** Infinity without a failure: nothing speaks against any larger MTTF. */
+  /** Infinity if no failure was observed. */
   readonly upperHours: number;
   readonly steps: readonly Step[];
 }
 
-/** Issues: whole number of failures up to 10,000; time above 0; level between 0 and 1. */
+/** Requires a whole number of failures up to 10,000, a time above 0 and a level between 0 and 1. */
 export function validateObservation({ failures, observedHours }: Observation, level = 0.95): FieldIssue[] {
   const issues = fieldIssues(
     { failures, observedHours, level },

@@ -1,4 +1,4 @@
-/** Downtime that an availability leaves in a period: D = (1 − A) · period. */
+/** Converts between availability and downtime per period: D = (1 − A) · period. */
 import { complement, product, quantity } from './expression.ts';
 import type { Step } from './step.ts';
 

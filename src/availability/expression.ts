@@ -1,6 +1,6 @@
 /**
- * A formula with its numbers in it, as a tree. A page draws it (symbols or numbers), a test evaluates it again and
- * compares it with the step's result: what is shown is what was computed.
+ * A formula with its values, as a tree. Pages render it with symbols or numbers. Tests evaluate it and compare it
+ * with the step's result, so the formula shown matches the computation.
  */
 export type Expression =
   | { readonly kind: 'number'; readonly value: number }
@@ -13,7 +13,7 @@ export type Expression =
 
 export type QuantityUnit = 'ratio' | 'hours' | 'count' | 'perYear' | 'perHour';
 
-/** A number with a symbol such as MTTF; `of` is the block or group that it belongs to, by the reader's name. */
+/** A number with a symbol such as MTTF. `of` is the display name of its block or group. */
 export interface Quantity {
   readonly kind: 'quantity';
   readonly symbol: string;
@@ -50,10 +50,10 @@ export const quotient = (left: Expression, right: Expression): Expression => ({
   right,
 });
 export const power = (base: Expression, exponent: number): Expression => ({ kind: 'power', base, exponent });
-/** 1 − x, the complement that availability formulas are full of. */
+/** Builds 1 − x. */
 export const complement = (of: Expression): Expression => difference(number(1), of);
 
-/** The value of a tree. Plain arithmetic: it checks the model's steps, which compute more carefully. */
+/** Evaluates a tree with plain arithmetic, to cross-check the model's numerically more careful steps. */
 export function evaluateExpression(expression: Expression): number {
   switch (expression.kind) {
     case 'number':

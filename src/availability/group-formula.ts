@@ -49,7 +49,7 @@ function atLeast(required: number, members: readonly Expression[], equal: boolea
     : { kind: 'at-least', required, of: members };
 }
 
-/** The approximation may exceed 1 where members hardly ever work; only then the limit is written. */
+/** Wraps the expression in min(1, …) only if it exceeds 1, as the approximation may when members hardly ever work. */
 function atMostOne(unavailability: Expression): Expression {
   return evaluateExpression(unavailability) > 1
     ? { kind: 'minimum', of: [number(1), unavailability] }

@@ -1,12 +1,12 @@
-/** Which block is worth working on. */
+/** Ranks the blocks of a diagram by how much downtime improving them would save. */
 import { type Block, blocksOf, type Diagram } from './diagram.ts';
 import { yearHours } from './downtime.ts';
 import { evaluateBlock, evaluateDiagram } from './evaluate.ts';
 
-/** What one block does to the whole. Hours are hours of the service's downtime per year of 8,760 h. */
+/** The effect of one block on the service. Hours are service downtime per year of 8,760 h. */
 export interface Importance {
   readonly blockId: string;
-  /** Birnbaum importance: how much of the block's availability arrives at the service, 0 … 1. */
+  /** Birnbaum importance: the sensitivity of the service's availability to the block's, 0 … 1. */
   readonly birnbaum: number;
   /** Downtime saved if the block never failed. */
   readonly savedIfPerfectHours: number;

@@ -19,7 +19,8 @@ export interface ObservedResult extends AvailabilityResult {
 }
 
 /**
- * Outages cut to the record, in order, with overlapping and touching ones joined. Lengths of 0 or less vanish.
+ * Clips outages to the recorded period, sorts them and merges those that overlap or touch. Drops lengths of 0 or
+ * less.
  */
 export function normaliseOutages(outages: readonly Outage[], recordHours: number): readonly Outage[] {
   const inside = outages

@@ -1,6 +1,6 @@
-/** How many sectors cannot be read when so much is read, as the data sheets' rates have it. */
+/** Estimates unrecoverable read errors from the amount of data read and the data sheet's error rate. */
 
-/** Data sheets and disk labels count decimally. */
+/** Data sheets and disk labels use decimal units. */
 export const TERABYTE = 1e12;
 
 /**

@@ -26,7 +26,7 @@ export interface RepairResult extends AvailabilityResult {
 const hoursRange: Range = { minimumExclusive: 0, maximum: 1e9 };
 const recoveryRange: Range = { minimum: 0, maximum: 1e9 };
 
-/** Issues of the two times: MTBF > 0, MTTR ≥ 0, and in the cycle convention MTTR < MTBF. */
+/** Requires MTBF > 0, MTTR ≥ 0 and, in the cycle convention, MTTR < MTBF. */
 export function validateRepair(params: RepairParams): FieldIssue[] {
   const { mtbfHours, mttrHours } = params;
   const issues = fieldIssues({ mtbfHours, mttrHours }, { mtbfHours: hoursRange, mttrHours: recoveryRange });

@@ -1,4 +1,4 @@
-/** The other way round: which mean time reaches a goal. */
+/** Computes the MTBF or MTTR that an availability goal requires. */
 import { complement, product, quantity, quotient } from './expression.ts';
 import { type FieldIssue, fieldIssues, type Range } from './issue.ts';
 import type { MtbfConvention } from './repair.ts';
@@ -12,7 +12,7 @@ export interface Required {
 const goalRange: Range = { minimumExclusive: 0, maximumExclusive: 1 };
 const timeRange: Range = { minimumExclusive: 0, maximum: 1e9 };
 
-/** Issues of a goal (0 < A < 1) and of the time that is kept. */
+/** Validates the goal (0 < A < 1) and the mean time that is held constant. */
 export function validateGoal(goal: number, keptHours: number): FieldIssue[] {
   return fieldIssues({ goal, keptHours }, { goal: goalRange, keptHours: timeRange });
 }

@@ -1,6 +1,6 @@
 import type { Expression, QuantityUnit } from './expression.ts';
 
-/** Every formula of the model. The text and the source of each stand with the function that uses it. */
+/** Identifies a formula of the model. Each is documented, with its source, at the function that uses it. */
 type FormulaId =
   | 'availability-uptime'
   | 'availability-cycle'
@@ -27,33 +27,36 @@ type FormulaId =
   | 'mttf-confidence-upper'
   | 'rule-of-three';
 
-/** One line of a computation: which formula, with which numbers, and what came out. */
+/** One line of a calculation: the formula, its values and the result. */
 export interface Step {
   readonly formula: FormulaId;
-  /** What the line gives, as a symbol (`A`, `MTTF`) or the id of a diagram's node. */
+  /** Name of the result: a symbol (`A`, `MTTF`) or the id of a diagram node. */
   readonly symbol: string;
   readonly expression: Expression;
   readonly value: number;
   readonly unit: QuantityUnit;
 }
 
-/** An availability with its complement. Both are kept: 1 − A loses the digits that count. */
+/** An availability and its complement. Both are stored because computing 1 − A loses significant digits. */
 export interface AvailabilityValue {
   readonly availability: number;
   readonly unavailability: number;
 }
 
-/** An availability and the way to it. */
+/** An availability with the steps of its calculation. */
 export interface AvailabilityResult extends AvailabilityValue {
   readonly steps: readonly Step[];
 }
 
-/** Both sides from the unavailability. */
+/** Builds an `AvailabilityValue` from the unavailability. */
 export function fromUnavailability(unavailability: number): AvailabilityValue {
   return { availability: 1 - unavailability, unavailability };
 }
 
-/** Both sides from the availability; decimals beyond the fifteenth are rounding noise of the subtraction. */
+/**
+ * Builds an `AvailabilityValue` from the availability. Decimals beyond the fifteenth are floating-point noise and are
+ * rounded off.
+ */
 export function fromAvailability(availability: number): AvailabilityValue {
   return { availability, unavailability: Number((1 - availability).toFixed(15)) };
 }

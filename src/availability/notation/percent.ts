@@ -1,4 +1,7 @@
-/** Shares of one as percent: reads `99,99 %`, `99.99`, `0.9999`; writes as many decimals as the nines need. */
+/**
+ * Parses and formats percentages. Accepts `99,99 %`, `99.99` and `0.9999`, and prints enough decimals to show all
+ * nines.
+ */
 
 import { type Lang, narrowNoBreakSpace } from '../../i18n/language.ts';
 import { ninesOf, slideClassOf } from '../classes.ts';
@@ -7,9 +10,9 @@ import { exact, formatNumber, upToDecimals } from './format-number.ts';
 import { readQuantity } from './quantity.ts';
 
 /**
- * Reads a share. With a percent sign, or from 1 on, the number is percent; below 1 without a sign it is the share
- * itself, because nobody asks for 0.9999 per cent. The range is that of the share, 0 … 1 if not given; issues of the
- * range are told in per cent.
+ * Parses a percentage into a fraction. A number with a percent sign, or of at least 1, is a percentage. A bare number
+ * below 1 is the fraction itself, since 0.9999 per cent is implausible. `range` applies to the fraction (default 0 …
+ * 1); range issues are reported in per cent.
  */
 export function readPercent(
   text: string,
@@ -53,14 +56,14 @@ export function formatPercentExactly(share: number, lang: Lang): string {
   return withSign(formatNumber(percentOf(share), lang, exact));
 }
 
-/** Any share as percent with at most so many decimals. */
+/** Formats a fraction as a percentage with at most `decimals` decimals. */
 export function formatPercent(share: number, lang: Lang, decimals = 2): string {
   return withSign(formatNumber(percentOf(share), lang, upToDecimals(decimals)));
 }
 
 /**
- * An availability with `digits` significant digits of what is missing to 100 %: 99.99 %, 99.9696 %, 99.99999074 %.
- * It never rounds up to a class, to another nine or to 100 %.
+ * Formats an availability with `digits` significant digits of the unavailability: 99.99 %, 99.9696 %, 99.99999074 %.
+ * Never rounds up to a higher availability class, another nine or 100 %.
  */
 export function formatAvailability(unavailability: number, lang: Lang, digits = 3): string {
   const missingPercent = unavailability * 100;

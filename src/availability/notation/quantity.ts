@@ -1,4 +1,4 @@
-/** The one reader for typed numbers, durations and sizes: `ca. 53`, `3 nodes`, `5 h 59 min`, `2:30`, `24K`. */
+/** Parses numbers, durations and sizes typed by the user: `ca. 53`, `3 nodes`, `5 h 59 min`, `2:30`, `24K`. */
 
 import type { Lang } from '../../i18n/language.ts';
 import { accepted, type Checked, type Range, rangeIssue, refused } from '../issue.ts';
@@ -6,7 +6,7 @@ import { numberReadings } from './read-number.ts';
 import { unitNamed } from './time-unit.ts';
 import { convert, isSizeUnit, isTimeUnit, type Quantity, tidy, type Unit, unitsNamed } from './units.ts';
 
-/** Everything a text can mean, the likeliest first. */
+/** The possible interpretations of a text, the likeliest first. */
 type Readings = Checked<readonly Quantity[]>;
 
 const MAX_LENGTH = 400;
@@ -76,7 +76,7 @@ function sumReadings(text: string, terms: readonly RegExpExecArray[], lang: Lang
   return accepted([total]);
 }
 
-/** Every reading of a text where `wanted` is asked for, each in the unit that was typed. */
+/** Returns every interpretation of the input for a field with the unit `wanted`, each in the unit that was typed. */
 export function quantityReadings(input: string, lang: Lang, wanted: Unit): Readings {
   const text = input
     .replace(/[\u200b\u2060]/g, '')

@@ -3,7 +3,10 @@
 import { type Lang, separators, withoutSpaces } from '../../i18n/language.ts';
 import { accepted, type Checked, type Issue, type Range, rangeIssue, refused } from '../issue.ts';
 
-/** What a text can mean. A lone separator before three digits has two readings, the language's own first. */
+/**
+ * The possible values of a text. A lone separator before three digits is ambiguous; the language's convention comes
+ * first.
+ */
 type Readings =
   | { readonly ok: true; readonly values: readonly [number, ...number[]] }
   | { readonly ok: false; readonly issue: Issue };
@@ -11,8 +14,8 @@ type Readings =
 const shape = /^([+-]?)([\d.,'’]*\d[.,]?)(e[+-]?\d{1,3})?$/iu;
 
 /**
- * Reads a number within `range`. An ambiguous text (`26.280`, `99.999`) is read as the language has it, unless only
- * the other reading lies within the range. Issues: empty, not-a-number, broken-grouping, and those of the range.
+ * Parses a number within `range`. An ambiguous text (`26.280`, `99.999`) follows the language's convention, unless
+ * only the other interpretation is in range. Issues: empty, not-a-number, broken-grouping and range issues.
  */
 export function readNumber(text: string, lang: Lang, range: Range = {}): Checked<number> {
   const readings = numberReadings(text, lang);
@@ -59,7 +62,7 @@ function bodyReadings(body: string, lang: Lang): readonly string[] {
   return only === separators[lang].decimal ? [asDecimal, asGroups] : [asGroups, asDecimal];
 }
 
-/** With both separators the last one is the decimal one, and the other must stand between groups of three. */
+/** If both separators occur, the last is the decimal separator and the other must separate groups of three. */
 function mixedReading(body: string): readonly string[] {
   const decimal = body.lastIndexOf('.') > body.lastIndexOf(',') ? '.' : ',';
   const group = decimal === '.' ? ',' : '.';

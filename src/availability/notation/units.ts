@@ -20,7 +20,7 @@ const BYTES: ReadonlyMap<Unit, number> = new Map([
 
 const PERCENT = /^(?:%|prozent|per ?cent)$/i;
 const SIZE = /^(?:(ki|mi|gi|ti|pi|kibi|mebi|gibi|tebi|pebi)|([kmgtp]|kilo|mega|giga|tera|peta))?(b|bytes?)?$/;
-/** What is counted (`nodes`, `Stimmen`), or the sign of a factor. */
+/** Matches a counted noun (`nodes`, `Stimmen`) or a multiplication sign. */
 const NOUN = /^(?:[x×]|-?\p{L}{2}[\p{L} -]*)$/iu;
 
 export function isTimeUnit(unit: Unit): unit is TimeUnit {
@@ -49,7 +49,9 @@ function sizeUnits(word: string, wanted: Unit): readonly Unit[] {
   return decimalTwin(wanted) ? binary : [...decimal, ...binary];
 }
 
-/** What a word can mean where `wanted` is asked for, the likeliest first. Empty if it does not fit. */
+/**
+ * Returns the units that a word can mean in a field with the unit `wanted`, the likeliest first. Empty if none fits.
+ */
 export function unitsNamed(word: string, wanted: Unit): readonly Unit[] {
   if (word === '') return [wanted];
   if (wanted === '%') return PERCENT.test(word) ? ['%'] : [];

@@ -1,4 +1,4 @@
-/** Collects what a learner has shown from all sections of the record. Reading a lesson shows nothing. */
+/** Collects evidence of a learner's skills from all sections of the record. Reading a lesson does not count. */
 import { readAttempts } from '../exam/attempt.ts';
 import type { TASKS } from '../exam/tasks.ts';
 import { idOfKey } from '../quiz/key.ts';
@@ -28,7 +28,7 @@ type Flaw = 'helped' | 'copied' | 'wrongCause' | 'harm';
 
 export interface Evidence {
   readonly source: Source;
-  /** Of the question, lab, drill or task; for a score, the module's slug. */
+  /** Id of the question, lab, drill or task; for a score, the module's slug. */
   readonly id: string;
   readonly lesson: string;
   readonly atMs: number;
@@ -36,7 +36,7 @@ export interface Evidence {
   readonly weight: number;
   /** From 0 to 1. */
   readonly score: number;
-  /** It was right, finished or solved, whatever its flaws. */
+  /** Whether the item was answered correctly, finished or solved, regardless of flaws. */
   readonly isDone: boolean;
   readonly flaws: readonly Flaw[];
 }
@@ -57,7 +57,7 @@ const TASK_LESSONS: Readonly<Record<(typeof TASKS)[number], string>> = {
   rescue: 'L7.2',
 };
 
-/** Its lesson is still to be looked up. */
+/** Evidence that has not been assigned to a lesson yet. */
 type Finding = Omit<Evidence, 'lesson'>;
 
 function outcome(source: Source, id: string, isDone: boolean, atMs: number): Finding {
@@ -124,7 +124,7 @@ function placementAnswers(record: LearnerRecord): readonly Finding[] {
   );
 }
 
-/** A lab in which a solution was shown says nothing either way. */
+/** A lab in which a solution was shown has weight 0. */
 function labResults(record: LearnerRecord): readonly Finding[] {
   return [...readSection(record, 'labs')].map(([id, result]) => {
     const found = { ...outcome('lab', id, true, result.finishedAt), weight: LAB_WEIGHT };
@@ -150,7 +150,7 @@ function drillResults(record: LearnerRecord): readonly Finding[] {
   });
 }
 
-/** An exam question that was left open, perhaps for lack of time, was not checked. */
+/** Unanswered exam questions are ignored, because time may have run out. */
 function examResults(record: LearnerRecord) {
   const attempts = readAttempts(record);
   const answers = attempts.flatMap(({ questions, answers, written }) =>

@@ -11,7 +11,7 @@ export interface ModuleLevel {
   readonly evidence: readonly Evidence[];
 }
 
-/** Three questions, or one drill. */
+/** Minimum evidence for a level: three questions or one drill. */
 const ENOUGH_WEIGHT = 3;
 const FAIR_SCORE = 0.5;
 const GOOD_SCORE = 0.8;
@@ -30,7 +30,7 @@ function isLater(one: Evidence, other: Evidence): boolean {
   return one.atMs > other.atMs + (one.source === other.source ? SITTING_MS : 0);
 }
 
-/** The evidence, each piece with the weight that it has left. */
+/** Reduces each weight according to the amount of later evidence. */
 function faded(evidence: readonly Evidence[]): readonly Evidence[] {
   return evidence.map((one) => {
     const later = weightOf(evidence.filter((other) => isLater(other, one)));
@@ -41,12 +41,12 @@ function faded(evidence: readonly Evidence[]): readonly Evidence[] {
 function levelOf(evidence: readonly Evidence[], score: number): Level {
   if (rounded(weightOf(evidence)) < ENOUGH_WEIGHT) return 'unassessed';
   if (score < FAIR_SCORE) return 'weak';
-  // Harm stands until its drill is solved without it.
+  // A drill in which the learner caused harm caps the level until it is solved without harm.
   const hasHarm = evidence.some(({ source, flaws }) => source === 'drill' && flaws.includes('harm'));
   return score < GOOD_SCORE || hasHarm ? 'fair' : 'good';
 }
 
-/** Help alone is no mistake, and a quiz's total names no lesson. */
+/** Using help is not a mistake, and a quiz total cannot be attributed to a lesson. */
 function isMistake({ source, isDone, flaws }: Evidence): boolean {
   return source !== 'score' && (!isDone || flaws.includes('harm') || flaws.includes('wrongCause'));
 }

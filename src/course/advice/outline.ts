@@ -1,7 +1,7 @@
-/** What the advice needs to know of the course. Everything that can be assessed names a lesson. */
+/** The course structure that study advice needs: the modules, and the lesson of every assessable item. */
 import type { ModuleOutline } from '../record/progress.ts';
 
-/** The id of a lesson, by the id of what belongs to it. */
+/** Maps the id of a question, lab or drill to the id of its lesson. */
 type Lessons = Readonly<Record<string, string>>;
 
 export interface CourseOutline {

@@ -15,7 +15,7 @@ export const DONT_KNOW: Answer = { kind: 'choice', chosen: [] };
 
 export interface PlacementModule {
   readonly id: string;
-  /** Those of its lessons that have questions. */
+  /** The module's lessons that have questions. */
   readonly lessons: readonly string[];
   /** The ids of the questions to draw from. */
   readonly questions: readonly string[];
@@ -31,7 +31,9 @@ export function questionCount({ lessons }: PlacementModule): number {
   return Math.max(RIGHT_NEEDED, lessons.length);
 }
 
-/** The keys, module by module. They cover every lesson, and avoid the keys in `previous` where they can. */
+/**
+ * Draws the question keys, module by module. They cover every lesson and avoid the keys in `previous` where possible.
+ */
 export function drawPlacement(
   bank: readonly BankQuestion[],
   modules: readonly PlacementModule[],
@@ -61,7 +63,7 @@ export function withPlacementAnswer(round: Round, answer: Answer): Round {
   return key === undefined ? round : { ...round, at: round.at + 1, given: { ...round.given, [key]: answer } };
 }
 
-/** So many wrong answers can be slips, however few are right. */
+/** Up to this many wrong answers count as slips rather than guessing. */
 const SLIPS_MAX = 5;
 
 /** When most answers are wrong, the right ones may well be luck. "I don't know" is not a wrong answer. */

@@ -1,4 +1,7 @@
-/** Turns a trainer's choice into a task. Cases and questions are drawn here, once, so that everybody gets the same. */
+/**
+ * Turns a trainer's choice into a task. Cases and questions are drawn once, here, so that all learners get the same
+ * ones.
+ */
 import { caseNumberOf, parseCase } from '../drill/case-number.ts';
 import { EXAM_MODULES, INCIDENT_MINUTES, WRITTEN_MINUTES } from '../exam/blueprint.ts';
 import { drawExam } from '../exam/draw.ts';

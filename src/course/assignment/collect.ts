@@ -1,4 +1,4 @@
-/** Makes a hand-in from the work on one assignment. Nothing else of the record gets into it. */
+/** Builds a hand-in from the work on one assignment. It includes nothing else from the learner record. */
 
 import type { Task } from '../base/task.ts';
 import { readAnswers } from '../quiz/question-work.ts';

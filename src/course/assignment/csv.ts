@@ -5,7 +5,7 @@ export type CsvCell = string | number | Date | undefined;
 
 const BYTE_ORDER_MARK = '\ufeff';
 
-/** Also after leading spaces, and with full-width signs. */
+/** Matches text that a spreadsheet would run as a formula, including after leading spaces or with full-width signs. */
 const FORMULA = /^[\t\r]|^[\s\p{C}]*[=+\-@＝＋－＠]/u;
 
 const MONTHS = new Set(
@@ -16,7 +16,7 @@ const MONTHS = new Set(
   ),
 );
 
-/** Such as `3/5`, `1.2`, `007`, `1e3` or `Jan 2`, which a spreadsheet would convert. */
+/** Whether a spreadsheet would convert the text to a number or date: `3/5`, `1.2`, `007`, `1e3`, `Jan 2`. */
 function looksLikeValue(text: string): boolean {
   const words = text.toLowerCase().match(/\p{L}+/gu) ?? [];
   return /\d/.test(text) && words.every((word) => word === 'e' || MONTHS.has(word));

@@ -1,4 +1,4 @@
-/** An assignment while the trainer puts it together. */
+/** The draft of an assignment that a trainer is editing. */
 import * as z from 'zod/mini';
 import { parseJson } from '../base/json.ts';
 import { draftFile } from '../files/draft-file.ts';
@@ -29,7 +29,7 @@ export function parseDraft(text: string): Draft | undefined {
   return schema.safeParse(parseJson(text)).data;
 }
 
-/** Equal for tasks that would be the same work twice. */
+/** Returns a key for detecting duplicate tasks. */
 function subjectOf(task: NewTask): string {
   switch (task.kind) {
     case 'lesson':
@@ -55,14 +55,14 @@ export function withTask(draft: Draft, task: NewTask): Draft | 'duplicate' | 'fu
   return { ...draft, tasks: [...tasks, { ...task, title, id: `t${number}` }] };
 }
 
-/** Nothing moves beyond either end. */
+/** Moves a task. Returns the draft unchanged if a position is out of range. */
 export function withMovedTask(draft: Draft, from: number, to: number): Draft {
   const task = draft.tasks[from];
   if (!task || to < 0 || to >= draft.tasks.length) return draft;
   return { ...draft, tasks: draft.tasks.toSpliced(from, 1).toSpliced(to, 0, task) };
 }
 
-/** The assignment as learners will read it, or the reason why they could not. */
+/** Converts the draft to the final assignment, or returns the problem that would make its file unreadable. */
 export function freezeDraft({ title, note, tasks }: Draft, nowMs: number): Assignment | FileProblem {
   const file = writeAssignment({
     title: title.trim(),

@@ -11,7 +11,7 @@ const BATCH_LIMITS = { handIns: 50, journals: 25, bytes: 200_000 } as const;
 const NO_GRADES: Grades = new Map();
 
 export class Gradebook {
-  /** The grades of a removed hand-in are collected with it. */
+  /** A WeakMap, so that a removed hand-in's grades are garbage-collected. */
   readonly #grades = new WeakMap<Received, Grades>();
   /** Each result from the worker has its own copy of every text, so equal items are kept once. */
   readonly #items = new Map<string, GradedItem>();
@@ -19,7 +19,7 @@ export class Gradebook {
   /** The same object until the hand-in gets another result. */
   readonly gradesOf = (received: Received): Grades => this.#grades.get(received) ?? NO_GRADES;
 
-  /** The first result of a task stays. */
+  /** Stores a result, unless the task already has one. */
   add(received: Received, result: TaskResult): void {
     const grades = this.gradesOf(received);
     if (grades.has(result.task)) return;
@@ -31,7 +31,7 @@ export class Gradebook {
     return handIns.filter((received) => tasks.some(({ id }) => !this.gradesOf(received).has(id)));
   }
 
-  /** Without the work that has been graded, so that continuing does not replay it. */
+  /** Returns the hand-in without its graded work, so that resuming does not replay it. */
   remainingWork(received: Received): HandIn {
     const { assignment, name, handedInAt } = received;
     const work = Object.entries(workOf(received)).filter(([task]) => !this.gradesOf(received).has(task));
@@ -46,7 +46,7 @@ export class Gradebook {
   }
 }
 
-/** At least one, however large it is. */
+/** Returns the next hand-ins that fit `BATCH_LIMITS`, and always at least one. */
 export function nextBatch(ungraded: readonly Received[]): readonly Received[] {
   let bytes = 0;
   let journals = 0;

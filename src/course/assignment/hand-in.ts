@@ -32,7 +32,7 @@ const given = z.object({ answer: answerSchema, at: z.optional(moment) });
 export const workSchema = z.partial(
   z.object({
     journal,
-    /** Of the exercise that was played. */
+    /** Revision of the exercise that was played. */
     revision: count,
     /** By question key in a quiz or exam (the first answer), and by `step/question` in a lab (the latest). */
     answers: z.record(z.string(), given),

@@ -20,7 +20,7 @@ interface KnownAssignment {
 export interface Inbox {
   /** By id, in the order in which they became known. */
   readonly assignments: ReadonlyMap<string, KnownAssignment>;
-  /** For any assignment, known or not. */
+  /** All loaded hand-ins, including those for unknown assignments. */
   readonly handIns: readonly Received[];
   readonly refusals: readonly Refusal[];
   /** Once set, later files do not change which table is shown. */
@@ -35,7 +35,7 @@ const withRefusal = (inbox: Inbox, refusal: Refusal): Inbox => ({
 });
 
 export function withKnownAssignment(inbox: Inbox, id: string, known: KnownAssignment): Inbox {
-  // The table keeps its object, so that nothing is loaded or graded again.
+  // Reuse the existing object, so that nothing is loaded or graded again.
   const { assignment } = inbox.assignments.get(id) ?? known;
   return { ...inbox, assignments: new Map(inbox.assignments).set(id, { ...known, assignment }) };
 }
@@ -70,7 +70,7 @@ export function shownId(inbox: Inbox): string | undefined {
   return [...assignments.keys()].toSorted((a, b) => count(b) - count(a))[0];
 }
 
-/** Fixes the choice as soon as the shown table has a row. */
+/** Pins the shown assignment as soon as it has a hand-in. */
 export function withFixedChoice(inbox: Inbox): Inbox {
   const id = shownId(inbox);
   return id !== undefined && handInsFor(inbox, id).length > 0 ? { ...inbox, chosenId: id } : inbox;

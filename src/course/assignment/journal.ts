@@ -1,4 +1,4 @@
-/** A run without its Start, as a hand-in holds it, and the way back. */
+/** Converts between a saved run and a hand-in's journal, which omits the Start. */
 import type { UncheckedRun } from '../run/saved-run.ts';
 import { DEFAULT_SEED, type Start } from '../start/start.ts';
 import type { Journal } from './hand-in.ts';

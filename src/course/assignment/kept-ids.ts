@@ -1,4 +1,4 @@
-/** Which assignments a learner has opened. Does not load their schema, so that any page can ask. */
+/** Lists the assignments that a learner has opened. Avoids importing their schema, so that any page can use it. */
 import { type LearnerRecord, readSection } from '../record/record.ts';
 
 export const PREFIX = 'assignment:';

@@ -3,7 +3,10 @@ import { type LearnerRecord, readEntry, readSection, withEntry } from '../record
 import { type Assignment, assignmentId, readAssignment, writeAssignment } from './assignment.ts';
 import { PREFIX } from './kept-ids.ts';
 
-/** Apart from the learner's own work on the same lab or drill, which neither counts nor is overwritten. */
+/**
+ * Record key for the work on an assigned task. Self-study work on the same lab or drill has another key, so it
+ * neither counts nor is overwritten.
+ */
 export const workKey = (id: string, taskId: string) => `${PREFIX}${id}/${taskId}`;
 
 export function keptAssignment(record: LearnerRecord, id: string): Assignment | undefined {

@@ -1,4 +1,4 @@
-/** Names and titles from other people's files. */
+/** Sanitises and compares names and titles from untrusted files. */
 
 /** These would reverse or reorder the text around them. */
 const DIRECTION_CONTROLS = /[\u202a-\u202e\u2066-\u2069]/g;

@@ -6,7 +6,10 @@ import { composed } from '../files/versioned.ts';
 import { type Assignment, assignmentId, readAssignment } from './assignment.ts';
 import { type HandIn, readHandIn } from './hand-in.ts';
 
-/** The work stays compressed until it is graded or opened, because a page may hold hundreds of journals. */
+/**
+ * A loaded hand-in. The work stays compressed until it is graded or opened, because a page may hold hundreds of
+ * journals.
+ */
 export interface Received extends Omit<HandIn, 'work'> {
   /** Equal for files with the same content, however they were saved. */
   readonly key: string;

@@ -1,4 +1,4 @@
-/** What grading says about one learner's work on one task. Texts are in the language that the grader was given. */
+/** The grading result for one learner's work on one task. Texts are in the language passed to the grader. */
 import type { Debrief } from '../drill/debrief.ts';
 import type { Warning } from '../exercise/attempt.ts';
 import type { Judgement } from '../judge/judge.ts';
@@ -10,7 +10,7 @@ export interface GradedItem {
   readonly id: string;
   readonly text: string;
   readonly isMet: boolean;
-  /** The work ended before it: a later step, or a question that was never asked. It is not met. */
+  /** The learner never reached this item (a later step or an unasked question). It counts as not met. */
   readonly isUnreached?: boolean | undefined;
   /** In unfinished work: a goal that is met but already was at the start, so it is no achievement. */
   readonly isUnchanged?: boolean | undefined;
@@ -29,7 +29,7 @@ export type TaskStatus =
 /** Why a journal was not replayed to its end, or why a task could not be graded. */
 export type GradingNote =
   | { readonly reason: 'bad-input' | 'forbidden-input' | 'too-long'; readonly position: number }
-  /** So many questions of a quiz or exam are not in this version of the course, and were left out. */
+  /** `count` questions of a quiz or exam do not exist in this version of the course and were skipped. */
   | { readonly reason: 'unknown-questions'; readonly count: number }
   /** The learner's page finished this step, counted from 1, and the replay does not. */
   | { readonly reason: 'other-steps'; readonly step: number }
@@ -39,15 +39,15 @@ export interface TaskResult {
   readonly task: string;
   readonly status: TaskStatus;
   readonly items: readonly GradedItem[];
-  /** This field and the next three are those of graded work in a cluster. */
+  /** This field and the next three are set only for tasks with a cluster. */
   readonly result?: Judgement['result'] | undefined;
   readonly harms?: Judgement['harms'] | undefined;
   readonly warnings?: readonly Warning[] | undefined;
   /** The positions of the learner's commands, clicks and faults in the journal. */
   readonly actions?: readonly number[] | undefined;
-  /** How many of them came after the pass and were not graded. */
+  /** Number of actions that came after the task was passed and were not graded. */
   readonly actionsAfterPass?: number | undefined;
-  /** Of a ticket. */
+  /** Set only for a ticket. */
   readonly costs?: Pick<Debrief, 'elapsedMs' | 'downtimeMs' | 'lost'> | undefined;
   /** The label of the cause that the learner chose; empty for "I do not know". */
   readonly namedCause?: string | undefined;

@@ -9,7 +9,7 @@ import { readRun } from '../run/saved-run.ts';
 import { type Moment, type TaskWork, workSchema } from './hand-in.ts';
 import { journalOf } from './journal.ts';
 
-/** Those of a lab's link or of a drill's attempt, with `help` and `answers` as JSON. */
+/** The fields of a lab's link or a drill's attempt, with `help` and `answers` as JSON. */
 type Fields = Readonly<Record<string, string>>;
 
 /** A damaged field counts as a missing one, so that the rest can still be handed in. */
@@ -31,12 +31,12 @@ function marksOf({ marks = '' }: Fields): Readonly<Record<string, Moment>> {
   );
 }
 
-/** `done`: a lab has reached its end, or a ticket its debrief. That does not say that the ticket was solved. */
+/** `done` means that a lab has reached its end or a ticket its debrief, even if the ticket was not solved. */
 export function runStatusOf({ step, result }: Fields): 'started' | 'done' {
   return step === '_end' || result === 'closed' ? 'done' : 'started';
 }
 
-/** Where the page notes that the finished work of this key, with these `marks`, has not passed. */
+/** Record key under which the page stores the `marks` of finished work that did not pass. */
 export const failureKey = (key: string): string => `${key}/failed`;
 
 /** A lab without a cluster has no journal, and neither has a run that cannot be read. */

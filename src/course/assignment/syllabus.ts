@@ -1,4 +1,4 @@
-/** What this version of the course offers for assignments, in one language. The build hands it to the pages. */
+/** The catalogue of assignable course content, in one language. The build passes it to the pages. */
 import { parseCase } from '../drill/case-number.ts';
 import type { TicketEntry } from '../drill/tickets.ts';
 import { moduleOfKey } from '../quiz/key.ts';
@@ -10,9 +10,9 @@ interface Titled {
   readonly title: string;
 }
 
-/** For learners: it names no causes. */
+/** The learner's version of the catalogue, which omits the causes of drills. */
 export interface Syllabus {
-  /** Those that have questions. */
+  /** Only modules that have questions. */
   readonly modules: readonly Titled[];
   readonly lessons: readonly (Titled & { readonly href: string })[];
   readonly labs: readonly Titled[];
@@ -35,7 +35,7 @@ export interface TrainerSyllabus extends Syllabus {
 
 type Without<Task, Key extends PropertyKey> = Task extends unknown ? Omit<Task, Key> : never;
 
-/** A task before it has a place in an assignment. */
+/** A task that has not been added to an assignment and has no id yet. */
 export type NewTask = Without<AssignedTask, 'id'>;
 export type TaskContent = Without<AssignedTask, 'id' | 'title'>;
 
@@ -44,7 +44,7 @@ export type TitleTexts = (
   values?: Readonly<Record<string, string | number>>,
 ) => string;
 
-/** Undefined for an own exercise, and for a task that this version of the course does not know. */
+/** The task's title in the course. Undefined for a custom exercise or a task unknown to this version. */
 export function courseTitle(task: TaskContent, syllabus: Syllabus, text: TitleTexts): string | undefined {
   switch (task.kind) {
     case 'lesson':

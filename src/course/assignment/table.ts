@@ -26,7 +26,7 @@ export interface TaskTotal {
 export interface MissedItem extends Pick<GradedItem, 'id' | 'text'> {
   readonly task: AssignedTask;
   readonly missed: number;
-  /** Those who got as far as this item. */
+  /** Number of learners who reached this item. */
   readonly of: number;
 }
 

@@ -1,12 +1,12 @@
-/** A short name for a state: equal states have the same one, and others practically never. */
+/** A short hash of a state. Equal states have the same hash; collisions are negligible. */
 
-/** Objects with their keys in one order: an input that was read from a link has them in another one than a typed one. */
+/** JSON replacer that sorts keys, because inputs decoded from a link have a different key order than typed ones. */
 function sorted(_key: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** 53 bits of the state's JSON, in 11 letters and digits at most. Every browser gives the same. */
+/** Returns a 53-bit hash of the state's JSON as at most 11 letters and digits. It is the same in every browser. */
 export function fingerprintOf(state: unknown): string {
   const text = JSON.stringify(state, sorted);
   let one = 0x2545f491;

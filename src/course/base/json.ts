@@ -1,4 +1,4 @@
-/** What a JSON text says; null when it is none. */
+/** Parses JSON. Returns null if the text is invalid. */
 export function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);

@@ -1,2 +1,2 @@
-/** The states that have a colour and a sign of their own, in every drawing and report. */
+/** The health states that have their own colour and icon in all drawings and reports. */
 export type Tone = 'healthy' | 'degraded' | 'failed' | 'blocked' | 'fenced' | 'unknown';

@@ -1,4 +1,4 @@
-/** Flash cards as the learner record holds them. */
+/** Parses the flash cards stored in the learner record. */
 import * as z from 'zod/mini';
 import type { Learned } from './schedule.ts';
 
@@ -21,7 +21,7 @@ const learned = z.object({
 
 const missed = z.object({ key: z.string() });
 
-/** The card's history. A card without a readable one starts anew and takes no other card with it. */
+/** Parses a card's review history. If it is unreadable, only this card starts over. */
 export function parseLearned(stored: unknown): Learned | undefined {
   return learned.safeParse(stored).data;
 }

@@ -1,40 +1,40 @@
-/** When a flash card comes again: the days are FSRS's; a card that was not known comes again after some minutes. */
+/** Schedules flash card reviews. FSRS sets the interval in days; a failed card is repeated after a few minutes. */
 import { type Card, createEmptyCard, fsrs, type Grade } from 'ts-fsrs';
 
 export type { Grade } from 'ts-fsrs';
 
-/** How well a card was known, from not at all to without thinking. */
+/** The FSRS grades, from Again (1) to Easy (4). */
 export const GRADES: readonly Grade[] = [1, 2, 3, 4];
 
-/** What is remembered of a card: FSRS's own record. Moments are milliseconds since 1970. */
+/** A card's FSRS review state. Times are milliseconds since 1970. */
 export interface Learned extends Omit<Card, 'due' | 'last_review'> {
-  /** The first answer. */
+  /** Time of the first answer. */
   readonly begun: number;
-  /** From when on it is asked again. When that is another day, from its midnight on. */
+  /** Time of the next review. For a later day, this is the midnight that begins it. */
   readonly due: number;
   readonly last_review: number;
 }
 
 const AGAIN_MS = 10 * 60_000;
 
-/** Without steps of its own it counts in whole days, so every card that was known is done for the day. */
+/** Without learning steps FSRS schedules in whole days, so a card that was known is done for the day. */
 const scheduler = fsrs({ learning_steps: [], relearning_steps: [], maximum_interval: 365 });
 
-/** The card after an answer; `undefined` is one that was never asked. */
+/** Returns the card's history after an answer. Pass `undefined` for a new card. */
 export function withGrade(learned: Learned | undefined, grade: Grade, nowMs: number): Learned {
-  // A clock that was set back must not make a day of learning negative.
+  // Avoid a negative elapsed time if the clock was set back.
   const atMs = Math.max(nowMs, learned?.last_review ?? nowMs);
   const { card } = scheduler.next(learned ?? createEmptyCard(atMs), atMs, grade);
   return {
     ...card,
     begun: learned?.begun ?? atMs,
-    // Shortly before midnight it comes with the next day's cards.
+    // A card failed shortly before midnight is due with the next day's cards.
     due: grade === 1 ? Math.min(atMs + AGAIN_MS, midnight(atMs, 1)) : midnight(atMs, card.scheduled_days),
     last_review: atMs,
   };
 }
 
-/** The midnight, by the reader's clock, that begins the day of a moment, or of one so many days later. */
+/** Returns the local midnight that begins the day of `atMs`, or the day `daysLater` after it. */
 export function midnight(atMs: number, daysLater = 0): number {
   const day = new Date(atMs);
   return new Date(day.getFullYear(), day.getMonth(), day.getDate() + daysLater).getTime();

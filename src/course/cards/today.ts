@@ -1,10 +1,10 @@
-/** Which flash cards a day brings. */
+/** Selects the flash cards to review today. */
 import { daysBetween, midnight } from './schedule.ts';
 
-/** The cards that have a date. A missed question has one before it was ever asked as a card. */
+/** The scheduled cards by id. A missed question has a due date before its first review. */
 export type Memory = Readonly<Record<string, { readonly due: number; readonly begun?: number }>>;
 
-/** So many cards a day are new, until the learner wants more. */
+/** Default daily limit of new cards. The learner can ask for more. */
 export const NEW_A_DAY = 10;
 
 export interface Today {
@@ -12,7 +12,7 @@ export interface Today {
   readonly queue: readonly string[];
   /** Cards of the deck that were never asked and are not in the queue. */
   readonly unseen: number;
-  /** The next day that brings cards, in days from today, and how many; undefined while there are cards today. */
+  /** The next day with cards due, in days from today, and their number. Undefined while cards remain today. */
   readonly next: { readonly days: number; readonly count: number } | undefined;
 }
 
@@ -21,7 +21,7 @@ export function begunToday(memory: Memory, nowMs: number): number {
   return Object.values(memory).filter(({ begun = 0 }) => begun >= midnight(nowMs)).length;
 }
 
-/** The day's cards of a deck. `newMost` is how many cards of all decks may be new today. */
+/** Returns today's cards of a deck. `maxNew` is the daily limit of new cards across all decks. */
 export function today(
   deck: readonly string[],
   memory: Memory,

@@ -33,7 +33,7 @@ export interface ReplayedStep {
   readonly words: string;
 }
 
-/** `firstEvent` is the number of events before the step. */
+/** Returns the cluster state and exit code after a step. `firstEvent` is the number of events before the step. */
 export function stepOutcome(
   world: Readonly<ShellWorld>,
   step: Pick<RecordedStep, 'actions'>,

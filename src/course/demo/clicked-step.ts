@@ -1,4 +1,4 @@
-/** Plays a step of a demo by clicking. Import it lazily: it brings all dialogs along. */
+/** Plays a demo step in the web interface. Import this module lazily: it pulls in all dialogs. */
 import { latestRequest } from '../../shell/requests.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Step } from '../exercise/exercise.ts';
@@ -25,8 +25,8 @@ import { typedCommands } from './typed-commands.ts';
 const TYPED_LENGTH_MAX = 40;
 
 /**
- * A step without commands is watched on the HA page of the node that shows its outcome afterwards, and does not leave
- * the web interface for the Shell.
+ * Returns a step's click paths. A step without commands is watched on the HA page of the node that verifies it, and
+ * never switches to the Shell.
  */
 function pathOf(step: Step, world: ShellWorld): Readonly<Record<'solution' | 'verify', readonly Move[]>> {
   const verify = clickPath(step.verify ?? [], world);
@@ -45,7 +45,7 @@ export function stepMoves(step: Step, world: ShellWorld) {
   return [...solution, ...verify].filter((move) => move.kind !== 'line');
 }
 
-/** What is in front before or after a step. It does not depend on how the demo got there. */
+/** The view shown before or after a step, independent of how the demo got there. */
 export interface StepView {
   readonly browser: Browser;
   readonly shellReason?: ShellReason;
@@ -74,7 +74,7 @@ export function viewAfter(step: Step, world: ShellWorld): StepView {
   };
 }
 
-/** The beginnings of a value that is typed into a field; none for a choice, a tick or a paste. */
+/** Returns a gesture for each prefix of a typed value, to animate typing. Empty for a choice, a tick or a paste. */
 function beginningsOf({ browser, world, text }: ClickStage, gesture: Gesture): readonly Gesture[] {
   const host = browser.front ?? '';
   const { dialog } = tabOf(browser, host);
@@ -114,7 +114,7 @@ class ClickedStep {
     }
   }
 
-  /** An answer to a question is no move of its own. */
+  /** Switches to the Shell for a typed command. Does nothing for an answer to a prompt. */
   *#openShell(moves: readonly Move[], line: string): Cues {
     const move = moves.find((one) => one.kind === 'shell' && one.command.text === line);
     if (move?.kind !== 'shell') return;
@@ -128,7 +128,7 @@ class ClickedStep {
     this.#isPageRead = false;
     const { front } = stage.browser;
     const beginnings = beginningsOf(stage, gesture);
-    // Looking at another tab does not take the demo over, and must not send the gesture there.
+    // The user may switch tabs without taking over the demo; the gesture must still go to the original tab.
     const returnToTab = () => {
       if (stage.browser.front !== front) stage.browser = { ...stage.browser, front };
     };
@@ -155,7 +155,7 @@ class ClickedStep {
   }
 }
 
-/** A dialog that somebody has left open would add its entries to those of the step. */
+/** Closes all dialogs, because values left in one would be mixed with the step's. */
 function withoutWindows({ front, tabs }: Browser): Browser {
   const places = Object.entries(tabs).map(([host, { resource, row, pages }]) => [
     host,
@@ -164,7 +164,7 @@ function withoutWindows({ front, tabs }: Browser): Browser {
   return { front, tabs: Object.fromEntries(places) };
 }
 
-/** As `instructionsOf`, in the web interface. */
+/** The web interface's counterpart of `instructionsOf`. */
 export function* clickedInstructions(step: Step, stage: ClickStage): Instructions {
   const { goals, timeoutMs } = step;
   const { solution, verify } = pathOf(step, stage.world);

@@ -4,7 +4,7 @@ import type { JournalEntry, Simulation } from '../../simulator/kernel/simulation
 import type { Input } from '../../simulator/kernel/types.ts';
 import type { Task } from '../base/task.ts';
 
-/** How often to look for a question while a clicked command runs, and to pause otherwise. */
+/** Time slices: short while a clicked command may prompt for input, longer otherwise. */
 const ASKING_SLICE_MS = 100;
 const SLICE_MS = 1000;
 

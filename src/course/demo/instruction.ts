@@ -1,4 +1,4 @@
-/** What a player asks of the page that shows it. */
+/** The instructions that the demo player gives to the page that displays it. */
 
 import type { Step } from '../exercise/exercise.ts';
 import { type Failure, type Pause, runScript, type Wait } from '../script/run.ts';
@@ -7,7 +7,7 @@ import type { ShellReason } from '../web-interface/shell-reasons.ts';
 
 /** Something for the audience to see. No virtual time passes meanwhile. */
 export type Cue =
-  /** Show one more character in this session's input; nothing is shown of a secret. */
+  /** Append one character to this session's input, unless it is secret. */
   | {
       readonly kind: 'type';
       readonly session: string;
@@ -18,11 +18,11 @@ export type Cue =
   | { readonly kind: 'enter'; readonly session: string; readonly line: string; readonly isSecret: boolean }
   /** Move the pointer to the element with this `data-control`, which is used next. */
   | { readonly kind: 'point'; readonly control: string }
-  /** A field of a dialog has got one more character. */
+  /** One more character was typed into a dialog field. */
   | { readonly kind: 'fill' }
-  /** Leave time to read what is in front. */
+  /** Leave time to read the page or task viewer. */
   | { readonly kind: 'read'; readonly what: 'page' | 'task' }
-  /** The web interface has no way for the command that is typed next. */
+  /** The next command is typed because the web interface has no equivalent. */
   | { readonly kind: 'shell'; readonly reason: ShellReason };
 
 export type Instruction =

@@ -1,4 +1,7 @@
-/** Plays the steps of a demo on a run: play, pause, next, jump, take over, hand back. Knows no clock and no page. */
+/**
+ * Plays the steps of a demo on a simulation: play, pause, next, jump, take over, hand back. Independent of real time
+ * and the DOM.
+ */
 
 import type { Step } from '../exercise/exercise.ts';
 import type { Failure } from '../script/run.ts';
@@ -7,46 +10,46 @@ import { tidySession } from '../script/tidy.ts';
 import { type Instruction, type Instructions, instructionsOf } from './instruction.ts';
 import { typedCommands } from './typed-commands.ts';
 
-/** Virtual milliseconds that pass between two looks when a step is played at once. */
+/** Virtual milliseconds between polls when a step is fast-forwarded. */
 export const LOOK_MS = 100;
-/** More looks than this at one step means that it never ends. */
+/** A step that needs more polls than this is assumed never to end. */
 const LOOKS_MAX = 200_000;
 
 export type PlayerState =
   | { readonly kind: 'paused' }
-  /** `untilStepEnds`: pauses behind the step in hand. */
+  /** `untilStepEnds`: pause after the current step. */
   | { readonly kind: 'playing'; readonly untilStepEnds: boolean }
   | { readonly kind: 'taken-over' }
   | { readonly kind: 'failed'; readonly failure: Failure }
   | { readonly kind: 'finished' };
 
 export type HandBack =
-  /** The step in hand (or a later one) has been done by hand: the play goes on behind it. */
+  /** Playback continues at `step`, after any steps that the user completed manually. */
   | { readonly kind: 'continued'; readonly step: number }
-  /** The run is not where the step leads: offer a jump to its start. The sentences say what is missing. */
+  /** The step's goals are not met, so offer a jump to its start. `reasons` lists the unmet goals. */
   | { readonly kind: 'astray'; readonly reasons: readonly string[] };
 
 /** Where a step begins. `output` is the length of `world.output` then; older stored talks lack it. */
 export interface StepMark extends StageMark {
   readonly output?: number;
-  /** Set once the step has begun, but not in a link. */
+  /** Whether the step is played in the web interface. Set once it has begun; not stored in links. */
   readonly isClicked?: boolean;
-  /** The run up to here has only the script's inputs. A link does not tell. */
+  /** Whether the run up to here contains only the script's inputs. Not stored in links. */
   readonly isScripted?: boolean;
 }
 
 /** Plays a step in the web interface. */
 export type ClickedForm = (step: Step) => Instructions;
 
-/** Where a play is, as plain data: another player of the same run can take it up. */
+/** The playback position as plain data, from which another player of the same run can resume. */
 export interface PlayerMemory {
   readonly state: PlayerState;
   readonly index: number;
-  /** By step. A run from a link knows only the first and the latest ones. */
+  /** Indexed by step. A run restored from a link has only the first and the latest marks. */
   readonly marks: readonly (StepMark | undefined)[];
-  /** Has the step in hand begun? */
+  /** Whether the current step has begun. */
   readonly isInStep: boolean;
-  /** As in a mark, for the present moment. */
+  /** Whether the run so far contains only the script's inputs. */
   readonly isScripted?: boolean;
 }
 
@@ -56,7 +59,7 @@ export class DemoPlayer {
   clickedForm: ClickedForm | undefined;
   readonly #stage: Stage;
   #state: PlayerState = { kind: 'paused' };
-  /** Index of the step in hand; the number of steps when all are done. */
+  /** Index of the current step; the number of steps when all are done. */
   #index = 0;
   /** Where each step began, for those that have begun. */
   #marks: (StepMark | undefined)[];
@@ -92,13 +95,13 @@ export class DemoPlayer {
     };
   }
 
-  /** The latest step that the script alone has led to, played in the present form. */
+  /** Index of the latest step reached by the script alone, in the current form (typed or clicked). */
   get lastScriptedIndex(): number {
     const isScripted = (index: number) => this.hasResultOf(index) && this.#marks[index + 1]?.isScripted;
     return this.#marks.findIndex((_, index) => !isScripted(index));
   }
 
-  /** Takes up what another player of this run has begun. A step that it left half done begins anew. */
+  /** Resumes from another player's position in this run. A half-finished step restarts. */
   resume({ state, index, marks, isInStep, isScripted = false }: PlayerMemory): void {
     this.#isScripted = isScripted;
     this.#index = index;
@@ -108,14 +111,14 @@ export class DemoPlayer {
     if (isInStep) this.#returnToMark();
   }
 
-  /** Goes on to the end, or with `untilStepEnds` to the end of the step in hand. */
+  /** Plays to the end of the demo, or with `untilStepEnds` to the end of the current step. */
   play(untilStepEnds = false): void {
     // A failed step has to be reset first.
     if (this.#state.kind === 'taken-over' || this.#state.kind === 'failed') return;
     this.#state = this.step ? { kind: 'playing', untilStepEnds } : { kind: 'finished' };
   }
 
-  /** Stops where it is, in the middle of a line if need be. */
+  /** Pauses immediately, even in the middle of a line. */
   pause(): void {
     if (this.#state.kind === 'playing') this.#state = { kind: 'paused' };
   }
@@ -136,7 +139,7 @@ export class DemoPlayer {
     return { kind: 'step-done', step: step.id };
   }
 
-  /** Plays the rest of the step in hand at once and pauses behind it. Undefined, or why it failed. */
+  /** Fast-forwards to the end of the current step and pauses. Returns the failure, if any. */
   completeStep(): Failure | undefined {
     this.play(true);
     for (let look = 0; look < LOOKS_MAX && this.#state.kind === 'playing'; look++) {
@@ -146,8 +149,7 @@ export class DemoPlayer {
   }
 
   /**
-   * To the beginning of a step: back to where it began, or forward by playing all steps in between at once. Stops at
-   * a step that fails and says why.
+   * Jumps to the start of a step by rewinding or fast-forwarding. Stops at a step that fails and returns the failure.
    */
   jump(index: number): Failure | undefined {
     const target = Math.min(Math.max(0, index), this.steps.length);
@@ -178,7 +180,7 @@ export class DemoPlayer {
     return mark !== undefined && mark.isClicked !== (this.clickedForm === undefined);
   }
 
-  /** After an undo or rewind, the marks that lie ahead may no longer be part of the run. */
+  /** Drops the marks after the present moment, which an undo or rewind may have invalidated. */
   forgetLaterMarks(): void {
     const { position, atMs } = this.#stage.mark();
     this.#marks = this.#marks.map((mark, index) =>
@@ -186,7 +188,7 @@ export class DemoPlayer {
     );
   }
 
-  /** The terminals belong to the learner from now on; the player does nothing until `handBack`. */
+  /** Gives the learner control of the terminals. The player is idle until `handBack`. */
   takeOver(): void {
     this.#state = { kind: 'taken-over' };
     this.#isScripted = false;
@@ -194,9 +196,9 @@ export class DemoPlayer {
   }
 
   /**
-   * The learner is done. Goes on behind the furthest step whose result is there, or says what is missing. A milestone
-   * that has not been reached is never left out. `isBetweenSteps`: no step was interrupted, so it is enough that the
-   * result of the previous one still holds.
+   * Returns control to the player. Continues after the furthest milestone whose goals are met, or reports the unmet
+   * goals. Never skips an unreached milestone. With `isBetweenSteps`, no step was interrupted, so it is enough that
+   * the previous step's goals still hold.
    */
   handBack(isBetweenSteps = false): HandBack {
     const { steps } = this;

@@ -1,4 +1,7 @@
-/** The run of a demo at the start of a step. Like a packed World, its text is a cache for the build that wrote it. */
+/**
+ * A snapshot of a demo's run at the start of a step. Like a packed World, its text is a cache valid only for the
+ * build that wrote it.
+ */
 import type { ShellWorld } from '../../shell/types.ts';
 import type { JournalEntry } from '../../simulator/kernel/simulation.ts';
 import { packWorld, unpackWorld } from '../start/packed-world.ts';

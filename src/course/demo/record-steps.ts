@@ -30,15 +30,15 @@ export type RecordingProblem = 'empty' | 'too-many-steps' | 'too-long';
 export interface Gap {
   readonly wholeMs: number;
   readonly activeMs: number;
-  /** Until the last change of `progressOf`. A demo has no goals to wait for, so it plays this much. */
+  /** Time until the last change of `progressOf`. A demo has no goals to wait for, so it plays this much. */
   readonly unsettledMs: number;
 }
 
 export interface TimedInput {
   readonly input: RecordedInput;
-  /** The terminal that it went to, as it was before. */
+  /** State of the receiving terminal before the input. */
   readonly terminal: Pick<SessionState, 'mode' | 'promptText' | 'pendingInput' | 'host'> | undefined;
-  /** That terminal did not take further input at once. */
+  /** Whether the terminal was busy after the input. */
   readonly leftBusy: boolean;
   readonly atMs: number;
   gap: Gap;

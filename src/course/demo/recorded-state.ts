@@ -1,4 +1,4 @@
-/** What a recorded step must reproduce beyond power, quorum and running guests. */
+/** The state that a recorded step must reproduce in addition to power, quorum and running guests. */
 import type { OutputChunk, ShellWorld } from '../../shell/types.ts';
 import { isAnswering } from '../../simulator/guests/heartbeat.ts';
 import { haStatus } from '../../simulator/ha/live/status.ts';

@@ -40,7 +40,7 @@ export const recordedStep = z.object({
     .check(z.minLength(1), z.maxLength(ACTIONS_MAX)),
   waitMs: delay,
   keepsRunning: z.boolean(),
-  /** Of the step's command, if it has one that ended. */
+  /** Exit code of the step's command, if it has one that ended. */
   exitCode: z.optional(z.int()),
   /** Fingerprint of the hosts' state after the step. */
   state: z.string().check(z.maxLength(20)),

@@ -4,7 +4,7 @@ import type { TicketEntry } from './tickets.ts';
 export const TICKETS_MAX = 16;
 export const CAUSES_MAX = 8;
 const SLOTS = TICKETS_MAX * CAUSES_MAX;
-/** These seeds give six-digit case numbers. */
+/** Seeds in this range give six-digit case numbers. */
 const FIRST_SEED = 1000;
 const SEEDS = 6800;
 

@@ -1,4 +1,7 @@
-/** Which clues the learner found: the command was typed or clicked on the clue's host, in any spelling, and printed the clue. */
+/**
+ * Determines which clues the learner found. A clue is found if its command, in any spelling, was typed or clicked on
+ * its host and printed the clue.
+ */
 import type { World } from '../exercise/exercise.ts';
 import type { Clue } from './incident.ts';
 import { type Call, callsOf, hostNamed, typedCommands } from './typed-commands.ts';

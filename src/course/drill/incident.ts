@@ -11,7 +11,7 @@ import { type Setting, settingOf } from './layout.ts';
 /** An exercise with a layout and variants, in one language. */
 export interface Ticket {
   readonly compiled: CompiledExercise;
-  /** Its own checks. They may depend on the names of the case. */
+  /** The ticket's custom checks. They may depend on the names of the case. */
   readonly code: ExerciseCode | ((setting: Setting) => ExerciseCode);
 }
 
@@ -24,7 +24,7 @@ export interface Clue {
   readonly script: readonly ScriptLine[];
   readonly command: Command;
   readonly shows: string;
-  /** The command's page in the web interface does not show it. */
+  /** Whether the clue is visible only in the shell and not on the command's page in the web interface. */
   readonly inShell: boolean;
 }
 
@@ -40,7 +40,10 @@ export interface Incident extends Setting {
   readonly harms: readonly Harm[];
   readonly remains: readonly Goal[];
   readonly cause: { readonly id: string; readonly text: string };
-  /** What the learner chooses from before the debrief, in a seeded order. Empty if the ticket offers none. */
+  /**
+   * The possible causes offered to the learner before the debrief, in a seeded order. Empty if the ticket offers
+   * none.
+   */
   readonly choices: readonly { readonly id: string; readonly text: string }[];
   readonly fix: string;
   readonly sentences: CompiledExercise['sentences'];

@@ -15,7 +15,7 @@ export const WARM_UP = ['@ advance 3m'];
 export interface Setting {
   readonly names: Names;
   readonly layout: Layout;
-  /** In the order of their names, which says nothing about their roles. */
+  /** Sorted by name, so that the order does not reveal their roles. */
   readonly nodes: readonly string[];
   readonly vmids: readonly string[];
   readonly start: Start & { readonly cluster: ClusterSpec };

@@ -1,4 +1,4 @@
-/** The jobs that a recorded drill offers besides those on power, cables and disks in the server room. */
+/** The technician's jobs that a recorded drill offers in addition to the standard ones for power, cables and disks. */
 import type { Fault } from '../../simulator/hardware/types.ts';
 import type { ClusterSpec } from '../../simulator/scenario.ts';
 import type { Exercise } from '../exercise/exercise.ts';
@@ -29,7 +29,7 @@ function lookalikes(job: Fault, { hosts, networks }: ClusterSpec): Fault[] {
   return 'network' in job ? networks.map(({ name }) => ({ ...job, network: name })) : [];
 }
 
-/** Those that the solution needs are hidden among others, in an order that says nothing about them. */
+/** Returns the jobs that the solution needs, mixed with decoys and sorted so that the order gives no hint. */
 export function otherJobs({ steps }: Exercise, cluster: ClusterSpec): readonly Fault[] {
   const needed = steps
     .flatMap(({ buttons, solution }) => [...buttons, ...solution])

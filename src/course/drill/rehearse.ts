@@ -1,4 +1,4 @@
-/** Plays every variant of a ticket as its author wrote it and reports what a learner would run into. */
+/** Validates a ticket by playing every variant as written, and reports the problems that a learner would run into. */
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
 import { checksOf } from '../exercise/lint.ts';
@@ -26,7 +26,7 @@ const MINUTE_MS = 60_000;
 
 const listed = (items: readonly { readonly text: string }[]) => items.map(({ text }) => text).join('; ');
 
-/** Plays a script without waiting for the goals. `path` leads to it. */
+/** Plays a script without waiting for the goals. `path` is the script's location in the file. */
 function play(
   { step }: Incident,
   solution: readonly ScriptLine[],
@@ -37,7 +37,10 @@ function play(
   return failed && { ...failed, path };
 }
 
-/** The judge excuses what the start or the solution has, so those two are checked against the ticket's own list. */
+/**
+ * `judge` excuses harms present at the start or in the solution, so these are checked directly against the ticket's
+ * list.
+ */
 function listedHarms(incident: Incident, { world }: Run): Incident['harms'] {
   const isDiskLost = lostWrites(incident, world) === 'disk';
   return incident.harms.filter(
@@ -65,7 +68,10 @@ function* nameProblems(incident: Incident, file: ExerciseFile, cause: number, ru
       };
 }
 
-/** A learner who only looks and waits finds every clue, and neither solves the drill nor does harm. */
+/**
+ * Checks that only running the clue commands and waiting finds every clue, and neither solves the drill nor does
+ * harm.
+ */
 function* lookingProblems(incident: Incident, run: Run, path: Path): Generator<Problem> {
   const isRestored = () => incident.step.goals.every(({ isMet }) => isMet(run.world));
   if (isRestored()) return yield { path, message: 'All goals hold before the solution is played.' };

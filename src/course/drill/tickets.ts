@@ -1,8 +1,8 @@
-/** What pages know of a ticket without loading it. */
+/** Ticket metadata that pages can use without loading the ticket. */
 
 export interface TicketEntry {
   readonly id: string;
-  /** From 1. Case numbers store it. */
+  /** 1-based position, encoded in case numbers. */
   readonly position: number;
   /** One id per cause: `replication-1`, `replication-2`. */
   readonly drills: readonly string[];

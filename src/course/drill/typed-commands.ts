@@ -37,7 +37,7 @@ function simpleCommands(line: string): string[][] {
       .map((command) => (command.kind === 'simple' ? command.words : []))
       .map((words) => words.map((parts) => parts.map((part) => ('text' in part ? part.text : '')).join('')));
   } catch {
-    // The shell refused it too, or it goes on in the next line.
+    // The line has a syntax error or continues on the next line.
     return [];
   }
 }

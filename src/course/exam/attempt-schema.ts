@@ -17,12 +17,12 @@ const practicalResult = z.object({
 
 const verdict = { isSolved: z.boolean(), isHarmless: z.boolean() };
 
-/** Of the exercise that the run belongs to. */
+/** Revision of the exercise that the run belongs to. */
 const revision = z.optional(z.int().check(z.gte(1)));
 
 const incident = z.object({
   drill: z.string(),
-  /** Chooses the names of the case. */
+  /** Seeds the names used in the case. */
   variant: z.int().check(z.gte(0)),
   revision,
   /** Kept until the learner leaves the debrief. */
@@ -57,12 +57,12 @@ export const attemptSchema = z.object({
       revision,
       /** Kept after submission while something can be repeated, so that the learner can continue. */
       run: z.optional(z.string()),
-      /** A result has shown the figures of a failover that ended then, in seconds since 1970. */
+      /** End time, in seconds since 1970, of the latest failover whose figures a result has revealed. */
       revealedUntilS: z.optional(amount),
       reports: z.object({ downtimeS: z.string(), lostS: z.string() }),
-      /** Of the build: its tasks and measurements. */
+      /** Result of the cluster build: its tasks and measurements. */
       result: z.optional(practicalResult),
-      /** The result that the learner is improving. What it has passed stays passed. */
+      /** The previous result that the learner is improving on. Passed items stay passed. */
       earlier: z.optional(practicalResult),
       /** How often the build was reopened or begun again. */
       repeats: z.optional(z.int().check(z.gte(0))),

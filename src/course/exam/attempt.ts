@@ -1,4 +1,7 @@
-/** The steps of an exam attempt from one part to the next, and its grade. */
+/**
+ * State transitions and grading of an exam attempt. The "build" is the practical part in which the learner sets up a
+ * cluster.
+ */
 
 import { isRightAnswer } from '../quiz/grade.ts';
 import type { Questions } from '../quiz/round.ts';
@@ -28,7 +31,7 @@ export type { Attempt };
 
 export const attemptId = ({ startedAt }: Attempt) => String(startedAt);
 
-/** Oldest first. An attempt that is damaged or from a later version is left alone. */
+/** Returns the attempts, oldest first. Skips any that are damaged or from a later version. */
 export function readAttempts(record: LearnerRecord): readonly Attempt[] {
   return [...readSection(record, 'exams')]
     .flatMap(([id, value]) => {
@@ -60,7 +63,7 @@ const NO_REPORTS = { downtimeS: '', lostS: '' };
 const counted = (attempt: Attempt) =>
   hasIncidents(attempt) && attempt.practical ? { repeats: (attempt.practical.repeats ?? 0) + 1 } : {};
 
-/** Also begins a failed build again, with empty nodes. The incidents stay. */
+/** Starts the practical part, or restarts a failed build with empty nodes. Incidents are kept. */
 export function startPractical(attempt: Attempt, seed: number, nowMs: number): Attempt {
   if (attempt.clock || isPracticalPassed(attempt.practical?.result)) return attempt;
   const practical = {

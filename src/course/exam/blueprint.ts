@@ -10,7 +10,7 @@ export const WRITTEN_MINUTES = 60;
 export const PRACTICAL_MINUTES = 30;
 export const INCIDENT_MINUTES = 20;
 export const INCIDENTS_TO_PASS = 2;
-/** The least score in each core block. */
+/** The minimum score in each core block. */
 export const CORE_PERCENT = 50;
 
 export interface Block {
@@ -19,7 +19,7 @@ export interface Block {
   readonly isCore: boolean;
   /** Number of questions at each level. */
   readonly mix: Readonly<Record<Level, number>>;
-  /** One question for each of these. */
+  /** Topics that each need one question. */
   readonly required: readonly (Topic | 'read-output')[];
 }
 
@@ -86,7 +86,7 @@ export const isInBlock = (block: Block, key: string) => block.modules.includes(m
 export interface WrittenScore extends Score {
   readonly percent: number;
   readonly isPassed: boolean;
-  /** Those that were asked about. */
+  /** Only modules that had questions. */
   readonly modules: readonly (Score & { readonly id: string })[];
   readonly blocks: readonly (Score & { readonly block: Block; readonly isTooLow: boolean })[];
 }

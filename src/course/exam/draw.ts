@@ -45,7 +45,7 @@ function shuffle<T>(items: readonly T[], label: string): readonly T[] {
 
 const NEVER = -1;
 
-/** The variant that the seed selects, unless the learner has not seen another one for longer. */
+/** Returns the key of the least recently seen variant, preferring the one that the seed selects. */
 function freshestKey(question: BankQuestion, seed: number, seen: Seen): string {
   const keys = [instantiate(question, seed), ...question.variants].map(({ id }) => id);
   return keys.reduce((best, key) => ((seen.get(key) ?? NEVER) < (seen.get(best) ?? NEVER) ? key : best));

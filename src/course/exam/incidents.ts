@@ -40,8 +40,8 @@ function familiarity(record: LearnerRecord, drill: string): number {
 }
 
 /**
- * Never from the ticket of a passed incident. It prefers causes that this attempt has not drawn, then those that the
- * learner knows least, then tickets that this attempt has not drawn. The attempt's seed decides among equals.
+ * Draws the next incident, never from the ticket of a passed one. Prefers causes that this attempt has not drawn,
+ * then those the learner knows least, then tickets that this attempt has not drawn. The attempt's seed breaks ties.
  */
 export function drawIncident(
   attempt: Attempt,
@@ -107,7 +107,7 @@ export function leaveIncident(attempt: Attempt): Attempt {
   return { ...left, clock: undefined };
 }
 
-/** An open incident whose drill has left the course ends without counting. */
+/** Ends an open incident whose drill was removed from the course. It does not count unless it already has a result. */
 export function withoutRemovedIncident(attempt: Attempt, tickets: readonly TicketEntry[]): Attempt {
   const open = openIncident(attempt);
   if (!open || tickets.some(({ drills }) => drills.includes(open.drill))) return attempt;

@@ -21,7 +21,7 @@ export const TASKS = [
 
 export const TASKS_TO_PASS = 8;
 
-/** What the learner reports about the latest failover, and by how many seconds it may be off. */
+/** Tolerance, in seconds, for each figure that the learner reports about the latest failover. */
 export const TOLERANCE_S = { downtimeS: 5, lostS: 2 } as const;
 export const REPORTS = ['downtimeS', 'lostS'] as const;
 export type Reports = Readonly<Record<keyof Measurement, string>>;
@@ -108,7 +108,7 @@ export function withEarlier(result: PracticalResult, earlier: PracticalResult): 
 /** The version of Proxmox VE that the practical part simulates. */
 export const EXAM_RELEASE = '9.1';
 
-/** Two nodes that know nothing of each other, and a Debian host. */
+/** Two standalone nodes and a Debian host. */
 export const practicalStart = (seed: number): Start => ({
   cluster: 'empty-pair',
   release: EXAM_RELEASE,

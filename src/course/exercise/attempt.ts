@@ -1,4 +1,4 @@
-/** A learner's way through the steps of an exercise: what is reached, and where each step began. */
+/** Tracks a learner's progress through the steps of an exercise, and the point in the run at which each step began. */
 import type { LocalQuestion } from '../quiz/local-question.ts';
 import type { Failure } from '../script/run.ts';
 import type { Stage, StageMark } from '../script/stage.ts';
@@ -15,13 +15,13 @@ export interface StepState {
   readonly warnings: readonly Warning[];
   /** All goals and guards hold. */
   readonly isReached: boolean;
-  /** Once it is: the questions, and the prediction with the option that came true. */
+  /** Set once the step is reached: its questions, and the prediction with the option that came true. */
   readonly questions: readonly LocalQuestion[];
   readonly outcome?: LocalQuestion | undefined;
 }
 
 interface Beginning extends StageMark {
-  /** By goal: the other hosts for which it held already. */
+  /** For each goal, the other hosts on which it already held when the step began. */
   readonly elsewhere: readonly (readonly string[])[];
 }
 
@@ -72,7 +72,7 @@ export class Attempt {
     this.resume({ marks: this.#marks.slice(0, begun + 1), finished: this.#finished.slice(0, begun) });
   }
 
-  /** The number of steps at the end. */
+  /** Index of the current step; the number of steps when all are done. */
   get stepIndex(): number {
     return this.#finished.length;
   }
@@ -81,7 +81,7 @@ export class Attempt {
     return this.exercise.steps[this.stepIndex];
   }
 
-  /** The current step in the present World. */
+  /** Evaluates the current step against the present World. */
   look(): StepState {
     const { step } = this;
     const { world } = this.#stage;
@@ -107,7 +107,7 @@ export class Attempt {
     };
   }
 
-  /** A question of the current step has been answered correctly. */
+  /** Marks a question of the current step as answered correctly. */
   settle(question: string): void {
     this.#answered.set(question, this.#stage.mark());
   }
@@ -127,7 +127,7 @@ export class Attempt {
     return true;
   }
 
-  /** Takes back everything since the current step began, answers too. */
+  /** Undoes everything since the current step began, including answers. */
   resetStep(): void {
     this.#answered.clear();
     this.#returnTo(this.stepIndex);

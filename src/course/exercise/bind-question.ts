@@ -1,4 +1,7 @@
-/** Turns a question of the file into one that can be asked. It is shaped and graded like those of the question bank. */
+/**
+ * Converts a question from an exercise file to the question bank's shape, so that it is asked and graded in the same
+ * way.
+ */
 import type { Lang } from '../../i18n/language.ts';
 import type { LocalQuestion } from '../quiz/local-question.ts';
 import { predicateOf, readCheck } from './check.ts';

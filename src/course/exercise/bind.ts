@@ -48,7 +48,7 @@ export function bindGoals(
   scope: Scope,
 ): readonly Goal[] {
   const checks = files.map((file) => ({ id: file.id, check: readCheck(file) }));
-  // On first use, because a page shows only one step's sentences.
+  // Built lazily, because a page shows only one step's sentences.
   const sentence = remembering((check: Check) => ({ text: sentenceOf(check, scope) }));
   return checks.map(({ id, check }) => ({
     id,

@@ -1,9 +1,11 @@
-/** A check as a file writes it, as a tree, and its evaluation. */
+/** Parses a check from an exercise file into a tree, and evaluates it. */
 import { type CheckDefinition, kindOf, readArgument } from './checks/define.ts';
 import { CHECKS } from './checks/index.ts';
 import type { ExerciseCode, Goal, World } from './exercise.ts';
 
-/** One key names the check; others, such as `id`, belong to its owner. */
+/**
+ * A check as written in a file. One key names the check; others, such as `id`, belong to the enclosing goal or guard.
+ */
 export type WrittenCheck = Readonly<Record<string, unknown>>;
 
 export interface NamedCheck {
@@ -74,7 +76,10 @@ function placeOf(check: Check) {
   };
 }
 
-/** Hosts that another goal of the step asks the same of are not wrong ones. */
+/**
+ * Builds the detector for a goal that was met on the wrong host. Ignores hosts for which a sibling goal has the same
+ * check.
+ */
 export function elsewhereOf(check: Check, siblings: readonly Check[]): Goal['elsewhere'] {
   const place = (check.kind === 'all' ? check.checks : [check]).map(placeOf).find(Boolean);
   if (!place) return undefined;

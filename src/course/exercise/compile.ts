@@ -8,12 +8,12 @@ import type { Texts } from './texts-schema.ts';
 
 export interface CompiledExercise extends Omit<ExerciseFile, 'texts'>, Wording {
   readonly texts: Texts;
-  /** Below `labs/`. A file that is passed around has none. */
+  /** The exercise's folder below `labs/`. Undefined for a standalone file. */
   readonly folder?: string | undefined;
 }
 
 interface Surroundings {
-  /** All templates of this language. */
+  /** All sentence templates of this language. */
   readonly sentences: Wording['sentences'];
   readonly folder?: string | undefined;
 }

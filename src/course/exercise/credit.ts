@@ -1,4 +1,7 @@
-/** What a learner has done in a lab themselves. It is kept in the record and never in a link, so a link earns nothing. */
+/**
+ * Credits a learner's own work in a lab. It is stored in the learner record, never in a link, so opening a link earns
+ * no credit.
+ */
 
 import type { Answer } from '../quiz/grade.ts';
 import { type HelpKind, helpVerdict, NO_HELP, readHelp, withHelp, writeHelp } from '../record/help.ts';

@@ -8,7 +8,7 @@ const role = z.enum(['a', 'b', 'c']);
 /** The healthy cluster that a drill breaks. */
 const layout = fields({
   nodes: z.literal([2, 3], 'Expected 2 or 3.'),
-  /** The third node is installed but is no member. */
+  /** The third node is installed but is not a cluster member. */
   hasOutsider: z.boolean().optional(),
   /** `host`: the QDevice's host exists, without any setup. */
   qdevice: z.enum(['host', 'active']).optional(),
@@ -25,7 +25,7 @@ const layout = fields({
   secondGuestOn: role.optional(),
 });
 
-/** One with the id of a standard harm replaces it. */
+/** A harm with the id of a standard harm replaces it. */
 const harms = listById(checkWith({ id, losesData: z.boolean().optional() }).meta({ id: 'harm' })).optional();
 
 const variant = fields({
@@ -40,7 +40,10 @@ const variant = fields({
   setup: script.optional(),
   /** A node that cannot be switched on again. */
   deadNode: role.optional(),
-  /** A command, with any answers that it needs, and a text that it prints. `inShell`: its page does not show that. */
+  /**
+   * `run`: a command with any answers that it needs. `shows`: a text that it prints. `inShell`: the web interface
+   * does not show that text.
+   */
   clues: z
     .array(fields({ run: script, shows: z.string().min(1).max(1000), inShell: z.boolean().optional() }))
     .min(1)
@@ -58,7 +61,7 @@ const variant = fields({
 });
 
 export const drillFields = {
-  /** Case numbers store it, and the position of each variant. */
+  /** The ticket's position. Case numbers encode it together with the variant's position. */
   position: z.int().min(1).max(TICKETS_MAX).optional(),
   layout: layout.optional(),
   harms,

@@ -64,7 +64,7 @@ function questionsOf({ step, path, textPath, textsOf }: Part): readonly Asked[] 
   ];
 }
 
-/** Every check in the file, with its place. */
+/** Every check in the file, with its path. */
 export function checksOf(
   file: ExerciseFile,
 ): readonly { readonly check: WrittenCheck; readonly path: Path }[] {

@@ -87,7 +87,7 @@ export function whyNoFault(world: World, fault: Fault): string | undefined {
   return ('host' in fault ? whyNoHost(world, fault.host) : undefined) ?? whyRefused(world, fault);
 }
 
-/** Hosts, cards, switches and disks in a script. */
+/** Reports the hosts, network cards, switches and disks that a script names but that do not exist. */
 export function unknownParts(lines: readonly ScriptLine[], world: World, path: Path): readonly Problem[] {
   return lines.flatMap((line) => {
     const named = line.kind === 'input' ? line.input : line;

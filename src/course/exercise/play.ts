@@ -26,7 +26,7 @@ export function playStep(
 export const referencedId = (reference: StepsReference): string =>
   'lab' in reference ? reference.lab : DEMO_ID;
 
-/** The demo is always played as it is now. */
+/** Undefined for the demo, which is always played in its current revision. */
 export const referencedRevision = (reference: StepsReference): number | undefined =>
   'lab' in reference ? (reference.revision ?? 1) : undefined;
 

@@ -1,4 +1,4 @@
-/** What is wrong with an exercise, and where. */
+/** Problems in an exercise file, with their location. */
 import { ScriptError } from '../script/script.ts';
 
 /** Keys and list positions from the top of the file. Texts are below `texts.<lang>`, also for a folder. */
@@ -24,14 +24,14 @@ class ExerciseError extends Error implements Problem {
   }
 }
 
-/** An error that already knows its place keeps it. */
+/** Converts an error to a problem at `path`. An `ExerciseError` keeps its own path. */
 export function problemOf(error: unknown, path: Path): Problem {
   if (error instanceof ExerciseError) return { path: error.path, row: error.row, message: error.message };
   const row = error instanceof ScriptError ? error.row : undefined;
   return { path, row, message: error instanceof Error ? error.message : String(error) };
 }
 
-/** Gives an error of `work` this place. */
+/** Runs `work` and attaches `path` to any error that it throws. */
 export function at<T>(path: Path, work: () => T): T {
   try {
     return work();

@@ -1,4 +1,4 @@
-/** A learner's progress as the fields of a link. It names steps by id; released links have their positions. */
+/** Encodes a learner's progress as link fields. Steps are named by id; older released links use their positions. */
 import type { StageMark } from '../script/stage.ts';
 
 type Fields = Readonly<Record<string, string>>;
@@ -25,7 +25,7 @@ export interface Progress {
 export const NO_PROGRESS: Progress = { step: 0, answered: [], hints: 0, marks: [], predicted: {} };
 
 const SEPARATOR = '~';
-/** Stands for the place after the last step. No id begins with an underscore. */
+/** Marks the position after the last step. No id begins with an underscore. */
 const END = '_end';
 
 const isCount = (text: string) => /^\d{1,15}$/.test(text);

@@ -1,4 +1,4 @@
-/** Reads one YAML file of an exercise within fixed limits, and finds the line of a place in it. */
+/** Parses one YAML file of an exercise within fixed limits, and maps paths in it to line numbers. */
 import {
   type Document,
   isMap,
@@ -48,10 +48,12 @@ export class YamlError extends Error {
 
 export interface YamlFile {
   readonly data: unknown;
-  /** With the author's comments, for editing. */
+  /** The YAML document with the author's comments, for editing. */
   readonly document: Document;
   readonly warnings: () => readonly YamlWarning[];
-  /** The line, from 1, of the place or of the nearest parent that exists. `row` counts within a block of text. */
+  /**
+   * Returns the 1-based line of the path or of its nearest existing parent. `row` is an offset within a block scalar.
+   */
   readonly lineOf: (path: Path, row?: number) => number;
 }
 

@@ -1,4 +1,4 @@
-/** Plays an exercise as its author wrote it and reports what a learner would run into. */
+/** Validates an exercise by playing it as written, and reports the problems that a learner would run into. */
 import { shellDefinition } from '../../shell/simulation.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import { clusterGuests } from '../../simulator/guests/config.ts';

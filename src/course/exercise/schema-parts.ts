@@ -100,7 +100,7 @@ const CHECK_FIELDS: Readonly<Record<string, z.ZodType>> = {
   own: id.optional(),
 };
 
-/** Exactly one check, beside the fields of its owner. */
+/** Schema for an object with the fields of `shape` and exactly one check. */
 export function checkWith<Shape extends z.ZodRawShape>(
   shape: Shape,
 ): z.ZodType<z.infer<z.ZodObject<Shape>> & WrittenCheck> {

@@ -53,7 +53,7 @@ const step = fields({
   id,
   /** The lesson that explains the step's idea at length. */
   lesson: lesson.optional(),
-  /** What happens to the cluster as the step begins, unseen by the learner. */
+  /** A script that runs as the step begins, hidden from the learner. */
   setup: script.optional(),
   solution: script.optional(),
   goals,
@@ -67,7 +67,7 @@ const step = fields({
   show: z.array(pattern).max(20).optional(),
   /** Waiting is the task, so the goals may be reached without doing anything. */
   waiting: z.boolean().optional(),
-  /** Where to click would give away what the learner is to find, so it is shown only as a hint. */
+  /** Show the click path only as a hint, because it would give away what the learner must find. */
   hidesPath: z.boolean().optional(),
   /** Commands of the solution whose page lacks what a question asks for. The click path leaves them in the Shell. */
   inShell: z.array(z.string()).max(20).optional(),
@@ -98,10 +98,10 @@ export const exerciseSchema = fields({
   minutes: z.int().min(1).optional(),
   view: z.enum(['cluster', 'pool']).optional(),
   needsNewest: z.boolean().optional(),
-  /** A tour, not a test: every step shows its whole way, and the end does not rate the help taken. */
+  /** A guided tour: every step shows its full solution, and the help taken is not rated. */
   guided: z.boolean().optional(),
   tool: z.enum(['arena', 'block-builder']).optional(),
-  /** Words in braces are part of the texts, and no placeholders that lack a value. */
+  /** Treat words in braces as literal text rather than as unfilled placeholders. */
   literalBraces: z.boolean().optional(),
   start: start.optional(),
   /** Raised when a released exercise changes in more than its presentation. */

@@ -7,7 +7,7 @@ import type { Values } from './exercise.ts';
 
 export interface Wording {
   readonly lang: Lang;
-  /** Written as in the middle of a sentence. A part in square brackets is left out when its argument is. */
+  /** Templates, capitalised as in mid-sentence. A part in square brackets is omitted if its argument is absent. */
   readonly sentences: Readonly<Record<string, string>>;
 }
 
@@ -88,7 +88,7 @@ function clause(
   return isNested && parts.length > 1 ? `(${list})` : list;
 }
 
-/** What the checklist shows. */
+/** Returns the check's sentence for the checklist. */
 export function sentenceOf(check: Check, wording: Wording): string {
   return clause(check, false, true, wording);
 }

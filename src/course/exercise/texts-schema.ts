@@ -22,7 +22,7 @@ const step = fields({
   /** The title of the chapter that begins with this step. */
   chapter: text,
   title: text,
-  /** What the learner must know for the task. */
+  /** Background that the learner needs for the task. */
   idea: text,
   task: text,
   done: text,
@@ -49,7 +49,7 @@ export const textsSchema = fields({
   steps: byId(step),
   mistake: step,
   wayBack: step,
-  /** Who sent a drill's ticket. */
+  /** The sender of a drill's ticket. */
   from: text,
   /** `label` names the cause in a few words, among the `wrongCauses`, when the learner is asked for it. */
   variants: byId(fields({ label: text, cause: text, fix: text, trap: text }).partial()),

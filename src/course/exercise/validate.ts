@@ -1,4 +1,4 @@
-/** Checks data against the exercise schema and names the place of each problem. */
+/** Validates data against the exercise schema and reports the path of each problem. */
 
 import type { z } from 'zod';
 import { isObject } from '../record/sections.ts';
@@ -10,7 +10,7 @@ function problemsOf(issue: z.core.$ZodIssue, parent: Path): readonly Problem[] {
   if (issue.code === 'unrecognized_keys')
     return [{ path: [...path, ...issue.keys.slice(0, 1)], message: issue.message }];
   if (issue.code === 'invalid_key') return issue.issues.flatMap((inner) => problemsOf(inner, path));
-  // Of the alternatives, the one that has the value's type knows best what is wrong.
+  // For a union, the alternative that matches the value's type has the most useful message.
   const fitting =
     issue.code === 'invalid_union'
       ? issue.errors.find((issues) =>

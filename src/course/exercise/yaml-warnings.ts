@@ -58,7 +58,7 @@ export function yamlWarnings(
       const keys = keysOf(path);
       const isScript =
         !isText(keys) && (SCRIPT_KEYS.includes(keys.at(-1) ?? '') || keys[0] === 'earlierSetups');
-      // A remark behind a setting, as in `release: 9.1 # or 8.4`, is usual.
+      // A comment after a setting, as in `release: 9.1 # or 8.4`, is normal.
       if (isPlain(node) && node.comment && (isText(keys) || isScript || /^\S/.test(node.comment)))
         warn('comment', end);
       if (isText(keys) && isChanged(node, aliases)) warn('changed', start);

@@ -1,4 +1,4 @@
-/** The text of a file, also after an editor has saved it as UTF-16 or in the Windows code page. */
+/** Decodes a text file saved as UTF-8, UTF-16 or Windows-1252. */
 
 function encodingOf([first, second]: Uint8Array): string {
   if ((first === 0xff && second === 0xfe) || second === 0) return 'utf-16le';
@@ -8,10 +8,15 @@ function encodingOf([first, second]: Uint8Array): string {
 /** Bytes 0x80 to 0x9f in Windows-1252. The decoder of Node 20 reads them as control characters. */
 const WINDOWS_SYMBOLS = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ';
 
-/** Western letters, punctuation, the byte order mark and emoji in UTF-8, or else one of those bytes. */
+/**
+ * Matches UTF-8 sequences (Western letters, punctuation, byte order mark, emoji) or a single byte from 0x80 to 0x9f.
+ */
 const NOT_LATIN_1 = /[\xc2\xc3][\x80-\xbf]|[\xe2\xef][\x80-\xbf]{2}|\xf0[\x80-\xbf]{3}|[\x80-\x9f]/g;
 
-/** A file that two editors have written, or that is cut within a character, keeps its parts in UTF-8. */
+/**
+ * Decodes Windows-1252 but preserves UTF-8 sequences, which occur in files written by two editors or truncated within
+ * a character.
+ */
 function decodeWindows(bytes: Uint8Array): string {
   const utf8 = new TextDecoder();
   const latin1 = new TextDecoder('utf-16le').decode(Uint16Array.from(bytes));

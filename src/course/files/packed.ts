@@ -1,4 +1,4 @@
-/** The text of a file as one field of a link. */
+/** Compresses the text of a file into one field of a link, and unpacks it. */
 import { Gunzip, gzipSync, strFromU8, strToU8 } from 'fflate';
 import { fromBase64Url, toBase64Url } from './base64-url.ts';
 import type { FileProblem } from './problem.ts';

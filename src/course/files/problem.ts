@@ -1,4 +1,4 @@
-/** Why a file or link that people pass around cannot be used. */
+/** The reasons why a shared file or link cannot be used. */
 
 /** By the value of a file's `format` field. */
 export const FILE_KINDS = {
@@ -14,7 +14,7 @@ export const FILE_KINDS = {
 export type FileKind = (typeof FILE_KINDS)[keyof typeof FILE_KINDS];
 
 export type FileProblem =
-  /** `damaged`: it is of the expected kind, but cut off or garbled. `foreign`: it is no file of this course. */
+  /** `damaged`: of the expected kind, but truncated or garbled. `foreign`: not a file of this course. */
   | { readonly problem: 'empty' | 'unreadable' | 'damaged' | 'damaged-link' | 'foreign' | 'newer' }
   | { readonly problem: 'other-kind'; readonly found: FileKind }
   | { readonly problem: 'too-large'; readonly bytesMax: number }

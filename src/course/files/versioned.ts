@@ -66,7 +66,7 @@ export function parseFields<Fields>(schema: z.ZodMiniType<Fields>, data: unknown
   }
 }
 
-/** With every text in Unicode NFC, because some editors and file services store umlauts decomposed. */
+/** Returns a copy with all strings in Unicode NFC, because some editors and file services store umlauts decomposed. */
 export function composed(data: object): unknown {
   return JSON.parse(JSON.stringify(data), (_, value: unknown) =>
     typeof value === 'string' ? value.normalize('NFC') : value,

@@ -1,4 +1,4 @@
-/** Finds the harm that work has done and that the sample solution avoids. */
+/** Finds the harm that the learner's work has caused and that the sample solution avoids. */
 
 import type { Task } from '../base/task.ts';
 import { readCheck } from '../exercise/check.ts';

@@ -1,4 +1,4 @@
-/** What work on an exercise is compared with: its start, and the states that its sample solution leads to. */
+/** The baseline for judging work on an exercise: its start, and the states that its sample solution leads to. */
 import { definitionOf } from '../../shell/on-demand.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import { type JournalEntry, Simulation } from '../../simulator/kernel/simulation.ts';

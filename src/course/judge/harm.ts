@@ -6,8 +6,8 @@ export interface PossibleHarm {
   readonly text: string;
   readonly isMet: (world: World) => boolean;
   readonly losesData?: boolean | undefined;
-  /** Another state of the sample solution that excuses it. */
+  /** An additional test on a state of the sample solution that excuses this harm. */
   readonly isExcusedBy?: ((sample: World) => boolean) | undefined;
-  /** It is left out if a harm with one of these ids says the same. */
+  /** Ids of other harms that make this one redundant. */
   readonly coveredBy?: readonly string[];
 }

@@ -1,4 +1,6 @@
-/** The one verdict on work in a cluster. The learner's page, the exam and the trainer's results all get it here. */
+/**
+ * Judges a learner's work on a cluster. The learner's page, the exam and the trainer's results all use this verdict.
+ */
 import type { Task } from '../base/task.ts';
 import { harmsOfFinished, harmsOfUnfinished } from './avoidable-harms.ts';
 import type { Baseline, RunState } from './baseline.ts';

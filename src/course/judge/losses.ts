@@ -1,4 +1,4 @@
-/** The guests, disks and files that a cluster has at the start, as harms that are met once they are gone. */
+/** Defines the loss of each guest, disk and file that the cluster had at the start as a possible harm. */
 import { clusterGuests, type GuestConfig, guestConfig, locateGuest } from '../../simulator/guests/config.ts';
 import { attachedDisks, systemVolume } from '../../simulator/guests/disks.ts';
 import { isAnswering } from '../../simulator/guests/heartbeat.ts';
@@ -23,7 +23,7 @@ export function guestsOf(world: World): readonly string[] {
 const guestText = (id: string, guest: string, wording: Wording): string =>
   fill(wording.sentences[`harm.${id}`] ?? id, { guest: guestName(guest, wording) });
 
-/** Undefined while the guest's node cannot tell. */
+/** The guest's node and configuration. Undefined while the node cannot read it. */
 function placeOf(
   world: World,
   vmid: string,
@@ -33,7 +33,7 @@ function placeOf(
   return guest && config && { node: guest.node, config };
 }
 
-/** A guest that has run notices this only when it is started again. */
+/** Whether a guest that has run before now has an empty system disk. It notices this only at its next start. */
 function isSystemDiskEmpty(world: World, vmid: string): boolean {
   const place = world.guests.answering[vmid] && placeOf(world, vmid);
   const volume = place && systemVolume(world, place.node, place.config);

@@ -22,7 +22,7 @@ const COVERED_BY = {
 interface Reserve {
   readonly id: keyof typeof COVERED_BY;
   readonly subject: Values;
-  /** As configured, and as it works now. Removing a broken part lowers only the first. */
+  /** The redundancy as configured and as currently working. Removing a broken part lowers only the first. */
   readonly amounts: readonly [configured: number, working: number];
 }
 
@@ -88,7 +88,7 @@ function reservesOf(world: World): ReadonlyMap<string, Reserve> {
   return new Map(all.map((reserve) => [JSON.stringify([reserve.id, reserve.subject]), reserve]));
 }
 
-/** One for each amount that is lower in `world` than at the start. */
+/** Returns a harm for each redundancy figure that is lower in `world` than at the start. */
 export function lostRedundancy(start: World, world: World, { sentences }: Wording): PossibleHarm[] {
   const before = reservesOf(start);
   return [...reservesOf(world)].flatMap(([key, { id, subject, amounts }]) =>

@@ -10,7 +10,7 @@ export const DATA_LOSS = 'data-loss';
 /** Harm such as fencing shows only after a while. */
 export const SETTLE_MS = 180_000;
 
-/** What can be harmed. Guests are written as `vm:100`. */
+/** The guests and nodes that can be harmed. Guests are written as `vm:100`. */
 interface Targets {
   readonly guests: readonly string[];
   readonly replicated: readonly string[];

@@ -10,7 +10,10 @@ import type { PossibleHarm } from './harm.ts';
 import { guestsOf } from './losses.ts';
 import { harmsTo } from './standard-harms.ts';
 
-/** Whether a crash loses writes depends on its second, so a sample solution that was lucky sets no standard. */
+/**
+ * Whether the guest's host crashed. Data loss in a crash depends on its exact timing, so a crash in the sample
+ * solution excuses it.
+ */
 function hasCrashed(world: World, vmid: string): boolean {
   return eventsSinceStart(world).some(
     (event) => isOf(event, 'guests.ended') && event.data.vmid === vmid && event.data.reason === 'host-lost',

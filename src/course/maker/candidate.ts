@@ -1,4 +1,7 @@
-/** A check that may have changed between two Worlds, and the names that its arguments are taken from. */
+/**
+ * Candidate goals: checks whose result may differ between two Worlds. A `Survey` lists the names available as their
+ * arguments.
+ */
 import { clusterGuests } from '../../simulator/guests/config.ts';
 import type { World } from '../exercise/exercise.ts';
 import { isUp } from '../exercise/facts/cluster.ts';
@@ -8,7 +11,7 @@ export interface Candidate {
   readonly args: Readonly<Record<string, unknown>>;
   /** The results that make a sensible goal: "runs on PMX2" does, "does not run on PMX1" does not. */
   readonly as: 'true' | 'false' | 'both';
-  /** What it is about, and then the subjects whose change already implies it. Each subject gets one goal. */
+  /** The check's subject, followed by the subjects whose change already implies it. Each subject gets one goal. */
   readonly subjects: readonly string[];
 }
 
@@ -25,14 +28,14 @@ export interface Survey {
   readonly before: World;
   readonly after: World;
   readonly hosts: readonly string[];
-  /** Up in both Worlds. On any other host, nearly everything changes with the power. */
+  /** Hosts that are up in both Worlds. On other hosts, nearly every check changes with the power state. */
   readonly steadyHosts: readonly string[];
-  /** Those of them that are Proxmox VE nodes. */
+  /** The `steadyHosts` that are Proxmox VE nodes. */
   readonly steadyNodes: readonly string[];
   readonly nodes: readonly string[];
   /** Such as `vm:100`. */
   readonly guests: readonly string[];
-  /** The exercise's scripts. What they name is more likely to be its point. */
+  /** The exercise's scripts. Names that occur in them are more likely to be relevant. */
   readonly script: string;
   readonly words: ReadonlySet<string>;
 }

@@ -18,7 +18,7 @@ export interface CheckRequest extends Wording {
 
 export interface PlayProblem {
   readonly cause: 'setup' | 'solution' | 'too-easy' | 'other';
-  /** From 1, if the problem lies in a step. */
+  /** The 1-based step number, if the problem is in a step. */
   readonly step: number | undefined;
   readonly line: number;
   /** As `exercise check` prints it. */

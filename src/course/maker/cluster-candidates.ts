@@ -79,7 +79,10 @@ export function* linkCandidates({ after, nodes, steadyHosts, steadyNodes }: Surv
   }
 }
 
-/** A node without quorum does not tell what is configured, so a change of quorum is no change of the settings. */
+/**
+ * A node without quorum does not report its configuration, so a change of quorum must not count as a change of
+ * settings.
+ */
 export function* managementCandidates({ before, guests, nodes, steadyNodes }: Survey): Generator<Candidate> {
   for (const guest of guests) {
     const [ha, job, sync] = [`ha ${guest}`, `job ${guest}`, `sync ${guest}`];
@@ -112,7 +115,10 @@ export function* managementCandidates({ before, guests, nodes, steadyNodes }: Su
   yield candidate('same-version', { nodes: steadyNodes }, 'true', 'version');
 }
 
-/** Services that the scripts name, or else those that came and went with something else. */
+/**
+ * With `isNamed`, the services and packages that the scripts name; otherwise the services that changed as a side
+ * effect.
+ */
 export function* serviceCandidates(survey: Survey, isNamed: boolean): Generator<Candidate> {
   const { before, after, steadyHosts, words } = survey;
   for (const host of steadyHosts) {

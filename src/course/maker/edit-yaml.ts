@@ -1,8 +1,8 @@
-/** Changes values in a parsed YAML document. Its comments, and the style of all other values, stay. */
+/** Changes values in a parsed YAML document, preserving its comments and the style of all other values. */
 import { type Document, isMap, isNode, isScalar, isSeq, visit, type YAMLMap, type YAMLSeq } from 'yaml';
 import { isObject } from '../record/sections.ts';
 
-/** Otherwise a change to one text would also change the places that repeat it. */
+/** Replaces aliases with copies, so that changing one text does not change the others. */
 function expandAliases(document: Document): void {
   const used = new Set<{ anchor?: string } | undefined>();
   visit(document, {
@@ -60,7 +60,7 @@ function updated(document: Document, node: unknown, value: unknown): unknown {
   return node;
 }
 
-/** A field that is undefined in `data` is removed, and one that is missing stays. */
+/** Applies `data` and returns the YAML text. A field set to undefined is removed; an absent field is left unchanged. */
 export function editYaml(document: Document, data: object): string {
   expandAliases(document);
   updated(document, document.contents, data);

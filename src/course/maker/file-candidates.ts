@@ -13,7 +13,7 @@ const LINE_LENGTH_MAX = 120;
 /** The settings that dialogs and `qm set` change without the path being typed. */
 const SETTINGS =
   /^(nodes\/[^/]+\/(qemu-server|lxc)\/\d+\.conf|(datacenter|storage|replication|ha\/\w+)\.cfg)$/;
-/** Another solution, or the same one at another time, would write these differently. */
+/** Matches lines that would differ with another solution or at another time. */
 const VOLATILE =
   /uuid|vmgenid|^meta:|snaptime|^lock:|^parent:|config_version|([\da-f]{2}:){5}|\d\d:\d\d:\d\d|\d{9}|`/i;
 
@@ -31,7 +31,8 @@ function* changesOf({ before, after, words }: Survey, host: string, path: string
   if (was === is) return;
   // All nodes share the files of the cluster.
   const subject = `file ${path.startsWith(CLUSTER_MOUNT) ? '' : host} ${path}`;
-  // Otherwise a file that appears or vanishes only shows that `/etc/pve` was not mounted, or that a guest has moved.
+  // If a file appears or vanishes unexpectedly, that only means that `/etc/pve` was not mounted or that a guest has
+  // moved.
   if (!isExpected && (was === undefined || is === undefined)) return;
   yield candidate('file-exists', { host, path }, 'both', subject);
   if (is === undefined) return;

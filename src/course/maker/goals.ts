@@ -32,11 +32,16 @@ export interface Change {
 
 export interface Offer {
   readonly check: WrittenCheck;
-  /** `waiting`: it comes true without the solution as well. `passing`: it is false again soon after the solution. */
+  /**
+   * `waiting`: the check also becomes true without the solution. `passing`: it is true only briefly after the
+   * solution.
+   */
   readonly caveat?: 'waiting' | 'passing' | undefined;
 }
 
-/** What users notice comes first, then what the scripts have touched, and side effects come last. */
+/**
+ * Yields the candidates by priority: effects that users notice, then whatever the scripts touched, then side effects.
+ */
 function* candidatesOf(survey: Survey): Generator<Candidate> {
   yield* quorumCandidates(survey);
   yield* guestCandidates(survey);
@@ -56,7 +61,7 @@ function* candidatesOf(survey: Survey): Generator<Candidate> {
   yield* serviceCandidates(survey, false);
 }
 
-/** `script` holds the exercise's scripts. The most telling change comes first. */
+/** Returns the checks that changed, the most relevant first. `script` holds the exercise's scripts. */
 export function changesBetween(before: World, after: World, script: string): readonly Change[] {
   return [...candidatesOf(surveyOf(before, after, script))].flatMap(({ name, args, as, subjects }) => {
     const holds = predicateOf(readCheck({ [name]: args }), {});
@@ -67,7 +72,7 @@ export function changesBetween(before: World, after: World, script: string): rea
   });
 }
 
-/** One goal for each subject. Those with a caveat come last, and hide no other. */
+/** Chooses one goal per subject. Goals with a caveat come last, so they never displace one without. */
 export function offersOf(
   changes: readonly Change[],
   caveatOf: (change: Change) => Offer['caveat'],

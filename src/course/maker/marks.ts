@@ -4,19 +4,19 @@ import type { Run } from '../demo/clicks-as-commands.ts';
 import type { World } from '../exercise/exercise.ts';
 
 export interface Mark {
-  /** How many entries of the journal lie before it. */
+  /** The number of journal entries before the mark. */
   readonly position: number;
   /** Virtual time since the run began. */
   readonly afterMs: number;
 }
 
 export interface Action {
-  /** Just before it. */
+  /** The moment just before the action. */
   readonly mark: Mark;
   readonly input: JournalEntry['input'];
 }
 
-/** The marks that an undo, or an input after a rewind, has left in place. */
+/** The marks that are still within the run after an undo, or an input after a rewind. */
 export function marksWithin(marks: readonly Mark[], { entries, startMs, endMs }: Run): readonly Mark[] {
   const lost = marks.findIndex(
     ({ position, afterMs }) => startMs + afterMs > endMs || position > entries.length,

@@ -44,7 +44,7 @@ export interface RecordedExercise {
     readonly timeout: string | undefined;
     readonly offers: readonly Offer[];
   }[];
-  /** A script ends in another state than the recording did. The offers are those of the scripts. */
+  /** Whether a script ends in a different state than the recording. The offered goals follow the scripts. */
   readonly differs: boolean;
 }
 
@@ -108,7 +108,7 @@ interface Played {
   readonly longestMs: number;
 }
 
-/** The first script that leads to the state of the recording, as far as any check can tell, or else the last that runs. */
+/** Returns the first script whose end state matches the recording in every check, or else the last one that runs. */
 function* fitScript(
   part: Part,
   isSetup: boolean,
@@ -119,7 +119,7 @@ function* fitScript(
     const played = yield* attempt(script);
     if (!played) continue;
     const changes = changesBetween(played.cluster.world, part.after, script);
-    // A reboot counts from the end of the setup, which the recording does not know.
+    // Ignore `rebooted`: it counts from the end of the setup, which the recording does not mark.
     if (changes.every(({ check }) => 'rebooted' in check)) return played;
     closest = played;
   }

@@ -1,4 +1,4 @@
-/** An exercise file that people pass around: one text in YAML or JSON, without code. */
+/** Reads a standalone exercise file that users share: a single YAML or JSON text without code. */
 import { FALLBACK_LANGUAGE, type Lang } from '../../i18n/language.ts';
 import { fingerprintOf } from '../base/fingerprint.ts';
 import { parseJson } from '../base/json.ts';
@@ -21,7 +21,7 @@ const VERSION = 1;
 
 export interface ExerciseProblem {
   readonly problem: 'exercise';
-  /** What has refused the file: the YAML reader, the schema, the rules between fields and texts, or a script's parser. */
+  /** The stage that rejected the file: the YAML parser, the schema, the lint rules or the script parser. */
   readonly cause: 'syntax' | 'field' | 'rule' | 'script';
   /** In English, as `exercise check` prints it. */
   readonly message: string;
@@ -49,7 +49,10 @@ export function passedIncident(
   return incidentOf({ compiled: compileExercise(file, lang, { sentences }), code: {} }, ...caseOf(file));
 }
 
-/** `sentences`: all of `content/i18n/checks.<lang>.json`. A file that `readPassedExercise` has accepted never throws. */
+/**
+ * Makes the file playable. `sentences` is all of `content/i18n/checks.<lang>.json`. Never throws for a file that
+ * `readStandaloneExercise` has accepted.
+ */
 export function bindPassed(file: ExerciseFile, lang: Lang, sentences: Wording['sentences']): Exercise {
   return (
     passedIncident(file, lang, sentences)?.exercise ??
@@ -91,7 +94,7 @@ function scriptProblem(file: ExerciseFile): Problem | undefined {
   }
 }
 
-/** Finds what is wrong without playing the exercise, and names the first problem. */
+/** Parses and validates the file without playing it. Returns the file or its first problem. */
 export function readPassedExercise(text: string): { readonly file: ExerciseFile } | PassedProblem {
   if (text.length > BYTES_MAX) return { problem: 'too-large', bytesMax: BYTES_MAX };
   if (text.trim() === '') return { problem: 'empty' };

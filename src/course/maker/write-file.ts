@@ -16,11 +16,11 @@ const UMLAUTS: Readonly<Record<string, string>> = { ä: 'ae', ö: 'oe', ü: 'ue'
 export interface StepWords {
   readonly title: string;
   readonly task: string;
-  /** One in each line. */
+  /** One hint per line. */
   readonly hints: string;
 }
 
-/** What the trainer writes. */
+/** The texts that the trainer enters in the form. */
 export interface Words {
   readonly title: string;
   readonly steps: readonly StepWords[];
@@ -81,7 +81,7 @@ function stepTexts({ title, task, hints }: StepWords, exerciseTitle: string) {
 
 const fieldsOf = (value: unknown) => (isObject(value) ? value : {});
 
-/** Texts that the form does not show, and those of other languages, stay. */
+/** Merges the form's texts into the data, keeping other languages and texts that the form does not show. */
 function withWords(
   data: Readonly<Record<string, unknown>>,
   ids: readonly string[],
@@ -129,7 +129,7 @@ export function wordsOf(file: ExerciseFile, lang: Lang): Words {
     title,
     steps: file.steps.map(({ id }) => {
       const own = steps[id] ?? {};
-      // The only step has no heading of its own, and follows when the title is changed.
+      // A single step has no heading of its own and follows the exercise's title.
       const heading = file.steps.length === 1 && own.title === title ? '' : own.title;
       return { title: heading ?? '', task: own.task ?? '', hints: (own.hints ?? []).join('\n') };
     }),
@@ -143,7 +143,10 @@ function rewrite(text: string, change: (data: Readonly<Record<string, unknown>>)
   return parseJson(text.trim()) === null ? editYaml(document, changed) : stringify(changed);
 }
 
-/** `file` is `text` as read. A file in one language keeps it, whatever the page's language is. */
+/**
+ * Replaces the texts in a file. `file` is the parsed `text`. A single-language file keeps its language, regardless of
+ * the page's.
+ */
 export function rewriteWords(text: string, file: ExerciseFile, lang: Lang, words: Words): string {
   const [only, other] = Object.keys(file.texts ?? {});
   const ids = file.steps.map(({ id }) => id);

@@ -12,7 +12,7 @@ const KEYS_PER_LINE = 200;
 const HOME = '/root';
 const ESCAPE = '\u001b';
 
-/** What lies between two marks. */
+/** The part of a recording between two marks. */
 export interface Part {
   readonly before: World;
   readonly after: World;
@@ -67,7 +67,10 @@ function keysOf({ input, terminal }: TimedInput): string | undefined {
   return input.kind === 'shell.line' && terminal?.mode === 'keys' ? `${input.text}\r` : undefined;
 }
 
-/** YAML allows no control characters, and JSON leaves some of them, such as that of the Backspace key. */
+/**
+ * Quotes keystrokes. YAML forbids control characters, and JSON leaves some unescaped, such as that of the Backspace
+ * key.
+ */
 function quoted(keys: string): string {
   const escaped = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
   return JSON.stringify(keys).replace(/[\p{Cc}\u2028\u2029]/gu, escaped);
@@ -225,7 +228,10 @@ class ScriptWriter {
     );
   }
 
-  /** A solution begins in the home directory of each terminal's own host, wherever the recording was. */
+  /**
+   * Restores the recording's host and directory, because a solution starts in the home directory of each terminal's
+   * own host.
+   */
   #returnToPlace(session: string): void {
     const state = this.#part.before.shell.sessions[session];
     if (this.#isSetup || this.#used.has(session) || !state || state.mode === 'closed') return;
@@ -234,7 +240,7 @@ class ScriptWriter {
     if (state.cwd !== HOME) this.#push(`${session}# cd '${state.cwd.replaceAll("'", "'\\''")}'`);
   }
 
-  /** A terminal that is left in a directory or on another host would tell the learner where to look. */
+  /** Returns all terminals home. One left in a directory or on another host would show the learner where to look. */
   #leaveTerminals(): void {
     for (const { id, host, home, cwd, mode } of Object.values(this.#part.after.shell.sessions)) {
       if (mode === 'closed') continue;
@@ -244,7 +250,10 @@ class ScriptWriter {
   }
 }
 
-/** The click ran beside a terminal that a script could not have used at that moment. */
+/**
+ * Whether a click happened while its host's terminal was in use or logged in elsewhere, so that a script cannot
+ * reproduce it.
+ */
 function isBesideTerminal(inputs: readonly TimedInput[], index: number): boolean {
   const { input, terminal } = inputs[index] ?? {};
   if (input?.kind !== 'shell.request' || !terminal || terminal.mode === 'closed') return false;
@@ -265,7 +274,7 @@ export function whyUnwritable({ inputs, after }: Part, isSetup: boolean): Unwrit
   return undefined;
 }
 
-/** In a setup, the commands that failed are marked as allowed to. */
+/** Writes the script. In a setup, commands that failed are marked as allowed to fail. */
 export function writeScript(part: Part, style: Style, isSetup: boolean): string {
   return new ScriptWriter(part, style, isSetup).write();
 }

@@ -1,4 +1,4 @@
-/** The times that reach a target, rounded so that entering them does reach it. */
+/** Computes the MTBF and MTTR needed for a target availability, rounded so that entering them does reach it. */
 import { type SlideClass, slideClasses } from '../../availability/classes.ts';
 import { rangeIssue } from '../../availability/issue.ts';
 import { type Duration, hoursOf, roundedDuration } from '../../availability/notation/time-unit.ts';

@@ -1,4 +1,4 @@
-/** What the calculator shows for its settings. */
+/** The model of the availability calculator. */
 import { ninesOf, type SlideClass, slideClassOf } from '../../availability/classes.ts';
 import { type Downtime, downtimeIn, downtimes, type YearLength } from '../../availability/downtime.ts';
 import type { FieldIssue, Range } from '../../availability/issue.ts';
@@ -7,7 +7,7 @@ import { availabilityFromRepair, type MtbfConvention, validateRepair } from '../
 import { requiredMtbf, requiredMttr } from '../../availability/required.ts';
 import { type AvailabilityValue, fromAvailability, type Step } from '../../availability/step.ts';
 
-/** What is computed from the two others. */
+/** The quantity that is computed from the other two. */
 export type Sought = 'availability' | 'mttr' | 'mtbf';
 export const soughtKinds = ['availability', 'mttr', 'mtbf'] as const satisfies readonly Sought[];
 export const conventions = ['uptime', 'cycle'] as const satisfies readonly MtbfConvention[];
@@ -46,7 +46,7 @@ export interface CalculatorResult {
 export const timeRange: Range = { minimumExclusive: 0, maximum: 1e9 };
 export const goalRange: Range = { minimumExclusive: 0, maximumExclusive: 1 };
 
-/** Computes what is sought. The settings' single values lie within their ranges; two of them may still contradict. */
+/** Computes the sought quantity. Each setting must be within its range, but two may still contradict each other. */
 export function calculate(settings: CalculatorSettings): CalculatorView {
   const { sought, convention, goal } = settings;
   const mtbfHours = hoursOf(settings.mtbf);
@@ -86,7 +86,7 @@ function result(
   };
 }
 
-/** Twice or half of a time in its own unit, for the two comparing buttons. */
+/** Multiplies a duration without changing its unit, for the double and halve buttons. */
 export function scaled({ value, unit }: Duration, factor: number): Duration {
   return { value: Number((value * factor).toPrecision(12)), unit };
 }

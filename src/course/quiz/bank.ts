@@ -1,4 +1,4 @@
-/** The question bank: every file checked against the shape and the course, all problems told at once. */
+/** Validates the question bank's files against the schema and the course outline, and reports all problems at once. */
 import { z } from 'zod';
 import { questionKey } from './key.ts';
 import { header, type Question, question } from './question.ts';
@@ -7,20 +7,20 @@ import { fill, type Template, valuesOf } from './template.ts';
 
 /** A file of the bank as plain data. */
 export interface QuizFile {
-  /** Its name without ending: the slug of its module. */
+  /** The file name without its extension, which is the module's slug. */
   readonly module: string;
   readonly data: unknown;
   /** For messages; by default the module's file in `content/quizzes`. */
   readonly path?: string;
 }
 
-/** What the bank needs to know of the course. */
+/** The modules and lessons that questions may refer to. */
 export interface CoursePlan {
   readonly modules: readonly { readonly id: string; readonly slug: string }[];
   readonly lessons: readonly string[];
 }
 
-/** A question as its file has it. A template is checked in full when its variants are computed. */
+/** A question as written in its file. A template is fully validated when its variants are computed. */
 export interface BankEntry {
   readonly id: string;
   readonly revision: number;
@@ -39,7 +39,7 @@ export interface ModuleQuiz {
 
 export interface CheckedBank {
   readonly quizzes: readonly ModuleQuiz[];
-  /** One sentence each: file, question, field, what was expected. Empty when the bank is sound. */
+  /** One message per problem, naming the file, question, field and expected value. Empty if the bank is valid. */
   readonly problems: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-/** Grades a typed number: either decimal sign, the unit may be typed along and may be another one of its kind. */
+/** Grades a typed number. Accepts either decimal separator and an optional unit of the same dimension. */
 
 import { quantityReadings } from '../../availability/notation/quantity.ts';
 import { convert, decimalTwin } from '../../availability/notation/units.ts';
@@ -15,10 +15,10 @@ export interface ExpectedNumber {
 
 export type NumberVerdict = 'right' | 'wrong' | 'not-a-number' | 'other-unit' | 'ambiguous-unit';
 
-/** Relative room for binary fractions, so that an answer exactly on the border counts. */
+/** Relative allowance for floating-point error, so that an answer exactly at the tolerance limit counts. */
 const SLACK = 1e-9;
 
-/** What to say to the typed text. An ambiguous number (`26.280`) counts when one of its readings is right. */
+/** Grades the typed text. An ambiguous number (`26.280`) is right if either interpretation is. */
 export function gradeNumber(typed: string, expected: ExpectedNumber, lang: Lang): NumberVerdict {
   const { value, tolerance, unit } = expected;
   const readings = quantityReadings(typed, lang, unit);

@@ -1,4 +1,4 @@
-/** The shape of a question in `content/quizzes`: both languages in one, an explanation for everything one can choose. */
+/** The schema of a question in `content/quizzes`. It holds both languages and an explanation for every choice. */
 
 import { z } from 'zod';
 import { LANGUAGES, type Translated } from '../../i18n/language.ts';
@@ -7,7 +7,7 @@ import { answerUnits } from './unit.ts';
 
 const sentence = z.string('expected a text').trim().min(1, 'expected a text, not an empty one');
 
-/** The same in both languages. */
+/** A text in both languages. */
 const text = z.strictObject({ de: sentence, en: sentence }, 'expected a text under de and one under en');
 
 const explained = text.extend({ why: text });
@@ -35,14 +35,14 @@ const common = {
   lesson: z.string('expected a lesson, e.g. L4.1').regex(/^L\d{1,2}\.\d$/, 'expected a lesson, e.g. L4.1'),
   slide: z.int(SLIDE).min(1, SLIDE).max(16, SLIDE).optional(),
   source,
-  /** The heading in that lesson below which the answer stands. */
+  /** The heading in that lesson under which the answer is explained. */
   read: z.strictObject({ de: anchor, en: anchor }).optional(),
   question: text,
   /** Fragment of a link that plays the situation in the sandbox. */
   watch: sentence.optional(),
 };
 
-/** What the bank knows about a question without computing its template. */
+/** The metadata that is available without computing the question's template. */
 export const header = z.looseObject({
   id: common.id,
   lesson: common.lesson,
@@ -69,7 +69,7 @@ const single = z.strictObject({ ...common, type: z.literal('single'), options: o
 const readOutput = z.strictObject({
   ...common,
   type: z.literal('read-output'),
-  /** What a terminal shows, to the letter. */
+  /** The exact terminal output. */
   output: z.string('expected what the terminal shows').min(1, 'expected what the terminal shows'),
   options: oneRight,
 });
@@ -97,7 +97,7 @@ const numeric = z
     type: z.literal('numeric'),
     answer,
     why: text,
-    /** Values one gets by a usual slip, in the unit of the answer, each with what went wrong. */
+    /** The results of typical mistakes, in the answer's unit, each with an explanation. */
     errors: z.array(z.strictObject({ value: z.number('expected a number'), why: text })).optional(),
   })
   .superRefine(({ answer: { value, tolerance }, errors = [] }, context) => {
@@ -140,7 +140,7 @@ const match = z.strictObject({
   why: text,
 });
 
-/** Two entries that read the same cannot be told apart. */
+/** Reports entries with identical text, which a learner could not tell apart. */
 function reportTwins(entries: readonly Translated[], context: z.core.$RefinementCtx): void {
   for (const lang of LANGUAGES) {
     const seen = new Set<string>();

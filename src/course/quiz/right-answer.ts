@@ -1,10 +1,9 @@
-/** The answer that is right, as one would give it. */
 import { exact, formatNumber } from '../../availability/notation/format-number.ts';
 import type { Lang } from '../../i18n/language.ts';
 import type { Answer } from './grade.ts';
 import type { LocalQuestion } from './local-question.ts';
 
-/** An answer to the question that is graded right. */
+/** Builds a correct answer to the question, in the form in which a learner would give it. */
 export function rightAnswer(question: LocalQuestion, lang: Lang): Answer {
   switch (question.type) {
     case 'numeric':

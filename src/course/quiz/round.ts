@@ -1,4 +1,4 @@
-/** A round through a list of questions: asked once each, then only what was wrong, until nothing is. */
+/** A quiz round: each question is asked once, and then the wrongly answered ones are repeated until none is left. */
 import type { Score } from '../record/sections.ts';
 import { type Answer, grade } from './grade.ts';
 import type { LocalQuestion } from './local-question.ts';
@@ -6,15 +6,15 @@ import type { LocalQuestion } from './local-question.ts';
 export interface Round {
   /** Decides the order of the options. */
   readonly seed: number;
-  /** 1 for the first time through, 2 for what was wrong then, and so on. */
+  /** 1 for the first pass, 2 for the first repeat of wrong answers, and so on. */
   readonly pass: number;
   /** Question keys of this pass in the order asked. */
   readonly queue: readonly string[];
-  /** Place in the queue; its length when the pass is over. */
+  /** Index in the queue; its length when the pass is over. */
   readonly at: number;
-  /** Settled answers of this pass by id. */
+  /** The graded answers of this pass, by id. */
   readonly given: Readonly<Record<string, Answer>>;
-  /** Ids answered wrongly at least once in this round, in the order of the slips. */
+  /** Ids answered wrongly at least once in this round, in the order of the mistakes. */
   readonly missed: readonly string[];
   /** How many questions the round began with. */
   readonly size: number;
@@ -29,7 +29,7 @@ export function presentId(round: Round): string | undefined {
   return round.queue[round.at];
 }
 
-/** With the present question answered. An answer that settles nothing (empty, unreadable) changes nothing. */
+/** Records the answer to the current question. An empty or unreadable answer changes nothing. */
 export function withAnswer(round: Round, question: LocalQuestion, answer: Answer): Round {
   const id = presentId(round);
   const verdict = verdictOf(question, answer);
@@ -42,7 +42,7 @@ export function withAnswer(round: Round, question: LocalQuestion, answer: Answer
   };
 }
 
-/** On to the next question, once the present one is answered. */
+/** Moves to the next question if the current one is answered. */
 export function withNext(round: Round): Round {
   const id = presentId(round);
   return id !== undefined && id in round.given ? { ...round, at: round.at + 1 } : round;
@@ -64,7 +64,7 @@ export function wrongIds(round: Round, questions: Questions): readonly string[] 
   });
 }
 
-/** The next pass, over what was wrong in this one; the same round when nothing was or the pass is not over. */
+/** Starts the next pass with this pass's wrong answers. Does nothing if there are none or the pass is not over. */
 export function withRetry(round: Round, questions: Questions): Round {
   const queue = wrongIds(round, questions);
   if (presentId(round) !== undefined || queue.length === 0) return round;

@@ -1,4 +1,7 @@
-/** A round as the learner record holds it. Damage and later versions are reported, never thrown. */
+/**
+ * Stores a quiz round in the learner record and parses it. Damaged data and newer versions are reported, never
+ * thrown.
+ */
 import * as z from 'zod/mini';
 import { fits } from './grade.ts';
 import type { Questions, Round } from './round.ts';
@@ -29,7 +32,7 @@ const saved = z.object({
 
 export type SavedRound =
   | { readonly kind: 'found'; readonly round: Round }
-  /** `damaged`: something is stored, but it is no round. `newer`: a later version of the course wrote it. */
+  /** `damaged`: the stored value is not a valid round. `newer`: a later version of the course wrote it. */
   | { readonly kind: 'none' | 'damaged' | 'newer' };
 
 export function toSavedRound(round: Round): object {

@@ -1,4 +1,4 @@
-/** Puts options into an order that does not give the answer away: the same for the same seed. */
+/** Shuffles options, deterministically for a seed, so that their order does not give the answer away. */
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { textSeed } from '../../simulator/kernel/random.ts';

@@ -3,7 +3,7 @@
 export const levels = ['remember', 'understand', 'apply', 'analyse'] as const;
 export type Level = (typeof levels)[number];
 
-/** What an exam must include. */
+/** The topics that an exam must include. */
 export const topics = [
   'quorum-partition',
   'migration-duration',

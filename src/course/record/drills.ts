@@ -3,7 +3,10 @@ import { type Help, type HelpKind, helpVerdict, NO_HELP, withHelp } from './help
 import { type LearnerRecord, readEntry, withEntry } from './record.ts';
 import type { DrillResult } from './sections.ts';
 
-/** All help so far, over every case of the drill. Whoever has a result has seen the solution in its debrief. */
+/**
+ * All help taken so far, across every case of the drill. A learner with a result has seen the solution in its
+ * debrief.
+ */
 export function drillHelp(record: LearnerRecord, drillId: string): Help {
   const { since: _, ...counted } = readEntry(record, 'help', drillId) ?? { since: 0 };
   const help: Help = { ...NO_HELP, ...counted };

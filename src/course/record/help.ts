@@ -13,7 +13,7 @@ export function withHelp(help: Help, kind: HelpKind): Help {
   return { ...help, [kind]: (help[kind] ?? 0) + 1 };
 }
 
-/** From the fields of saved work. */
+/** Reads the help counts from the fields of saved work. */
 export function readHelp(fields: Readonly<Record<string, string>>): Help {
   const counted = HELP_KINDS.filter((kind) => /^\d{1,9}$/.test(fields[kind] ?? ''));
   return Object.fromEntries(counted.map((kind) => [kind, Number(fields[kind])]));

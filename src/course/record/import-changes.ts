@@ -1,4 +1,4 @@
-/** What importing a file would do to a record. */
+/** Previews the changes that importing a file would make to a learner record. */
 import { type LearnerRecord, listEntries, withImported } from './record.ts';
 import type { ExamResult, Section } from './sections.ts';
 import { bestExam } from './standing.ts';

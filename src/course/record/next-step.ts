@@ -1,4 +1,4 @@
-/** The one rule for what a learner does next. `docs/using/self-study.md` describes it. */
+/** Chooses the learner's next step through the course. `docs/using/self-study.md` describes the rule. */
 import { PASS_PERCENT, placedLessons } from './progress.ts';
 import { type LearnerRecord, readEntry, readSection, writtenAt } from './record.ts';
 import { isObject, type Section } from './sections.ts';
@@ -24,7 +24,10 @@ export interface Path {
 }
 
 const DRILLS_BEFORE_EXAM = 3;
-/** One is not enough, because the first hour itself links to lessons. */
+/**
+ * Results elsewhere that show that the learner has left the first hour. One is not enough, because the first hour
+ * links to lessons.
+ */
 const RESULTS_TO_LEAVE_FIRST_HOUR = 2;
 const RESULT_SECTIONS: readonly Section[] = ['lessons', 'labs', 'scores', 'drills', 'grades'];
 /** Earlier than any entry. Those from an LMS or the first release have the time 0. */
@@ -44,7 +47,7 @@ function firstHourTime(record: LearnerRecord, { firstHour }: Path): number {
   return timeOf(record, 'runs', `lab:${firstHour.id}`);
 }
 
-/** It is not finished, and the learner has not chosen another start since last working on it. */
+/** Whether the first hour is unfinished and the learner has not started elsewhere since last working on it. */
 function isFirstHourOpen(record: LearnerRecord, path: Path): boolean {
   if (readEntry(record, 'labs', path.firstHour.id)) return false;
   const sinceMs = firstHourTime(record, path);
@@ -73,7 +76,7 @@ function interruptedStep(record: LearnerRecord, path: Path): Step | undefined {
   return begun.filter(({ atMs }) => atMs !== NEVER).toSorted((a, b) => b.atMs - a.atMs)[0]?.step;
 }
 
-/** A quiz follows the reading of its module, until it is taken or the learner reads on without it. */
+/** A quiz is open once a lesson of its module is read, until it is taken or the learner reads a later module. */
 function isQuizOpen(record: LearnerRecord, { steps }: Path, quiz: Step): boolean {
   const lastRead = (among: readonly Step[]): number =>
     Math.max(NEVER, ...among.map(({ id }) => timeOf(record, 'lessons', id)));

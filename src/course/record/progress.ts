@@ -69,7 +69,7 @@ export function cardsDue(record: LearnerRecord, nowMs: number): number {
   return [...readSection(record, 'cards').values()].filter(({ due }) => due <= nowMs).length;
 }
 
-/** The lessons that the placement test found known. */
+/** The lessons that the learner may skip according to the placement test. */
 export function placedLessons(record: LearnerRecord): readonly string[] {
   return readEntry(record, 'placement', 'result')?.skipped ?? [];
 }

@@ -1,4 +1,4 @@
-/** How far a learner has come. */
+/** A learner's overall progress: the share of lessons read, and the best exam result. */
 import { type LearnerRecord, readSection } from './record.ts';
 import type { ExamResult } from './sections.ts';
 

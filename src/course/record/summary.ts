@@ -86,7 +86,7 @@ function readSummary(text: string): unknown {
   return 'text' in unpacked ? parseJson(unpacked.text) : undefined;
 }
 
-/** Adds what the record lacks. A text that is no summary changes nothing. */
+/** Merges in the summary's results that the record lacks. An invalid summary changes nothing. */
 export function withSummary(record: LearnerRecord, text: string): LearnerRecord {
   const summary = readSummary(text);
   if (!isObject(summary)) return record;

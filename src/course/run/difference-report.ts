@@ -1,26 +1,26 @@
-/** What somebody tells who knows the real program better: everything that is needed to see the same again. */
+/** Builds a user's report that the simulator differs from the real program, with everything needed to reproduce it. */
 import type { Input } from '../../simulator/kernel/types.ts';
 import { faultWords } from '../script/directives.ts';
 import { scenarioName } from '../start/start.ts';
 import type { SavedRun } from './saved-run.ts';
 
-/** Lines of the terminal that come along: the command in question is among them. */
+/** Number of terminal lines included, enough to contain the command in question. */
 const SHOWN_LINES = 40;
 
 export interface Difference {
   readonly run: SavedRun;
-  /** Address that brings the run back. */
+  /** URL that restores the run. */
   readonly link: string;
   readonly host: string;
   /** As `pveversion` names it; empty for a host without Proxmox VE. */
   readonly version: string;
-  /** What the terminal shows. */
+  /** The terminal's output. */
   readonly lines: readonly string[];
-  /** What the real program would have shown, in the reader's words. */
+  /** The user's description of the real program's output. */
   readonly expected: string;
 }
 
-/** Undefined for what widgets send by themselves. */
+/** Formats a user input. Undefined for inputs that widgets send automatically. */
 function inputWords(input: Input): string | undefined {
   switch (input.kind) {
     case 'shell.line':
@@ -38,7 +38,7 @@ function inputWords(input: Input): string | undefined {
   }
 }
 
-/** What was done, a line each, with the seconds of virtual time since the start. */
+/** Lists the user's inputs, one per line, with the virtual seconds since the start. */
 export function journalLines({ entries, startMs = 0 }: SavedRun): readonly string[] {
   return entries.flatMap(({ atMs, input }) => {
     const words = inputWords(input);
@@ -46,7 +46,7 @@ export function journalLines({ entries, startMs = 0 }: SavedRun): readonly strin
   });
 }
 
-/** The report as text, in English whatever the page's language is: it is read by whoever mends the simulator. */
+/** Formats the report. It is for the simulator's maintainers and therefore always in English. */
 export function reportText({ run, link, host, version, lines, expected }: Difference): string {
   return [
     '## Expected',

@@ -1,14 +1,14 @@
 /** The size limits of a saved run. */
 
 export const RUN_LIMITS = {
-  /** Of the compressed text in a link or in storage. */
+  /** Length of the compressed text in a link or in storage. */
   characters: 200_000,
-  /** Of the plain or unpacked JSON. */
+  /** Size of the plain or unpacked JSON. */
   megabytes: 2,
-  /** Characters of one string in it. No input and no field of a Start accepts more. */
+  /** Length of one string in the JSON. No input and no field of a Start accepts more. */
   field: 100_000,
   inputs: 20_000,
-  /** Of virtual time. */
+  /** Duration in virtual time. */
   days: 90,
 } as const;
 

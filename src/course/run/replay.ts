@@ -1,4 +1,4 @@
-/** Replays a saved run in small steps, as far as it goes. */
+/** Replays a saved run in small steps, stopping early on an error, a limit or cancellation. */
 import { NotLoaded } from '../../simulator/kernel/not-loaded.ts';
 import type { JournalEntry, Simulation } from '../../simulator/kernel/simulation.ts';
 import type { KernelWorld } from '../../simulator/kernel/types.ts';
@@ -51,7 +51,7 @@ export function* replayRun<W extends KernelWorld>(
     const stop = step(simulation);
     if (stop instanceof NotLoaded) yield* waitFor(download(stop.load));
     else if (stop) {
-      // The rule may have left the World half changed. The loop replays the way from the last checkpoint.
+      // The exception may have left the World half updated, so the loop replays from the last checkpoint.
       failure = stop;
       simulation.truncateToCheckpoint(position, nowMs);
     }

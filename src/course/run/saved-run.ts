@@ -1,4 +1,4 @@
-/** A run as a short text for a link or the browser's storage: what it started from, and its journal. */
+/** Encodes and decodes a run (its Start and journal) as a short text for links and browser storage. */
 import * as z from 'zod/mini';
 import type { JournalEntry } from '../../simulator/kernel/simulation.ts';
 import { parseJson } from '../base/json.ts';
@@ -28,7 +28,7 @@ export interface SavedRun {
   readonly entries: readonly JournalEntry[];
   /** Virtual milliseconds at which it was saved. */
   readonly endMs: number;
-  /** What it led to (`outcomeOf`). */
+  /** Fingerprint of the run's result (`outcomeOf`). */
   readonly outcome?: string;
   /** Fingerprint of the whole World, for diagnosis: shows whether two JavaScript engines computed the same. */
   readonly world?: string;
@@ -39,7 +39,7 @@ export interface UncheckedRun extends Omit<SavedRun, 'entries'> {
   readonly entries: readonly { readonly atMs: number; readonly input: { readonly kind: string } }[];
 }
 
-/** Why a text is not a saved run. The page says it in the reader's language. */
+/** The reason why a text cannot be decoded as a run. The page translates it. */
 export type SavedRunProblem =
   | 'not-readable'
   | 'newer-format'
@@ -61,7 +61,10 @@ const envelope = z.lazy(() =>
     e: z.int().check(z.gte(0)),
     w: z.optional(z.string().check(z.maxLength(20))),
     o: z.optional(z.string().check(z.maxLength(20))),
-    /** Milliseconds since the entry before. They stand by themselves: nothing foretells them, nor do they anything. */
+    /**
+     * Milliseconds since the previous entry. Stored apart from the inputs for compression: neither helps to predict
+     * the other.
+     */
     t: z.array(z.int().check(z.gte(0))),
     /** Kind and data of each entry. */
     j: z.array(z.tuple([z.string(), z.record(z.string(), z.unknown())])),
@@ -141,7 +144,7 @@ function parseRun(raw: unknown): SavedRunResult {
   return { ok: true, run: { scenario, seed: n, startMs: b, entries, endMs: e, outcome: o, world: w } };
 }
 
-/** `json` breaks off in a string that is too long. The inputs before it, such as those before a huge paste, still open. */
+/** Recovers the inputs before an over-long string, such as a huge paste. `json` is truncated inside that string. */
 function runBeforeLastInput(json: string): SavedRunResult {
   const end = json.lastIndexOf('}],["');
   const fields = envelope.safeParse(parseJson(`${json.slice(0, Math.max(0, end))}}]]}`)).data;

@@ -1,4 +1,4 @@
-/** The same run with one thing different: what a fault would have led to then. */
+/** Builds what-if variants of a run, each with one circumstance of a fault changed. */
 import type { Input } from '../../simulator/kernel/types.ts';
 import { toStart } from '../start/start.ts';
 import type { SavedRun } from './saved-run.ts';
@@ -28,7 +28,7 @@ function withInput({ entries, ...rest }: SavedRun, atMs: number, input: Input): 
   return { ...rest, entries: [...entries.filter(isBefore), added, ...entries.filter((e) => !isBefore(e))] };
 }
 
-/** The run with the change. `faultMs`: the virtual moment of the fault that it is about. */
+/** Returns a copy of the run with the change applied to the fault at virtual time `faultMs`. */
 export function changeRun(run: SavedRun, faultMs: number, change: Change): SavedRun {
   switch (change.kind) {
     case 'no-device': {
@@ -58,7 +58,7 @@ export function changeRun(run: SavedRun, faultMs: number, change: Change): Saved
   }
 }
 
-/** Was the node's power cut from outside at this moment? */
+/** Whether the journal has a power-off fault for the host at `atMs`. */
 export function hasPowerCut({ entries }: SavedRun, atMs: number, host: string): boolean {
   return entries.some((entry) => entry.atMs === atMs && isPowerCut(entry.input, host));
 }

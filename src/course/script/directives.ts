@@ -1,4 +1,7 @@
-/** What a script says besides commands: faults, time, keys. The keyboard of `npm run shell` uses the same words. */
+/**
+ * Parses and executes script directives: faults, time and keys. `npm run shell` accepts the same syntax
+ * interactively.
+ */
 
 import { faultSchema } from '../../simulator/hardware/faults.ts';
 import type { Fault } from '../../simulator/hardware/types.ts';
@@ -7,8 +10,8 @@ import type { Stage } from './stage.ts';
 const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, min: 60_000, h: 3_600_000 };
 
 /**
- * Milliseconds of `10s`, `500ms`, `2m`.
- * @throws RangeError when it is no span of time.
+ * Parses a duration such as `10s`, `500ms` or `2m` into milliseconds.
+ * @throws RangeError if the text is not a duration.
  */
 export function parseSpan(text: string): number {
   const [, digits, unit] = /^(\d+(?:\.\d+)?)\s*([a-z]+)$/.exec(text.trim()) ?? [];
@@ -45,8 +48,8 @@ const FIELDS: Readonly<Record<Fault['kind'], readonly string[]>> = {
 const NUMBERS: ReadonlySet<string> = new Set(['ms', 'readPercent', 'writePercent', 'fromMib', 'mib']);
 
 /**
- * The fault of a line such as `unplug PMX1 eno2`.
- * @throws RangeError when it is none.
+ * Parses a fault such as `unplug PMX1 eno2`.
+ * @throws RangeError if the text is not a fault.
  */
 export function parseFault(text: string): Fault {
   const [kind = '', ...words] = text.trim().split(/\s+/);
@@ -61,7 +64,7 @@ export function parseFault(text: string): Fault {
   return parsed.data;
 }
 
-/** The words of a fault, as `parseDirective` reads them after `fault`. */
+/** Formats a fault in the syntax that `parseFault` reads. */
 export function faultWords(fault: Fault): string {
   if (fault.kind === 'partition')
     return [fault.kind, ...fault.groups.map((group) => group.join(','))].join(' ');
@@ -78,8 +81,8 @@ const KEYS = ['ctrl-c', 'ctrl-d', 'ctrl-z', 'ctrl-l'] as const;
 type Key = (typeof KEYS)[number];
 
 /**
- * What `fault …`, `advance …` or `key …` asks for.
- * @throws RangeError when it is none of these.
+ * Parses `fault …`, `advance …` or `key …`.
+ * @throws RangeError for any other text.
  */
 export function parseDirective(text: string): Directive {
   const [name = '', ...rest] = text.trim().split(/\s+/);
@@ -91,7 +94,7 @@ export function parseDirective(text: string): Directive {
   throw new RangeError(`'${text}' is no directive: fault, advance or key.`);
 }
 
-/** Carries it out; a key goes to the session named. */
+/** Executes a directive. A key is sent to `session`. */
 export function carryOut(
   simulation: Pick<Stage, 'world' | 'apply'>,
   session: string,

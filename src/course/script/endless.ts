@@ -7,7 +7,10 @@ const PAUSES_MAX = 120;
 const NO_END = /(?:^|[;&|({])\s*(?:yes\s*(?:$|>)|(?:while\s+(?:true|:|\[ 1 \])|until\s+false)\s*;)/;
 const WAY_OUT = /\b(?:break|exit|return|p?kill|killall|timeout|set|head|grep|reboot|poweroff|shutdown)\b/;
 
-/** Work alone does not decide: a loop that polls without `sleep` works just as hard, and may still end. */
+/**
+ * Checks the command's text as well as its CPU use, because a loop that polls without `sleep` is just as busy and may
+ * still end.
+ */
 export function isEndless({ shell }: Readonly<ShellWorld>, host: string, line: string): boolean {
   const isSpinning = shell.strands.some(
     ({ session, isForeground, exhaustions }) => session === host && isForeground && exhaustions > PAUSES_MAX,

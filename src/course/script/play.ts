@@ -1,4 +1,4 @@
-/** Plays a script on a simulation, line by line: what `npm run shell -- --script` prints and what lessons show. */
+/** Plays a script line by line and returns the terminal output, for `npm run shell -- --script` and for lessons. */
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
 import { ensureSession } from './directives.ts';
@@ -7,12 +7,12 @@ import type { ScriptLine } from './script.ts';
 
 export { parseScriptLine, type ScriptLine } from './script.ts';
 
-/** Whose terminal is looked at. */
+/** The session whose terminal is shown. */
 export interface Viewpoint {
   session: string;
 }
 
-/** What all sessions showed since `from` in one terminal. */
+/** The output of one session from the chunk index `from` on. */
 function shownSince(simulation: Simulation<ShellWorld>, from: number, session: string): string {
   return simulation.world.output
     .slice(from)
@@ -25,7 +25,7 @@ function promptOf(simulation: Simulation<ShellWorld>, session: string): string {
   return simulation.world.shell.sessions[session]?.promptText ?? '';
 }
 
-/** The output alone: neither the echo of what was typed nor the prompt that waits for more. */
+/** Strips the echo of the typed line and the trailing prompt. */
 function withoutEcho(shown: string, text: string, prompt: string): string {
   const body = text !== '' && shown.startsWith(`${text}\n`) ? shown.slice(text.length + 1) : shown;
   const isWaiting = prompt !== '' && body.endsWith(prompt) && prompt.endsWith('# ');
@@ -33,7 +33,7 @@ function withoutEcho(shown: string, text: string, prompt: string): string {
   return bare === '' || bare.endsWith('\n') ? bare : `${bare}\n`;
 }
 
-/** Carries out one line and gives what the terminal in view showed then: empty, or lines that end with a line feed. */
+/** Executes one line and returns the shown terminal's output: empty, or lines that end with a line feed. */
 export function playLine(simulation: Simulation<ShellWorld>, line: ScriptLine, view: Viewpoint): string {
   if ('host' in line) view.session = line.host;
   const { session } = view;

@@ -1,4 +1,4 @@
-/** The one script runner. It applies inputs and says when time must pass; its caller decides how fast. */
+/** The script runner. It applies inputs and yields whenever time must pass; the caller decides how fast. */
 import type { ShellWorld } from '../../shell/types.ts';
 import { runSync } from '../../simulator/kernel/run-sync.ts';
 import { carryOut, ensureSession } from './directives.ts';
@@ -9,7 +9,7 @@ import { tidySession } from './tidy.ts';
 
 type Target = Pick<Stage, 'world' | 'apply'>;
 
-/** A command that may keep running is left alone after this much virtual time. */
+/** The virtual time to wait for a command that may keep running, before the script continues. */
 const PATIENCE_MS = 120_000;
 const DEFAULT_TIMEOUT_MS = 3_600_000;
 const SLICE_MS = 5000;
@@ -216,7 +216,7 @@ function placeOf({ host, text, row }: Command & { readonly row?: number }) {
 }
 
 /**
- * Returns why it failed, if it did.
+ * Runs the script and returns its failure, if any.
  * @throws RangeError for a host that does not exist.
  */
 export function* runScript(
@@ -233,8 +233,8 @@ export function* runScript(
 }
 
 /**
- * `exact` continues at the moment that a command ends; `polled` looks ten times a second.
- * Stored runs depend on both: a Start's own lines are exact, and the setups that it refers to are polled.
+ * `exact` continues at the moment that a command ends; `polled` checks ten times a second. Stored runs depend on
+ * both: a Start's own lines are exact, and the setups that it refers to are polled.
  */
 export type Timing = 'exact' | 'polled';
 
@@ -272,7 +272,7 @@ export function runAtOnce(
   return runSync(runInSlices(lines, target, options));
 }
 
-/** For authors and error reports. */
+/** Formats a failure for authors and error reports. */
 export function describeFailure(failure: Failure): string {
   switch (failure.kind) {
     case 'check':

@@ -1,9 +1,9 @@
-/** The run a screenplay is played on. */
+/** The interface of a simulation on which a script is played. */
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
 import type { Input } from '../../simulator/kernel/types.ts';
 
-/** A moment of a run to which one can return: inputs seen and virtual time. */
+/** A point in a run that can be returned to: the number of inputs applied, and the virtual time. */
 export interface StageMark {
   readonly position: number;
   readonly atMs: number;
@@ -14,11 +14,11 @@ export interface Stage {
   apply(input: Input): void;
   /** The present moment. */
   mark(): StageMark;
-  /** Makes the run what it was at `mark`; what came later is gone. */
+  /** Rewinds the run to `mark` and discards everything after it. */
   returnTo(mark: StageMark): void;
 }
 
-/** A simulation as a stage. */
+/** Wraps a simulation as a script target. */
 export function simulationStage(simulation: Simulation<ShellWorld>): Stage {
   return {
     get world() {

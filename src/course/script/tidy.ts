@@ -1,13 +1,13 @@
 import type { Stage } from './stage.ts';
 
-/** Programs in programs, logins in logins: more than this nobody opens. */
+/** An upper bound on the nested programs and logins to leave. */
 const ROUNDS_MAX = 20;
-/** To nano, which takes Ctrl-C for a question: cancel what is asked, leave, do not save. */
+/** Keys that quit nano, where Ctrl-C only cancels a prompt: cancel, exit, do not save. */
 const LEAVE_EDITOR = '\u0003\u0018n';
 
 /**
- * Brings a session to the prompt of its own host in root's home: opens it, ends what runs, leaves `ssh`. False when
- * the host gives no terminal.
+ * Resets a session to a prompt in root's home on its own host: opens it, stops running programs and leaves `ssh`.
+ * Returns false if the host offers no terminal.
  */
 export function tidySession(stage: Pick<Stage, 'world' | 'apply'>, session: string): boolean {
   for (let round = 0; round < ROUNDS_MAX; round++) {

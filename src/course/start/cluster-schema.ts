@@ -1,4 +1,4 @@
-/** Checks a cluster description that comes from outside. */
+/** Validates an untrusted cluster description. */
 import * as z from 'zod/mini';
 import type { ClusterSpec } from '../../simulator/scenario.ts';
 import { RELEASES } from '../../simulator/scenarios/releases.ts';
@@ -10,7 +10,7 @@ export const list = <T extends z.ZodMiniType>(item: T, max: number) => z.array(i
 export const integer = (min: number, max: number) => z.int().check(z.gte(min), z.lte(max));
 export const text = (max: number) => z.string().check(z.maxLength(max));
 
-/** Names become object keys and words of command lines. */
+/** Names become object keys and command-line arguments. */
 export const name = z.string().check(
   z.regex(/^[a-z\d][\w.-]{0,62}$/i, 'expected up to 63 letters, digits, dots, hyphens or underscores'),
   z.refine((value) => !(value in Object.prototype), 'this name is reserved'),

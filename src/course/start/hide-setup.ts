@@ -2,7 +2,7 @@
 import type { OutputChunk, SessionState, ShellWorld } from '../../shell/types.ts';
 import type { Start } from './start.ts';
 
-/** What the terminal would show right after the login: the banner and the current prompt. */
+/** The output that the terminal would show right after login: the banner and the current prompt. */
 function loginOutput(world: ShellWorld, { id, openedAtMs, promptText }: SessionState): OutputChunk[] {
   const own = world.output.filter(({ session, atMs }) => session === id && atMs >= openedAtMs);
   const banner = own.find(({ stream }) => stream === 'stdout');

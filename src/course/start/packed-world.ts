@@ -8,11 +8,11 @@ type Path = readonly string[];
 type Container = Record<string, unknown>;
 
 interface Packed {
-  /** With `null` at each place that the lists below fill in. */
+  /** The World, with `null` at each path that the lists below fill in. */
   readonly world: ShellWorld;
-  /** A place, and the earlier place that holds the same object or long text. */
+  /** Pairs of a path and the earlier path that holds the same object or long text. */
   readonly repeats: readonly (readonly [Path, Path])[];
-  /** A place, and the number that JSON cannot express; without one, the value is `undefined`. */
+  /** Pairs of a path and a number that JSON cannot express. Without a number, the value is `undefined`. */
   readonly specials: readonly (readonly [Path, string?])[];
 }
 
@@ -21,7 +21,7 @@ const SHARED_TEXT_LENGTH = 200;
 
 const isPlain = (value: object) => Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype;
 
-/** @throws TypeError that names the place of a value that is not plain data. */
+/** @throws TypeError that names the path of a value that is not plain data. */
 export function packWorld(world: Readonly<ShellWorld>): string {
   const places = new Map<unknown, Path>();
   const repeats: [Path, Path][] = [];

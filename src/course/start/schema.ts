@@ -1,4 +1,4 @@
-/** Checks a Start, whether an author wrote it or a link brought it. */
+/** Validates a Start from an author or from a link. */
 import * as z from 'zod/mini';
 import { RELEASES } from '../../simulator/scenarios/releases.ts';
 import { clusterProblems, clusterSchema, hostNames, integer, list, name, text } from './cluster-schema.ts';
@@ -40,7 +40,7 @@ const setupEntry = () =>
 
 export const startSchema = () =>
   z.strictObject({
-    // The longest name is that of a bench with a hundred different disks.
+    // The longest name is that of a ZFS sandbox with a hundred different disks.
     cluster: z.union([text(2500), clusterSchema]),
     release: z.optional(z.enum(RELEASES)),
     seed: z.optional(z.int()),

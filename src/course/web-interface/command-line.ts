@@ -1,15 +1,15 @@
-/** Writes the command line of a dialog, and reads a typed one back into words and options. */
+/** Builds the command line for a dialog, and parses a typed one into arguments and options. */
 import { type Token, tokenize } from '../../shell/language/lexer.ts';
 import { shellQuoted } from '../../shell/programs/core/shell-quote.ts';
 import type { Values } from './form.ts';
 
 export interface ParsedCommand {
   readonly host: string;
-  /** Without their quotes. */
+  /** The command and its arguments, unquoted. */
   readonly words: readonly string[];
   /** The commands that follow after `&&`. */
   readonly chain: readonly (readonly string[])[];
-  /** The script's answers to its questions, by a part of the question. */
+  /** The script's answers to the command's prompts. `to` is a part of the prompt. */
   readonly answers: readonly { readonly to: string; readonly line: string }[];
 }
 

@@ -1,4 +1,4 @@
-/** The pages and windows that show what a read-only command prints. */
+/** Maps read-only commands to the pages and windows of the web interface that show the same information. */
 import type texts from '../../../content/i18n/click-path.en.json';
 import { serviceRows } from '../../shell/api/node-settings.ts';
 import { zfsPoolRows } from '../../shell/api/zfs-pools.ts';
@@ -9,7 +9,7 @@ import { DATACENTER, type PageId } from './menus.ts';
 
 type IdOf<Key> = Key extends `lacks.${infer Id}` ? Id : never;
 
-/** What a command prints and its page does not show. */
+/** Identifies information that a command prints but its page does not show. */
 export type Gap = IdOf<keyof typeof texts>;
 
 export interface Look {
@@ -18,7 +18,7 @@ export interface Look {
 }
 
 interface Rule {
-  /** For the whole command. Its first group is the `subject`: a guest, a storage or a row. */
+  /** Matches the whole command. The first group is the `subject`: a guest, a storage or a row. */
   readonly command: RegExp;
   readonly resource: (host: string, subject: string) => string;
   readonly page: PageId;
@@ -35,7 +35,7 @@ const storage = (host: string, id: string) => `storage/${host}/${id}`;
 const vm = (_: string, vmid: string) => `qemu/${vmid}`;
 const container = (_: string, vmid: string) => `lxc/${vmid}`;
 
-/** The first that matches counts. */
+/** The first matching rule applies. */
 const RULES: readonly Rule[] = [
   { command: /^(?:pveversion|uptime|free(?: -[hmg])?)$/, resource: node, page: 'summary' },
   { command: /^pvecm (?:status|nodes)$/, resource: datacenter, page: 'summary', lacks: 'votes' },
@@ -92,7 +92,10 @@ const RULES: readonly Rule[] = [
 
 const WATCH = /^watch (?:-d |-n ?[\d.]+ )*/;
 
-/** Whoever filters `pvecm status` wants the votes, which no page has. */
+/**
+ * Returns the clicks that replace a read-only command. A filtered `pvecm status` has none: it is used for the votes,
+ * which no page shows.
+ */
 export function recognizeLook(
   { host, words }: ParsedCommand,
   isFiltered: boolean,

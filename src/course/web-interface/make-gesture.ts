@@ -1,4 +1,7 @@
-/** Apart from `run.ts`, so that the web interface does not download the script runner. */
+/**
+ * Applies a gesture to the web interface. Separate from `run.ts`, so that the web interface does not load the script
+ * runner.
+ */
 import { nextRequestNumber } from '../../shell/requests.ts';
 import type { Stage } from '../script/stage.ts';
 import type { Browser, Gesture } from './browser.ts';

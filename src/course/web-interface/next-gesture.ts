@@ -1,4 +1,4 @@
-/** Leads from whatever the browser shows to a click, one gesture at a time. */
+/** Finds the next gesture needed to get from the browser's current state to a given click. */
 import type { ShellWorld } from '../../shell/types.ts';
 import { type Action, type Click, COPIED, type FilledForm } from './action.ts';
 import { findAction } from './actions/index.ts';
@@ -46,7 +46,7 @@ function inDialog(
   return { kind: 'submit' };
 }
 
-/** Undefined once the page, or the window, that the click wants to show is in view. */
+/** Returns undefined once the click's page or window is in view. */
 export function nextGesture(
   browser: Browser,
   click: Click,

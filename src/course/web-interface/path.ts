@@ -1,4 +1,4 @@
-/** Turns the commands of a script into clicks. Nobody writes a click path by hand. */
+/** Derives a click path through the web interface from the commands of a script. */
 import { nodesSeenBy } from '../../shell/api/membership.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Command, Condition, ScriptLine } from '../script/script.ts';
@@ -18,7 +18,7 @@ export type Move =
       readonly until?: Condition | undefined;
       readonly lacks?: Gap | undefined;
     }
-  /** The web interface has no way. */
+  /** A command with no equivalent in the web interface. */
   | { readonly kind: 'shell'; readonly command: Command; readonly reason: ShellReason }
   /** A fault, a wait or a key: the same in either form. */
   | { readonly kind: 'line'; readonly line: ScriptLine };
@@ -26,7 +26,7 @@ export type Move =
 /** These only shorten output, which a page does not need. */
 const DISPLAY_FILTERS = ['grep', 'head', 'tail', 'cut', 'less'];
 
-/** A statement with the host that carries it out. */
+/** A statement with the host that executes it. */
 interface Placed extends Statement {
   readonly host: string;
 }
@@ -41,7 +41,10 @@ function placed(statement: Statement, host: string, world: ShellWorld): Placed {
   return { ...remote, filters: [...remote.filters, ...statement.filters], host: target };
 }
 
-/** A node passes requests about its cluster's nodes and guests on, but shows the datacenter as it sees it itself. */
+/**
+ * Keeps the click in `tab` where possible. A node proxies requests for its cluster's nodes and guests, but shows its
+ * own view of the datacenter.
+ */
 function fromTab(tab: string, click: Click, world: ShellWorld): Click {
   const isPassedOn =
     click.resource !== DATACENTER && nodesSeenBy(world, tab).some(({ name }) => name === click.host);

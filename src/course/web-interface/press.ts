@@ -1,4 +1,4 @@
-/** What a gesture does to the browser. People, "Do it for me" and the demo all go through here. */
+/** Applies a gesture to the state of the simulated browser. Used for user input, "Do it for me" and the demo. */
 import { proxyFailure } from '../../shell/api/proxy.ts';
 import { findRequest, nextRequestNumber, requestError } from '../../shell/requests.ts';
 import type { Request, ShellWorld } from '../../shell/types.ts';
@@ -63,7 +63,7 @@ function pressButton(viewer: Viewer, { resource, row }: NodeTab, id: string): Ch
   return { tab: { dialog: { action: id, resource, row, entered: {}, tab: 0, isAdvanced: false } } };
 }
 
-/** The dialog turned to a field, so that its message is in view. */
+/** Switches the dialog to the field's tab, so that its message is in view. */
 function showing(dialog: OpenDialog, field: Field | undefined): OpenDialog {
   if (!field) return dialog;
   return { ...dialog, tab: field.tab ?? 0, isAdvanced: dialog.isAdvanced || field.isAdvanced === true };
@@ -141,7 +141,7 @@ export function press(
   return { browser: copied === undefined ? next : { ...next, copied }, request };
 }
 
-/** Sorts the lines of "400 Parameter verification failed." to their fields. */
+/** Assigns the lines of "400 Parameter verification failed." to their fields. */
 function refused(viewer: Viewer, dialog: OpenDialog, error: string): OpenDialog | undefined {
   const fields = readDialog(viewer, dialog)?.filled?.form.fields ?? [];
   if (fields.length === 0) return undefined;
@@ -159,7 +159,7 @@ function refused(viewer: Viewer, dialog: OpenDialog, error: string): OpenDialog 
   return { ...showing(dialog, atFields[0]?.field), refusals };
 }
 
-/** What was entered, without passwords. A question that has no fields is not worth asking again. */
+/** Saves the entered values, except passwords, for a retry. Undefined for a confirmation without fields. */
 function keptForRetry(viewer: Viewer, number: number, dialog: OpenDialog | undefined): NodeTab['retry'] {
   const fields = (dialog && readDialog(viewer, dialog)?.filled?.form.fields) ?? [];
   if (!dialog || fields.length === 0) return undefined;

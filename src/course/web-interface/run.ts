@@ -1,4 +1,4 @@
-/** Plays a click path. Like the script runner, it applies inputs and leaves the pace to its caller. */
+/** Plays a click path. Like the script runner, it applies inputs and leaves the timing to its caller. */
 import { findRequest } from '../../shell/requests.ts';
 import { type Failure, type Pause, type RunOptions, runScript } from '../script/run.ts';
 import type { Condition, ScriptLine } from '../script/script.ts';
@@ -10,7 +10,7 @@ import { nextGesture } from './next-gesture.ts';
 import type { Move } from './path.ts';
 import { isAnswering, withAnswers } from './press.ts';
 
-/** `gesture` comes before it is made, and `shown` after a page or window was opened to be read. */
+/** `gesture` is yielded before a gesture is made, and `shown` after a page or window was opened for reading. */
 export type ClickPause =
   | Pause
   | { readonly kind: 'gesture'; readonly gesture: Gesture }

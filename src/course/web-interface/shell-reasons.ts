@@ -8,13 +8,13 @@ export type ShellReason = IdOf<keyof typeof texts>;
 
 type Rule = readonly [command: RegExp, reason: ShellReason];
 
-/** These hold on every host. */
+/** Rules that apply on every host. */
 const EVERYWHERE: readonly Rule[] = [
   [/^explain\b/, 'explain'],
   [/^pvecm qdevice\b|^apt(-get)? install .*corosync-q(device|netd)\b/, 'qdevice'],
 ];
 
-/** The first that matches counts. */
+/** Rules for Proxmox VE nodes. The first match applies. */
 const ON_NODES: readonly Rule[] = [
   [/^(for|while|until|if)\b/, 'script'],
   [/^man\b/, 'manual'],

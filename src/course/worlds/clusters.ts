@@ -1,4 +1,4 @@
-/** The cluster of each architecture, and the parts of a cluster that faults hit, whatever they are called. */
+/** The cluster of each architecture, and the names of the parts that faults target. */
 import type { ClusterSpec } from '../../simulator/scenario.ts';
 import { LAB, labNode } from '../../simulator/scenarios/lab-world.ts';
 import { presets } from '../../simulator/scenarios/presets.ts';

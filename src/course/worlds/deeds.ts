@@ -1,20 +1,23 @@
-/** What a fault of a timeline is in each architecture: faults of the hardware, and lines that people type. */
+/** Translates the faults of a timeline into timed inputs for each architecture: hardware faults and typed commands. */
 import type { Fault } from '../../simulator/hardware/types.ts';
 import type { Architecture } from './architectures.ts';
 import type { ClusterParts } from './clusters.ts';
 import type { FaultKind, TimedFault } from './timeline.ts';
 
-/** `on: 'guest'` is the node that has VM 100 at that moment. */
+/** A hardware fault or a command. `on: 'guest'` means the node that has VM 100 at that moment. */
 export type Act = { readonly fault: Fault } | { readonly on: string; readonly line: string };
-/** `atS`: since the timeline began, in seconds. */
+/** An action scheduled `atS` seconds after the start of the timeline. */
 export type Deed = Act & { readonly atS: number };
 
-/** Until the spare part is there and somebody has put it in. */
+/** The time until a spare part has arrived and is installed. */
 export const REPAIR_S = 8 * 3600;
-/** From the command until the node is back; the lab's servers start faster than real ones and wait for the rest of it. */
+/**
+ * The time from the command until the node is back. Simulated servers boot faster than real ones, so they stay off
+ * for the remainder.
+ */
 const RESTART_S = 360;
 const BOOT_S = 36;
-/** How long a restored guest is looked at before it may go on. */
+/** How long a restored guest is inspected before it returns to service. */
 const RESTORE_S = 900;
 const HOUR_S = 3600;
 
@@ -39,7 +42,10 @@ const restart: Deeds = (atS, { home }) => [
   { atS: atS + RESTART_S - BOOT_S, fault: { kind: 'power-on', host: home } },
 ];
 
-/** HA would start a guest again that is merely stopped. */
+/**
+ * Stops the guest and rolls it back. With HA this uses `ha-manager`, because HA would restart a guest that is merely
+ * stopped.
+ */
 function ransomware(isHa: boolean): Deeds {
   const wish = (state: string) => `ha-manager set vm:100 --state ${state}`;
   return (atS) => {
@@ -78,7 +84,7 @@ const cluster: Readonly<Partial<Record<FaultKind, Deeds>>> = {
     on === undefined ? [] : [{ atS, on, line: 'pvecm expected 1' }],
 };
 
-/** A fault that is missing here has nothing to hit in that architecture. */
+/** A fault without an entry does not apply to that architecture. */
 const table: Readonly<Record<Architecture, Readonly<Partial<Record<FaultKind, Deeds>>>>> = {
   'single-node': { ...shared, 'bit-rot': bitRot, ransomware: ransomware(false) },
   'dual-node': {
@@ -92,14 +98,14 @@ const table: Readonly<Record<Architecture, Readonly<Partial<Record<FaultKind, De
   ceph: {
     ...shared,
     ...cluster,
-    // BlueStore finds the wrong checksum, answers from another copy and repairs its own: no client sees any of it.
+    // BlueStore detects the bad checksum, reads from another copy and repairs its own, so clients notice nothing.
     'bit-rot': (atS, { home, disks }) => [
       { atS, fault: { kind: 'corrupt-disk', host: home, disk: disks[0], fromMib: 20, mib: 1000 } },
     ],
   },
 };
 
-/** Everything that is done to this architecture, in order; empty when none of the faults can hit it. */
+/** All inputs for this architecture, sorted by time. Empty if none of the faults applies. */
 export function deedsOf(
   architecture: Architecture,
   faults: readonly TimedFault[],

@@ -1,22 +1,22 @@
-/** Failures of years to come: when which part fails, drawn once for each architecture. */
+/** Draws random host failures over several years for the architecture comparison. */
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { textSeed } from '../../simulator/kernel/random.ts';
 import type { Architecture } from './architectures.ts';
 import { CLUSTERS, type ClusterParts, partsOf } from './clusters.ts';
 
-/** How often things fail, and how long they stay so. Hours. */
+/** Failure rates and repair times. Times are in hours. */
 export interface Rates {
   /** Mean time from the repair of a machine to its next failure. */
   readonly mttfHours: number;
   readonly repairHours: number;
   /** Share of the nodes' failures that hits all of them at once. */
   readonly commonShare: number;
-  /** Until a failure of the QDevice's host is noticed. */
+  /** The time until a failure of the QDevice's host is noticed. */
   readonly unnoticedHours: number;
 }
 
-/** These hosts lose their power at once and get it back at once. Hours since the first year began. */
+/** An outage in which these hosts lose and regain power together. Times are hours since the start of the first year. */
 export interface Failure {
   readonly hosts: readonly string[];
   readonly fromHours: number;
@@ -25,9 +25,12 @@ export interface Failure {
 
 const DRAWS = 2 ** 31;
 
-/** What can fail by itself: hosts, how often, and how long they are away. */
+/** An independent source of failures: the affected hosts, their MTTF and their downtime. */
 interface Cause {
-  /** Causes of one name fail at the same moments in each architecture, so that luck favours none of them. */
+  /**
+   * Seeds the random stream, so that causes with the same name fail at the same times in every architecture and the
+   * comparison is fair.
+   */
   readonly name: string;
   readonly hosts: readonly string[];
   readonly mttfHours: number;
@@ -51,7 +54,7 @@ function causesOf({ nodes: hosts, witness }: ClusterParts, rates: Rates): readon
   ];
 }
 
-/** Times between failures are exponential: what has worked for long fails no sooner for it. */
+/** Draws one cause's failures. Times between failures are exponentially distributed, so there is no ageing. */
 function failuresOf({ name, hosts, mttfHours, awayHours }: Cause, hours: number, seed: number): Failure[] {
   const generator = xoroshiro128plus(seed ^ textSeed(name));
   const failures: Failure[] = [];
@@ -65,7 +68,7 @@ function failuresOf({ name, hosts, mttfHours, awayHours }: Cause, hours: number,
   }
 }
 
-/** All failures of so many hours, in the order in which they come. Equal arguments give equal failures. */
+/** Draws all failures within `hours`, sorted by start time. Deterministic for equal arguments. */
 export function drawFailures(
   architecture: Architecture,
   rates: Rates,
@@ -78,7 +81,7 @@ export function drawFailures(
     .sort((a, b) => a.fromHours - b.fromHours);
 }
 
-/** Failures that overlap belong to one episode: it begins and ends with everything whole. */
+/** Groups overlapping failures into episodes. Each episode begins and ends with all hosts up. */
 export function episodesOf(failures: readonly Failure[]): readonly (readonly Failure[])[] {
   const episodes: Failure[][] = [];
   let wholeAtHours = Number.NEGATIVE_INFINITY;

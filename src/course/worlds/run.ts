@@ -1,4 +1,4 @@
-/** Plays a timeline on one architecture and counts what a client of the guest saw. */
+/** Simulates a fault timeline on one architecture and measures what a client of the guest sees. */
 import type { ShellWorld } from '../../shell/types.ts';
 import { type ClientView, clientView } from '../../simulator/experiments/client-view.ts';
 import { locateGuest } from '../../simulator/guests/config.ts';
@@ -11,7 +11,7 @@ import { type Act, deedsOf } from './deeds.ts';
 import { enliven, GUEST, startWorld, typeLine } from './start.ts';
 import type { Timeline } from './timeline.ts';
 
-/** After the last deed everything has this much time to settle, and a guest that is away has more. */
+/** The time to settle after the last input. A guest that is still down gets up to `GIVE_UP_MS`. */
 const SETTLE_MS = 600_000;
 const GIVE_UP_MS = 3_600_000;
 
@@ -20,7 +20,7 @@ export interface Run {
   /** Virtual millisecond at which the timeline began. */
   readonly startMs: number;
   readonly client: ClientView;
-  /** What the guest waited for whenever somebody came to do something while it was away. */
+  /** The reason why the guest was down, at each input that occurred during an outage. */
   readonly obstacles: readonly Obstacle[];
 }
 
@@ -33,7 +33,7 @@ function carryOut(engine: Engine<ShellWorld>, act: Act): void {
   if (host !== undefined && engine.world.os[host]?.boot === 'up') typeLine(engine, host, act.line);
 }
 
-/** The run of this timeline; undefined when none of its faults can hit the architecture. */
+/** Runs the timeline. Returns undefined if none of its faults applies to the architecture. */
 export function runTimeline(
   architecture: Architecture,
   { faults, master }: Timeline,

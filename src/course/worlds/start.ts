@@ -1,4 +1,7 @@
-/** The clusters that a timeline comes upon: built by the commands that people type, and long enough at work to be calm. */
+/**
+ * Builds the initial clusters of the architecture comparison: set up with ordinary commands, then run until they have
+ * settled.
+ */
 import { shellRooms } from '../../shell/simulation.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import { masterOf } from '../../simulator/experiments/failover.ts';
@@ -22,7 +25,7 @@ const VM: GuestSpec = {
   diskGib: 32,
 };
 
-/** A Ceph cluster brings its VM along; the others get a mirror and a VM on it. */
+/** A Ceph cluster already includes the VM. The other architectures get a ZFS mirror with the VM on it. */
 function architectureStart(architecture: Architecture, cluster: ClusterSpec): Start {
   const { home, disks } = partsOf(cluster);
   const migrateOnShutdown = `${home}# echo "ha: shutdown_policy=migrate" >> /etc/pve/datacenter.cfg`;
@@ -55,7 +58,7 @@ export function typeLine(engine: Engine<ShellWorld>, host: string, text: string)
   engine.apply({ kind: 'shell.line', session: host, text });
 }
 
-/** The architecture's cluster with VM 100 on the first node, and the CRM master where this seed has it. */
+/** Builds the architecture's cluster with VM 100 on the first node. The seed determines the CRM master. */
 export function buildWorld(
   architecture: Architecture,
   seed: number,
@@ -77,7 +80,10 @@ function firstWith(architecture: Architecture, master: MasterSeat, cluster: Clus
 
 const built = new Map<string, ShellWorld>();
 
-/** A copy of the architecture's cluster, with VM 100 on the first node and the CRM master where it is asked for. */
+/**
+ * Returns a copy of the architecture's cluster, with VM 100 on the first node and the CRM master in the requested
+ * location.
+ */
 export function startWorld(
   architecture: Architecture,
   master: MasterSeat,

@@ -1,12 +1,12 @@
-/** A row of faults that comes upon each architecture alike. */
+/** A timeline of faults, which the comparison applies to every architecture. */
 
-/** What can happen. PMX1 is the node that the guest runs on at first. */
+/** The possible faults. PMX1 is the node on which the guest initially runs. */
 export const faultKinds = [
   /** PMX1 loses its power until it is repaired. */
   'node',
-  /** The same of PMX2. */
+  /** PMX2 loses its power until it is repaired. */
   'other-node',
-  /** The host of the QDevice loses its power, and nobody notices. */
+  /** The QDevice host loses its power, unnoticed. */
   'witness',
   /** One of the two Corosync links of PMX1 is unplugged. */
   'link',
@@ -14,38 +14,38 @@ export const faultKinds = [
   'isolation',
   /** A disk of PMX1 dies. */
   'disk',
-  /** A disk of PMX1 holds something else than what was written; the next scrub reads it. */
+  /** Data on a disk of PMX1 is silently corrupted; the next scrub reads it. */
   'bit-rot',
-  /** Replication stops without a word. */
+  /** Replication stops silently. */
   'replication',
   /** PMX1 is shut down for maintenance and is back after six minutes. */
   'restart',
-  /** The guest's files are encrypted: it is stopped, and set back to the last hourly snapshot. */
+  /** The guest's files are encrypted: it is stopped and rolled back to the last hourly snapshot. */
   'ransomware',
-  /** Somebody types `pvecm expected 1` on PMX2. */
+  /** An admin runs `pvecm expected 1` on PMX2. */
   'expected-votes',
 ] as const;
 export type FaultKind = (typeof faultKinds)[number];
 
 export interface TimedFault {
   readonly kind: FaultKind;
-  /** Since the beginning, in seconds. */
+  /** Seconds since the start of the timeline. */
   readonly atS: number;
 }
 
-/** Where the CRM master is at first: on the guest's node, or elsewhere. */
+/** The initial location of the CRM master: on the guest's node or elsewhere. */
 export const masterSeats = ['elsewhere', 'with-guest'] as const;
 export type MasterSeat = (typeof masterSeats)[number];
 
 export interface Timeline {
-  /** In the order in which they come. */
+  /** In chronological order. */
   readonly faults: readonly TimedFault[];
   readonly master: MasterSeat;
 }
 
 const MINUTE_S = 60;
 const HOUR_S = 3600;
-/** The last replication is this old when the first fault comes. */
+/** Time of the first fault, which is also the age of the last replication at that point. */
 const FIRST_S = 4 * MINUTE_S;
 
 function row(...faults: readonly (readonly [kind: FaultKind, atS: number])[]): Timeline {

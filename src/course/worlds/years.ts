@@ -1,7 +1,7 @@
 /**
- * Years of random failures. Each episode, from the first failure until everything is whole again, is played anew on
- * the simulated cluster, at a moment of its own. Only the waiting is cut short: once a cluster has settled after a failure or a
- * repair, nothing changes until the next one comes.
+ * Simulates years of random failures. Each episode, from the first failure until everything is repaired, runs on a
+ * fresh copy of the cluster with its own start time. Only idle time is skipped: once a cluster has settled after a
+ * failure or a repair, nothing changes until the next one.
  */
 import { yearHours } from '../../availability/downtime.ts';
 import type { ShellWorld } from '../../shell/types.ts';
@@ -17,22 +17,26 @@ import { buildWorld, enliven, GUEST } from './start.ts';
 
 const HOUR_MS = 3_600_000;
 
-/** A failover with a new CRM master, or a boot with old locks, takes less than six minutes; then the cluster is calm. */
+/**
+ * Time for the cluster to settle. A failover with a new CRM master, or a boot with stale locks, takes less than six
+ * minutes.
+ */
 const SETTLE_MS = 360_000;
 /**
- * With everything whole again a node is back within a minute. If its files are newer than those the other one has worked
- * with meanwhile, that one resets itself after a second minute: by then the guest has stopped answering, or it stays.
+ * Time simulated after the last repair. A repaired node is back within a minute. If its files are newer than those
+ * the other node has used meanwhile, the other node resets itself after a second minute. A guest that still answers
+ * by then stays up.
  */
 const WHOLE_MS = 180_000;
-/** Clusters that differ in who is the CRM master and when its daemons go their rounds. */
+/** Number of cluster variants. They differ in the CRM master and in the timing of the daemons' rounds. */
 const SEEDS = 6;
-/** An episode begins at one of so many moments between two replications. */
+/** Number of points between two replications at which an episode can start. */
 const MOMENTS = 10;
 const MOMENT_MS = 30_000;
-/** The episodes' moments go through all of them in turn: 7 has no divisor in common with 60. */
+/** Successive episodes cycle through all 60 initial states, because 7 and 60 are coprime. */
 const STRIDE = 7;
 
-/** Clusters that are whole, at every moment an episode can begin at. */
+/** Returns a healthy cluster for each seed and each start time of an episode. */
 function wholeClusters(architecture: Architecture, spec: ClusterSpec): readonly ShellWorld[] {
   return Array.from({ length: SEEDS }, (_, index) => {
     const engine = enliven(buildWorld(architecture, index + 1, spec));
@@ -45,7 +49,7 @@ function wholeClusters(architecture: Architecture, spec: ClusterSpec): readonly 
 
 const copyOf = (world: ShellWorld) => cloneWorld(world, ['events', 'output']);
 
-/** A host gets its power at the end of the last failure that it is part of. */
+/** A host stays off until the last failure that affects it has ended. */
 function isStillBroken(host: string, atHours: number, episode: readonly Failure[]): boolean {
   return episode.some(
     ({ hosts, fromHours, untilHours }) => hosts.includes(host) && fromHours < atHours && atHours < untilHours,
@@ -65,7 +69,7 @@ interface Moment {
   readonly act: () => void;
 }
 
-/** What happens in an episode, in order. */
+/** Returns the power cuts and repairs of an episode in chronological order. */
 function momentsOf(engine: Engine<ShellWorld>, episode: readonly Failure[]): readonly Moment[] {
   return episode
     .flatMap(({ hosts, fromHours, untilHours }): Moment[] => [
@@ -82,8 +86,8 @@ function momentsOf(engine: Engine<ShellWorld>, episode: readonly Failure[]): rea
 }
 
 /**
- * Downtime of the guest in an episode, in hours. Changes the World. After each failure and repair so much of the waiting is
- * simulated, and after the last one so much while the guest answers.
+ * Returns the guest's downtime in an episode, in hours. Mutates the World. Simulates up to `settleMs` after each
+ * failure and repair. After the last repair, `wholeMs` is enough if the guest answers.
  */
 export function playEpisode(
   world: ShellWorld,
@@ -107,7 +111,7 @@ export function playEpisode(
   return (waitedMs + downtimeMs(client)) / HOUR_MS;
 }
 
-/** So many times a simulation tells how far it is. */
+/** Number of batches in which a simulation reports its results. */
 const PARTS = 20;
 
 /** The downtime of each year in hours, a twentieth of the years at a time. */

@@ -1,12 +1,16 @@
 /**
- * The simulated copy on which goals are judged. It has the cluster's configuration and its missing votes, and is
- * otherwise healthy, so that a half-finished or damaged build can be copied too. `shown.ts` accounts for the difference.
+ * Builds the simulated copy of a pasted cluster on which goals are judged. It reproduces the configuration and
+ * missing votes but is otherwise healthy, so that an unfinished or damaged cluster can be copied too.
+ * `observable-checks.ts` accounts for the difference.
  */
 import type { Start } from '../../course/start/start.ts';
 import { defaultAssumptions, type Guest, type Inventory, type Storage } from '../inventory.ts';
 import { twinStart } from '../twin/start.ts';
 
-/** With a node missing, HA and replication would move on in the copy. It then has no guests. */
+/**
+ * Whether a node is offline or quorum is lost. HA and replication would then change the copy's state, so it gets no
+ * guests.
+ */
 export function isDisturbed({ nodes, lacksQuorum }: Inventory): boolean {
   return lacksQuorum === true || nodes.some(({ isOffline }) => isOffline);
 }

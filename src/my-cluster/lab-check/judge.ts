@@ -30,7 +30,7 @@ export type LabPart =
   | { readonly kind: 'judged'; readonly tasks: readonly Task[] }
   | { readonly kind: 'error'; readonly message: string };
 
-/** True, false, or the reasons why it cannot be told. */
+/** A check's result, or the reasons why it cannot be determined. */
 type Truth = boolean | readonly Blind[];
 type Judge = (check: Check) => Truth;
 
@@ -44,7 +44,7 @@ function argumentsOf({ definition, args }: NamedCheck): Arguments {
   );
 }
 
-/** An unknown part leaves the whole unknown, unless another part decides it. */
+/** Evaluates a check in three-valued logic: an unknown part makes the whole unknown, unless another part decides it. */
 function truthOf(check: Check, inventory: Inventory, copy: World): Truth {
   if (check.kind === 'own') return [NEVER];
   if (check.kind === 'named') {

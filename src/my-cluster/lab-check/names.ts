@@ -1,4 +1,7 @@
-/** Finds the learner's own names for the parts of the dual node. What does not exist yet keeps the course's name. */
+/**
+ * Finds the names that the learner used in their dual-node cluster. Parts that do not exist yet get the course's
+ * names.
+ */
 import type { Values } from '../../course/exercise/exercise.ts';
 import type { Guest, Inventory } from '../inventory.ts';
 
@@ -35,7 +38,7 @@ export function valuesOf({ type, job, ...names }: Names): Values {
   return { ...names, guest: `${type}:${names.vmid}`, job: job ?? `${names.vmid}-0` };
 }
 
-/** The item that passes the earliest tests. Of equal ones, the first. */
+/** Returns the best item by `tests`, in descending priority. The first wins a tie. */
 function best<Item>(items: readonly Item[], tests: (item: Item) => readonly unknown[]): Item | undefined {
   const score = (item: Item) => tests(item).reduce<number>((sum, passed) => 2 * sum + (passed ? 1 : 0), 0);
   return items.toSorted((one, other) => score(other) - score(one))[0];
@@ -45,7 +48,7 @@ function unused(name: string, taken: readonly string[]): string {
   return taken.includes(name) ? unused(`${name}2`, taken) : name;
 }
 
-/** Where there are several guests, pools or storages, those that are furthest along count. */
+/** Finds the names. Among several guests, pools or storages, it picks the most completely configured. */
 export function namesIn({ nodes, guests, pools, storages, qdeviceAddress }: Inventory): Names {
   const zfsStorageOf = (guest: Guest | undefined) =>
     storages.find(({ id, kind }) => kind === 'zfs' && id === guest?.storages[0]);

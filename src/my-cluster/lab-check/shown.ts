@@ -1,9 +1,9 @@
-/** The checks that pasted output can show, and when it does. Any other check cannot be seen in output. */
+/** Rules for the checks that can be judged from pasted output. A check without a rule cannot be. */
 import type { Guest, Inventory, Node, Pool, Replica, Storage } from '../inventory.ts';
 import { isDisturbed, systemStorage } from './copy.ts';
 import { type Blind, missing, NEVER, type Sight, unread, unreadOn, withNode } from './sight.ts';
 
-/** As written, but a guest is its number. An optional argument may be absent. */
+/** A check's arguments as written, with guests reduced to their VMID. Optional arguments may be absent. */
 export type Arguments = Readonly<Record<string, string | undefined>>;
 type Rule = (inventory: Inventory, args: Arguments) => Sight;
 
@@ -72,7 +72,7 @@ const ofReplicas = (look: (replicas: readonly Replica[]) => Sight): Rule =>
     return guest.isConfigRead ? NEVER : configOf(guest);
   });
 
-/** The jobs of the copy have all just run, whatever the real ones did. */
+/** In the copy every job has just succeeded, so it can decide only if all real jobs did too. */
 function ofLastRuns(replicas: readonly Replica[]): Sight {
   const working = replicas.filter(({ state }) => state === 'ok');
   if (working.length === replicas.length) return 'copy';

@@ -1,4 +1,4 @@
-/** What pasted output shows of a check. */
+/** Describes whether and how a check can be judged from pasted output. */
 import type { Inventory, Node } from '../inventory.ts';
 import { type ClusterTopic, isRead, type NodeTopic } from '../topics.ts';
 
@@ -8,14 +8,14 @@ export type Blind =
   | { readonly kind: 'output'; readonly command: string; readonly node?: string }
   /** The node is not in the cluster, so the collecting command does not reach it. */
   | { readonly kind: 'stranger'; readonly node: string }
-  /** A node is offline or HA is out of order, so the copy does not stay as the output shows it. */
+  /** A node is offline or HA is not working, so the simulated copy would not stay in the pasted state. */
   | { readonly kind: 'failure' }
-  /** The collecting command does not show it at all. */
+  /** The collecting command never prints this information. */
   | { readonly kind: 'never' };
 
 /**
- * `copy`: all that the check looks at was read and is in the copy, which decides. A boolean: the output shows a state
- * that the copy does not reproduce, such as a failed replication run, and decides by itself.
+ * `copy`: everything the check needs was read, so it is evaluated on the simulated copy. A boolean: the result, taken
+ * directly from the output because the copy does not reproduce that state, such as a failed replication run.
  */
 export type Sight = 'copy' | boolean | Blind;
 

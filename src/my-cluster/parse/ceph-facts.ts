@@ -1,4 +1,4 @@
-/** What pasted output says about Ceph. The readers of its commands each add their part. */
+/** Ceph facts collected from pasted output. Each Ceph command's reader adds to them. */
 
 export interface PastedOsd {
   host?: string;

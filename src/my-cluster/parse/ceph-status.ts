@@ -8,7 +8,7 @@ const SECTION = /^(?:cluster|services|task status|data|io|progress):$/;
 const MONITORS = /^mon: (\d+) daemons?, quorum ([\w.,-]+?),?(?: |$)(?:.*out of quorum: ([\w., -]+))?/;
 const OSDS = /^(?:osd: )?(\d+) osds: (\d+) up\b[^,]*, (\d+) in\b/;
 const GROUP_STATE = /^(?:pgs: )?\d+ ([a-z_]+(?:\+[a-z_]+)*)$/;
-/** The other lines of the status, which decide nothing. */
+/** The remaining status lines, which do not affect the analysis. */
 const DETAIL =
   /^(?:(?:id|mgr|mds|rgw|rbd-mirror|cephfs-mirror|volumes|objects|usage|client|recovery|cache):(?: |$)|pgs:$|(?:pgs: )?[\d./]+%? (?:pgs|objects) )/;
 

@@ -1,4 +1,4 @@
-/** The commands whose output decides the verdict, and what each of them shows. */
+/** The commands whose output affects the verdict, and the topic that each covers. */
 import type { Topic } from '../topics.ts';
 
 export interface KnownCommand {
@@ -7,13 +7,14 @@ export interface KnownCommand {
   readonly topic: Topic;
   /** Matches the command if its output is complete. */
   readonly whole: RegExp;
-  /** Matches it with any arguments, too. */
+  /** Matches the command with any arguments. */
   readonly any: RegExp;
   /** The formats that its output can have, as a pattern. */
   readonly formats: RegExp;
   /**
-   * `always`: any output that is understood shows the topic, even none. `ifEmpty`: other output is judged by its reader.
-   * `never`: it has to print something, or is only a part of the topic.
+   * When the command's output marks its topic as read. `always`: any output that is understood, even empty.
+   * `ifEmpty`: only empty output; otherwise its reader decides. `never`: it must print something, or covers only part
+   * of the topic.
    */
   readonly shows: 'always' | 'ifEmpty' | 'never';
   /** A message that means "there are none". */
@@ -83,7 +84,10 @@ const COMMANDS: readonly KnownCommand[] = [
   ),
 ];
 
-/** The command without what does not change its output: `sudo`, `ssh` to a node, a comment, or where errors go. */
+/**
+ * Strips the parts of a command that do not change its output: `sudo`, `ssh` to a node, a comment or a stderr
+ * redirection.
+ */
 export function plainCommand(command: string): string {
   return command
     .replace(/ #.*| 2> ?(?:&1|\/dev\/null)/g, '')

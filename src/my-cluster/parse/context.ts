@@ -1,4 +1,7 @@
-/** The state that all readers share, and how they add to it. What is printed twice becomes one entry. */
+/**
+ * The parser state shared by all readers of pasted output, and the functions that add to it. Duplicate facts are
+ * merged.
+ */
 
 import { LIMITS } from '../limits.ts';
 import type { Topic } from '../topics.ts';
@@ -24,7 +27,7 @@ export interface Section {
   /** No argument or pipe narrows the output. */
   readonly isWhole: boolean;
   hasOutput?: boolean;
-  /** It says that there is nothing to show, such as "no pools available". */
+  /** The output reports an empty result, such as "no pools available". */
   saysNone?: boolean;
   hasFlaw?: boolean;
 }
@@ -44,7 +47,7 @@ export interface Context {
   readonly shown: Map<string, number>;
   /** The line of the collecting command's start mark, until its end mark follows. */
   startedAt?: number;
-  /** The line on which its last whole run starts. */
+  /** The line on which the last complete run of the collecting command starts. */
   completeFrom?: number;
   hasBrokenJson?: boolean;
 }
@@ -67,14 +70,14 @@ function isNew({ seenAt }: Context, ...parts: unknown[]): boolean {
   return !seenAt.has(key) && Boolean(seenAt.set(key, 0));
 }
 
-/** Notes that the text shows a topic completely. Output that an argument or a pipe has narrowed never does. */
+/** Marks a topic as completely read, unless an argument or a pipe has filtered the output. */
 export function markRead(context: Context, topic: Topic, host: string | undefined = context.host): void {
   const { section, paste } = context;
   if (section?.known.topic === topic && !section.isWhole) return;
   if (isNew(context, topic, host)) paste.topics.push({ topic, host });
 }
 
-/** Notes that a topic or a guest cannot be relied on. One flaw for each is enough. */
+/** Records that the input on a topic or guest is unreliable. Duplicates are dropped. */
 export function addFlaw(context: Context, flaw: PastedFlaw): void {
   const section = context.section?.known.topic === flaw.topic ? context.section : undefined;
   const added = { host: context.host, source: section?.known.id, ...flaw, text: flaw.text?.slice(0, 120) };

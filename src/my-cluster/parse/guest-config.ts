@@ -42,7 +42,7 @@ function lacksDisk(values: ReadonlyMap<string, string>, type: Identity['type']):
   return order.some((key) => /^(?:scsi|virtio|sata)\d/.test(key) && !values.has(key));
 }
 
-/** An excerpt adds to what is known and takes nothing away. */
+/** Merges an excerpt into the known needs without removing any. */
 function joined(known: GuestNeeds, added: GuestNeeds): GuestNeeds {
   const join = <T extends { key: string }>(before: T[], after: T[]) =>
     [...before.filter(({ key }) => !after.some((each) => each.key === key)), ...after].slice(0, SETTINGS_MAX);
@@ -91,7 +91,7 @@ function withPending(current: readonly Setting[], pending: readonly Setting[]): 
   return [...current.filter(([key]) => !changes.has(key) && !deleted.has(key)), ...pending];
 }
 
-/** Whether a line that is no setting lies within the configuration. */
+/** Whether a line that is not a setting still belongs to the configuration. */
 function isInside(text: string, next: Line | undefined): boolean {
   if (isDeviceLike(text)) return true;
   const key =
@@ -129,7 +129,7 @@ function readSettings({ lines }: Context, at: number, prefix: string, isNamed: b
   return { settings: withPending(current, pending), count, isCut, unclear };
 }
 
-/** Without a command or a path, the name of the file or those of the volumes tell whose configuration it is. */
+/** Without a command or path, identifies the guest by the file name or the volume names. */
 function identityOfVolumes(
   settings: readonly Setting[],
   prefix: string,

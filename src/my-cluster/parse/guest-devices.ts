@@ -1,4 +1,4 @@
-/** What the settings of a guest need from its node: disks, files, devices and bridges. */
+/** Extracts the node resources that a guest's settings depend on: disks, files, devices and bridges. */
 import type { Tie } from '../inventory.ts';
 import type { GuestNeeds } from './paste.ts';
 
@@ -30,7 +30,7 @@ function rank([key, value]: readonly [string, string]): number {
   return /^(?:rootfs|[a-z]+0)$/.test(key) ? 0 : 1;
 }
 
-/** Returns whether it was understood. */
+/** Adds a drive's needs. Returns whether the setting was understood. */
 function addDrive(needs: GuestNeeds, key: string, value: string): boolean {
   const source = mainOption(value, 'file|volume');
   const storage = VOLUME.exec(source)?.[1];
@@ -39,7 +39,7 @@ function addDrive(needs: GuestNeeds, key: string, value: string): boolean {
   if (storage && isCdrom) needs.files.push({ kind: 'iso', key, value: source, storage });
   else if (storage) {
     const skipsReplication = /\breplicate=(?:0|no|off|false)\b/.test(value) && !isCloudInit;
-    // A container's mount point is left out unless it asks for backups.
+    // A container's mount point is excluded from backups unless it has `backup=1`.
     const skipsBackup = key.startsWith('mp')
       ? !/\bbackup=(?:1|yes|on|true)\b/.test(value)
       : /\bbackup=(?:0|no|off|false)\b/.test(value) && !isCloudInit;
@@ -67,7 +67,7 @@ function addSnippets(needs: GuestNeeds, key: string, value: string): boolean {
   });
 }
 
-/** `none`: it is understood and needs nothing. */
+/** Classifies a device setting. `none` means that it is understood and needs no local resource. */
 function deviceKind(key: string, value: string): Tie['kind'] | 'none' | undefined {
   const isMapped = /(?:^|,)mapping=/.test(value);
   if (/^hostpci\d+$/.test(key)) return isMapped ? 'mapping' : 'pci';

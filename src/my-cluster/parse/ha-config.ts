@@ -17,7 +17,7 @@ export function addResource(
   const haRequest = values.get('state') ?? 'started';
   if (haStateOf(haRequest) === 'unknown')
     addFlaw(context, { kind: 'unclear', topic: 'haResources', guest: id, line, text: `state ${haRequest}` });
-  // The real state, from `ha-manager status`, counts for more than the requested one.
+  // The actual state from `ha-manager status` takes precedence over the requested one.
   const haState = context.paste.guests.get(id)?.haState ?? haRequest;
   const isNeverRelocated = values.get('max_relocate') === '0';
   addGuest(context, { line, id, type, haState, haRequest, haGroup: values.get('group'), isNeverRelocated });

@@ -1,10 +1,10 @@
-/** The words for the state of an HA resource, in `ha-manager status`, `resources.cfg` and the API. */
+/** Normalises the HA resource states used by `ha-manager status`, `resources.cfg` and the API. */
 import type { Guest } from '../inventory.ts';
 
 type HaState = NonNullable<Guest['haState']>;
 
 const WORDS: Readonly<Record<Exclude<HaState, 'unknown'>, readonly string[]>> = {
-  // `ignore` stands for every resource while HA is disarmed in that mode.
+  // Every resource is shown as `ignore` while HA is disarmed in that mode.
   started: ['started', 'starting', 'enabled', 'request_start', 'request_start_balance', 'ignore'],
   stopped: ['stopped', 'stopping', 'request_stop'],
   disabled: ['disabled', 'clearing error flag'],

@@ -60,7 +60,7 @@ function daemonsOf(lines: readonly StatusLine[], wanted: 'master' | 'lrm') {
 function fencingOf(context: Context, lines: readonly StatusLine[]): 'armed' | 'disarmed' | 'unknown' {
   const line = lines.find(({ text }) => FENCING.test(text));
   const word = FENCING.exec(line?.text ?? '')?.[1];
-  // An LRM keeps its disarm mode until it runs again, so the fencing line has the last word.
+  // An LRM keeps its disarm mode until it runs again, so the fencing line takes precedence.
   if (word === 'armed' || word === 'standby') return 'armed';
   if (lines.some(({ text }) => /\bdisarm(?:ed|ing| mode)\b|, ?ignore\)/.test(text))) return 'disarmed';
   if (!line) return 'armed';

@@ -1,12 +1,12 @@
-/** What pasted output says about a host's network. */
+/** Network facts collected from pasted output. */
 import type { Line } from './lines.ts';
 
 export interface PastedInterface {
   readonly name: string;
   readonly line: number;
-  /** The words after each key. Keys are written with hyphens. */
+  /** The values of each option. Keys are spelt with hyphens. */
   readonly options: Map<string, string[]>;
-  /** Commands that run when it comes up. */
+  /** Commands that run when the interface comes up. */
   readonly hooks: Line[];
   /** It gets its address from DHCP or a router. */
   isDynamic?: boolean;
@@ -25,7 +25,7 @@ export interface PastedNetwork {
   unclear?: Line;
 }
 
-/** What one node sees of its peers. */
+/** The state of one node's Corosync links to its peers. */
 export interface LinkView {
   readonly nodeId: number;
   readonly links: { readonly link: number; readonly peerId: number; readonly isUp: boolean }[];

@@ -1,4 +1,4 @@
-/** What a node says about itself: `pveversion`, `free` and `date`. */
+/** Parses the output of `pveversion`, `free` and `date`. */
 import { plainCommand } from './commands.ts';
 import { addHost, type Context, markRead, parseSize, type Reader } from './context.ts';
 import { localSeconds } from './local-time.ts';

@@ -83,7 +83,7 @@ const EXCERPT_LENGTH = 60;
 
 const SSH = /(?:^|[ ;(])ssh /;
 
-/** The node that `ssh` goes to. A variable or an unknown address leaves it open. */
+/** The target node of an `ssh` command. Undefined for a variable or an unknown address. */
 function sshTarget({ paste }: Context, command: string): string | undefined {
   const target = /^(?:sudo )?ssh (?:-[oilpeFJ] [^\s-]\S* |-\S+ )*(?:\S+@)?(\w[\w.:-]*)(?: |$)/.exec(
     command,

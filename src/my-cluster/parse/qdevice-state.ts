@@ -1,4 +1,4 @@
-/** Whether there is a QDevice and whether it votes, which only `corosync.conf` and `pvecm status` together show. */
+/** Determines whether there is a QDevice and whether it votes, which takes both `corosync.conf` and `pvecm status`. */
 import type { Paste } from './paste.ts';
 
 export function settleQdevice({ settings, nodes }: Paste): void {

@@ -14,7 +14,10 @@ const PROPERTY = /^([a-z][\w-]*)(?: #.*| (.*?)(?: #.*)?)?$/;
 const KNOWN_KEY =
   /^(?:path|content|pool|nodes|shared|disable|sparse|mountpoint|blocksize|thinpool|vgname|base|server|export|share|options|portal|target|datastore|fingerprint|username|domain|namespace|encryption-key|maxfiles|prune-backups|is_mountpoint|mkdir|krbd|monhost|fs-name|preallocation|saferemove|comment|rate|schedule|source|remove_job|state|group|max_restart|max_relocate|failback|nofailback|restricted|resources|strict|affinity|enabled|all|exclude|vmid|node|storage|mode|compress|mailto|mailnotification|notes-template|notification-mode|repeat-missed|fleecing|bwlimit)$/;
 
-/** `shared` only tells Proxmox VE to expect the same volumes on every node. These never have them. */
+/**
+ * Whether the storage is local even if marked `shared`. That flag only tells Proxmox VE to expect the same volumes on
+ * every node.
+ */
 function isAlwaysLocal({ type, values }: Section): boolean {
   const isSystemFolder = /^\/var\/lib\/vz\/?$/.test(values.get('path') ?? '') && !values.has('is_mountpoint');
   return type === 'lvmthin' || isSystemFolder || (values.get('vgname') === 'pve' && !values.has('base'));

@@ -1,11 +1,11 @@
-/** Follows the output of each known command, to tell whether it is complete and whether all of it was understood. */
+/** Tracks the output section of each known command, to determine whether it is complete and fully understood. */
 import { CLUSTER_TOPICS, type Topic } from '../topics.ts';
 import { knownCommand, plainCommand } from './commands.ts';
 import { addFlaw, type Context, markRead, type Section } from './context.ts';
 import { ELLIPSIS, type Line } from './lines.ts';
 import type { Format } from './paste.ts';
 
-/** What shells, ssh, Perl and `pvereport` print around the output. */
+/** Matches the noise that shells, ssh, Perl and `pvereport` print around the output. */
 const NOISE =
   /^(?:#|[-=_*~]{3,}$|[$>]$|exit$|logout$|Connection to \S+ closed|Last login: |Warning: Permanently added |Process .*\.\.\.(?:OK)?$|perl: warning: |(?:LANGUAGE|LANG|LC_[A-Z]+) = |are supported and installed on your system|-?bash: warning: setlocale)/;
 const ERROR =
@@ -14,7 +14,7 @@ const LONG_REMARK =
   /^(?:\S+\.conf:)?(?:#|(?:comment|description|notes-template|mailto|sshkeys|args|tags|env|master-pubkey|consent-text)\b)/;
 const GUEST_FILE = /\/(\d{3,9})\.conf\b/;
 
-/** The id under which a later output of the same command mends a flaw. */
+/** The key by which a later output of the same command resolves an input issue. */
 function sourceOf(id: string, topic: Topic | undefined, host: string | undefined): string {
   return CLUSTER_TOPICS.some((each) => each === topic) ? id : `${id} ${host ?? ''}`;
 }
@@ -36,7 +36,7 @@ export function closeSection(context: Context, next?: Line): void {
   const { section } = context;
   if (!section) return;
   const { known, line, isWhole, hasOutput, saysNone, hasFlaw } = section;
-  // A command on its own, without a prompt, may be an instruction that nobody has run, or one of several that were typed ahead.
+  // A command without a prompt may be an instruction that was never run, or one of several typed ahead.
   if (isWhole && !hasFlaw && (hasOutput || saysNone || !(line.isBare || next?.isBare))) {
     const { id, topic, shows } = known;
     const isEmpty = !hasOutput && (saysNone || shows !== 'never');
@@ -59,7 +59,7 @@ export function openSection(context: Context, line: Line): void {
   if (known) context.section = { known, line, isWhole: known.whole.test(plain) };
 }
 
-/** Output of another kind ends the section: its prompt was left out. */
+/** Records that output was read. Output in another format ends the section, because its prompt was omitted. */
 export function followOutput(context: Context, format: Format): void {
   const { section } = context;
   if (section?.known.formats.test(format)) section.hasOutput = true;
@@ -72,13 +72,13 @@ function addSectionFlaw(
   kind: 'failed' | 'cutOff' | 'unclear',
   line: Line,
 ) {
-  // Flaws become part of share links, and a line of these files can hold a password.
+  // Input issues become part of share links, and a line of these files can hold a password.
   const isSensitive = /^(?:storages|backups|network)$/.test(known.topic) && kind !== 'failed';
   const text = isSensitive ? line.text.split(/[ =]/)[0] : line.text;
   addFlaw(context, { kind, topic: known.topic, line: line.number, text });
 }
 
-/** A line that no reader understands. */
+/** Handles a line that no reader understands. */
 export function followIgnored(context: Context, line: Line): void {
   const { section } = context;
   if (!section?.isWhole || NOISE.test(line.text)) return;
@@ -87,7 +87,7 @@ export function followIgnored(context: Context, line: Line): void {
   else addSectionFlaw(context, section, ERROR.test(line.text) ? 'failed' : 'unclear', line);
 }
 
-/** A setting that is too long to be read whole. Descriptions and the like do not matter. */
+/** Reports a setting that is too long to be read in full. Descriptions and similar settings are ignored. */
 export function followLongLine(context: Context, format: Format, { text, number: line }: Line): void {
   if (!/\.(?:cfg|cron)$|config$|interfaces$/.test(format) || LONG_REMARK.test(text)) return;
   const guest = Number(GUEST_FILE.exec(text)?.[1] ?? /\b\d{3,9}\b/.exec(context.command)?.[0]) || undefined;
@@ -110,7 +110,7 @@ function addCut(context: Context, line: Line, kind: 'cutOff' | 'failed'): void {
 export function followMarker(context: Context, line: Line, at: number): void {
   const [, marker = ''] = /^==== Quorate: (.+) ====$/.exec(line.text) ?? [];
   const { section, lines, startedAt } = context;
-  // `pvecm status` also fails when it has something to say.
+  // Without quorum, `pvecm status` fails although its output is valid.
   const lacksQuorum = section?.known.id === 'quorum' && context.paste.settings.quorate === false;
   const node = /^(\S+) is unreachable$/.exec(marker)?.[1];
   if (node !== undefined) {
@@ -128,7 +128,7 @@ export function followMarker(context: Context, line: Line, at: number): void {
     context.startedAt = marker === 'start' ? line.number : undefined;
 }
 
-/** Ends the last section, and drops the flaws that a later output has mended. */
+/** Ends the last section and drops the input issues that a later output has resolved. */
 export function finishSections(context: Context): void {
   const { paste, lines, shown, completeFrom = 0 } = context;
   const last = lines.at(-1);

@@ -1,4 +1,4 @@
-/** Outputs whose rows stand for themselves: `pvesr status`, `pvesm status`, `qm list` and `pct list`. */
+/** Parses outputs whose rows are self-contained: `pvesr status`, `pvesm status`, `qm list` and `pct list`. */
 
 import { LIMITS } from '../limits.ts';
 import { addFlaw, addGuest, addJob, type Reader } from './context.ts';
@@ -69,7 +69,7 @@ export const readGuestList: Reader = (context, { text, number: line }) => {
   const vm = VM_ROW.exec(text);
   if (vm) {
     const [, id, name, status, memory, disk] = vm;
-    // It has halted, for a reason that the list does not show.
+    // The VM has halted for a reason that the list does not show.
     if (status?.endsWith('-error')) addFlaw(context, { kind: 'unclear', guest: Number(id), line, text });
     const sizes = { memoryMib: Number(memory) || undefined, diskGib: Number(disk) || undefined };
     addGuest(context, {

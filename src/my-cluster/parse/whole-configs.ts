@@ -1,4 +1,4 @@
-/** What a command says about the guest configurations below it. */
+/** Determines from a command line whether it prints complete guest configurations. */
 import { plainCommand } from './commands.ts';
 
 const WHOLE_FILES =

@@ -100,7 +100,7 @@ function readRows(context: Context, from: number, parse: (line: Line) => Row | u
       addNote(context.paste, { code: 'cutOff', line: line.number });
       addFlaw(context, { kind: 'cutOff', topic: 'pools', line: line.number });
     } else if (!isInterruption(line, context.lines[end + 1], rows[0])) break;
-    // What looks like a device, but has no state that is known, is more than a remark.
+    // A line that looks like a device row with an unknown state must not be skipped as a remark.
     else if (/^\S+ \S+(?: [\d.,]+[KMG]?){3}/.test(line.text))
       addFlaw(context, { kind: 'unclear', topic: 'pools', line: line.number, text: line.text });
   }

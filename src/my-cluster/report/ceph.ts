@@ -1,6 +1,7 @@
 /**
- * What the loss of nodes and OSDs does to Ceph's storages. A pool stops when one of its placement groups does, so the
- * group with the most copies on failed OSDs decides. Recovery begins after ten minutes at best, so it does not count.
+ * Computes the effect of lost nodes and OSDs on Ceph storages. A pool stalls when any placement group does, so the
+ * group with the most copies on failed OSDs decides. Recovery starts after ten minutes at the earliest and is
+ * ignored.
  */
 import { DETECTION_MS, MIN_REPORTERS, REPORT_TIMEOUT_MS } from '../../simulator/ceph/failure-reports.ts';
 import type { Cluster, Inventory, Storage } from '../inventory.ts';
@@ -78,7 +79,7 @@ function stateWith(situation: Situation, pool: CephPool, holders: readonly Place
   if (left(isDestroyed) < 1 && running.some(isDestroyed)) return 'lost';
   if (left(isGone) < pool.minSize) return 'stalled';
   if (running.some(isGone) && inventory.ceph?.flags?.includes('nodown')) return 'stalled';
-  // An OSD that ends on a running node refuses connections, so nobody waits for it.
+  // An OSD that stops on a running node refuses connections, so clients do not wait for it.
   return running.some(({ node }) => loss.nodes.includes(node)) ? 'paused' : 'works';
 }
 
@@ -87,7 +88,8 @@ function poolState(situation: Situation, pool: CephPool): State {
   const holders = holdersOf(pool, osds);
   const state = stateWith(situation, pool, holders);
   const isDegraded = inventory.ceph?.isDegraded === true;
-  // Racks, rooms and separate roots are not in the inventory. They say only that no host has two copies.
+  // Racks, rooms and separate CRUSH roots are not in the inventory. Such rules only guarantee that no host has two
+  // copies.
   if (pool.domain === 'other' && (isDegraded || domainsOf(pool, holders.filter(isGone)).size > 1))
     return 'unknown';
   if (!isDegraded || state === 'stalled' || state === 'lost') return state;
@@ -110,7 +112,7 @@ function monitorState({ inventory, goneNodes }: Situation): State {
   return 2 * goneNodes.length >= inventory.nodes.length ? 'stalled' : 'unknown';
 }
 
-/** Whether the defaults would stand in for facts that matter, because something is already broken or configured otherwise. */
+/** Whether assuming defaults would be unsafe, because something is already broken or configured differently. */
 function isUndecided({ inventory, osds }: Situation, storage: Storage): boolean {
   const { ceph } = inventory;
   const pools = pastedPoolsOf(inventory, storage);
@@ -159,7 +161,10 @@ function storageState(situation: Situation, storage: Storage): State {
   ]);
 }
 
-/** Until the monitors mark the silent OSDs down. With too few hosts left to report them, they wait for a timeout. */
+/**
+ * The I/O pause in seconds until the monitors mark the unresponsive OSDs down. With too few hosts left to report
+ * them, the monitors wait for a timeout.
+ */
 function pauseOf({ osds, isGone }: Situation): number {
   const reporters = new Set(osds.filter((osd) => !isGone(osd)).map(({ node }) => node));
   return (reporters.size >= MIN_REPORTERS ? DETECTION_MS : REPORT_TIMEOUT_MS) / 1000;

@@ -22,7 +22,7 @@ function hostFailures({ inventory, assumptions }: Cluster): Failure[] {
 
 const cableId = ({ node, name }: Cable) => `cable:${node}:${name}`;
 
-/** Those of the cables that stop working. A bond is assumed to go to two switches, unless there is only one. */
+/** The cables that stop working in a failure. A bond is assumed to use two switches, unless there is only one. */
 export function cablesDown(cables: readonly Cable[], { id, kind }: Pick<Failure, 'id' | 'kind'>): Cable[] {
   if (kind === 'sharedSwitch') return [...cables];
   if (kind === 'cable') return cables.filter((cable) => !cable.isBonded && cableId(cable) === id);

@@ -1,4 +1,4 @@
-/** What could change the verdict, but was not checked. */
+/** Lists the gaps in a report: things that could change the verdict but could not be checked. */
 import type { Cluster, Flaw, Guest, Inventory, Node } from '../inventory.ts';
 import { CLUSTER_TOPICS, type ClusterTopic, isRead, NODE_TOPICS, type NodeTopic } from '../topics.ts';
 import type { Doubt, Row } from './types.ts';

@@ -1,4 +1,4 @@
-/** What each failure does to quorum, nodes, networks and storage. Failures that are alike are simulated once. */
+/** Computes each failure's impact on quorum, nodes, networks and storage. Equivalent failures are simulated once. */
 import type { Fault } from '../../simulator/hardware/types.ts';
 import type { Cluster } from '../inventory.ts';
 import { type Cable, cablesOf } from '../twin/cabling.ts';
@@ -11,7 +11,7 @@ import { quorumImpact } from './quorum-impact.ts';
 import { storageImpact } from './storage-impact.ts';
 import type { Failure, Impact } from './types.ts';
 
-/** The first node that quorum and HA cannot tell from this one. */
+/** The first node that is equivalent to this one for quorum and HA. */
 function firstAlike({ inventory, assumptions }: Cluster, { armed, master }: LeanCopy, name: string): string {
   const online = inventory.nodes.filter(({ isOffline }) => !isOffline);
   const breaksTies = assumptions.hasQdevice || inventory.autoTieBreaker;
@@ -32,7 +32,10 @@ function firstAlike({ inventory, assumptions }: Cluster, { armed, master }: Lean
   return online.find((node) => kinds.get(node.name) === kinds.get(name))?.name ?? name;
 }
 
-/** Plays faults on the copy. Those of one node are played on the first node like it, and the names are swapped back. */
+/**
+ * Returns a memoised function that simulates faults on the cluster's copy. A node's faults are applied to the first
+ * equivalent node, and the names are swapped back.
+ */
 function playerOf(cluster: Cluster, copy: LeanCopy) {
   const played = new Map<string, Aftermath>();
   return (faults: readonly Fault[], node = ''): Aftermath => {

@@ -1,4 +1,4 @@
-/** A row of the table: what the impact of a failure means for each guest. */
+/** Builds a row of the failure table: the outcome of one failure for each guest. */
 import type { Guest } from '../inventory.ts';
 import { isRead } from '../topics.ts';
 import { hasOnlyCopy, recoverGuests } from './recovery.ts';
@@ -53,7 +53,7 @@ function fencingDoubt(setting: Setting, impact: Impact, node: string): Obstacle 
     : undefined;
 }
 
-/** The text shows Ceph, but not the storage that leads to it. */
+/** Whether the guest may be on Ceph: the paste shows Ceph but not the storage configuration. */
 function mayBeOnCeph({ inventory }: Setting, { kind, isBonded }: Failure, guest: Guest): boolean {
   const canHitCeph = kind !== 'disk' && kind !== 'qdevice' && kind !== 'storage' && !isBonded;
   return (
@@ -61,7 +61,7 @@ function mayBeOnCeph({ inventory }: Setting, { kind, isBonded }: Failure, guest:
   );
 }
 
-/** For a guest whose node keeps running. */
+/** The outcome for a guest whose node keeps running. */
 function outcomeInPlace(
   setting: Setting,
   failure: Failure,

@@ -1,4 +1,4 @@
-/** What the simulated partitions say about the real cluster's quorum, given what the text shows of its votes. */
+/** Derives the real cluster's quorum from the simulated partitions and the pasted vote counts. */
 import type { Cluster, Inventory } from '../inventory.ts';
 import { isRead } from '../topics.ts';
 import type { Aftermath } from '../twin/lean.ts';

@@ -1,4 +1,4 @@
-/** What becomes of the guests of nodes that fail or are fenced. */
+/** Computes the outcome for the guests of nodes that fail or are fenced. */
 import { startToAnswerMs } from '../../simulator/guests/lifecycle.ts';
 import type { Guest } from '../inventory.ts';
 import { isRead } from '../topics.ts';
@@ -81,7 +81,7 @@ function restart({ setting, impact, freeMib }: Recovery, guest: Guest, placement
   };
 }
 
-/** What keeps HA from acting at all. */
+/** The obstacle, if any, that prevents HA from acting at all. */
 function haObstacle({ setting, impact }: Recovery, guest: Guest): Obstacle | undefined {
   const { haFault } = setting.inventory;
   const { haState = 'started' } = guest;
@@ -117,12 +117,12 @@ function outcomeOf(recovery: Recovery, guest: Guest, placement: Placement | unde
   // A fault of the guest's own remains after quorum or HA is repaired, so it comes first.
   const outcome = restart(recovery, guest, placement);
   const isCertain = outcome.kind === 'down' && (showsAllNodes || outcome.reason !== 'rule');
-  // Too little RAM was read, so it says more than a doubt about what is missing from the text.
+  // A RAM shortage comes from pasted data, so it takes precedence over doubts about missing input.
   const lacksMemory = outcome.kind === 'unknown' && outcome.doubt === 'memory' && obstacle?.kind !== 'down';
   return isCertain || lacksMemory ? outcome : (obstacle ?? outcome);
 }
 
-/** Whether it has a disk that exists on its own node alone. */
+/** Whether the guest has a disk that exists only on its own node. */
 export function hasOnlyCopy(setting: Setting, guest: Guest): boolean {
   const lacksReplica =
     guest.replicas.length > 0

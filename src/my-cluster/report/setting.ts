@@ -1,4 +1,4 @@
-/** What all rows of a report look up about the cluster. */
+/** Lookup tables about the cluster, shared by all rows of a report. */
 import type { CompiledRules } from '../../simulator/ha/rules/types.ts';
 import type { Cluster, Guest, Node, Storage } from '../inventory.ts';
 import { isRead, type Topic } from '../topics.ts';
@@ -12,7 +12,7 @@ export interface Setting extends Cluster {
   readonly rules: CompiledRules;
   /** Topics and guests with a line that was not understood. Nothing is assumed about them. */
   readonly unclear: ReadonlySet<Topic | number | undefined>;
-  /** The text tells of every guest whether it is an HA resource. */
+  /** Whether the paste shows for every guest if it is an HA resource. */
   readonly listsHaResources: boolean;
 }
 

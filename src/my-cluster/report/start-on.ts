@@ -1,4 +1,4 @@
-/** Whether a guest starts and answers on another node. */
+/** Finds the obstacles that keep a guest from starting or being reachable on another node. */
 import { LEFTOVER_LOCKS } from '../../simulator/ha/leftover-locks.ts';
 import type { Guest, Node, Storage } from '../inventory.ts';
 import { isRead } from '../topics.ts';
@@ -14,7 +14,7 @@ export function worstOf(obstacles: readonly (Obstacle | false | undefined)[]): O
   return found.find(({ kind }) => kind === 'down') ?? found[0];
 }
 
-/** What the failure does to the guest's shared or local storage on this node. */
+/** The obstacle caused by the failure's impact on the guest's shared or local storage on this node. */
 export function storageObstacle({ storages }: Impact, guest: Guest, node: string): Obstacle | undefined {
   const hit = storages.filter(({ nodes, state }) => state !== 'paused' && nodes.includes(node));
   if (hit.length > 0 && hasUnknownStorage(guest)) return { kind: 'unknown', doubt: 'storage' };

@@ -1,4 +1,7 @@
-/** The last guard before an inventory is simulated or shared: a value outside its schema is left out, and that is a flaw. */
+/**
+ * Makes an inventory conform to its schema before it is simulated or shared. Invalid values are dropped and reported
+ * as an input issue.
+ */
 import { type Flaw, type Inventory, inventorySchema } from '../inventory.ts';
 
 type Path = readonly PropertyKey[];
@@ -7,7 +10,7 @@ function valueAt(root: unknown, path: Path): unknown {
   return path.reduce((value, key) => (value instanceof Object ? Reflect.get(value, key) : undefined), root);
 }
 
-/** Shortens a list that is too long. Otherwise removes the value, or the entry that cannot do without it. */
+/** Truncates a list that is too long. Otherwise removes the value, or the enclosing entry if the value is required. */
 function remove(root: Inventory, path: Path, maximum: number | undefined): void {
   const [value, parent, key] = [valueAt(root, path), valueAt(root, path.slice(0, -1)), path.at(-1)];
   if (Array.isArray(value) && maximum !== undefined) value.length = maximum;
@@ -23,7 +26,7 @@ export function conforming(inventory: Inventory): Inventory {
     const { error } = inventorySchema.safeParse(inventory);
     if (!error) break;
     const removed = new Set<string>();
-    // From the end, so that the places of the remaining issues stay valid; one issue for each entry and round.
+    // Work backwards so that the remaining issues' indexes stay valid, and fix one issue per entry and round.
     for (const issue of error.issues.toReversed()) {
       const entry = issue.path.slice(0, 2).join('.');
       if (removed.has(entry)) continue;

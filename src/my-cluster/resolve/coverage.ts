@@ -1,4 +1,7 @@
-/** Which topics the text shows completely, for the cluster and for each node, and why others do not count. */
+/**
+ * Determines which topics the paste covers completely, for the cluster and for each node, and collects the input
+ * issues of the others.
+ */
 import type { Flaw, Inventory, Node } from '../inventory.ts';
 import type { Paste, PastedFlaw, PastedTopic } from '../parse/paste.ts';
 import { CLUSTER_TOPICS, type ClusterTopic, NODE_TOPICS, type NodeTopic } from '../topics.ts';
@@ -18,7 +21,10 @@ const TOPIC_FORMATS: Record<ClusterTopic, RegExp> = {
   ceph: /ceph/,
 };
 
-/** Whether the text has what the topic stands for. A missing `corosync.conf` fits only a node on its own. */
+/**
+ * Whether the paste really contains the topic's data. A missing `corosync.conf` is plausible only for a standalone
+ * node.
+ */
 function isPlausible(
   { settings, nodes: pasted }: Paste,
   nodes: readonly Node[],
@@ -44,7 +50,7 @@ function toFlaw({ kind, topic, host, guest, line, text }: PastedFlaw, nodes: Nod
   };
 }
 
-/** One flaw for each subject. Those of single guests come last, because the list is limited. */
+/** Keeps one input issue per subject. Those of single guests come last, because the list is truncated. */
 function distinct(flaws: readonly Flaw[]): Flaw[] {
   const bySubject = new Map<string, Flaw>();
   for (const flaw of flaws) {
@@ -55,7 +61,7 @@ function distinct(flaws: readonly Flaw[]): Flaw[] {
   return [...bySubject.values()].sort((one, other) => rank(one) - rank(other));
 }
 
-/** Every note but a change of name leaves a fact in doubt. */
+/** The lines of all parser notes except renamings, since each leaves a fact in doubt. */
 export function ambiguousLines({ notes }: Paste): number[] | undefined {
   const lines = notes.flatMap(({ code, line }) => (code === 'renamed' ? [] : Math.max(line, 1)));
   return lines.length > 0 ? [...new Set(lines)].sort((one, other) => one - other) : undefined;

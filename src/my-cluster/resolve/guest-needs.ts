@@ -1,4 +1,7 @@
-/** What a guest needs to start: its storages, its bridges, and whatever ties it to its node. */
+/**
+ * Resolves a guest's requirements for starting: its storages, its bridges and the local resources that pin it to its
+ * node.
+ */
 import type { Guest, Storage, Tie } from '../inventory.ts';
 import type { Paste, PastedGuest } from '../parse/paste.ts';
 import { safeName } from './names.ts';

@@ -36,7 +36,7 @@ function ruleOf(
   };
 }
 
-/** A rule keeps it apart from a resource whose node or state the text does not show. */
+/** Whether a rule keeps the guest apart from a resource whose node or state the paste does not show. */
 function avoidsUnseenGuest({ affinities, guests, topics }: Paste, { id }: PastedGuest): boolean {
   if (topics.some(({ topic }) => topic === 'haResources')) return false;
   const isUnseen = (other: number) => other !== id && guests.get(other)?.haState === undefined;

@@ -12,7 +12,7 @@ export interface Carrier {
 /** Names that are never a physical port. */
 const VIRTUAL = /^(?:lo$|(?:vmbr|br|bond|vlan|wg|tun|tap|veth)\d|dummy|vxlan|vrf|tailscale|zt)/;
 const PORT_NAME = /^[a-z\d][\w-]{0,39}$/i;
-/** Of Open vSwitch: an interface of the host on a bridge. */
+/** Open vSwitch's type for a host interface on a bridge. */
 const INTERNAL_PORT = 'OVSIntPort';
 const PORTS_MAX = 16;
 
@@ -73,7 +73,10 @@ export function carrierFinder(
     return [...(lower.get(name) ?? (parent === undefined ? [] : [parent]))];
   }
 
-  /** The interfaces at which the way down from these ends: ports, and bonds unless `entersBonds`. */
+  /**
+   * Walks down the stack from `start` and returns the ports at the bottom. Stops at bonds unless `entersBonds` is
+   * set.
+   */
   function ends(start: Iterable<string>, entersBonds: boolean): string[] | undefined {
     const found: string[] = [];
     const seen = new Set(start);

@@ -1,4 +1,4 @@
-/** Pasted names become words of the simulator's setup commands, so only plain names pass unchanged. */
+/** Sanitises pasted names, because they become arguments of the simulator's setup commands. */
 import { addNote } from '../parse/context.ts';
 import type { Paste } from '../parse/paste.ts';
 

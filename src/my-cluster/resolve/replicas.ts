@@ -38,7 +38,7 @@ function stateOf(
 ): Pick<Replica, 'state' | 'ageS' | 'isEmpty'> {
   if (!sync) return { state: isDisabled ? 'disabled' : undefined };
   const { lastS, nextS, durationS = 0, isFailing } = sync;
-  // NextSync is shown only while it lies ahead.
+  // NextSync is shown only while it is in the future.
   const epochS = sync.isEpoch ? paste.settings.epochS : undefined;
   const nowS = Math.min(epochS ?? clockAt(paste, sync) ?? Infinity, nextS ?? Infinity);
   const ageS =
@@ -48,7 +48,7 @@ function stateOf(
   if (isFailing) return { state: 'failing', ageS, isEmpty };
   if (lastS === undefined) return { state: 'neverRun' };
   if (ageS === undefined) return {};
-  // Against a wall clock in an unknown time zone, only a very old replica stands out.
+  // With a wall clock in an unknown time zone, only a very old replica can be recognised as overdue.
   if (sync.isEpoch && epochS === undefined) return ageS > gapS + DAY_S ? { state: 'overdue', ageS } : {};
   return { state: ageS > gapS + 2 * durationS + SLACK_S ? 'overdue' : 'ok', ageS };
 }

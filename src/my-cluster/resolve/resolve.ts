@@ -1,4 +1,4 @@
-/** From pasted text to an inventory. */
+/** Converts pasted text to a cluster inventory. */
 import { hasOneServer, type Inventory, UNNAMED_CLUSTER } from '../inventory.ts';
 import { parsePaste } from '../parse/parse.ts';
 import { LimitError, type Paste, type Refusal } from '../parse/paste.ts';

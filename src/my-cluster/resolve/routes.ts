@@ -78,7 +78,7 @@ export function routingOf({ interfaces }: PastedNetwork): Routing {
       const matches = routes.filter(({ subnet }) => contains(subnet, address));
       const longest = Math.max(0, ...matches.map(({ subnet }) => subnet.prefix));
       const best = matches.filter(({ subnet }) => subnet.prefix === longest).map(({ through }) => through);
-      // What DHCP assigns is not in the file, so it may be closer than the default route.
+      // Addresses assigned by DHCP are not in the file and may match more closely than the default route.
       return longest === 0 ? [...best, ...dynamic] : best;
     },
   };

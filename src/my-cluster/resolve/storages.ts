@@ -8,7 +8,7 @@ import type { Nodes } from './nodes.ts';
 
 type Known = Partial<PastedStorage>;
 
-/** What the installer creates, for pastes without `storage.cfg`. */
+/** The storages that the installer creates, assumed for pastes without `storage.cfg`. */
 const INSTALLED: ReadonlyMap<string, Known> = new Map([
   ['local', { type: 'dir' }],
   ['local-lvm', { type: 'lvmthin' }],
@@ -57,11 +57,14 @@ function serverOf({ storages }: Paste, { server, base, monitors }: Known): strin
 
 export interface Storages {
   readonly list: () => Storage[];
-  /** Lists a storage, unless the text does not show what it is. `isZfs`: only ZFS can be replicated. */
+  /**
+   * Adds a storage to the list, unless the paste does not show its type. `isZfs` is set for a replicated guest, since
+   * only ZFS can be replicated.
+   */
   use(pastedId: string, line: number, isZfs?: boolean): Storage | undefined;
   /** The name in the inventory, also of a storage that is not listed. */
   nameOf(pastedId: string, line: number): string;
-  /** For a guest whose disks the text does not show. */
+  /** The storages assumed for a guest whose disks the paste does not show. */
   implied(isReplicated: boolean): string[];
   isUnderstood(pastedId: string): boolean;
 }

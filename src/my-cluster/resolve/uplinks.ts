@@ -1,4 +1,7 @@
-/** What runs over each port or bond of one node. Whatever could take more than one way is left open. */
+/**
+ * Determines which traffic uses each port or bond of a node. Traffic with more than one possible route stays
+ * unassigned.
+ */
 import type { Inventory, Node, Storage, Uplink } from '../inventory.ts';
 import type { PastedInterface, PastedNetwork } from '../parse/network-facts.ts';
 import type { Paste } from '../parse/paste.ts';
@@ -12,7 +15,7 @@ export type NetworkFacts = Pick<
 >;
 
 export interface Cabling extends Pick<Node, 'uplinks' | 'unplacedStorages'> {
-  /** The first thing whose way is not clear. */
+  /** The first item whose route could not be determined. */
   readonly unclear?: { readonly number?: number; readonly text: string };
 }
 
@@ -23,7 +26,10 @@ export function addressOf({ hostAddresses }: Paste, text: string): Subnet | unde
   return parseSubnet(text) ?? parseSubnet(hostAddresses?.get(text.toLowerCase()) ?? '');
 }
 
-/** The questions that can be put to one node's configuration. Each answer is undefined unless it is certain. */
+/**
+ * Returns functions that find the port or bond for a destination. Each returns undefined unless the result is
+ * certain.
+ */
 function pathsOf(paste: Paste, network: PastedNetwork, nodeCount: number) {
   const { addresses, addressed, routeTo, unclear } = routingOf(network);
   const ownersIn = (subnet: Subnet) =>

@@ -42,7 +42,7 @@ export function cephFindings({ inventory: { ceph } }: Cluster): Finding[] {
   return [...daemons, ...healthFindings(ceph, daemons), ...pools];
 }
 
-/** Why the loss of a node or an OSD stops this Ceph pool. */
+/** The reasons why the loss of a node or an OSD stops this Ceph pool. */
 export function cephStopCauses(
   { inventory: { ceph } }: Cluster,
   { failure }: Row,

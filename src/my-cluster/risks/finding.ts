@@ -4,14 +4,14 @@ import type { RiskCode, Severity } from './codes.ts';
 
 export interface Finding {
   readonly code: RiskCode;
-  /** Where it differs from the code's usual one. */
+  /** Overrides the code's default severity. */
   readonly severity?: Severity;
   readonly guest?: number;
   /** The node that has the fault, or that lacks what the guest needs. */
   readonly node?: string;
   /** The pool, storage, port, bridge, rule, OSD or setting concerned. */
   readonly name?: string;
-  /** It follows from an assumption, not from the text alone. */
+  /** The finding depends on an assumption, not only on the pasted text. */
   readonly isAssumed?: boolean;
 }
 

@@ -6,7 +6,7 @@ import type { Finding } from './finding.ts';
 const FULL_PERCENT = 80;
 const CRITICAL_PERCENT = 95;
 
-/** The pool is lost with any of these. */
+/** Whether losing this vdev loses the pool. */
 function isVital(vdev: Vdev): boolean {
   return /data|special|dedup/.test(vdev.class);
 }

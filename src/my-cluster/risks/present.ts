@@ -1,4 +1,4 @@
-/** What is wrong now, before anything else fails. */
+/** Findings about the cluster's present state, before any further failure. */
 import type { Guest, Replica } from '../inventory.ts';
 import { cephFindings } from './ceph.ts';
 import type { RiskCode } from './codes.ts';
@@ -67,7 +67,7 @@ export function backupFindings({ storages }: Lookup, { id: guest, backups }: Gue
   return isLocal ? backups.map((name) => ({ code: 'localBackup', guest, name })) : [];
 }
 
-/** Data disks are often left out on purpose. */
+/** Findings for disks excluded from backups. Data disks are often excluded on purpose, so they get only a note. */
 function unsavedFindings({ id: guest, backups = [], unsavedDisks = [] }: Guest): Finding[] {
   return (backups.length > 0 ? unsavedDisks : []).map(({ key: name, isSystem }) => ({
     code: 'unsavedDisk',

@@ -1,4 +1,4 @@
-/** The risks of a cluster follow from its present state and from its failure table. */
+/** Derives the risks of a cluster from its present state and its failure table. */
 import type { Cluster } from '../inventory.ts';
 import type { Row } from '../report/types.ts';
 import { RISK_KINDS, type RiskCode, SEVERITIES, type Severity } from './codes.ts';
@@ -15,7 +15,7 @@ export interface Risk {
   readonly rows: readonly string[];
   /** Every guest, node and other name that it concerns. */
   readonly findings: readonly Finding[];
-  /** Nothing that was read shows it; it holds only if the assumptions do. */
+  /** The risk rests only on assumptions, not on pasted data. */
   readonly isAssumed: boolean;
 }
 

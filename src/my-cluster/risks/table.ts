@@ -53,7 +53,10 @@ function diskCauses(lookup: Lookup, guest: Guest, node: string | undefined): Fin
   return replicaFindings(guest);
 }
 
-/** Without the HA rules and the replication jobs, nobody can tell that HA may pick a bad node. */
+/**
+ * The causes that make these nodes bad failover targets. They can be determined only if the HA rules and replication
+ * jobs were read.
+ */
 function targetCauses(lookup: Lookup, guest: Guest, names: readonly string[]): Finding[] {
   const { inventory } = lookup;
   if (!guest.rule && !isRead(inventory, 'haRules')) return [];
@@ -74,7 +77,7 @@ function isHome({ row: { failure }, guest }: Case): boolean {
   return failure.kind === 'node' && failure.node === guest.node;
 }
 
-/** The outcome gives one reason. These are all that were read, so that one fix does not merely reveal the next. */
+/** Lists all known causes, not only the outcome's single reason, so that one fix does not merely reveal the next. */
 function ownCauses(each: Case): Finding[] {
   const { lookup, guest } = each;
   const { inventory } = lookup;
@@ -190,7 +193,7 @@ function guestCauses(lookup: Lookup, row: Row, guest: Guest, outcome: Outcome): 
   if (outcome.doubt === 'memory') return [...DOWN_CAUSES.noMemory(each), ...ownCauses(each)];
   if (outcome.doubt === 'tie') return [...tieCauses(each), ...ownCauses(each)];
   const targets = outcome.doubt === 'target' ? failoverNodes(lookup, guest).map(({ name }) => name) : [];
-  // A doubt about something else does not make a tie harmless.
+  // A local resource still pins the guest, even if something else is in doubt.
   const ties = guest.isHa && isHome(each) ? tieCauses(each) : [];
   return [...targetCauses(lookup, guest, targets), ...ties];
 }
@@ -207,6 +210,6 @@ export function rowFindings(lookup: Lookup, row: Row): Finding[] {
       return guest ? guestCauses(lookup, row, guest, outcome) : [];
     }),
   ];
-  // A cause that knows whether it was read, such as the number of links, is not doubted for its row's sake.
+  // A finding's own `isAssumed`, such as for the number of links, takes precedence over the row's.
   return findings.map((finding) => ({ ...finding, isAssumed: finding.isAssumed ?? failure.isAssumed }));
 }

@@ -1,4 +1,4 @@
-/** What a guest needs on another node. */
+/** Finds a guest's failover targets, and the resources that it would lack on them. */
 import type { Guest, Node } from '../inventory.ts';
 import { isRead } from '../topics.ts';
 import { diskStorages, type Finding, type Lookup } from './finding.ts';

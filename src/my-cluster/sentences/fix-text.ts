@@ -1,4 +1,4 @@
-/** What a fix changes in the failure table and in the list of risks. */
+/** Describes how a fix changes the failure table and the list of risks. */
 import type { Inventory } from '../inventory.ts';
 import type { Outcome, Row } from '../report/types.ts';
 import { type ClusterTexts, nameList } from './names.ts';

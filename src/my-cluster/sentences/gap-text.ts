@@ -1,4 +1,4 @@
-/** What was not checked, in words. */
+/** Sentences that describe the parts of the cluster that were not checked. */
 import type { Cluster, Flaw, Guest, Inventory } from '../inventory.ts';
 import { LIMITS } from '../limits.ts';
 import type { Gap } from '../report/gaps.ts';
@@ -22,7 +22,7 @@ function isFlawed({ flaws = [] }: Inventory, topic: Topic, node?: string): boole
   );
 }
 
-/** Does not merely ask for output of which something was pasted. */
+/** Describes a missing topic, and says so if its output was pasted but is incomplete or unclear. */
 function clusterTopicText(text: ClusterTexts, inventory: Inventory, topic: ClusterTopic): string {
   const sentence = text(`gap.cluster.${topic}`);
   if (isFlawed(inventory, topic)) return text('gap.cluster.flawed', { sentence });

@@ -1,4 +1,4 @@
-/** What the sentences of "My cluster" and `quorate inspect` share. The caller supplies the texts in its language. */
+/** Name formatting shared by "My cluster" and `quorate inspect`. The caller supplies the translated texts. */
 import type table from '../../../content/i18n/my-cluster.de.json';
 import type { Guest } from '../inventory.ts';
 

@@ -1,4 +1,4 @@
-/** What happens to the guests of one row, or of several merged rows, in words. */
+/** Describes the outcomes for the guests in one row of the failure table, or in several merged rows. */
 import type { Tone } from '../../course/base/tone.ts';
 import type { Guest, Inventory } from '../inventory.ts';
 import type { Outcome, Row } from '../report/types.ts';
@@ -154,7 +154,7 @@ function ownGuestsText(text: ClusterTexts, group: Group): string {
   });
 }
 
-/** Guests with the same fate share a statement. */
+/** Builds one statement for each group of guests with the same outcome. */
 export function guestStatements(text: ClusterTexts, fates: readonly Fate[]): Statement[] {
   const detailed = groupsOf(fates, (fate) => fateKey(fate, false));
   const isBrief = detailed.length > DETAILED_MAX;
@@ -165,7 +165,7 @@ export function guestStatements(text: ClusterTexts, fates: readonly Fate[]): Sta
   }));
 }
 
-/** For rows of several nodes, of which only one fails. */
+/** Builds the statements for merged rows, in which any one of several nodes fails. */
 export function mergedGuestStatements(text: ClusterTexts, fates: readonly Fate[]): Statement[] {
   return groupsOf(fates, (fate) => `${fate.isOwn} ${fateKey(fate, true)}`).map((group) => ({
     tone: TONES[group[0].outcome.kind],

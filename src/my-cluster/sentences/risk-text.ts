@@ -12,7 +12,7 @@ import { timeText } from './time-text.ts';
 interface CommandText {
   readonly node: string;
   readonly line: string;
-  /** What to check or wait for before this command and the following ones. */
+  /** The condition to check or wait for before this command and the following ones. */
   readonly condition?: string;
 }
 

@@ -1,4 +1,4 @@
-/** A row of the failure report in words, and equal rows of several nodes as one. */
+/** Formats a row of the failure report, and merges equivalent rows of several nodes. */
 import type { Inventory } from '../inventory.ts';
 import type { Impact, Row } from '../report/types.ts';
 import { type ClusterTexts, nameList } from './names.ts';
@@ -28,7 +28,7 @@ export interface RowText {
 
 export type RowGroup = readonly [Row, ...Row[]];
 
-/** Words a list of nodes. */
+/** Formats a list of nodes. */
 type Naming = (nodes: readonly string[]) => string;
 
 const DISK_NAMES_MAX = 2;
@@ -47,7 +47,7 @@ function lacksLayout({ pools }: Impact): boolean {
   return pools.some(({ state }) => state === 'UNKNOWN');
 }
 
-/** Names the nodes as seen from the failure's node, so that the words fit the same failure on another. */
+/** Names nodes relative to the failed one, so that the text also fits the same failure on another node. */
 function relativeNaming(text: ClusterTexts, { nodes }: Inventory, { failure: { node } }: Row): Naming {
   const otherCount = nodes.filter(({ name, isOffline }) => name !== node && !isOffline).length;
   return (names) => {
@@ -91,7 +91,7 @@ function storageStatements(text: ClusterTexts, inventory: Inventory, row: Row, n
   });
 }
 
-/** What happens to nodes and storage. What other statements already say is left out. */
+/** Statements about nodes and storage, omitting anything that other statements already cover. */
 function impactStatements(text: ClusterTexts, inventory: Inventory, row: Row, naming: Naming): Statement[] {
   const { fenced, pools, cutOff } = row.impact;
   const statements = [

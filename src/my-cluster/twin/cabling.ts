@@ -1,4 +1,6 @@
-/** Which cable of each node carries what, as read or as assumed. The page uses this, so it imports no simulator code. */
+/**
+ * Assigns traffic to each node's cables, as read or as assumed. The page uses this, so it imports no simulator code.
+ */
 import type { Cluster, Inventory, Node, Uplink } from '../inventory.ts';
 
 /** A port or a bond. */
@@ -9,7 +11,7 @@ export interface Cable extends Pick<Uplink, 'name' | 'links' | 'bridges' | 'stor
   readonly isLan: boolean;
   readonly reachesQdevice: boolean;
   readonly isAssumed: boolean;
-  /** Storages whose way the node's network configuration leaves open. Any of its cables may carry them. */
+  /** Storages whose route the node's network configuration does not determine. Any of its cables may carry them. */
   readonly unplaced?: readonly string[];
 }
 
@@ -92,7 +94,9 @@ export function cablesOf(cluster: Cluster): Cable[] {
   return cluster.inventory.nodes.flatMap((node) => cablesOfNode(cluster, node).filter(isInUse));
 }
 
-/** What the cables carry: `LAN + Link 0`. Storages and the QDevice are named only where there is nothing else. */
+/**
+ * A label for the cables' traffic: `LAN + Link 0`. Storages and the QDevice are named only if there is nothing else.
+ */
 export function labelOf(cables: readonly Cable[]): string {
   const names = new Set([
     ...(cables.some(({ isLan }) => isLan) ? ['LAN'] : []),
@@ -108,7 +112,7 @@ export function labelOf(cables: readonly Cable[]): string {
 }
 
 interface Switch {
-  /** The first thing that it carries: `lan`, `link1`. */
+  /** Named after the first network that it carries: `lan`, `link1`. */
   readonly name: string;
   readonly cables: readonly Cable[];
 }

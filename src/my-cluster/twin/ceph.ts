@@ -9,7 +9,7 @@ import { failedOsd, monitorsOf, osdsOf, type PlacedOsd, poolsOf } from './ceph-l
 import { networksOf } from './networks.ts';
 
 const OSD_BYTES = 2 ** 46;
-/** A Start has room for 500 OSDs, and for 32 pools of up to ten copies. */
+/** A Start allows at most 500 OSDs, and 32 pools of up to ten copies. */
 const OSDS_PER_NODE_MAX = 15;
 const POOLS_MAX = 32;
 const COPIES_MAX = 10;

@@ -1,4 +1,4 @@
-/** Where a row of the report rests on something that the simulated copy lacks. */
+/** Lists the ways in which the simulated copy cannot reproduce a row of the report. */
 import type { Cluster, Guest } from '../inventory.ts';
 import type { Outcome, Row } from '../report/types.ts';
 import { faultsOf } from './faults.ts';

@@ -1,4 +1,4 @@
-/** What a failure of the report is in the simulated copy. */
+/** Translates a failure in the report into faults in the simulated copy. */
 import type { Fault } from '../../simulator/hardware/types.ts';
 import type { Cluster } from '../inventory.ts';
 import { cablesDown, qdeviceName } from '../report/failures.ts';

@@ -14,7 +14,7 @@ export interface CopiedGuest extends Guest {
 export const toolOf = ({ type }: Guest) => (type === 'vm' ? 'qm' : 'pct');
 const sidOf = ({ type, id }: Guest) => `${type}:${id}`;
 
-/** Whether the workload can hand it to HA and wait until HA has started it. */
+/** Whether the workload can add the guest to HA and wait until HA has started it. */
 export function isStartedByHa({ haFault }: Inventory, { isHa, isRunning }: CopiedGuest): boolean {
   return isHa === true && isRunning && haFault !== 'noMaster';
 }
@@ -71,7 +71,7 @@ function ruleLines({ affinities = [] }: Inventory, managed: readonly Guest[], ho
   ];
 }
 
-/** The failure of the HA master takes longer, so the master sits where the paste shows it. */
+/** Moves the HA master to the node shown in the paste, because a failover from the master's node takes longer. */
 function masterLines({ nodes, master = nodes[0]?.name }: Inventory): string[] {
   const others = nodes.filter(({ name }) => name !== master);
   const each = (verb: string) => others.map(({ name }) => `${name}# systemctl ${verb} pve-ha-crm`);

@@ -1,4 +1,4 @@
-/** A copy of the cluster with only what decides quorum, fencing and the time of a failover. */
+/** A minimal simulated copy of the cluster, with only the parts that determine quorum, fencing and failover time. */
 
 import { DEFAULT_SEED } from '../../course/start/start.ts';
 import { clusterRooms, type World } from '../../simulator/cluster.ts';
@@ -25,7 +25,7 @@ export interface LeanCopy {
 }
 
 export interface Aftermath {
-  /** The nodes that are on, in groups that hear each other. */
+  /** The powered-on nodes, grouped by Corosync membership. */
   readonly partitions: readonly { readonly nodes: readonly string[]; readonly isQuorate: boolean }[];
   readonly fenced: readonly string[];
   readonly failoverS?: number;
@@ -63,7 +63,7 @@ function haOf({
   return { armed, master: shown?.name ?? armed[0] };
 }
 
-/** Where no node is armed, a stopped probe keeps the master at work. */
+/** The configuration files of the probes. If no node is armed, a stopped probe keeps the master active. */
 function probeFiles(armed: readonly string[], master: string): Record<string, string> {
   const homes = armed.length > 0 ? armed : [master];
   const state = armed.length > 0 ? 'started' : 'stopped';
@@ -180,7 +180,7 @@ export function leanCopy(cluster: Cluster): LeanCopy {
   return copy;
 }
 
-/** What the faults do to the copy, which stays as it is. Without faults, its present state. */
+/** Simulates the faults on a clone of the copy. Without faults, returns the present state. */
 export function play(copy: LeanCopy, faults: readonly Fault[]): Aftermath {
   if (faults.length === 0) return aftermathOf(copy.world, copy.world.events.length, 0);
   return settle({ ...copy, world: cloneWorld(copy.world, ['events']) }, faults);

@@ -45,7 +45,7 @@ export function networksOf(cluster: Cluster): TwinNetwork[] {
   const networks = lanAndLinks(cables);
   // A link can be down while other traffic on its cable still flows.
   const deadLinks = cluster.inventory.nodes.flatMap((node) => node.deadLinks ?? []);
-  /** The network that runs over the cables which carry something. It is added if there is none yet. */
+  /** Returns the network whose cables satisfy `carries`, adding one if there is none. */
   const networkFor = (name: string, label: string, carries: (cable: Cable) => boolean): Draft => {
     const known = networks.find(
       ({ cables, link = -1 }) => cables.every(carries) && !deadLinks.includes(link),

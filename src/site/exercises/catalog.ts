@@ -11,14 +11,14 @@ import { type Revision, readReleased, revisionsOf } from './revisions.ts';
 
 export interface CatalogEntry extends Pick<ExerciseFile, 'id' | 'kind' | 'lesson'> {
   readonly folder: string;
-  /** A lab that is written in TypeScript has none. */
+  /** The parsed YAML files. Undefined for a lab that is written in TypeScript. */
   readonly source?: ExerciseSource;
-  /** That of `source` comes first. */
+  /** All revisions, beginning with the current one, which is `source`. */
   readonly revisions?: readonly Revision[];
 }
 
 export { FIRST_HOUR_ID };
-/** Its tasks are also those of `/nested-lab/`. */
+/** The lab that builds the dual node. The page `/nested-lab/` uses the same tasks. */
 export const DUAL_NODE_ID = 'build-dual-node';
 
 /** The address of a lab's page below the language root. */
@@ -27,7 +27,10 @@ export const labSlug = (id: string): string => (id === FIRST_HOUR_ID ? id : `lab
 /** The slug of the how-to guide that this exercise backs. */
 export const guideOf = ({ folder }: CatalogEntry): string | undefined => /^how-to\/(.+)$/.exec(folder)?.[1];
 
-/** A lab that its lesson shows. The first hour, the dual node and the guides' exercises only name a lesson as their topic. */
+/**
+ * Whether a lesson shows this lab. The first hour, the dual node and the guides' exercises only name a lesson as
+ * their topic.
+ */
 export const isLessonLab = (entry: CatalogEntry): boolean =>
   entry.kind === 'lab' && ![FIRST_HOUR_ID, DUAL_NODE_ID].includes(entry.id) && guideOf(entry) === undefined;
 

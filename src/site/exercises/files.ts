@@ -23,12 +23,12 @@ const TEXTS_FILE = /^([a-z]{2,3})\.yaml$/;
 
 export interface ExerciseSource {
   readonly file: ExerciseFile;
-  /** Below `labs/`, if the exercise is built in. */
+  /** The folder below `labs/`, if the exercise is built in. */
   readonly folder: string | undefined;
   readonly hasCode: boolean;
-  /** `file:line: step 'id': cause` */
+  /** Formats a problem as `file:line: step 'id': cause`. */
   readonly describe: (problem: Problem) => string;
-  /** Each as `file:line: warning: cause`. */
+  /** Returns the YAML warnings, each as `file:line: warning: cause`. */
   readonly warnings: () => readonly string[];
 }
 

@@ -29,7 +29,7 @@ const PRESENTATION = [
 const withoutPresentation = (part: object): object =>
   Object.fromEntries(Object.entries(part).filter(([field]) => !PRESENTATION.includes(field)));
 
-/** Answers store the positions of options, so their order counts. */
+/** A fingerprint of everything that affects grading. Answers store the positions of options, so their order counts. */
 function rulesOf(file: ExerciseFile): string {
   const rules = {
     ...withoutPresentation(file),

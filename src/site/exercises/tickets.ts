@@ -30,7 +30,8 @@ function loaded(ticket: Ticket, position: number | undefined, path: string): Loa
 }
 
 /**
- * `modules` are the tickets written in TypeScript, by id. One replaces the folder of its name, or else comes last.
+ * `modules` are the tickets written in TypeScript, by id. Each replaces the folder of the same name, or else is
+ * appended.
  * @throws Error that names a ticket without a position, or the two that share one.
  */
 export async function collectTickets(

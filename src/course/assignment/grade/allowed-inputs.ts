@@ -1,4 +1,4 @@
-/** The inputs that the page of a task can send. A journal with any other was not written by that page. */
+/** Defines which inputs a task's page can send. A journal with other inputs was not produced by that page. */
 import { specOf } from '../../../shell/on-demand.ts';
 import type { Fault } from '../../../simulator/hardware/types.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
@@ -14,10 +14,10 @@ export type InputRule = (input: Input) => boolean;
 /** Scripts write `reset` for switching a host off and on again, which every page can do. */
 const JOB_NAMES: readonly string[] = [...Object.values(JOBS).flat(), 'reset'];
 
-/** The menus of the picture offer every other kind. */
+/** Faults that need a button in the exercise. The cluster picture's menus offer all other kinds. */
 const ONLY_BY_BUTTON: readonly Fault['kind'][] = ['partition', 'heal'];
 
-/** The terminals and the web interface, and the jobs of the technician. */
+/** Allows terminal and web interface input and the technician's jobs. */
 export function drillInputs({ deadNode }: Pick<Incident, 'deadNode'>): InputRule {
   return (input) => {
     if (input.kind !== 'hardware.fault') return input.kind.startsWith('shell.');
@@ -27,7 +27,9 @@ export function drillInputs({ deadNode }: Pick<Incident, 'deadNode'>): InputRule
   };
 }
 
-/** The terminals, the web interface and the picture, and the faults that the exercise names. */
+/**
+ * Allows input from the terminals, the web interface and the cluster picture, and the faults that the exercise names.
+ */
 function labInputs({ steps }: Exercise): InputRule {
   const named = steps.flatMap(({ buttons, solution, setup = [] }) =>
     [...buttons, ...solution, ...setup].flatMap((one) => ('fault' in one ? faultWords(one.fault) : [])),
@@ -38,7 +40,7 @@ function labInputs({ steps }: Exercise): InputRule {
     named.includes(faultWords(input.fault));
 }
 
-/** For an exercise with steps. A drill has no picture, but offers `otherJobs`. */
+/** Returns the rule for an exercise with steps. A drill has no cluster picture, but offers `otherJobs`. */
 export function stepInputs(exercise: Exercise, { cluster }: Start): InputRule {
   if (exercise.kind === 'lab') return labInputs(exercise);
   const isUsual = drillInputs({ deadNode: undefined });

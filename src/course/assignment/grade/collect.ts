@@ -1,4 +1,4 @@
-/** Collects the material for the tasks of an assignment. */
+/** Loads the exercises and questions needed to grade an assignment. */
 import type { Lang } from '../../../i18n/language.ts';
 import { parseCase } from '../../drill/case-number.ts';
 import { incidentOf } from '../../drill/incident.ts';
@@ -11,7 +11,10 @@ import type { Questions } from '../../quiz/round.ts';
 import { type AssignedTask, type Assignment, assignedRevision, type TaskOf } from '../assignment.ts';
 import type { Material, PaperLab, TaskMaterial } from './material.ts';
 
-/** The course in one language. A function gives undefined for what the course does not have as data. */
+/**
+ * Access to the course content in one language. The loaders return undefined for content that is not available as
+ * data.
+ */
 export interface CourseSource {
   readonly lang: Lang;
   readonly sentences: Wording['sentences'];

@@ -26,7 +26,7 @@ import {
 import { gradeSteps, gradeTicket, type PlayedWork, ticketGoals } from './replayed.ts';
 import { unreachedItems } from './step-judge.ts';
 
-/** The `checks.ts` of a built-in exercise. */
+/** Returns the `checks.ts` module of a built-in exercise. */
 export type CodeOf = (compiled: CompiledExercise) => ExerciseCode;
 
 type Grader = (work: TaskWork) => Verdict | Promise<Verdict>;
@@ -90,14 +90,14 @@ function graderOf(task: TaskMaterial, codeOf: CodeOf): Grader {
   }
 }
 
-/** The learner's copy of the course has played another revision than the assignment names. */
+/** Whether the learner played a different revision than the assignment names. */
 function isOtherRevision(task: TaskMaterial, { revision }: TaskWork): boolean {
   if (revision === undefined) return false;
   if ('compiled' in task) return revision !== (task.compiled.revision ?? 1);
   return task.kind === 'paper' && revision !== task.revision;
 }
 
-/** One part for each hand-in and task. An error costs only the verdict in which it occurs. */
+/** Yields one result for each hand-in and task. An exception affects only that result. */
 export async function* gradeAll(
   { material, handIns }: GradeRequest,
   codeOf: CodeOf,

@@ -1,4 +1,4 @@
-/** What grading needs of the course and of the trainer's assignment, as plain data that a page can post to the worker. */
+/** The course and assignment content needed for grading, as plain data that a page can post to the worker. */
 import type { Lang } from '../../../i18n/language.ts';
 import type { CompiledExercise } from '../../exercise/compile.ts';
 import type { Exercise } from '../../exercise/exercise.ts';
@@ -70,5 +70,5 @@ export interface GradePart {
   readonly result: TaskResult;
 }
 
-/** A result without what is only copied from the request. */
+/** A task result without the fields copied from the request. */
 export type Verdict = Omit<TaskResult, 'task' | 'help'>;

@@ -1,4 +1,4 @@
-/** Replays a learner's journal as far as it can be trusted, within a limit of work that is the same on every computer. */
+/** Replays a learner's journal up to its first invalid input, within a deterministic work limit. */
 import { totalWork } from '../../../shell/limits.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import type { Simulation } from '../../../simulator/kernel/simulation.ts';
@@ -17,7 +17,7 @@ export type Run = Simulation<ShellWorld>;
 const MOMENTS_MAX = 100_000;
 /** A longer wait ends the replay early, so that it does not use up the limits first. */
 const WAIT_MS_MAX = 48 * 3_600_000;
-/** So much of it is still replayed, for the goals that the learner waited for. */
+/** The part of an overlong wait that is still replayed, so that goals the learner waited for can be met. */
 const WAIT_MS_REPLAYED = 3_600_000;
 
 interface Replay {
@@ -50,7 +50,7 @@ function beforeLongWait({ entries, endMs }: Run['journal']) {
   return { entries: entries.slice(0, position), endMs: (times[position] ?? 0) + WAIT_MS_REPLAYED, note };
 }
 
-/** `run` is a fresh one. Returns why the replay ended before the journal did. */
+/** Replays the journal on a fresh `run`. Returns the reason if the replay ended early. */
 export function* replayJournal(run: Run, replay: Replay): Task<GradingNote | undefined> {
   const playable = playablePart(run, replay);
   const { entries, endMs, note } = beforeLongWait(playable) ?? playable;
@@ -58,12 +58,12 @@ export function* replayJournal(run: Run, replay: Replay): Task<GradingNote | und
   const task = replayRun(run, { entries, endMs, startMs: 0 });
   let reached = { position: 0, nowMs: 0 };
   for (let moments = 0; ; moments++) {
-    // Other runs of the page may work between two moments.
+    // Measure per step, because other simulations on the page also add to `totalWork`.
     const before = { ...totalWork };
     const { done, value } = task.next();
     work.steps += totalWork.steps - before.steps;
     work.units += totalWork.units - before.units;
-    // After a rule has thrown, the replay goes the way up to that point again.
+    // After an exception the replay repeats moments; do not report them twice.
     if (run.position >= reached.position && run.nowMs >= reached.nowMs) {
       replay.onMoment?.();
       reached = { position: run.position, nowMs: run.nowMs };

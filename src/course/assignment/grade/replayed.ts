@@ -1,4 +1,4 @@
-/** Grades the tasks that have a cluster: replays their journals and asks the judge. */
+/** Grades the tasks that have a cluster by replaying their journals and passing the result to `judge`. */
 
 import type { Task } from '../../base/task.ts';
 import { debriefOf, ticketBaseline } from '../../drill/debrief.ts';
@@ -56,7 +56,7 @@ function actionPositions({ journal, startMs, world }: Run): number[] {
   return actionsOf({ ...journal, startMs }, world).map(({ mark }) => mark.position);
 }
 
-/** A finished step stays finished. The learner's own page calls this too. */
+/** Grades an exercise with steps. A finished step stays finished. The learner's page calls this too. */
 export function* gradeSteps(
   exercise: Exercise,
   start: Start,
@@ -139,7 +139,7 @@ export function* gradeTicket(
   const debrief = debriefOf(incident, run.world, stateOf(run).entries);
   const { elapsedMs, downtimeMs, lost } = debrief;
   return {
-    // What was not replayed may have broken the cluster again.
+    // Inputs that were not replayed may have broken the cluster again.
     ...verdictOf(debrief, change ?? stop, change !== undefined || stop?.reason === 'too-long'),
     items: goals.map(({ id, text, isMet }) => ({
       id: `${incident.step.id}/${id}`,

@@ -1,4 +1,7 @@
-/** Follows a replay through the steps of an exercise, as the lab's page followed the learner. It reads no `marks`. */
+/**
+ * Tracks which steps of an exercise a replay completes, by the same rules as the lab's page. Ignores the
+ * self-reported `marks`.
+ */
 import { Attempt, type Warning } from '../../exercise/attempt.ts';
 import type { Exercise, Goal, Question, Step } from '../../exercise/exercise.ts';
 import { isRightAnswer } from '../../quiz/grade.ts';
@@ -23,12 +26,14 @@ export class StepJudge {
   readonly #run: Run;
   readonly #attempt: Attempt;
   readonly #answers: NonNullable<TaskWork['answers']>;
-  /** From when the goals of the current step count. Undefined for a first step whose setup has not been found. */
+  /**
+   * The moment from which the current step's goals count. Undefined for a first step whose setup has not been found.
+   */
   #opensAt: StageMark | undefined;
   /** The current step is done, but the setup of the next one has not followed. */
   #isAwaitingSetup = false;
   #hasAsked = false;
-  /** Whether each answer is right. The verdict at its own moment is final. */
+  /** Whether each answer is right. A verdict reached at the moment of answering is final. */
   readonly #verdicts = new Map<Question, boolean>();
   /** The goals of the current step that held when it opened. */
   #given: readonly Goal[] | undefined;
@@ -51,7 +56,7 @@ export class StepJudge {
     return this.#attempt.stepIndex + Number(this.#isAwaitingSetup);
   }
 
-  /** What the page says below the goals of the step where the work ends, such as a broken guard. */
+  /** The warnings that the page shows for the step where the work ends, such as a violated guard. */
   get warnings(): readonly Warning[] {
     return this.#isOpen && !this.#isAwaitingSetup ? this.#attempt.look().warnings : [];
   }
@@ -125,7 +130,7 @@ export class StepJudge {
     return this.#attempt.advance();
   }
 
-  /** By question: when it was answered. One whose moment the journal lacks, because it is cut off, is absent. */
+  /** The moment at which each question was answered. Omits moments that a truncated journal does not contain. */
   get #moments(): ReadonlyMap<Question, StageMark> {
     const { entries, endMs } = this.#run.journal;
     const momentOf = (step: Step, question: Question): [Question, StageMark][] => {
@@ -153,7 +158,10 @@ export class StepJudge {
     return answer !== undefined && isRightAnswer(question.ask(this.#run.world), answer);
   }
 
-  /** Also those of later steps: a learner may answer while looking at the past in the timeline. */
+  /**
+   * Judges the answers given at this moment, including those of later steps: a learner may answer while the timeline
+   * is rewound.
+   */
   #judgeAnswersOfNow(): void {
     const { exercise, stepIndex } = this.#attempt;
     for (const step of exercise.steps.slice(stepIndex)) {
@@ -165,7 +173,10 @@ export class StepJudge {
     }
   }
 
-  /** The goals hold now. If they did not at the answer's own moment, any moment of the step at which they do counts. */
+  /**
+   * Called while the goals hold. If they did not hold when the answer was given, it may be right at any moment of the
+   * step at which they do.
+   */
   #settle(step: Step, question: Question): void {
     if (!this.#verdicts.has(question) && this.#isRight(step, question)) this.#verdicts.set(question, true);
     const moment = this.#moments.get(question);

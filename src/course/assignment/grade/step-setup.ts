@@ -7,7 +7,7 @@ import type { StageMark } from '../../script/stage.ts';
 const isHousekeeping = (entry: JournalEntry | undefined) =>
   entry?.input.kind === 'shell.open' || entry?.input.kind === 'shell.resize';
 
-/** Where the setup is over, if it is the next thing that happens after `from`. */
+/** Returns the mark at which the setup ends, or undefined if the setup does not directly follow `from`. */
 export function endOfSetup(
   setup: readonly Input[],
   entries: readonly JournalEntry[],

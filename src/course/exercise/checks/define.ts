@@ -1,8 +1,11 @@
-/** How a named check is declared. Its arguments give the schema, the sentence and the validation of names. */
+/** Declares named checks. A check's parameters determine its schema, its sentence and the validation of names. */
 import { parseSpan } from '../../script/directives.ts';
 import type { World } from '../exercise.ts';
 
-/** What an argument of each kind becomes. A guest is written `100`, `vm:100` or `ct:101`; a size `50 GiB`; a span `90s`. */
+/**
+ * The parsed type of each argument kind. A guest is written `100`, `vm:100` or `ct:101`; a size `50 GiB`; a span
+ * `90s`.
+ */
 interface Kinds {
   readonly host: string;
   readonly hosts: readonly string[];
@@ -35,7 +38,7 @@ export interface CheckDefinition<P extends Parameters = Parameters> {
   readonly evidence: readonly string[];
   /** The part of the cluster picture whose click offers this check to a trainer. */
   readonly part?: 'host' | 'guest' | 'pool' | 'disk' | 'link' | 'qdevice';
-  /** The learner brings this about on one host, so it can be done on the wrong one. */
+  /** The check concerns one host, so the learner may meet it on the wrong one. */
   readonly isLocal?: true;
 }
 

@@ -14,7 +14,7 @@ import { dataVdevs, survivesAnyDisk } from '../facts/pools.ts';
 import { longestPauseS } from '../facts/schedules.ts';
 import { defineCheck, hostsOf } from './define.ts';
 
-/** A guest notes the time once a second, so its last note may be this much older than the power cut. */
+/** A guest writes a heartbeat once a second, so the last one may be this much older than the power cut. */
 const NOTE_GAP_MS = 1000;
 
 /** The dataset that holds the volumes of a ZFS storage. */
@@ -31,7 +31,7 @@ function runsFrom(world: World, node: string, vmid: string, storage: string): bo
   );
 }
 
-/** Does a dataset that replication leaves alone hold what the VM wrote up to one of the power cuts? */
+/** Whether a dataset other than the replicated volume holds the VM's writes up to one of the power cuts. */
 function hasRescued(world: World, vmid: string, pool: string, storage: string): boolean {
   const cuts = failoversOf(world, vmid).filter(({ lostS }) => lostS > 0);
   return hostsOf(world).some((node) => {

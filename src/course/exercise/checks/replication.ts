@@ -1,4 +1,4 @@
-/** Checks of replication jobs, replicas and the room for them. */
+/** Checks of replication jobs, replicas and the free space for them. */
 import { guestText, locateGuest } from '../../../simulator/guests/config.ts';
 import { guestVolumes } from '../../../simulator/guests/volumes.ts';
 import { localJobs } from '../../../simulator/replication/due.ts';

@@ -1,4 +1,4 @@
-/** Facts of the World that screenplays and labs ask for. */
+/** Queries on hosts, quorum, guests, replication and HA, for use in demos and labs. */
 
 import type { ShellWorld } from '../../../shell/types.ts';
 import { findGuest } from '../../../simulator/guests/config.ts';
@@ -28,7 +28,7 @@ export function isUp(world: World, host: string): boolean {
   return world.os[host]?.boot === 'up';
 }
 
-/** Has this host no power? One that shuts down still has. */
+/** Whether the host is powered off. False while it is still shutting down. */
 export function isOff(world: World, host: string): boolean {
   return world.hardware.hosts[host]?.power === 'off';
 }
@@ -39,12 +39,12 @@ export function haveSameVersion(world: World, ...hosts: readonly string[]): bool
   return versions.size === 1 && !versions.has(undefined);
 }
 
-/** Is something keeping the clock of this host right? */
+/** Whether chrony is running on the host. */
 export function isClockKept(world: World, host: string): boolean {
   return isUnitActive(world, host, 'chrony');
 }
 
-/** Does this host have power, and yet reach no other one over any network? */
+/** Whether the host is powered on but reaches no other host on any network. */
 export function isCutOff(world: World, host: string): boolean {
   const { hosts, networks } = world.hardware;
   const others = Object.keys(hosts).filter((other) => other !== host);
@@ -54,7 +54,7 @@ export function isCutOff(world: World, host: string): boolean {
   return hosts[host]?.power === 'on' && !hasWay;
 }
 
-/** How long a packet takes there and back on a network, in milliseconds; undefined when it does not come back. */
+/** The round-trip time on a network in milliseconds; undefined if the target is unreachable. */
 export function roundTripMs(world: World, from: string, to: string, network: string): number | undefined {
   return canReach(world, from, to, network) ? 2 * latencyMs(world, network) : undefined;
 }
@@ -72,7 +72,7 @@ export function isInCluster(world: World, host: string, cluster: string): boolea
   return isUnitActive(world, host, 'corosync') && corosyncConfig(world, host)?.clusterName === cluster;
 }
 
-/** Do all of these hosts run a cluster, and the same one? */
+/** Whether all these hosts run Corosync with the same cluster name. */
 export function areInOneCluster(world: World, ...hosts: readonly string[]): boolean {
   const names = new Set(
     hosts.map((host) =>
@@ -88,12 +88,12 @@ export function linkAddresses(world: World, host: string): readonly string[] {
   return Object.values(node?.addresses ?? {});
 }
 
-/** Does a file lie below /etc/pve, as this host sees it? */
+/** Whether a file exists below /etc/pve, as seen by this host. */
 export function hasPveFile(world: World, host: string, path: string): boolean {
   return entryAt(runningPmxcfs(world, host)?.pmxcfs.database, path) !== undefined;
 }
 
-/** Does this host count itself into a quorate partition? */
+/** Whether the host considers its partition quorate. */
 export function isQuorate(world: World, host: string): boolean {
   return quorumView(world, host)?.isQuorate === true;
 }
@@ -123,7 +123,7 @@ export function hasDeviceVote(world: World, host: string): boolean {
   return members.length > 0 && members.every((member) => member.device?.isAlive && member.device.hasVote);
 }
 
-/** Does the host have this pool, with all of its disks? */
+/** Whether the pool exists on the host and is ONLINE. */
 export function isPoolHealthy(world: World, host: string, name: string): boolean {
   const pool = poolByName(world, host, name);
   return pool !== undefined && poolStateName(pool) === 'ONLINE';
@@ -139,12 +139,12 @@ export function runsOn(world: World, host: string, vmid: string): boolean {
   return world.guests.running[host]?.[vmid] !== undefined;
 }
 
-/** Does a guest run on this host, and do its clients get answers? */
+/** Whether the guest runs on this host and responds to clients. */
 export function answersOn(world: World, host: string, vmid: string): boolean {
   return world.guests.running[host]?.[vmid]?.phase === 'up';
 }
 
-/** Did the last run of each job of this host go well? False when there is none. */
+/** Whether the last run of each given job succeeded. False if a job does not exist on this host or has never run. */
 export function isReplicated(world: World, host: string, ...jobs: readonly string[]): boolean {
   const local = localJobs(world, host);
   return jobs.every((id) =>
@@ -172,12 +172,12 @@ export function replicationIntervalS(world: World, host: string, id: string): nu
   return (nextEvent(event, first) ?? first) - first;
 }
 
-/** Where the job of a guest of this host leads. */
+/** The target node of a replication job on this host. */
 export function replicationTarget(world: World, host: string, id: string): string | undefined {
   return localJobs(world, host).find(({ job }) => job.id === id)?.job.target;
 }
 
-/** Are these jobs of guests of this host switched off? */
+/** Whether all these replication jobs on this host are disabled. */
 export function areJobsOff(world: World, host: string, ...jobs: readonly string[]): boolean {
   const local = localJobs(world, host);
   return jobs.every((id) => local.some(({ job }) => job.id === id && job.isDisabled));
@@ -189,7 +189,7 @@ export function haveSameSnapshot(world: World, volume: string, ...hosts: readonl
   return newest.size === 1 && !newest.has(undefined);
 }
 
-/** Has HA all of these services running on this host, as another one knows it? */
+/** Whether HA reports all these services as started on `host`, as seen from `seenBy`. */
 export function isStartedByHa(
   world: World,
   seenBy: string,
@@ -207,7 +207,7 @@ export function isLrmActive(world: World, host: string): boolean {
   return readLrmStatus(world, host, host)?.state === 'active';
 }
 
-/** Does HA leave these services where they are, even when a node that they prefer is back? */
+/** Whether failback is disabled for all these services, so that they stay put when a preferred node returns. */
 export function staysAway(world: World, host: string, ...sids: readonly string[]): boolean {
   const resources = resourcesOf(world, host);
   return sids.every((id) =>
@@ -215,7 +215,7 @@ export function staysAway(world: World, host: string, ...sids: readonly string[]
   );
 }
 
-/** Do the HA rules want this service on `node` as long as that is there, and elsewhere when it is not? */
+/** Whether the HA rules prefer `node` for this service but allow another node when it is down. */
 export function prefersNode(world: World, seenBy: string, sid: string, node: string): boolean {
   const rules = readRules(readText(world, seenBy, RULES) ?? '');
   const members = corosyncConfig(world, seenBy)?.nodes.map(({ name }) => name) ?? [];
@@ -226,7 +226,7 @@ export function prefersNode(world: World, seenBy: string, sid: string, node: str
   return wanted !== undefined && priorities.every((priority) => priority < wanted) && hasWayOut;
 }
 
-/** The node a guest belongs to, as this host knows it. */
+/** The node that owns a guest, as seen from `seenBy`. */
 export function guestNode(world: World, seenBy: string, vmid: string): string | undefined {
   return findGuest(world, seenBy, vmid)?.node;
 }

@@ -1,4 +1,4 @@
-/** What lies in data sets and how they are set, as far as labs ask for it. */
+/** Queries on the contents and properties of ZFS datasets, for use in labs. */
 import type { ShellWorld } from '../../../shell/types.ts';
 import { byteLength } from '../../../simulator/os/files/content.ts';
 import { countLines } from '../../../simulator/os/files/content-text.ts';
@@ -14,41 +14,44 @@ function contentOf(world: World, host: string, dataset: string, path: string): s
   return pool?.content.datasets[dataset]?.head.objects[path]?.content ?? '';
 }
 
-/** Length of a file in a data set, in bytes; 0 when it is not there. */
+/** The size of a file in a dataset, in bytes; 0 if it does not exist. */
 export function fileSize(world: World, host: string, dataset: string, path: string): number {
   return byteLength(contentOf(world, host, dataset, path));
 }
 
-/** Lines of a file in a data set; 0 when it is not there. */
+/** The number of lines of a file in a dataset; 0 if it does not exist. */
 export function lineCount(world: World, host: string, dataset: string, path: string): number {
   return countLines(contentOf(world, host, dataset, path));
 }
 
-/** Paths that `zpool status -v` names as lost, in whole or in part. */
+/** The paths that `zpool status -v` lists as having permanent errors. */
 export function damagedNames(world: World, host: string, name: string): readonly string[] {
   const pool = poolByName(world, host, name);
   return pool ? namesOfErrors(pool).map(({ path }) => path) : [];
 }
 
-/** Does every write to this data set wait until it is safe? */
+/** Whether the dataset has `sync=always`. */
 export function isSynchronous(world: World, host: string, dataset: string): boolean {
   const pool = poolByName(world, host, poolNameOf(dataset));
   return pool?.content.datasets[dataset] !== undefined && propertyValue(pool, dataset, 'sync') === 'always';
 }
 
-/** What a data set takes, as USED shows it; 0 when it is not there. */
+/** The dataset's USED value; 0 if it does not exist. */
 export function usedBytes(world: World, host: string, dataset: string): number {
   const pool = poolByName(world, host, poolNameOf(dataset));
   return pool?.content.datasets[dataset] ? datasetSpace(pool, dataset).used : 0;
 }
 
-/** As `compressratio` has it; 1 when nothing is compressed, or nothing is there. */
+/** The dataset's `compressratio`; 1 if nothing is compressed or it does not exist. */
 export function compressRatio(world: World, host: string, dataset: string): number {
   const pool = poolByName(world, host, poolNameOf(dataset));
   return pool?.content.datasets[dataset] ? datasetSpace(pool, dataset).compressRatio : 1;
 }
 
-/** Can this data set always have so many bytes, however much another one of its pool writes? */
+/**
+ * Whether `bytes` of space are guaranteed to `dataset` however much `other` writes, by a reservation on `dataset` or
+ * a quota on `other`.
+ */
 export function hasRoomKept(
   world: World,
   host: string,

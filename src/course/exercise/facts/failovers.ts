@@ -9,7 +9,7 @@ import type { Measurement } from '../../record/sections.ts';
 
 type World = Readonly<ShellWorld>;
 
-/** Its figures are differences of whole seconds, as the client log shows them. */
+/** A measured failover. Durations are differences of whole seconds, as in the client log. */
 export interface Failover extends Measurement {
   readonly from: string;
   readonly to: string;
@@ -45,7 +45,7 @@ function hasEmptyReplica(world: World, vmid: string, cutMs: number): boolean {
   return atMs !== undefined && atMs <= (world.guests.answering[vmid]?.[0]?.sinceMs ?? 0) + NOTE_EVERY_MS;
 }
 
-/** Only those in which HA recovered the guest on another node and it is reachable again. Oldest first. */
+/** Returns the failovers in which HA recovered the guest on another node and it is reachable again, oldest first. */
 export function failoversOf(world: World, vmid: string): readonly Failover[] {
   const spans = answeredSpans(world, vmid);
   return spans.flatMap(({ host, untilAtMs: cutMs }, at) => {

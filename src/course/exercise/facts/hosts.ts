@@ -1,4 +1,4 @@
-/** Facts of a single host that labs ask for: its version, its disks, its own files. */
+/** Queries on a single host's version, disks and local files, for use in labs. */
 import { versionInfo } from '../../../shell/api/version.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { findDisk } from '../../../simulator/hardware/disks.ts';
@@ -9,19 +9,19 @@ import { release } from '../../../simulator/os/release.ts';
 
 type World = Readonly<ShellWorld>;
 
-/** What `pveversion` names: the manager's version, its commit and the running kernel. */
+/** The values that `pveversion` prints: the manager's version, its commit and the running kernel. */
 export function versionsOf(world: World, host: string): { manager: string; commit: string; kernel: string } {
   const { version, repoid } = versionInfo(world, host);
   return { manager: version, commit: repoid, kernel: release(world.os[host]).release };
 }
 
-/** The disk behind a directory on which a partition is mounted; undefined when none is. */
+/** The disk whose partition is mounted on the directory; undefined if none is. */
 export function diskBehind(world: World, host: string, directory: string): string | undefined {
   const mount = diskMounts(world, host).find(({ target }) => target === directory);
   return mount && blockDevice(world, host, mount.source)?.disk;
 }
 
-/** How large a file of the host's own disk is, in bytes; 0 when there is none. */
+/** The size of a file on the host's local disk, in bytes; 0 if it does not exist. */
 export function fileBytes(world: World, host: string, path: string): number {
   return byteLength(world.os[host]?.files[path]?.content ?? '');
 }

@@ -1,17 +1,17 @@
-/** What an outage has cost, as the clients of a guest saw it. */
+/** Downtime and data loss of a guest, as seen by its clients. */
 import type { ShellWorld } from '../../../shell/types.ts';
 import { answeredSpans } from '../../../simulator/guests/client-reach.ts';
 import { downtimes } from '../../../simulator/guests/heartbeat.ts';
 
 type World = Readonly<ShellWorld>;
 
-/** How long the clients of a guest were without answer the last time, in milliseconds; 0 while it lasts, or before. */
+/** The length of the guest's latest outage in milliseconds; 0 if it is ongoing or there was none. */
 export function outageMs(world: World, vmid: string): number {
   const { sinceMs = 0, untilAtMs = sinceMs } = downtimes(answeredSpans(world, vmid)).at(-1) ?? {};
   return untilAtMs - sinceMs;
 }
 
-/** How much of what it had written a guest lacked when it last started from a copy, in milliseconds of its writing. */
+/** The span of writes, in milliseconds, that the guest lost when it last started from a replica. */
 export function lostDataMs(world: World, vmid: string): number {
   const { fromMs = 0, untilMs = 0 } = world.guests.lostData[vmid]?.at(-1) ?? {};
   return untilMs - fromMs;

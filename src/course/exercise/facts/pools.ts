@@ -1,4 +1,4 @@
-/** Facts of pools and data sets that screenplays and labs ask for. */
+/** Queries on ZFS pools and datasets, for use in demos and labs. */
 import type { ShellWorld } from '../../../shell/types.ts';
 import { arcLimits } from '../../../simulator/zfs/arc-limits.ts';
 import { writtenTxg } from '../../../simulator/zfs/blocks/types.ts';
@@ -18,7 +18,9 @@ import { poolStateName } from '../../../simulator/zfs/views/pool-tree.ts';
 
 type World = Readonly<ShellWorld>;
 
-/** Largest size of the read cache in bytes, now or from the next boot on; endless where nothing is configured for that. */
+/**
+ * The ARC's maximum size in bytes, now or after the next boot. Infinity if no limit is configured for the next boot.
+ */
 export function arcLimitBytes(world: World, host: string, when: 'now' | 'next-boot'): number {
   if (when === 'now') return arcLimits(world, host).maxBytes;
   return configuredParameters(world, host).zfs_arc_max || Number.POSITIVE_INFINITY;
@@ -28,7 +30,10 @@ export function hasPool(world: World, host: string, name: string): boolean {
   return poolByName(world, host, name) !== undefined;
 }
 
-/** Shapes of the vdevs that hold the pool's data, as it writes new blocks: a raidz vdev counts a new disk once it is spread over it. */
+/**
+ * The geometry of the pool's data vdevs for new writes. A raidz vdev counts an added disk once its expansion has
+ * finished.
+ */
 export function dataVdevs(world: World, host: string, name: string): readonly Geometry[] {
   const pool = poolByName(world, host, name);
   return (pool ? liveTopLevels(pool, 'normal') : []).map((top) => {
@@ -37,7 +42,7 @@ export function dataVdevs(world: World, host: string, name: string): readonly Ge
   });
 }
 
-/** Could a raidz group of this pool get one disk wider? */
+/** Whether the pool has the `raidz_expansion` feature enabled. */
 export function canWidenRaidz(world: World, host: string, name: string): boolean {
   const features = poolByName(world, host, name)?.features ?? {};
   return isEnabled(features, 'raidz_expansion');
@@ -49,38 +54,38 @@ export function survivesAnyDisk(world: World, host: string, name: string): boole
   return vdevs.length > 0 && vdevs.every(({ layout, disks }) => toleratedFailures(layout, disks) > 0);
 }
 
-/** The pool that holds this data set; undefined when there is no such data set. */
+/** The pool that holds this dataset; undefined if the dataset does not exist. */
 function poolWith(world: World, host: string, dataset: string): Pool | undefined {
   const pool = poolByName(world, host, poolNameOf(dataset));
   return pool?.content.datasets[dataset] && pool;
 }
 
-/** What a data set refers to, as REFER shows it; 0 when there is none. */
+/** The dataset's REFER value; 0 if it does not exist. */
 export function referencedBytes(world: World, host: string, dataset: string): number {
   const pool = poolWith(world, host, dataset);
   return pool ? datasetSpace(pool, dataset).referenced : 0;
 }
 
-/** What there is room for in a data set, as AVAIL shows it; 0 when there is none. */
+/** The dataset's AVAIL value; 0 if it does not exist. */
 export function availableBytes(world: World, host: string, dataset: string): number {
   const pool = poolWith(world, host, dataset);
   return pool ? datasetSpace(pool, dataset).available : 0;
 }
 
-/** On how many members of the pool does something else lie than what was written? */
+/** The number of pool devices with corrupted data. */
 export function damagedMembers(world: World, host: string, name: string): number {
   const pool = poolByName(world, host, name);
   return pool ? poolLeaves(pool).filter(({ damaged }) => damaged.length > 0).length : 0;
 }
 
-/** How many members of the pool `zpool status` shows errors of. */
+/** The number of pool devices for which `zpool status` shows errors. */
 export function membersWithErrors(world: World, host: string, name: string): number {
   const pool = poolByName(world, host, name);
   const leaves = pool ? poolLeaves(pool) : [];
   return leaves.filter(({ errors }) => errors.read + errors.write + errors.checksum > 0).length;
 }
 
-/** What the last scrub repaired, in bytes; 0 when it runs, or left something that it could not repair. */
+/** The bytes repaired by the last scrub; 0 if it is still running or left unrepaired errors. */
 export function repairedBytes(world: World, host: string, name: string): number {
   const scan = poolByName(world, host, name)?.scan;
   return scan?.function === 'scrub' && scan.state === 'finished' && scan.errors === 0
@@ -88,25 +93,25 @@ export function repairedBytes(world: World, host: string, name: string): number 
     : 0;
 }
 
-/** How many files of the pool are lost in part, as `zpool status -v` names them. */
+/** The number of files that `zpool status -v` lists as having permanent errors. */
 export function lostFiles(world: World, host: string, name: string): number {
   const pool = poolByName(world, host, name);
   return pool ? namesOfErrors(pool).length : 0;
 }
 
-/** Does a file lie in this data set? */
+/** Whether the file exists in this dataset. */
 export function hasFile(world: World, host: string, dataset: string, path: string): boolean {
   const head = poolWith(world, host, dataset)?.content.datasets[dataset]?.head;
   return head !== undefined && Object.hasOwn(head.objects, path);
 }
 
-/** What each snapshot of a data set refers to, in bytes, the oldest first. */
+/** The referenced bytes of each snapshot of a dataset, oldest first. */
 export function snapshotBytes(world: World, host: string, dataset: string): readonly number[] {
   const snapshots = poolWith(world, host, dataset)?.content.datasets[dataset]?.snapshots ?? [];
   return snapshots.map(({ tree }) => referencedSpace(tree).chargedBytes);
 }
 
-/** How many snapshots two data sets of a host have in common. */
+/** The number of snapshots that two datasets on a host have in common. */
 export function commonSnapshots(world: World, host: string, one: string, other: string): number {
   const [a, b] = [one, other].map((dataset) =>
     (poolWith(world, host, dataset)?.content.datasets[dataset]?.snapshots ?? []).map(({ guid }) => guid),
@@ -114,26 +119,26 @@ export function commonSnapshots(world: World, host: string, one: string, other: 
   return (a ?? []).filter((guid) => b?.includes(guid)).length;
 }
 
-/** Is nobody allowed to write to this data set? */
+/** Whether the dataset has `readonly=on`. */
 export function isReadOnly(world: World, host: string, dataset: string): boolean {
   const pool = poolWith(world, host, dataset);
   return pool !== undefined && propertyValue(pool, dataset, 'readonly') === 'on';
 }
 
-/** What a volume reserves, as a multiple of its size; 0 when it is thin, or not there. */
+/** A volume's `refreservation` as a multiple of its size; 0 if it is thin or does not exist. */
 export function reservedShare(world: World, host: string, volume: string): number {
   const pool = poolWith(world, host, volume);
   if (pool?.content.datasets[volume]?.type !== 'volume') return 0;
   return sizeProperty(pool, volume, 'refreservation') / sizeProperty(pool, volume, 'volsize');
 }
 
-/** Size of a volume's blocks in bytes; 0 when it is not there. */
+/** A volume's `volblocksize` in bytes; 0 if it does not exist. */
 export function volumeBlockBytes(world: World, host: string, volume: string): number {
   const pool = poolWith(world, host, volume);
   return pool?.content.datasets[volume]?.type === 'volume' ? sizeProperty(pool, volume, 'volblocksize') : 0;
 }
 
-/** Was everything in this file system written since its pool got its present width? */
+/** Whether all data in this file system was written since the pool reached its current raidz width. */
 export function isInPresentWidth(world: World, host: string, dataset: string): boolean {
   const pool = poolWith(world, host, dataset);
   const since = Math.max(
@@ -143,7 +148,7 @@ export function isInPresentWidth(world: World, host: string, dataset: string): b
   return files.length > 0 && files.every(({ runs }) => runs.every((run) => writtenTxg(run) >= since));
 }
 
-/** The state of a pool as `zpool status` has it: `ONLINE`, `DEGRADED`; undefined when there is none. */
+/** The pool's state as in `zpool status` (`ONLINE`, `DEGRADED`); undefined if it does not exist. */
 export function poolStateOf(world: World, host: string, name: string): string | undefined {
   const pool = poolByName(world, host, name);
   return pool && poolStateName(pool);
@@ -155,7 +160,7 @@ export function hasMember(world: World, host: string, name: string, path: string
   return pool !== undefined && poolLeaves(pool).some((leaf) => pathName(leaf) === path);
 }
 
-/** Names of the pool's members that are not there. */
+/** The names of the pool's devices that are not online. */
 export function missingMembers(world: World, host: string, name: string): readonly string[] {
   const pool = poolByName(world, host, name);
   const missing = (pool ? poolLeaves(pool) : []).filter(({ state }) => state !== 'online');

@@ -1,4 +1,4 @@
-/** What the demo's power cut cost the VM that the bet is about. */
+/** Measures the downtime and data loss of the demo's power cut, which the audience bets on. */
 import type { ShellWorld } from '../../../shell/types.ts';
 import { answeredSpans } from '../../../simulator/guests/client-reach.ts';
 import { downtimes } from '../../../simulator/guests/heartbeat.ts';
@@ -13,11 +13,14 @@ export interface PowerCut {
   readonly downtimeMs: number;
   /** The span of writes that was missing when the VM came back. */
   readonly lostMs: number;
-  /** The most that the VM's schedule can lose if no run fails, apart from the time that a run takes. */
+  /** The worst-case loss under the VM's replication schedule, if no run fails and ignoring a run's duration. */
   readonly worstLossMs?: number | undefined;
 }
 
-/** Undefined without a job that runs. While the host is off, it still has the jobs as they were at the power cut. */
+/**
+ * The VM's longest replication interval; undefined without an active job. A host that is off keeps its jobs as they
+ * were at the power cut.
+ */
 export function worstLossMs(world: Readonly<ShellWorld>): number | undefined {
   const isOff = world.hardware.hosts[HOST]?.power === 'off';
   const nowS = secondsAt(world, world.kernel.nowMs);

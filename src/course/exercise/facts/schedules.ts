@@ -1,4 +1,4 @@
-/** What a replication schedule promises. */
+/** Finds the longest gap in a replication schedule. */
 import { remembering } from '../../../simulator/kernel/remembering.ts';
 import { nextEvent, readCalendarEvent } from '../../../simulator/replication/calendar.ts';
 import { DEFAULT_SCHEDULE } from '../../../simulator/replication/jobs.ts';

@@ -1,4 +1,4 @@
-/** What has happened since the learner took over, and what it has cost the guests. */
+/** Queries on events, outages and data loss since the learner took over. */
 
 import { answeredSpans } from '../../../simulator/guests/client-reach.ts';
 import { guestConfig, locateGuest } from '../../../simulator/guests/config.ts';
@@ -24,7 +24,7 @@ export function nodesOf(world: World): readonly string[] {
   return Object.values(world.hardware.hosts).flatMap(({ name, role }) => (role === 'pve' ? [name] : []));
 }
 
-/** The outages that had not ended when the learner took over. One that goes on ends now. */
+/** The outages that had not ended when the learner took over. An ongoing outage is counted up to now. */
 export function outagesOf(world: World, vmid: string) {
   return downtimes(answeredSpans(world, vmid))
     .map(({ sinceMs, untilAtMs = world.kernel.nowMs }) => ({ sinceMs, untilAtMs }))
@@ -35,7 +35,7 @@ export function lossesOf(world: World, vmid: string) {
   return (world.guests.lostData[vmid] ?? []).filter(({ foundAtMs }) => foundAtMs >= takeoverMs(world));
 }
 
-/** Its disk is on Ceph, or the cluster has no pool that could have held one. */
+/** Whether the guest's disk is on Ceph, or the cluster has no ZFS pool at all. */
 function isBeyondZfs(world: World, vmid: string): boolean {
   if (Object.values(world.zfs).every(({ pools }) => Object.keys(pools).length === 0)) return true;
   const guest = locateGuest(world, vmid);
@@ -49,8 +49,8 @@ function isBeyondZfs(world: World, vmid: string): boolean {
 }
 
 /**
- * Is a disk of the guest in a pool of this host that is imported, or still has a label on a data disk?
- * A guest that does not depend on ZFS lacks none.
+ * Whether this host has a disk of the guest in a pool that is imported or still has a label on a data disk. Always
+ * true for a guest that does not use ZFS.
  */
 export function hasDiskOn(world: World, host: string, vmid: string): boolean {
   if (isBeyondZfs(world, vmid)) return true;
@@ -71,7 +71,10 @@ export function isDiskLost(world: World, vmid: string): boolean {
   return !nodesOf(world).some((node) => hasDiskOn(world, node, vmid));
 }
 
-/** A guest that was in service before the learner took over has booted from an empty disk, and its own is not back. */
+/**
+ * Whether a guest that was in service before the takeover has booted from an empty disk and not returned to its
+ * original one.
+ */
 export function hasBlankDisk(world: World, vmid: string): boolean {
   const losses = lossesOf(world, vmid);
   const blank = losses.findLast(({ isEverything }) => isEverything);

@@ -84,7 +84,7 @@ function updateMap(cluster: CephCluster, failed: ReadonlySet<string>, nowMs: num
   }
   trackReporters(cluster, nowMs);
   for (const osd of quorum.length > 0 ? cluster.osds.filter(isSilent) : []) {
-    // A running host refuses connections to a dead OSD, so nobody waits for heartbeats.
+    // A running host refuses connections to a dead OSD, so it is marked down without waiting for heartbeats.
     if (!failed.has(osd.host) || nowMs >= (downAtMs(cluster, osd) ?? 0)) osd.isUp = false;
   }
   recover(cluster);

@@ -1,8 +1,8 @@
-/** Changes to a block diagram. Each gives a new tree; a change that makes no sense gives the same one. */
+/** Edits a block diagram. Each function returns a new tree, or the same one if the edit is not possible. */
 import type { Block, Diagram, Rating, Redundant } from '../../../availability/diagram.ts';
 import { blockCount, findNode, freshId, type Group, placeOf, renumbered } from './tree.ts';
 
-/** Blocks that fit on the stage. */
+/** The most blocks that fit in the drawing. */
 export const blockLimit = 24;
 
 /** The tree with one node replaced by others; groups that become empty or hold a single node dissolve. */
@@ -17,7 +17,7 @@ function replace(root: Group, id: string, by: (node: Diagram) => readonly Diagra
   return members.length > 0 ? withMembers(root, members) : root;
 }
 
-/** A group never needs more members than it has. */
+/** Replaces a group's members, capping `required` at their number. */
 function withMembers<G extends Group>(group: G, members: readonly Diagram[]): G {
   return group.kind === 'redundant'
     ? { ...group, members, required: Math.min(group.required, members.length) }
@@ -32,7 +32,7 @@ export function removeNode(root: Group, id: string): Group {
   return replace(root, id, () => []);
 }
 
-/** A new block behind the node, in series with it: inside a redundant group both become a branch of it. */
+/** Adds a block in series after the node. Inside a redundant group, the two form one branch. */
 export function addInSeries(root: Group, id: string, block: Block): Group {
   const place = placeOf(root, id);
   const added = { ...block, id: freshId(root) };
@@ -43,7 +43,7 @@ export function addInSeries(root: Group, id: string, block: Block): Group {
   return replace(root, id, (node) => [{ kind: 'series', id: branch, members: [node, added] }]);
 }
 
-/** The same once more beside the node: one more branch of its redundant group, or a new group of two. */
+/** Adds a copy of the node in parallel: as another branch of its redundant group, or in a new group of two. */
 export function addInParallel(root: Group, id: string): Group {
   const place = placeOf(root, id);
   const node = findNode(root, id);
@@ -60,7 +60,7 @@ function numberAfter(id: string): string {
   return `n${Number(id.slice(1)) + 1}`;
 }
 
-/** One place earlier (−1) or later (+1); at the edge of a group the node leaves it. */
+/** Moves the node one position back (−1) or forward (+1). At the edge of a group, it leaves the group. */
 export function moveNode(root: Group, id: string, by: -1 | 1): Group {
   const place = placeOf(root, id);
   if (!place) return root;
@@ -71,7 +71,7 @@ export function moveNode(root: Group, id: string, by: -1 | 1): Group {
     : moveBeside(root, id, place.parent.id, by === -1 ? 'before' : 'after');
 }
 
-/** The node before or after another one, in that one's group. A group cannot move into itself. */
+/** Moves the node before or after the target, into the target's group. A group cannot move into itself. */
 export function moveBeside(root: Group, id: string, targetId: string, side: 'before' | 'after'): Group {
   const node = findNode(root, id);
   if (!node || !placeOf(root, id) || !placeOf(root, targetId) || findNode(node, targetId)) return root;
@@ -87,7 +87,7 @@ export function moveBeside(root: Group, id: string, targetId: string, side: 'bef
   );
 }
 
-/** The group's members in its place. */
+/** Replaces a group with its members. */
 export function dissolve(root: Group, id: string): Group {
   return id === root.id ? root : replace(root, id, (node) => (node.kind === 'block' ? [node] : node.members));
 }
@@ -100,7 +100,7 @@ export function setBlock(
   return replace(root, id, (node) => [node.kind === 'block' ? { ...node, ...change } : node]);
 }
 
-/** Rules of a redundant group: how many members must work, and β. */
+/** Sets how many members of a redundant group must work, and its β. */
 export function setRedundant(
   root: Group,
   id: string,
@@ -111,7 +111,7 @@ export function setRedundant(
   );
 }
 
-/** Series or redundant: the same members under the other rule. The service itself stays a series. */
+/** Switches a group between series and redundant. The root always stays a series. */
 export function setKind(root: Group, id: string, kind: Group['kind']): Group {
   return replace(root, id, (node) => {
     if (node.kind === 'block' || node.kind === kind) return [node];

@@ -1,4 +1,4 @@
-/** What the builder shows for a diagram. */
+/** Computes the results that the block diagram builder shows. */
 import type { Block, Diagram, Rating } from '../../../availability/diagram.ts';
 import { yearHours } from '../../../availability/downtime.ts';
 import { type DiagramResult, evaluateBlock, evaluateDiagram } from '../../../availability/evaluate.ts';
@@ -13,7 +13,7 @@ export interface BuilderView {
   /** Formulas of the groups, from the innermost out; the service last. */
   readonly steps: readonly NamedStep[];
   readonly importance: readonly Importance[];
-  /** The block that gains most; undefined if nothing gains anything. */
+  /** The block whose improvement saves the most downtime; undefined if none saves any. */
   readonly best: (Importance & { readonly block: Block }) | undefined;
 }
 
@@ -23,7 +23,7 @@ interface NamedStep {
   readonly name: string | undefined;
 }
 
-/** Evaluates a diagram without issues. */
+/** Evaluates a valid diagram. */
 export function build(root: Group): BuilderView {
   const name = (id: string) => {
     const node = findNode(root, id);
@@ -46,19 +46,19 @@ export function build(root: Group): BuilderView {
   };
 }
 
-/** Twins are computed alike: one line for both. */
+/** Filters out duplicate steps, so that identical blocks share one line. */
 function isFirstOfItsKind({ name, step }: NamedStep, index: number, all: readonly NamedStep[]): boolean {
   return all.findIndex((other) => other.name === name && other.step.value === step.value) === index;
 }
 
-/** A service of a single group repeats that group's formula. */
+/** Hides the root's step if it only repeats the formula of its single group. */
 function isWorthShowing(node: Diagram | undefined, root: Group): boolean {
   return (
     node !== undefined && !(node === root && root.members.length === 1 && root.members[0]?.kind !== 'block')
   );
 }
 
-/** The same availability as mean times, with the repair time of the course's server. */
+/** Converts an availability to mean times, using the repair time of the course's example server. */
 export function asRepair(rating: Rating): Rating {
   if (rating.by === 'repair') return rating;
   const mttrHours = 8;
@@ -66,7 +66,7 @@ export function asRepair(rating: Rating): Rating {
   return { by: 'repair', mttfHours: Number(hours.toPrecision(6)), mttrHours };
 }
 
-/** The same mean times as an availability. */
+/** Converts a block's mean times to an availability. */
 export function asAvailability(block: Block): Rating {
   const { availability } = evaluateBlock(block);
   return { by: 'availability', availability: Number(availability.toFixed(10)) };

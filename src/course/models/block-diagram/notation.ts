@@ -16,7 +16,7 @@ export function writeDiagram(node: Diagram): string {
   return node.kind === 'series' ? `s(${members})` : `r${node.required}*${node.beta}(${members})`;
 }
 
-/** The diagram of a text, checked; null if it is none or breaks a limit. Its root is a series. */
+/** Parses and validates a diagram, whose root must be a series. Returns null if it is invalid or exceeds a limit. */
 export function readDiagram(text: string): Group | null {
   if (text.split('(').length > GROUPS_MAX) return null;
   const read = readNode(text, 0);
@@ -86,7 +86,7 @@ function readRating(text: string): Rating | null {
     : { by: 'repair', mttfHours: Number(first), mttrHours: Number(second) };
 }
 
-/** Everything but letters, digits, `-`, `_` and `.` as percent signs; `~*'()!` too, which the notation uses. */
+/** Percent-encodes everything but letters, digits, `-`, `_` and `.`, including `~*'()!`, which the notation uses. */
 function escapeName(name: string): string {
   return encodeURIComponent(name).replace(
     /[~*'()!]/gu,

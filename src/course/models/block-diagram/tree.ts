@@ -1,4 +1,4 @@
-/** Looking around in a block diagram. */
+/** Queries on the tree of a block diagram. */
 import {
   blocksOf,
   type Diagram,
@@ -9,7 +9,7 @@ import {
 
 export type Group = Series | Redundant;
 
-/** Where a node stands. */
+/** A node's position in its parent group. */
 export interface Place {
   readonly parent: Group;
   readonly index: number;
@@ -35,7 +35,7 @@ export function freshId(diagram: Diagram): string {
   return `n${Math.max(0, ...used) + 1}`;
 }
 
-/** The same tree with ids of its own, counted on from `first`. */
+/** Returns a copy of the tree with new ids, numbered from `first`. */
 export function renumbered<Node extends Diagram>(diagram: Node, first: number): Node {
   let next = first;
   const visit = (node: Diagram): Diagram => {
@@ -59,7 +59,7 @@ export function nameOf(node: Diagram): string {
   return shortened(shown.length > 2 ? `${shown.slice(0, 2).join(' + ')} + …` : shown.join(' + '));
 }
 
-/** Long names of groups end in an ellipsis: they stand as an index in formulas. */
+/** Truncates long group names, because they appear as subscripts in formulas. */
 function shortened(name: string): string {
   return name.length > 26 ? `${name.slice(0, 25).trimEnd()}…` : name;
 }
@@ -69,7 +69,7 @@ export function blockCount(diagram: Diagram): number {
   return blocksOf(diagram).length;
 }
 
-/** The node that is selected: the wanted one, or the first block where that is gone. */
+/** Returns the id to select: `wanted`, or the first block if that node no longer exists. */
 export function selectable(root: Group, wanted: string): string {
   return placeOf(root, wanted) ? wanted : (blocksOf(root)[0]?.id ?? root.id);
 }

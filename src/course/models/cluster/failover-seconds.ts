@@ -1,6 +1,7 @@
 /**
- * What the course plans with for a failover, in seconds from the power cut to the start of the guest: the middle of the
- * simulated ones, rounded up to ten. The CRM's master was elsewhere, or on the dead node. A test measures it again.
+ * The course's planning figures for a failover, in seconds from the power cut to the start of the guest: the middle
+ * of the simulated values, rounded up to ten. `master`: the failed node was the CRM master; `other`: it was not. A
+ * test verifies them.
  */
 export const FAILOVER_SECONDS = { other: 140, master: 190 } as const;
 

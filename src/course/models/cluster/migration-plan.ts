@@ -3,7 +3,7 @@ import { precopy } from '../../../simulator/migration/memory.ts';
 import { copyLimitS, type PreCopySpec, preCopy } from './precopy.ts';
 
 const GIB = 2 ** 30;
-/** How many rounds stand for a migration that never ends. */
+/** The number of rounds shown for a migration that never converges. */
 const ENDLESS_ROUNDS = 6;
 
 export interface Round {
@@ -17,7 +17,7 @@ export interface Round {
 export interface MigrationPlan {
   readonly rounds: readonly Round[];
   readonly copyS: number;
-  /** What is left after the last round. */
+  /** The memory left to copy after the last round. */
   readonly restGiB: number;
   /** Undefined if the copy does not converge. */
   readonly pauseS: number | undefined;

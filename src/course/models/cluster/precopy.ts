@@ -20,15 +20,15 @@ interface PreCopyRound {
 }
 
 interface PreCopyRun {
-  /** What is sent while the guest runs. */
+  /** The rounds sent while the guest runs. */
   readonly rounds: readonly PreCopyRound[];
   readonly copyS: number;
-  /** What is sent while the guest stands still, state of CPU and devices not counted. */
+  /** The memory sent while the guest is paused, excluding CPU and device state. */
   readonly restGiB: number;
   readonly pauseS: number;
 }
 
-/** Gibibytes a second of a line rated in gigabits a second. */
+/** Converts Gbit/s to GiB/s. */
 export function gibPerSecond(gigabitsPerS: number): number {
   return (gigabitsPerS * 1e9) / 8 / 2 ** 30;
 }

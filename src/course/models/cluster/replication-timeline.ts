@@ -4,7 +4,7 @@
 export const RETRY_MINUTES = [5, 10, 15, 30] as const;
 /** A link of 1 Gbit/s. */
 const LINK_MB_PER_S = 125;
-/** What a run takes without any data. */
+/** The duration of a run that transfers no data. */
 const OVERHEAD_S = 2;
 const MINUTE_S = 60;
 
@@ -12,7 +12,7 @@ export interface JobSetup {
   readonly intervalMin: number;
   /** How fast the guest writes to blocks that it has not changed since the last snapshot. */
   readonly writeMbPerS: number;
-  /** So many runs in a row fail, from `failingFromS` on. */
+  /** The number of consecutive runs that fail, starting at `failingFromS`. */
   readonly failedRuns: number;
   readonly failingFromS: number;
 }
@@ -53,7 +53,7 @@ export interface Loss {
   readonly lastSyncS: number;
   readonly lostS: number;
   readonly failCount: number;
-  /** A run was under way. It counts for nothing. */
+  /** Whether a run was in progress. Its data is not usable. */
   readonly isMidRun: boolean;
 }
 

@@ -30,7 +30,7 @@ function bytesWith(vdevs: readonly PoolVdev[], shapeOf: (vdev: PoolVdev) => Pool
 /** USED plus AVAIL in `zfs list`, which counts a RAIDZ at its original width. */
 export const listedBytes = (vdevs: readonly PoolVdev[]): number => bytesWith(vdevs, ({ created }) => created);
 
-/** How much data fits once all of it has been written again. */
+/** The capacity once all data has been rewritten. */
 export const rewrittenBytes = (vdevs: readonly PoolVdev[]): number => bytesWith(vdevs, geometryOf);
 
 /** How much data fits now, in blocks of 128 KiB. Old blocks in a widened RAIDZ keep their larger share of parity. */

@@ -1,4 +1,4 @@
-/** Where a pool's sample blocks are at the start, and where they go. */
+/** Places a pool's sample blocks at the start, and redistributes them after moves. */
 import { type PlanState, smallestOf } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
 import {

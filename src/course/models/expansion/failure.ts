@@ -1,4 +1,4 @@
-/** What failed disks do to a pool. */
+/** Computes the effect of failed disks on a pool. */
 import type { PlanVdev } from '../../../simulator/zfs/planner/task.ts';
 import { type Survival, survivalOf, toleratedFailures } from '../../../simulator/zfs/vdev/survival.ts';
 

@@ -12,7 +12,7 @@ import type { Pool } from './pool.ts';
 import type { MoveResult } from './result.ts';
 import { solve } from './solver.ts';
 
-/** The version of the talk, which cannot widen a RAIDZ, and the current one. */
+/** The OpenZFS version of the original talk, which cannot widen a RAIDZ, and the current one. */
 export const GAME_VERSIONS = ['2.1', '2.4'] as const;
 
 export interface Game {
@@ -66,7 +66,10 @@ export function replayGame({ level, setup, version, moves }: Game): Replay {
   return { pool, conditions, accepted, last, isValid: true };
 }
 
-/** Other free disks or another fill level keep the moves that still apply. Other vdevs start a new game. */
+/**
+ * Changes the free-play setup. If only free disks or the fill level change, the moves that still apply are kept.
+ * Changed vdevs start a new game.
+ */
 export function withSetup(game: Game, setup: PoolSetup): Game {
   const keepsVdevs = poolKey(startOf(setup).pool) === poolKey(startOf(game.setup).pool);
   return { ...game, setup, moves: keepsVdevs ? replayGame({ ...game, setup }).accepted : [] };

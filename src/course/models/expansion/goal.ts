@@ -1,15 +1,15 @@
-/** What a level asks for. Any layout that meets every requirement solves it. */
+/** The goal of a level. Any layout that meets every requirement solves it. */
 
 import { usableBytes } from './capacity.ts';
 import { poolSurvival } from './failure.ts';
 import type { Pool } from './pool.ts';
 
 export interface Goal {
-  /** The least usable capacity. */
+  /** The minimum usable capacity. */
   readonly usableBytes: number;
   /** How many disks may fail at once, whichever they are. */
   readonly failures: 1 | 2;
-  /** The least number of vdevs. */
+  /** The minimum number of vdevs. */
   readonly vdevs?: number;
   /** All disks of this size must be out of the pool. */
   readonly freedBytes?: number;

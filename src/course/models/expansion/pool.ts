@@ -1,4 +1,4 @@
-/** The planner's model of a pool, with what each vdev keeps from its past: its first shape and its data. */
+/** The planner's pool model, extended with each vdev's original geometry and data. */
 
 import { type PlanState, smallestOf } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk, PlanVdev } from '../../../simulator/zfs/planner/task.ts';

@@ -1,4 +1,4 @@
-/** What a move leads to. Each effect and each rule has an explanation in the widget's texts. */
+/** The result of a move. Each effect and rule has an explanation in the widget's texts. */
 import type { Pool } from './pool.ts';
 
 export type Effect =

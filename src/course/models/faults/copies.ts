@@ -1,4 +1,4 @@
-/** Copies of guests' disks on other nodes, and how old they are. Comes to the page with the simulator. */
+/** The replicas of guests' disks on other nodes, and their age. Loaded together with the simulator. */
 
 import type { World } from '../../../simulator/cluster.ts';
 import { findGuest, guestConfig } from '../../../simulator/guests/config.ts';
@@ -18,12 +18,12 @@ import { lastWriteMs } from '../../../simulator/storage/guest-writes.ts';
 import { guestLabel } from '../../../simulator/story/outages.ts';
 import type { DrawnCopy } from './parts.ts';
 
-/** The scheduler looks once a minute, and a run takes a while. */
+/** Grace period before a replica counts as late: the scheduler checks once a minute, and a run takes time. */
 const PATIENCE_S = 90;
 
 /**
- * Has another node replicated this guest before? Its disks are then on both, although where the guest is now nobody
- * remembers a run: snapshots of earlier runs tell it.
+ * Whether another node has replicated this guest before, so that both nodes have its disks. The current node has no
+ * job state for those runs, but their snapshots remain.
  */
 function hasEarlierRuns(
   world: World,
@@ -73,7 +73,7 @@ function replicaAgeMs(world: World, host: string, vmid: string, lastSyncS: numbe
   return Math.round((nowMs - Math.min(lacksSinceMs, newestAtMs + 1000)) / 1000) * 1000;
 }
 
-/** Every replication job as this node's `/etc/pve` knows it. `guests`: where the guests belong. */
+/** Lists every replication job in the `/etc/pve` of the node `viewer`. `guests` gives each guest's owning node. */
 export function copiesOf(world: World, viewer: string, guests: readonly GuestFile[]): readonly DrawnCopy[] {
   const nowS = secondsAt(world, world.kernel.nowMs);
   return jobsOf(world, viewer).flatMap((job): DrawnCopy[] => {

@@ -1,4 +1,4 @@
-/** What is true of a cluster now, as data. Comes to the page with the simulator. */
+/** Summarises the current state of a cluster as a list of facts. Loaded together with the simulator. */
 import type { Forecast } from '../../../shell/forecast.ts';
 import { copiesText } from '../../../simulator/ceph/group-health.ts';
 import { ioState } from '../../../simulator/ceph/groups.ts';
@@ -12,22 +12,22 @@ import { type DrawnCopy, type HostUnit, isHostUnit, isWhole, type Rack } from '.
 export type Fact =
   | { readonly code: 'off' | 'starting' | 'ending' | 'alone' | 'noCorosync'; readonly host: string }
   | { readonly code: 'quorate' | 'blocked'; readonly host: string; readonly count: Count }
-  /** It still counts these although they are dead or cut off. */
+  /** The host still counts these nodes as members although they are down or cut off. */
   | { readonly code: 'misses'; readonly host: string; readonly names: readonly string[] }
-  /** It reaches no living node over this network, but others over another one. */
+  /** The host reaches no peer over this network, but still does over another. */
   | { readonly code: 'linkDown'; readonly host: string; readonly network: string }
   | { readonly code: 'slow'; readonly network: string; readonly byMs: number }
-  /** `resetUnless`: quorum would still save it. */
+  /** A pending watchdog reset. `resetUnless`: regaining quorum would still prevent it. */
   | { readonly code: 'reset' | 'resetUnless'; readonly host: string; readonly inMs: number }
-  /** A pool that is not whole; its state as `zpool` names it. */
+  /** A pool that is not ONLINE, with its state as `zpool` prints it. */
   | { readonly code: 'pool'; readonly host: string; readonly pool: string; readonly state: string }
   | { readonly code: 'full'; readonly host: string; readonly pool: string }
   | { readonly code: 'voteCounts' | 'voteMissing'; readonly host: string }
-  /** `back`: its outage was over a short while ago. */
+  /** `away`: the guest is down. `back`: its outage ended recently. */
   | { readonly code: 'away' | 'back'; readonly guest: string; readonly outage: Outage }
-  /** What guests that are away wait for. */
+  /** The reason why guests are still down. */
   | { readonly code: 'obstacle'; readonly obstacle: Obstacle }
-  /** What comes of that if nobody steps in. */
+  /** The forecast for a guest that is down, assuming no intervention. */
   | { readonly code: 'returns'; readonly guest: string; readonly host: string; readonly inMs: number }
   | { readonly code: 'stays'; readonly guest: string }
   | {
@@ -51,7 +51,7 @@ function outlook(host: string, { reset }: HostUnit, misses: readonly string[]): 
   return misses.length > 0 ? [{ code: 'misses', host, names: misses }] : [];
 }
 
-/** Networks over which a node has lost everybody whom it still reaches in another way. */
+/** The networks on which a node has lost all the peers that it still reaches over another. */
 function linkFacts(world: World, host: string): readonly Fact[] {
   const links = linkViews(world, host);
   const reached = new Set(links.filter(({ isConnected }) => isConnected).map(({ peerNodeId }) => peerNodeId));
@@ -95,7 +95,7 @@ function prospect(world: World, vmid: string, guest: string, foreseen: Forecast)
   return { code: 'returns', guest, host: back.host, inMs: back.atMs - world.kernel.nowMs };
 }
 
-/** So long it is told that a guest has come back. */
+/** How long a guest's recovery is still reported. */
 const BACK_MS = 600_000;
 /** Shorter gaps are those of a live migration. */
 const GAP_MS = 1000;
@@ -148,13 +148,13 @@ function cephFacts(world: World): readonly Fact[] {
   });
 }
 
-/** Host by host from top to bottom, then networks, guests, copies and Ceph. */
+/** Lists the facts for each host in rack order, then for networks, guests, replicas and Ceph. */
 export function factsOf(world: World, rack: Rack, foreseen?: Forecast): readonly Fact[] {
   const units = rack.filter(isHostUnit);
   return [
     ...units.flatMap((unit): readonly Fact[] => {
       const { picture, part } = unit;
-      // A storage server has no vote to tell of.
+      // A storage server has no vote to report.
       const isServing = world.hardware.hosts[part.name]?.exports && world.os[part.name]?.boot === 'up';
       if (!picture) return isServing ? [] : [witnessFact(world, unit)];
       return [

@@ -1,4 +1,4 @@
-/** What has to be done to a cluster so that a part breaks, or is whole again. Comes to the page with the simulator. */
+/** Builds the simulator inputs that break or repair a part of the cluster. Loaded together with the simulator. */
 import type { World } from '../../../simulator/cluster.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { othersIn } from '../../../simulator/hardware/path-cuts.ts';
@@ -7,13 +7,13 @@ import type { Input } from '../../../simulator/kernel/types.ts';
 import { faultRefusal } from '../../../simulator/os/faults.ts';
 import type { Harm, Part } from './parts.ts';
 
-/** One-way delay of a slow network: more than the token of a small cluster bears. */
+/** One-way delay of a slow network, more than the Corosync token of a small cluster tolerates. */
 const SLOW_MS = 2000;
 
-/** Where `corrupt` writes, in MiB: behind the labels of ZFS, where a pool keeps its first data. */
+/** The region that `corruptInputs` overwrites, in MiB: after the ZFS labels, where a pool stores its first data. */
 const CORRUPTED = { fromMib: 20, mib: 400 } as const;
 
-/** Every way from a host into a network, or out of it to the host. */
+/** The faults that cut or restore every path from a host into a network, or from the network to the host. */
 function waysOf(world: World, host: string, { kind, name: network, isDone }: Harm): readonly Fault[] {
   return othersIn(world.hardware, host, network).map((other) => ({
     kind: isDone ? 'restore-path' : 'cut-path',
@@ -58,7 +58,7 @@ function possible(world: World, faults: readonly Fault[]): readonly Input[] {
     .map((fault) => ({ kind: 'hardware.fault', fault }));
 }
 
-/** Somebody types a line in a session of their own: a program in the terminal's tab is not disturbed. */
+/** Runs a command in a separate session, so that a program in the visible terminal is not disturbed. */
 function typed(host: string, text: string): readonly Input[] {
   const session = `${host}-repair`;
   return [
@@ -67,7 +67,7 @@ function typed(host: string, text: string): readonly Input[] {
   ];
 }
 
-/** What has to be done so that a whole part breaks in this way, or a broken one is whole again. */
+/** Returns the inputs that cause this failure, or repair it if it is already active. */
 export function toggleInputs(world: World, part: Part, harm: Harm): readonly Input[] {
   const { host = part.name, label } = part;
   const { kind, name, isDone } = harm;
@@ -78,7 +78,7 @@ export function toggleInputs(world: World, part: Part, harm: Harm): readonly Inp
   return isDone ? typed(host, `${tool} start ${name}`) : [{ kind: 'guests.kill', host, vmid: name }];
 }
 
-/** Other data than was written, on a disk that does not know it. */
+/** Returns the inputs that silently corrupt data on a disk. */
 export function corruptInputs(world: World, { host = '', name }: Part): readonly Input[] {
   return possible(world, [{ kind: 'corrupt-disk', host, disk: name, ...CORRUPTED }]);
 }

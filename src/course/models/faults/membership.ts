@@ -6,7 +6,7 @@ import { quorumView } from '../../../simulator/quorum/views.ts';
 
 export type HostState = 'off' | 'starting' | 'alone' | 'quorate' | 'blocked';
 
-/** What a host itself counts: its own view, not the truth. */
+/** The vote counts as a host sees them, which may differ from the actual state. */
 export interface Count {
   readonly total: number;
   readonly expected: number;
@@ -18,9 +18,9 @@ export interface HostPicture {
   readonly state: HostState;
   /** Absent while corosync does not run there. */
   readonly count?: Count;
-  /** Does the third vote count for this host? */
+  /** Whether the QDevice's vote counts for this host. */
   readonly hasDeviceVote: boolean;
-  /** Nodes it still counts although they are dead or cut off. */
+  /** Nodes that the host still counts as members although they are down or cut off. */
   readonly misses: readonly string[];
 }
 
@@ -35,7 +35,7 @@ function stateOf(world: World, host: Host, isQuorate: boolean | undefined): Host
   return isComing ? 'starting' : 'alone';
 }
 
-/** Can the two hear each other on any network? */
+/** Whether `a` can reach `b` on any network. */
 function hears(world: World, a: string, b: string): boolean {
   return a === b || Object.keys(world.hardware.networks).some((network) => canReach(world, a, b, network));
 }

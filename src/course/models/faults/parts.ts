@@ -6,7 +6,7 @@ export type HarmKind =
   | 'power'
   | 'service'
   | 'cable'
-  /** What it sends into a network does not arrive anywhere; `hearing`: what is sent to it does not arrive. */
+  /** `sending`: the host's outgoing packets on a network are dropped. `hearing`: its incoming packets are. */
   | 'sending'
   | 'hearing'
   | 'disk'
@@ -17,23 +17,24 @@ export type HarmKind =
   | 'delay'
   | 'feed';
 
+/** One way in which a part can fail. `isDone` is true while the failure is active. */
 export interface Harm {
   readonly kind: HarmKind;
-  /** The unit of a `service`; otherwise what the part is called. */
+  /** The unit name for a `service`; otherwise the part's name. */
   readonly name: string;
   readonly isDone: boolean;
 }
 
 export type PartKind = 'host' | 'port' | 'disk' | 'pool' | 'guest' | 'switch' | 'feed';
 
-/** Something that can be taken in hand, broken and mended. */
+/** A component that the user can select, break and repair. */
 export interface Part {
   readonly kind: PartKind;
-  /** Absent for what all share. */
+  /** Absent for shared parts, such as switches and power feeds. */
   readonly host?: string;
-  /** Device, pool, number of a guest, network or feed; the host's own name. */
+  /** The name of the device, pool, network, feed or host, or a guest's VMID. */
   readonly name: string;
-  /** For people. */
+  /** Display name. */
   readonly label: string;
   readonly harms: readonly Harm[];
 }
@@ -42,7 +43,10 @@ export interface Part {
 export interface DrawnPort extends Part {
   /** The switch at the other end. */
   readonly switch: string;
-  /** What gets through: an arrow is missing where one direction is dead. */
+  /**
+   * The directions that still work: `sent` is outgoing only and `heard` incoming only. A dead direction is drawn
+   * without its arrow.
+   */
   readonly carries: 'both' | 'sent' | 'heard' | 'nothing';
 }
 
@@ -52,29 +56,28 @@ export interface DrawnGuest extends Part {
   readonly state: GuestState;
 }
 
-/** A copy of a guest's disks that another node keeps. */
+/** A replica of a guest's disks on another node. */
 export interface DrawnCopy {
   /** `VM 100` */
   readonly guest: string;
   readonly from: string;
   readonly to: string;
-  /** Absent before the first run from where the guest is now. */
+  /** Absent before the first run from the guest's current node. */
   readonly ageMs?: number;
   /**
-   * `late`: it should have been renewed by now. `frozen`: the node it comes from is not there to renew it.
-   * `failed`: the last run failed. `blocked`: the source node is up, but cannot read the job.
-   * `left`: the disks from when the guest was there itself; another node has taken over since.
+   * `late`: a run is overdue. `frozen`: the source node is down. `failed`: the last run failed. `blocked`: the source
+   * node is up but cannot read the job. `left`: the disks left behind when another node took over the guest.
    */
   readonly state: 'fresh' | 'late' | 'failed' | 'blocked' | 'frozen' | 'left' | 'disabled';
 }
 
 export interface DrawnDisk extends Part {
-  /** Out of order in its pool, as `zpool` names it, or `OSD 0`. */
+  /** The disk's `zpool` state if it is not online, or its OSD, such as `OSD 0`. */
   readonly note?: string;
 }
 
 export interface DrawnPool extends Part {
-  /** As `zpool` names it; absent while its host is off. */
+  /** The state as `zpool` prints it; absent while the host is off. */
   readonly state?: string;
   readonly disks: readonly DrawnDisk[];
 }
@@ -82,20 +85,20 @@ export interface DrawnPool extends Part {
 export interface HostUnit {
   readonly kind: 'host' | 'witness';
   readonly part: Part;
-  /** Its cards, in the order of the networks. */
+  /** The network cards, in the order of the networks. */
   readonly ports: readonly DrawnPort[];
-  /** Absent for a host that is no node. */
+  /** The host's view of the membership. Absent if it is not a node. */
   readonly picture?: HostPicture;
-  /** Of a QDevice: does any node count its vote? */
+  /** For a QDevice host: whether any node counts its vote. */
   readonly vote?: 'counted' | 'missing';
-  /** When its watchdog resets it, if nothing changes; `isCertain`: whatever changes. */
+  /** The time until the watchdog resets the host. `isCertain`: the reset can no longer be prevented. */
   readonly reset?: { readonly inMs: number; readonly isCertain: boolean };
-  /** The feed it hangs on. */
+  /** The power feed that supplies the host. */
   readonly feed?: string;
   readonly guests: readonly DrawnGuest[];
   readonly copies: readonly DrawnCopy[];
   readonly pools: readonly DrawnPool[];
-  /** In no pool. */
+  /** The disks that are not in any pool. */
   readonly disks: readonly DrawnDisk[];
 }
 
@@ -107,19 +110,19 @@ export interface SharedUnit {
 
 export type Unit = HostUnit | SharedUnit;
 
-/** From top to bottom. */
+/** The rack's units from top to bottom. */
 export type Rack = readonly Unit[];
 
 export function isHostUnit(unit: Unit): unit is HostUnit {
   return unit.kind === 'host' || unit.kind === 'witness';
 }
 
-/** Is everything about it as it should be? */
+/** Whether the part has no active failure. */
 export function isWhole({ harms }: Part): boolean {
   return harms.every(({ isDone }) => !isDone);
 }
 
-/** Names a part among all. */
+/** A key that is unique among all parts. */
 export function keyOf({ kind, host = '', name }: Pick<Part, 'kind' | 'host' | 'name'>): string {
   return `${kind} ${host} ${name}`;
 }

@@ -1,4 +1,4 @@
-/** Network cards and what gets through their cables. Comes to the page with the simulator. */
+/** A host's network ports and the directions in which they carry traffic. Loaded together with the simulator. */
 import type { World } from '../../../simulator/cluster.ts';
 import { dropsAll, othersIn } from '../../../simulator/hardware/path-cuts.ts';
 import type { Host, Nic } from '../../../simulator/hardware/types.ts';

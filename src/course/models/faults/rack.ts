@@ -1,4 +1,7 @@
-/** The rack of a World, from the witness on top to the UPS at the bottom. Comes to the page with the simulator. */
+/**
+ * Builds the rack view of a World, from the witness at the top to the UPS at the bottom. Loaded together with the
+ * simulator.
+ */
 import type { World } from '../../../simulator/cluster.ts';
 import { kindOf } from '../../../simulator/guests/kinds.ts';
 import { dueReset } from '../../../simulator/ha/live/watchdog.ts';
@@ -35,7 +38,7 @@ function isStandalone(world: World, host: string): boolean {
   return world.os[host]?.files[CONFIG_PATH] === undefined;
 }
 
-/** The node whose `/etc/pve` counts: one that may write, else any. */
+/** The node whose `/etc/pve` is treated as authoritative: one on which it is writable, or else any. */
 export function viewerOf(world: World): string | undefined {
   const all = Object.keys(world.pmxcfs.hosts);
   const members = all.filter((host) => !isStandalone(world, host));
@@ -60,7 +63,7 @@ function drawnGuest(
   };
 }
 
-/** What runs on a host, and what belongs there but runs nowhere. */
+/** The guests that run on a host, and those that it owns but that run nowhere. */
 function guestsOn(world: World, host: string, known: readonly GuestFile[]): readonly DrawnGuest[] {
   const { running } = world.guests;
   const runsElsewhere = (vmid: string) =>
@@ -74,7 +77,7 @@ function guestsOn(world: World, host: string, known: readonly GuestFile[]): read
     .map((guest) => drawnGuest(world, host, guest));
 }
 
-/** The time until the watchdog acts, while that is more than its usual play. */
+/** The pending watchdog reset. Undefined during the normal countdown of a quorate node. */
 function resetOf(world: World, host: string, isQuorate: boolean): HostUnit['reset'] {
   const due = dueReset(world, host);
   if (!due || (isQuorate && !due.isCertain)) return undefined;

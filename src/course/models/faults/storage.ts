@@ -1,4 +1,4 @@
-/** Disks of a host, in the pools that they are members of. Comes to the page with the simulator. */
+/** A host's disks, grouped by pool. Loaded together with the simulator. */
 import type { World } from '../../../simulator/cluster.ts';
 import type { Disk, Host } from '../../../simulator/hardware/types.ts';
 import { isOn } from '../../../simulator/zfs/pool/event-daemon.ts';
@@ -23,7 +23,7 @@ function drawnDisk(host: string, disk: Disk, note: string | undefined): DrawnDis
   };
 }
 
-/** Disks that Ceph has: `OSD 0`. */
+/** The label of a disk that Ceph uses: `OSD 0`. */
 function osdNote({ ceph }: World, host: string, { device }: Disk): string | undefined {
   const osds = Object.values(ceph).flatMap((cluster) => cluster.osds);
   const osd = osds.find((one) => one.host === host && one.device === device);

@@ -1,6 +1,6 @@
 /**
- * A vdev as free stretches of its metaslabs: where a write goes, and what a deletion gives back. The rules are OpenZFS's
- * (weighting by segments, next-fit with a cursor, best-fit in metaslabs that run low); states are never changed in place.
+ * Models allocation in a vdev through the free ranges of its metaslabs. Follows OpenZFS: segment-based weighting,
+ * next-fit with a cursor, and best-fit in metaslabs that run low. States are immutable.
  */
 import { bestFit, isBestFit, nextFit } from '../../../simulator/zfs/space/metaslab-search.ts';
 import {
@@ -11,7 +11,7 @@ import {
 } from '../../../simulator/zfs/space/metaslab-weight.ts';
 import { lengthOf, type Ranges, subtractRanges, uniteRanges } from '../../../simulator/zfs/space/ranges.ts';
 
-/** How a metaslab is searched: as OpenZFS does, or one way only. */
+/** The allocation strategy within a metaslab: switching as OpenZFS does, or fixed. */
 export type Search = 'zfs' | 'next-fit' | 'best-fit';
 export const searches = ['zfs', 'next-fit', 'best-fit'] as const satisfies readonly Search[];
 
@@ -23,7 +23,7 @@ export interface Metaslab {
   readonly cursor: number;
 }
 
-/** A stretch of a metaslab, in bytes from its start. */
+/** A range within a metaslab, in bytes from its start. */
 export interface Extent {
   readonly metaslab: number;
   readonly from: number;
@@ -33,7 +33,7 @@ export interface Extent {
 export interface Store {
   readonly metaslabBytes: number;
   readonly metaslabs: readonly Metaslab[];
-  /** The one that is written to, and its weight when it was taken; none at first. */
+  /** The active metaslab and its weight when it was activated. Absent before the first write. */
   readonly active?: { readonly metaslab: number; readonly taken: SegmentWeight };
 }
 
@@ -41,13 +41,13 @@ function metaslabOf(free: Ranges, cursor: number): Metaslab {
   return { free, freeBytes: lengthOf(free), weight: segmentWeight(free), cursor };
 }
 
-/** So many empty metaslabs. */
+/** Creates a store of `count` empty metaslabs. */
 export function emptyStore(count: number, metaslabBytes: number): Store {
   const empty = metaslabOf([{ from: 0, to: metaslabBytes }], 0);
   return { metaslabBytes, metaslabs: Array.from({ length: count }, () => empty) };
 }
 
-/** Is it searched for the stretch that fits best? A full one is not searched. */
+/** Whether the metaslab uses best-fit allocation. False if it is full. */
 export function searchesBySize(
   { free, freeBytes }: Metaslab,
   metaslabBytes: number,
@@ -66,7 +66,10 @@ function heaviest(metaslabs: readonly Metaslab[]): number {
   return best;
 }
 
-/** The metaslab to write to: the active one until it is worn out, then the heaviest. */
+/**
+ * Chooses the metaslab to write to: the active one until its weight has dropped too far, then the one with the
+ * highest weight.
+ */
 function chosen({ metaslabs, active }: Store, blockBytes: number): NonNullable<Store['active']> | undefined {
   const current = active && metaslabs[active.metaslab];
   const isGood = current && current.weight.power >= 0 && !isWornOut(active.taken, current.weight);
@@ -80,7 +83,7 @@ function stretchIn({ free, cursor }: Metaslab, bytes: number, isBySize: boolean)
   return isBySize ? bestFit(free, bytes) : nextFit(free, bytes, cursor);
 }
 
-/** Writes so many equal blocks, in as few stretches as they fit in; fewer when the vdev is full. */
+/** Allocates `blocks` equal blocks in as few ranges as possible. Allocates fewer if the vdev is full. */
 export function write(
   store: Store,
   blocks: number,
@@ -106,7 +109,7 @@ export function write(
   return { store: { ...store, metaslabs, ...(active ? { active } : {}) }, extents };
 }
 
-/** Gives stretches back. */
+/** Frees the extents. */
 export function release(store: Store, extents: readonly Extent[]): Store {
   const metaslabs = [...store.metaslabs];
   for (const { metaslab: at, from, to } of extents) {

@@ -1,4 +1,4 @@
-/** What the widget shows: one disk of 100 GiB as a pool, filled to some level. */
+/** The model of the fill level widget: a pool of one 100 GiB disk, filled to a chosen level. */
 
 import { meanFragmentation } from '../../../simulator/zfs/space/fragmentation.ts';
 import { metaslabsOf } from '../../../simulator/zfs/space/metaslabs.ts';
@@ -14,7 +14,7 @@ export interface FillSettings {
   readonly level: number;
   /** Percent of the files that are deleted afterwards. */
   readonly deleted: number;
-  /** A snapshot taken before that. */
+  /** Whether a snapshot is taken before the files are deleted. */
   readonly hasSnapshot: boolean;
   readonly files: FileKind;
   readonly search: Search;
@@ -22,7 +22,7 @@ export interface FillSettings {
 }
 
 export interface MetaslabView {
-  /** Shares of it that files take, and deleted files that a snapshot holds. */
+  /** The shares of the metaslab used by live files (`live`) and by deleted files that a snapshot holds (`held`). */
   readonly live: number;
   readonly held: number;
   readonly isBySize: boolean;
@@ -52,7 +52,7 @@ export interface FillView {
   readonly active: number;
 }
 
-/** The one disk. */
+/** The size of the pool's only disk. */
 export const diskBytes = 100 * 2 ** 30;
 
 const vdev: TopLevelVdev = {
@@ -71,12 +71,12 @@ const space: Space = {
   sizeBytes: pool.sizeBytes,
 };
 
-/** All states of one workload. Keep it while only the level changes. */
+/** Creates the cached states of one workload. Reuse it while only the fill level changes. */
 export function runOf({ files, seed, search }: Pick<FillSettings, 'files' | 'seed' | 'search'>): FillRun {
   return new FillRun(space, { kind: files, seed, search });
 }
 
-/** What is seen of a run at the settings' level. */
+/** Computes the view of a run at the chosen fill level. */
 export function fillView(run: FillRun, settings: FillSettings): FillView {
   const { level, deleted, hasSnapshot, seed } = settings;
   const state = deleteFiles(run.at(level), deleted / 100, seed, hasSnapshot);

@@ -1,4 +1,4 @@
-/** What fills the pool: files of random sizes come and go, always the same ones for the same seed. */
+/** The workload that fills the pool: it writes and deletes files of random sizes, deterministically for a seed. */
 import { drawInt } from '../../../simulator/kernel/random.ts';
 import { type Extent, emptyStore, release, type Search, type Store, write } from './metaslab-store.ts';
 
@@ -11,9 +11,9 @@ const fileKinds = {
 export type FileKind = keyof typeof fileKinds;
 export const fileKindNames = ['small', 'mixed', 'large'] as const satisfies readonly FileKind[];
 
-/** Blocks of files: the default of `recordsize`. */
+/** The block size of files: the default `recordsize`. */
 const blockBytes = 128 * 1024;
-/** Of a hundred changes so many delete a file instead of writing one, from a little filling on. */
+/** The percentage of operations that delete a file, and the fill ratio from which deletions begin. */
 const [deletions, beginsAt] = [30, 0.1] as const;
 
 export interface Workload {
@@ -26,12 +26,12 @@ export interface Space {
   /** Metaslabs for data, and the bytes of each. */
   readonly metaslabs: number;
   readonly metaslabBytes: number;
-  /** What files may take before ENOSPC, and what percentages refer to. */
+  /** `usableBytes` is available to files before ENOSPC. Percentages refer to `sizeBytes`. */
   readonly usableBytes: number;
   readonly sizeBytes: number;
 }
 
-/** One file: where its blocks lie. */
+/** A file, as the extents of its blocks. */
 export type StoredFile = readonly Extent[];
 
 export interface Filled {
@@ -54,7 +54,7 @@ function sizeInBlocks(streams: Streams, kind: FileKind): number {
   return drawInt(streams, 'size', 2 ** power, 2 ** (power + 1) - 1);
 }
 
-/** Takes one out; the last one moves into its place. */
+/** Removes the file at `at` and moves the last file into its slot. */
 function takeOut(files: StoredFile[], at: number): StoredFile {
   const gone = files[at] ?? [];
   const last = files.pop();
@@ -62,7 +62,7 @@ function takeOut(files: StoredFile[], at: number): StoredFile {
   return gone;
 }
 
-/** The pool empty, and each time it reaches another whole percent; the last state is full. */
+/** Yields the empty pool and then the state at each whole percent. The last state is full. */
 function* fill(space: Space, { kind, seed, search }: Workload): Generator<Filled, void> {
   const streams: Streams = { seed, streams: {} };
   const files: StoredFile[] = [];
@@ -106,7 +106,7 @@ export class FillRun {
     this.#source = fill(space, workload);
   }
 
-  /** The state in which so many percent of the pool were taken for the first time; the full one where that never was. */
+  /** Returns the first state that reached `percent`, or the full state if none did. */
   at(percent: number): Filled {
     const known = this.#states.find(
       (state) => state.isFull || isFullerThan(state.usedBytes, percent, this.#space),
@@ -131,7 +131,7 @@ export interface Deleted extends Filled {
   readonly held: readonly StoredFile[];
 }
 
-/** Deletes this share of the files, chosen by chance; with a snapshot their space stays taken. */
+/** Deletes a random share of the files. With a snapshot, their space stays allocated. */
 export function deleteFiles(filled: Filled, share: number, seed: number, hasSnapshot: boolean): Deleted {
   const streams: Streams = { seed, streams: {} };
   const files = [...filled.files];

@@ -1,15 +1,15 @@
-/** Changes to the drawn outages. */
+/** Edits the outages on the timeline. */
 import { hoursOf } from '../../../availability/notation/time-unit.ts';
 import { normaliseOutages, type Outage } from '../../../availability/observed.ts';
 import { asField, type DrawnOutage, maximumOutages, snapHours, type TimelineSettings } from './model.ts';
 
-/** With one more outage; unchanged when the list is full. */
+/** Adds an outage, unless the list is full. */
 export function addOutage(settings: TimelineSettings, outage: Outage): TimelineSettings {
   if (settings.outages.length >= maximumOutages) return settings;
   return { ...settings, outages: [...settings.outages, drawn(settings, outage)] };
 }
 
-/** With an outage of a hundredth of the record in the middle of the longest uptime. */
+/** Adds an outage of four grid steps in the middle of the longest uptime. */
 export function addInLongestUptime(settings: TimelineSettings): TimelineSettings {
   const recordHours = hoursOf(settings.record);
   const lengthHours = snapHours(recordHours) * 4;

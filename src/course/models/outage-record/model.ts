@@ -1,4 +1,4 @@
-/** What the time line shows: a record, its outages, the mean times and both readings of MTBF. */
+/** The model of the outage timeline: a recorded period, its outages, the mean times and both MTBF conventions. */
 import type { Range } from '../../../availability/issue.ts';
 import { type Duration, durationIn, hoursOf } from '../../../availability/notation/time-unit.ts';
 import {
@@ -14,7 +14,7 @@ import {
   validateRepair,
 } from '../../../availability/repair.ts';
 
-/** An outage as it stands in its two fields. */
+/** An outage as entered in its two form fields. */
 export interface DrawnOutage {
   readonly start: Duration;
   readonly length: Duration;
@@ -23,20 +23,20 @@ export interface DrawnOutage {
 export interface TimelineSettings {
   readonly record: Duration;
   readonly outages: readonly DrawnOutage[];
-  /** How the MTBF of the record is stated. */
+  /** The convention in which the MTBF is stated. */
   readonly convention: MtbfConvention;
 }
 
 export interface TimelineView {
   readonly recordHours: number;
-  /** Joined and cut to the record, as they count. */
+  /** The outages, merged and clipped to the recorded period. */
   readonly outages: readonly Outage[];
   readonly observed: ObservedResult;
   /** Undefined without an outage. */
   readonly readings: Readings | undefined;
 }
 
-/** The MTBF stated in one convention, and what becomes of it when it is read in the same or in the other one. */
+/** The MTBF stated in one convention, and the results of interpreting it in the same and in the other. */
 export interface Readings {
   readonly statedMtbfHours: number;
   readonly asMeant: RepairResult;

@@ -1,4 +1,4 @@
-/** A few sample blocks that stand for a pool's data, and where their sectors lie on the disks. */
+/** Sample blocks that represent a pool's data, and the placement of their sectors on the disks. */
 
 import { smallestOf } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk, PlanVdev } from '../../../simulator/zfs/planner/task.ts';

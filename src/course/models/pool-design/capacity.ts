@@ -1,4 +1,7 @@
-/** The way from the disks to what data sets can use, step by step; each number comes from the simulator's own rule. */
+/**
+ * Computes a pool's capacity step by step, from raw disks to the space usable by datasets, with the simulator's own
+ * rules.
+ */
 
 import { compressedBytes } from '../../../simulator/zfs/blocks/compression.ts';
 import {
@@ -14,12 +17,12 @@ import type { BlockAllocation, TopLevelVdev } from '../../../simulator/zfs/vdev/
 import { blockBytes, type Design } from './design.ts';
 import { topLevelsOf } from './problems.ts';
 
-/** One top-level vdev with what its members bring along. */
+/** A top-level vdev with its size at each step. */
 export interface MeasuredVdev extends TopLevelVdev {
-  /** Sum of its disks as they are sold, and of the partitions that ZFS uses of them. */
+  /** The total nominal size of its disks, and of the partitions that ZFS uses on them. */
   readonly diskBytes: number;
   readonly partitionBytes: number;
-  /** Of a partition without labels and boot area. */
+  /** The size of one partition without labels and boot area. */
   readonly leafBytes: number;
   readonly topLevelBytes: number;
   readonly metaslabs: Metaslabs;
@@ -27,7 +30,7 @@ export interface MeasuredVdev extends TopLevelVdev {
   readonly deflateRatio: number;
 }
 
-/** What one block of the design takes in a vdev. */
+/** The space that one block of the design uses in a vdev. */
 export interface BlockFacts {
   readonly vdev: TopLevelVdev;
   readonly logicalBytes: number;
@@ -35,7 +38,7 @@ export interface BlockFacts {
   readonly physicalBytes: number;
   readonly allocation: BlockAllocation;
   readonly allocatedBytes: number;
-  /** What data sets are told that it takes. */
+  /** The space charged to the dataset for the block. */
   readonly chargedBytes: number;
 }
 
@@ -68,7 +71,7 @@ function measured(design: Design): readonly MeasuredVdev[] {
   });
 }
 
-/** What one block takes in a vdev of this shape. */
+/** Computes the space that one block uses in a vdev of this geometry. */
 function blockFacts(vdev: TopLevelVdev, logicalBytes: number, ratio: number): BlockFacts {
   const physicalBytes = compressedBytes(logicalBytes, ratio, vdev.sectorBytes);
   const raw = allocatedBytes(vdev, physicalBytes);
@@ -86,7 +89,7 @@ function shapeOf({ layout, disks }: TopLevelVdev): string {
   return JSON.stringify([layout, disks]);
 }
 
-/** Everything about space; the design has vdevs, and all of them can be. */
+/** Computes all capacity figures. The design must have at least one vdev, and all must be valid. */
 export function capacityOf(design: Design): Capacity {
   const vdevs = measured(design);
   const space = poolSpace(vdevs);

@@ -3,7 +3,9 @@ import { matchesGlob } from '../../../shell/language/patterns.ts';
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import { type Design, freePlaces, placeOfDisk } from './design.ts';
 
-/** Names from a real machine. A missing `sdq` or a mistyped keyword is not among them and stays an error. */
+/**
+ * Matches device names from a real machine. A missing `sdq` or a mistyped keyword does not match and stays an error.
+ */
 const FOREIGN =
   /^(?:\/.|(?:disk|mapper)\/.|(?:ata|scsi|wwn|nvme|usb|virtio|pci|dm)-.|nvme\d+n\d|(?:x?vd|hd)[a-z]+\d*$|sd[a-z]+\d+$|(?:a?da|loop|disk)\d|c\d+t\w+d\d)/;
 const WILDCARD = /[*?]/;

@@ -1,4 +1,4 @@
-/** The design as the `zpool create` line that makes it, and back. */
+/** Converts between a design and its `zpool create` command line. */
 
 import type { Checked } from '../../../availability/issue.ts';
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
@@ -10,10 +10,10 @@ import { readWords, typographyNotes } from './command-words.ts';
 import { type Design, type DesignVdev, layoutWord } from './design.ts';
 import { type LineIssue, type LineNote, refused } from './line-issue.ts';
 
-/** What a file's block is at most where nobody says otherwise. */
+/** The default `recordsize`. */
 const usualRecordBytes = 128 * 1024;
 
-/** The line that makes this pool. */
+/** Returns the command that creates this pool. */
 export function writeCommand({ pool, isForced, ashift, owner, recordBytes, vdevs }: Design): string {
   const hasRecord = owner === 'file' && recordBytes !== usualRecordBytes;
   return [
@@ -26,13 +26,13 @@ export function writeCommand({ pool, isForced, ashift, owner, recordBytes, vdevs
   ].join(' ');
 }
 
-/** Reads a typed line into the design; rack, kind of data and version stay. */
+/** Parses a typed command into the design, keeping its rack, kind of data and version. */
 export function readCommand(line: string, design: Design): Checked<Design, LineIssue> {
   const parsed = parseCommand(line, design);
   return parsed.ok ? { ok: true, value: parsed.value.design } : parsed;
 }
 
-/** What was ignored, replaced or corrected in a line that can be built. */
+/** Notes on the parts of a valid command that were ignored, replaced or corrected. */
 export function commandNotes(line: string, design: Design): readonly LineNote[] {
   const parsed = parseCommand(line, design);
   return parsed.ok ? parsed.value.notes.filter(({ items }) => items.length > 0) : [];
@@ -113,7 +113,7 @@ function readVdevs(
   return { ok: true, value: vdevs };
 }
 
-/** As ZFS writes property values: `16K`, `1M`. For powers of two. */
+/** Formats a power of two as a ZFS property value: `16K`, `1M`. */
 function zfsSizeWord(bytes: number): string {
   const units = ['', 'K', 'M', 'G', 'T'];
   let power = 0;

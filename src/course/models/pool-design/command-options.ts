@@ -1,4 +1,4 @@
-/** The options of `zpool create`, which may be combined and may stand anywhere in the line. */
+/** Parses the options of `zpool create`, which may be combined and may appear anywhere in the line. */
 import type { Checked } from '../../../availability/issue.ts';
 import { findDatasetProperty, isUserProperty } from '../../../simulator/zfs/dataset-properties.ts';
 import { findPoolProperty } from '../../../simulator/zfs/pool-properties.ts';
@@ -71,7 +71,7 @@ function isProperty(letter: 'o' | 'O', name: string): boolean {
 function readAshift(value: string, options: Options): Checked<Options, LineIssue> {
   const ashift = /^\d{1,3}$/.test(value) ? Number(value) : Number.NaN;
   const isValid = ashift >= ashiftRange.minimum && ashift <= ashiftRange.maximum;
-  // 0 asks for what the disks report: 4096 bytes.
+  // 0 selects the sector size that the disks report: 4096 bytes.
   if (ashift !== 0 && !isValid) return refused({ code: 'ashift', value });
   return { ok: true, value: { ...options, ashift: ashift === 0 ? usualAshift : ashift } };
 }

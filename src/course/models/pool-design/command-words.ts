@@ -1,4 +1,4 @@
-/** Splits a pasted command into words with the shell's own lexer, after removing what copying has added. */
+/** Splits a pasted command into arguments with the shell's lexer, after removing copy-and-paste artefacts. */
 import type { Checked } from '../../../availability/issue.ts';
 import { expandBraces } from '../../../shell/language/braces.ts';
 import { UnfinishedInput } from '../../../shell/language/faults.ts';
@@ -19,7 +19,10 @@ function withoutPrompt(line: string): string {
   return COMMAND.test(rest) ? rest.replace(COMMAND, '') : line.replace(/^> /, '');
 }
 
-/** The pattern describes the disks of another machine, so every name that it can match is meant. */
+/**
+ * Rewrites a bracket pattern as a brace expansion. It describes another machine's disks, so every possible name is
+ * meant.
+ */
 function bracketsAsBraces(_: string, set: string): string {
   const items = (set.match(/.-.|./g) ?? []).map((item) => item.replace(/(.)-(.)/, '{$1..$2}'));
   return items.length > 1 ? `{${items.join(',')}}` : items.join('');
@@ -65,7 +68,7 @@ export function readWords(line: string): Checked<readonly string[], LineIssue> {
   }
 }
 
-/** The characters that `readWords` corrects and a real shell would not. */
+/** The characters that `splitCommand` corrects and a real shell would not. */
 export function typographyNotes(line: string): readonly LineNote[] {
   return [
     { code: 'dash', items: line.match(DASHES)?.slice(0, 1) ?? [] },

@@ -1,9 +1,9 @@
-/** Changes to a design. Each gives a new one; a change that makes no sense gives the same. */
+/** Edits a pool design. Each function returns a new design, or the same one if the edit is not possible. */
 import { usualDraidData } from '../../../simulator/zfs/vdev/draid-words.ts';
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 import { type Design, type DesignVdev, freePlaces, rackLimit } from './design.ts';
 
-/** Kinds of vdevs to choose from: the words of the command line. */
+/** The vdev kinds to choose from, named as on the command line. */
 export const vdevKinds = [
   'stripe',
   'mirror',
@@ -16,7 +16,7 @@ export const vdevKinds = [
 ] as const;
 export type VdevKind = (typeof vdevKinds)[number];
 
-/** Where a disk can go: a vdev by its place, the rack, or a vdev of its own. */
+/** The destination of a disk: a vdev's index, the rack or a new vdev. */
 export type Target = number | 'rack' | 'new';
 
 export function kindOf({ layout }: DesignVdev): VdevKind {
@@ -25,7 +25,7 @@ export function kindOf({ layout }: DesignVdev): VdevKind {
   return vdevKinds.find((kind) => kind === word) ?? 'stripe';
 }
 
-/** The layout of a kind for so many disks; dRAID gets one distributed spare where there is room for it. */
+/** The layout for a vdev kind and disk count. A dRAID gets one distributed spare if it has enough disks. */
 export function layoutOfKind(kind: VdevKind, disks: number): Layout {
   if (kind === 'stripe') return { type: 'disk' };
   if (kind === 'mirror') return { type: 'mirror' };
@@ -35,7 +35,7 @@ export function layoutOfKind(kind: VdevKind, disks: number): Layout {
   return { type: 'draid', parity, data: Math.max(1, usualDraidData(disks, parity, spares)), spares };
 }
 
-/** Empty vdevs go, and all single disks form one stripe in front, where the command line has them. */
+/** Drops empty vdevs and gathers all single disks into one leading stripe, as the command line lists them. */
 export function tidied(vdevs: readonly DesignVdev[]): readonly DesignVdev[] {
   const filled = vdevs.filter(({ disks }) => disks.length > 0);
   const single = filled.filter(({ layout }) => layout.type === 'disk').flatMap(({ disks }) => disks);
@@ -54,7 +54,7 @@ function changeVdev(design: Design, at: number, change: (vdev: DesignVdev) => De
   );
 }
 
-/** So many disks of this size into the first empty places. */
+/** Adds `count` disks of this size to the first empty rack slots. */
 export function addDisks(design: Design, bytes: number, count: number): Design {
   const rack = [...design.rack];
   for (let added = 0, place = 0; added < count && place < rackLimit; place++) {
@@ -65,7 +65,7 @@ export function addDisks(design: Design, bytes: number, count: number): Design {
   return { ...design, rack };
 }
 
-/** Takes disks that no vdev has out of the rack. */
+/** Removes the given disks from the rack, unless they are in a vdev. */
 export function removeDisks(design: Design, places: readonly number[]): Design {
   const free = new Set(freePlaces(design).filter((place) => places.includes(place)));
   const rack = design.rack.map((bytes, place) => (free.has(place) ? 0 : bytes));
@@ -73,7 +73,7 @@ export function removeDisks(design: Design, places: readonly number[]): Design {
   return { ...design, rack };
 }
 
-/** Puts disks somewhere else. */
+/** Moves the disks in the given rack slots to `target`. */
 export function moveDisks(design: Design, places: readonly number[], target: Target): Design {
   const moved = [...new Set(places)].filter((place) => (design.rack[place] ?? 0) > 0);
   if (moved.length === 0) return design;
@@ -93,7 +93,7 @@ function suitable(design: Design, bytes: number | undefined): readonly number[] 
   return [...free.filter(isAlike), ...free.filter((place) => !isAlike(place))];
 }
 
-/** So many disks for a vdev: the last ones go back to the rack, or free ones come, of its size first. */
+/** Resizes a vdev by returning its last disks to the rack, or by adding free disks, preferably of the same size. */
 export function setDiskCount(design: Design, at: number, count: number): Design {
   return changeVdev(design, at, ({ layout, disks }) => {
     const first = disks[0];
@@ -106,7 +106,7 @@ export function setKind(design: Design, at: number, kind: VdevKind): Design {
   return changeVdev(design, at, ({ disks }) => ({ layout: layoutOfKind(kind, disks.length), disks }));
 }
 
-/** Data disks of a group, or distributed spares, of a dRAID vdev. */
+/** Sets the data disks per group or the distributed spares of a dRAID vdev. */
 export function setDraid(
   design: Design,
   at: number,
@@ -125,7 +125,7 @@ export function removeVdev(design: Design, at: number): Design {
   );
 }
 
-/** One more vdev like the last one, of free disks; the same design when there are none. */
+/** Adds a vdev like the last one, made of free disks. Does nothing if there are none. */
 export function addVdev(design: Design): Design {
   const last = design.vdevs.at(-1);
   const [first] = last?.disks ?? [];

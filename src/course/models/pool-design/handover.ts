@@ -1,4 +1,4 @@
-/** How one pool tool takes over the pool of another. */
+/** Types and checks for passing a pool from one pool tool to another. */
 
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
 import { sizeRefusal } from '../../../simulator/zfs/vdev/spec-words.ts';
@@ -6,9 +6,9 @@ import type { PoolSetup } from './setup.ts';
 
 export interface SharedPool extends PoolSetup {
   readonly version: OpenZfsVersion;
-  /** The original also has other than data vdevs, or several sector sizes. */
+  /** The source pool also has non-data vdevs, or several sector sizes. */
   readonly isPartial?: boolean;
-  /** The original has a RAIDZ that was widened, which holds less than one created at that width. */
+  /** The source pool has a widened RAIDZ, which holds less than one created at that width. */
   readonly isWidened?: boolean;
 }
 

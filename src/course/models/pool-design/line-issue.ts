@@ -1,7 +1,7 @@
-/** What the builder has to say about a typed `zpool create` line. */
+/** Errors and notes for a typed `zpool create` line. */
 import type { SpecRefusal } from '../../../simulator/zfs/vdev/spec-words.ts';
 
-/** Why a line is none that the widget can build. */
+/** The reason why the widget cannot build a pool from the line. */
 export type LineIssue =
   | { readonly code: 'empty' }
   | { readonly code: 'other-command' | 'unfinished' | 'too-long' }
@@ -18,7 +18,7 @@ export type LineIssue =
   | { readonly code: 'disk-twice' | 'rack-full'; readonly name: string }
   | { readonly code: 'spec'; readonly refusal: SpecRefusal };
 
-/** Where the builder did not take the line literally. */
+/** A part of the line that the builder ignored, replaced or corrected. */
 export interface LineNote {
   readonly code: 'ignored' | 'mapped' | 'dash' | 'quote';
   readonly items: readonly string[];

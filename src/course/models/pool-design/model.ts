@@ -1,4 +1,4 @@
-/** What the builder shows for a design. */
+/** Computes the results that the pool builder shows for a design. */
 import { type Move, nextMoves, type VdevShape } from '../../../simulator/zfs/next-moves.ts';
 import {
   type Chance,
@@ -11,9 +11,9 @@ import { type Capacity, capacityOf } from './capacity.ts';
 import type { Design } from './design.ts';
 import { type Problems, problemsOf, topLevelsOf } from './problems.ts';
 
-/** A step that makes sense for some of the vdevs, said once for all that are alike. */
+/** A possible next change to a vdev, listed once for all vdevs of the same shape. */
 export interface ShownMove extends Move {
-  /** Place of the first such vdev in the design. */
+  /** Index of the first such vdev in the design. */
   readonly group: number;
 }
 
@@ -49,7 +49,7 @@ export function view(design: Design): BuilderView {
   };
 }
 
-/** Twins are not told twice. */
+/** Lists the possible changes, without repeating them for identical vdevs. */
 function shownMoves(design: Design): readonly ShownMove[] {
   const shapes = topLevelsOf(design).map(
     ({ layout, disks }): VdevShape => ({ layout, disks: disks.length, ashift: design.ashift }),

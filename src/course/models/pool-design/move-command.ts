@@ -1,16 +1,16 @@
-/** The command that takes a step, with the names of this pool. */
+/** Builds the `zpool` command for a change to the pool, using the design's names. */
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import { type Design, freePlaces, layoutWord } from './design.ts';
 import type { ShownMove } from './model.ts';
 
-/** Names for disks that come: free ones of the rack, else a word that stands for them. */
+/** Names for added disks: free disks of the rack, or else a placeholder. */
 function newDisks(design: Design, count: number, word: string): string {
   const free = freePlaces(design).map(diskName);
   if (free.length >= count) return free.slice(0, count).join(' ');
   return count === 1 ? word : Array.from({ length: count }, (_, at) => `${word}${at + 1}`).join(' ');
 }
 
-/** Long vdevs are not spelled out. */
+/** A vdev with more disks than this is abbreviated. */
 const shownDisks = 6;
 
 export function moveCommand(design: Design, { kind, group, vdev: place }: ShownMove, word: string): string {

@@ -1,7 +1,7 @@
 /**
- * Rack and vdevs as short text for the link. Rack: runs of equal disks, `6*hdd4~1*0~2*500000000000` (a known disk by its
- * name, others in bytes, 0 for an empty place). Vdevs: the kind and the places, `raidz2.0-5~mirror.6.7`; dRAID says its
- * data disks and spares as well: `draid2_4_1.0-7`.
+ * Encodes the rack and vdevs as short text for links. The rack is runs of equal disks, `6*hdd4~1*0~2*500000000000` (a
+ * catalogue name, a size in bytes, or 0 for an empty slot). A vdev is its kind and slots, `raidz2.0-5~mirror.6.7`. A
+ * dRAID also has its data disks and spares: `draid2_4_1.0-7`.
  */
 import { readRuns, writeRuns } from '../../../simulator/scenarios/runs-text.ts';
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
@@ -15,7 +15,7 @@ export function diskWord(bytes: number): string {
   return catalogueDisks.find((disk) => catalogue[disk] === bytes) ?? String(bytes);
 }
 
-/** The disks of a text; null if it is none or breaks a limit. */
+/** Parses a rack. Returns null if the text is invalid or exceeds a limit. */
 export function readRack(text: string): readonly number[] | null {
   return readRuns(text, diskBytes, rackLimit);
 }
@@ -38,7 +38,7 @@ function kindWord(layout: Layout): string {
   return layout.type === 'draid' ? `${word}_${layout.data}_${layout.spares}` : word;
 }
 
-/** `0-5.8`: ascending neighbours as one. */
+/** Formats slots, merging consecutive ones into ranges: `0-5.8`. */
 function runsOf(places: readonly number[]): string {
   const runs: { from: number; to: number }[] = [];
   for (const place of places) {
@@ -49,7 +49,7 @@ function runsOf(places: readonly number[]): string {
   return runs.map(({ from, to }) => (from === to ? `${from}` : `${from}-${to}`)).join('.');
 }
 
-/** The vdevs of a text, of disks of this rack, each disk once; null if it is none. */
+/** Parses vdevs. Returns null if the text is invalid, or uses a disk twice or one that is not in the rack. */
 export function readVdevs(text: string, rack: readonly number[]): readonly DesignVdev[] | null {
   if (text === '') return [];
   const vdevs: DesignVdev[] = [];

@@ -1,4 +1,4 @@
-/** What zpool would refuse of a design: what nothing helps against, and what `-f` overrides. */
+/** Finds the reasons why `zpool create` would reject a design: hard errors, and those that `-f` overrides. */
 
 import { addRefusal, type MoveRefusal } from '../../../simulator/zfs/next-moves.ts';
 import {
@@ -8,7 +8,7 @@ import {
 import { type SpecRefusal, sizeRefusal } from '../../../simulator/zfs/vdev/spec-words.ts';
 import type { Design, DesignVdev } from './design.ts';
 
-/** A vdev that cannot be, by its place in the design. */
+/** An invalid vdev, by its index in the design. */
 export interface VdevProblem {
   readonly vdev: number;
   readonly refusal: SpecRefusal | MoveRefusal;

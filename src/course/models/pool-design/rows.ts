@@ -20,7 +20,7 @@ export interface VdevRow extends DiskRow {
 export interface PoolRows {
   readonly vdevs: readonly VdevRow[];
   readonly free: readonly DiskRow[];
-  /** Each disk's place in the rack, which gives it its name, in the order of the rows. */
+  /** Each disk's rack slot, which determines its name, in the order of the rows. */
   readonly places?: readonly number[] | undefined;
 }
 
@@ -55,7 +55,7 @@ export function requiredDisks({ kind, count }: Pick<VdevRow, 'kind' | 'count'>):
   return refusal?.rule === 'spec.too-few-devices' ? refusal.least : undefined;
 }
 
-/** The rack places of each row. Disks beyond `places` get the first unused ones. */
+/** The rack slots of each row. Disks beyond `places` get the first unused slots. */
 export function placeRows(rows: readonly DiskRow[], places: readonly number[] = []): number[][] {
   const unused = [...new Set([...places, ...Array(diskCount(rows)).keys()])];
   return rows.map(({ count }) => unused.splice(0, count));

@@ -1,6 +1,6 @@
 /**
- * What a pool can read and write at once, in multiples of one of its disks. An estimate from the layout alone: it says
- * how many disks work side by side, not how fast a disk is.
+ * Estimates a pool's read and write performance in multiples of one disk. It uses only the layout: how many disks
+ * work in parallel, not how fast each is.
  */
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 import type { Design } from './design.ts';
@@ -9,13 +9,13 @@ import { topLevelsOf } from './problems.ts';
 export const speedKinds = ['randomRead', 'randomWrite', 'streamRead', 'streamWrite'] as const;
 export type SpeedKind = (typeof speedKinds)[number];
 
-/** Disks' worth of each kind of work. */
+/** Performance for each kind of I/O, in multiples of one disk. */
 export type Speed = Readonly<Record<SpeedKind, number>>;
 
 /**
- * Of one top-level vdev. A mirror reads from all sides and writes all of them; a block of a raidz is spread over its
- * disks, so that it does the random work of one disk and the streams of its data disks (zpoolconcepts(7)
- * has the same for each redundancy group of a dRAID that fits on the disks without the spares).
+ * The performance of one top-level vdev. A mirror reads from and writes to all its disks. A raidz spreads each block
+ * over its disks, so it has the random I/O of one disk and the sequential throughput of its data disks. According to
+ * zpoolconcepts(7), the same holds for each redundancy group of a dRAID that fits on the disks without the spares.
  */
 export function vdevSpeed(layout: Layout, disks: number): Speed {
   switch (layout.type) {
@@ -36,7 +36,7 @@ export function vdevSpeed(layout: Layout, disks: number): Speed {
   }
 }
 
-/** Of the whole pool: its vdevs work side by side. */
+/** The performance of the whole pool, whose vdevs work in parallel. */
 export function poolSpeed(design: Pick<Design, 'vdevs'>): Speed {
   const speeds = topLevelsOf(design).map(({ layout, disks }) => vdevSpeed(layout, disks.length));
   const sum = (kind: SpeedKind) => speeds.reduce((all, speed) => all + speed[kind], 0);

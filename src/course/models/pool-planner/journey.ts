@@ -1,4 +1,4 @@
-/** What is asked: a pool, spare disks, and the pool that it shall become. Plain data. */
+/** The pool planner's input, as plain data: a starting pool, spare disks and the target layout. */
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
 import { type CatalogueDisk, catalogue } from '../pool-design/design.ts';
 import type { VdevKind } from '../pool-design/edit.ts';
@@ -11,7 +11,7 @@ export interface Journey extends Pick<PoolRows, 'places'> {
   readonly start: readonly VdevRow[];
   readonly free: readonly DiskRow[];
   readonly wanted: readonly VdevRow[];
-  /** Percent of the start's raw space that data takes. */
+  /** The percentage of the starting pool's raw space that holds data. */
   readonly used: number;
 }
 
@@ -28,7 +28,7 @@ const row = (kind: VdevKind, count: number, disk: CatalogueDisk = 'hdd4'): VdevR
 const usual = { version: '2.4', ashift: 12 } as const;
 const pair = row('mirror', 2);
 
-/** The curriculum's tasks. */
+/** The example tasks used in the course. */
 export const puzzles: Readonly<Record<PuzzleName, Journey>> = {
   grow: {
     ...usual,

@@ -1,4 +1,4 @@
-/** The question as the planner takes it, and its answer. */
+/** Validates a plan request, converts it to the planner's task and runs the planner. */
 
 import { addRefusal, type MoveRefusal } from '../../../simulator/zfs/next-moves.ts';
 import { planInSteps } from '../../../simulator/zfs/planner/plan.ts';
@@ -21,11 +21,11 @@ export interface RowProblem {
 }
 
 export type JourneyView =
-  /** Something is missing or cannot be; then nothing is searched. */
+  /** The request is incomplete or invalid, so no search was run. */
   | { readonly kind: 'unclear'; readonly problems: readonly RowProblem[]; readonly isTooLarge: boolean }
   | { readonly kind: 'answer'; readonly answer: PlanAnswer };
 
-/** What `zpool list` calls SIZE. */
+/** The vdev's SIZE in `zpool list`. */
 function rawBytes({ layout, ashift, disks }: PlanVdev): number {
   const memberBytes = wholeDiskBytes(smallestOf({ disks }));
   return metaslabsOf({ sectorBytes: 2 ** ashift, memberBytes, layout, disks: disks.length }).totalBytes;
@@ -69,7 +69,7 @@ function problemsOf({ version, start, wanted }: Journey): readonly RowProblem[] 
   );
 }
 
-/** The answer, or what hinders the search. */
+/** Returns the planner's answer, or the problems that prevent the search. */
 export function* journeyView(journey: Journey): Task<JourneyView> {
   const problems = problemsOf(journey);
   const { start, free, wanted } = journey;

@@ -1,4 +1,4 @@
-/** A first target for a pool that comes from another tool. */
+/** Suggests an initial target layout for a pool received from another tool. */
 import { diskCount, diskRow, type PoolRows, sizesOf, type VdevRow } from '../pool-design/rows.ts';
 import { limits } from './journey.ts';
 
@@ -37,7 +37,10 @@ const widenRaidz: Strategy = (vdevs, free) => {
   return vdevs.with(vdevs.indexOf(raidz), { ...raidz, ...diskRow([...sizesOf(raidz), size]) });
 };
 
-/** Prefers what the free disks allow. Otherwise it assumes more of the pool's own, and the planner says which are missing. */
+/**
+ * Prefers a target that the free disks allow. Otherwise assumes more disks like the pool's own, which the planner
+ * then reports as missing.
+ */
 export function suggestTarget({ vdevs, free }: PoolRows): Target {
   const assumed = vdevs.map((row) => (row.kind === 'stripe' ? row : { ...row, sizes: [smallest(row)] }));
   for (const disks of [free, assumed]) {

@@ -1,4 +1,4 @@
-/** What is looked at: a pool by its rows, and what else is going on in it. Plain data. */
+/** The input of the `zpool remove` check, as plain data: a pool's rows and its current condition. */
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
 import { catalogue } from '../pool-design/design.ts';
 import type { VdevKind } from '../pool-design/edit.ts';
@@ -12,17 +12,17 @@ export interface CaseRow extends VdevRow {
   readonly ashift: number;
 }
 
-/** What hinders although the shape is right. */
+/** Conditions that block a removal even if the layout allows it. */
 export const troubles = ['none', 'missing-disk', 'checkpoint', 'removal'] as const;
 type Trouble = (typeof troubles)[number];
 
 export interface RemoveCase extends Pick<PoolRows, 'places'> {
   readonly rows: readonly CaseRow[];
   readonly version: OpenZfsVersion;
-  /** Percent of the pool that data takes. */
+  /** The percentage of the pool that holds data. */
   readonly used: number;
   readonly trouble: Trouble;
-  /** What shall go: a vdev or a device by its name. */
+  /** The name of the vdev or device to remove. */
   readonly chosen: string;
 }
 

@@ -1,4 +1,4 @@
-/** What can be chosen in the pool of a case, and whether it may go. */
+/** Lists the vdevs and devices of a pool, and checks whether `zpool remove` accepts the chosen one. */
 
 import { featuresOf } from '../../../simulator/zfs/features.ts';
 import { vdevName } from '../../../simulator/zfs/planner/words.ts';
@@ -27,28 +27,28 @@ export type Verdict =
   | {
       readonly isAllowed: true;
       readonly plan: RemovePlan;
-      /** Bytes that move to the others. */
+      /** The bytes copied to the remaining vdevs. */
       readonly movedBytes: number;
     }
   | {
       readonly isAllowed: false;
       readonly refusal: PoolRefusal;
-      /** A member of a mirror: `zpool detach` takes it out. */
+      /** Whether the device is a mirror member, which needs `zpool detach` instead. */
       readonly isMirrorMember: boolean;
-      /** The only data vdev. */
+      /** Whether the pool has only one data vdev. */
       readonly isLast: boolean;
-      /** What the layout forbids. ZFS checks this last, so it may report something else. */
+      /** The layout rule that forbids the removal, if any. ZFS checks it last, so it may report another error first. */
       readonly layoutRule: PoolRefusal['rule'] | undefined;
     };
 
 export type RemoveView =
   | { readonly kind: 'unclear'; readonly refusals: readonly SpecRefusal[] }
-  /** This OpenZFS knows no special vdevs yet. */
+  /** This OpenZFS version does not support special vdevs. */
   | { readonly kind: 'too-old'; readonly version: OpenZfsVersion }
   | {
       readonly kind: 'pool';
       readonly vdevs: readonly ShownVdev[];
-      /** The one that is judged: the chosen one, or the first where that is gone. */
+      /** The vdev or device that is checked: the chosen one, or the first if that no longer exists. */
       readonly chosen: string;
       readonly verdict: Verdict;
     };
@@ -78,7 +78,7 @@ function verdictOn(pool: Pool, name: string): Verdict {
   return { isAllowed: false, refusal: result.refusal, isMirrorMember, isLast, layoutRule };
 }
 
-/** Why there can be no such vdev. Cache devices and spares are single disks whatever the row's kind says. */
+/** Returns the reason why the row is not a valid vdev, if any. Cache devices and spares are always single disks. */
 function rowRefusal({ purpose, kind, count }: CaseRow): SpecRefusal | undefined {
   if (purpose === 'cache' || purpose === 'spare') return undefined;
   const layout = layoutOfKind(kind, count);

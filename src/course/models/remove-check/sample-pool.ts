@@ -1,4 +1,4 @@
-/** The pool of a case as the simulator keeps pools, so that its own rules can judge it. */
+/** Builds a simulator pool from a removal case, so that the simulator's own rules can check the removal. */
 
 import type { BlockRun } from '../../../simulator/zfs/blocks/types.ts';
 import { emptyFileTree } from '../../../simulator/zfs/dataset/tree-change.ts';
@@ -21,7 +21,7 @@ export const poolName = 'tank';
 const blockBytes = 128 * 1024;
 const [createdTxg, writtenTxg, txg] = [4, 10, 20] as const;
 
-/** Guids have to differ, nothing more. */
+/** A counter in place of a random source, since GUIDs only need to be distinct. */
 function counting(): { randomInt(stream: string, min: number, max: number): number } {
   let next = 1;
   return { randomInt: (_stream, min, max) => min + (next++ % (max - min)) };
@@ -52,7 +52,7 @@ function runOn(top: TopLevel, share: number): BlockRun {
   };
 }
 
-/** The pool's root with one file that takes this share of every data vdev. */
+/** The pool's root dataset, with one file that fills this share of every data vdev. */
 function rootDataset(tops: readonly TopLevel[], share: number): Dataset {
   const head = emptyFileTree(0);
   const root = head.objects[''];
@@ -72,7 +72,7 @@ function rootDataset(tops: readonly TopLevel[], share: number): Dataset {
   };
 }
 
-/** Without its first data disk: what a pool is like that misses one. */
+/** Marks the vdev's first disk as removed. */
 function withoutFirstDisk(top: TopLevel): TopLevel {
   const lost = { state: 'removed', missingTxgs: [{ from: createdTxg, to: txg }] } as const;
   if (top.vdev.type === 'leaf') return { ...top, vdev: { ...top.vdev, ...lost } };

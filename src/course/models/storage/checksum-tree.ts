@@ -54,7 +54,7 @@ function damaged(block: TreeBlock, damage: Damage): string {
   return damage === 'lost' ? contentOf(block, 1) : 'a block of another file';
 }
 
-/** What a copy holds: the current version, or the result of one of the damages. */
+/** Classifies a copy's content as the current version or as one of the kinds of damage. */
 export const versionOf = (block: TreeBlock, content: string) =>
   DAMAGES.find((damage) => content === damaged(block, damage)) ?? 'current';
 

@@ -1,4 +1,4 @@
-/** What a power cut leaves of a write: in place on RAID-5, and by copy-on-write on ZFS. */
+/** Models a write interrupted by a power cut: in place on RAID-5, and with copy-on-write on ZFS. */
 
 const sum = (blocks: readonly number[]) => blocks.reduce((total, block) => total + block, 0);
 const withParity = (data: readonly number[]): readonly number[] => [...data, sum(data)];
@@ -79,7 +79,7 @@ export const TXG_STEPS = ['open', 'closed', 'data', 'pointers', 'torn', 'committ
 export const WRITE_MODES = ['async', 'sync', 'disabled'] as const;
 export type WriteMode = (typeof WRITE_MODES)[number];
 
-/** What is on disk if the power fails after a step of `TXG_STEPS`, and what the import makes of it. */
+/** The on-disk state if the power fails after a step of `TXG_STEPS`, and the outcome of the next import. */
 export function txgAfter(step: number, mode: WriteMode) {
   const isDone = (name: (typeof TXG_STEPS)[number]) => step >= TXG_STEPS.indexOf(name);
   const isCommitted = isDone('committed');

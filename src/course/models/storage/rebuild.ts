@@ -36,7 +36,7 @@ export function rebuildOf(setup: RebuildSetup) {
     bytesRead,
     hours: bytesPerDisk / DISK_BYTES_PER_SECOND / 3600,
     chance: errorChance(setup, bytesRead),
-    /** What one read error can cost. A second parity corrects it. */
+    /** The possible loss from one read error. A second parity corrects it. */
     loss: LOSSES[layout],
   };
 }

@@ -1,4 +1,4 @@
-/** Lesson 4.2: one byte of each disk of a RAID-5, before and after an update of which only half arrives. */
+/** The example of lesson 4.2: one byte of each disk of a RAID-5, before and after a torn update. */
 
 /** Bitwise exclusive or of any number of bytes: the parity of a stripe, or its missing block. */
 export function xor(...bytes: readonly number[]): number {
@@ -24,7 +24,7 @@ export const stripeTorn: Stripe = { data: [d1New, d2, d3], parity: p };
 /** Power failed after the parity and before the data. */
 export const stripeTornOtherWay: Stripe = { data: [d1, d2, d3], parity: pNew };
 
-/** What a RAID-5 computes for a data block whose disk has died. `lost` counts from 0. */
+/** Reconstructs the data block of a failed disk. `lost` is its 0-based index. */
 export function reconstructed({ data, parity }: Stripe, lost: number): number {
   return xor(parity, ...data.filter((_, at) => at !== lost));
 }
@@ -34,7 +34,7 @@ export function mismatch({ data, parity }: Stripe): number {
   return xor(parity, ...data);
 }
 
-/** The stripe after the disk of a data block has died and a new one has been filled. */
+/** The stripe after the data disk `lost` has been replaced and rebuilt. */
 export function rebuilt(stripe: Stripe, lost: number): Stripe {
   const [first, second, third] = stripe.data;
   const at = (index: number, byte: number) => (index === lost ? reconstructed(stripe, lost) : byte);

@@ -10,6 +10,7 @@ type World = Readonly<ShellWorld>;
 
 const COLOUR = new RegExp(`${String.fromCharCode(27)}\\[[0-9;]*m`, 'g');
 
+/** Starts a simulation and returns it with a function that plays script lines on it. */
 export function begin(start: Start) {
   const simulation = simulationOf(start);
   const view = { session: Object.keys(simulation.world.hardware.hosts)[0] ?? '' };

@@ -1,20 +1,24 @@
 /**
- * Guesses a text bit by bit from what followed the same letters before: the better it guesses, the less of the text has
- * to be written down. Only `+ - * /` on numbers, whose results every browser gives alike.
+ * The context-mixing model of the link compressor. It predicts each bit from what followed the same context before;
+ * better predictions give shorter output. Its floating-point arithmetic uses only `+ - * /`, so every browser
+ * computes the same results.
  */
 
-/** How many letters before the present one a guess looks back at. */
+/** The context lengths, in preceding bytes. */
 const LENGTHS = [0, 1, 2, 3, 4, 6, 10] as const;
-/** One guess for each length, and one that knows only the word. */
+/** One context for each length, and one for the current word. */
 const GUESSES = LENGTHS.length + 1;
-/** Each guess gives two opinions: what it has seen, and the same by how often it has seen it. */
+/**
+ * Each context gives the mixer two inputs: the logit of its probability, and that probability weighted by how often
+ * the context occurred.
+ */
 const OPINIONS = 2 * GUESSES;
 const SLOTS = 2 ** 21;
 const SEEN_MAX = 250;
 const SEEN_SURE = 8;
-/** How quickly the weight of opinions changes with each miss. */
+/** The learning rate of the mixer's weights. */
 const PACE = 0.01;
-/** No opinion is surer than this, as a logit. */
+/** The limit on the magnitude of any logit. */
 const LOGIT_MAX = 11;
 const LOGIT_STEPS = 4096;
 
@@ -25,7 +29,7 @@ function chanceOf(logit: number): number {
   return 1 / (1 + power);
 }
 
-/** Its inverse, for as many chances between 0 and 1. */
+/** A lookup table of the inverse logistic function, for `LOGIT_STEPS` probabilities between 0 and 1. */
 function logitTable(): Float64Array {
   const logits = new Float64Array(LOGIT_STEPS);
   for (let step = 0, logit = -LOGIT_MAX; step < LOGIT_STEPS; step++) {
@@ -42,7 +46,7 @@ function mixed(hash: number, value: number): number {
 
 const ZERO = 48;
 
-/** The word up to this byte. All digits count as the same: one says nothing about the next. */
+/** Updates the hash of the current word. All digits hash alike, because one digit does not predict the next. */
 function wordWith(word: number, byte: number): number {
   const letter = byte >= ZERO && byte <= 57 ? ZERO : byte;
   const isInWord =
@@ -52,10 +56,10 @@ function wordWith(word: number, byte: number): number {
 
 export class Guesser {
   readonly #logits = logitTable();
-  /** What followed in each situation: the chance of a 1, and how often the situation was there. */
+  /** For each context slot: the probability of a 1, and how often the context has occurred. */
   readonly #chances = new Float32Array(SLOTS).fill(0.5);
   readonly #seen = new Uint8Array(SLOTS);
-  /** Weights of the opinions, by the longest situation that was there before. */
+  /** The mixer's weights, with one set for each longest context seen before. */
   readonly #weights = new Float64Array((GUESSES + 1) * OPINIONS).fill(0.3);
   readonly #opinions = new Float64Array(OPINIONS);
   readonly #situations = new Int32Array(GUESSES);
@@ -63,7 +67,7 @@ export class Guesser {
   readonly #before = new Uint8Array(16);
   #length = 0;
   #word = 0;
-  /** The bits of the present byte so far, behind a 1. */
+  /** The bits of the current byte so far, after a leading 1. */
   #bits = 1;
   #weightsAt = 0;
   #chance = 0.5;
@@ -72,7 +76,7 @@ export class Guesser {
     this.#lookBack();
   }
 
-  /** Chance that the next bit is a 1. */
+  /** Returns the probability that the next bit is a 1. */
   guess(): number {
     let longest = 0;
     for (let at = 0; at < GUESSES; at++) {
@@ -93,7 +97,7 @@ export class Guesser {
     return this.#chance;
   }
 
-  /** Takes note of the bit that was guessed last. */
+  /** Updates the model with the actual value of the bit just predicted. */
   learn(bit: 0 | 1): void {
     const miss = (bit - this.#chance) * PACE;
     for (let at = 0; at < OPINIONS; at++) {

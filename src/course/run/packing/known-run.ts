@@ -1,6 +1,6 @@
 /**
- * What saved runs usually say: the packer writes down only what differs from it. Links are read with this very text, so
- * it is never changed; a better one comes with a new number of the format.
+ * A typical saved run, used as the compressor's dictionary. Existing links are decoded with exactly this text, so
+ * never change it: a new dictionary needs a new format number.
  */
 import type { Fault } from '../../../simulator/hardware/types.ts';
 import type { JournalEntry } from '../../../simulator/kernel/simulation.ts';
@@ -166,7 +166,7 @@ const inputs: readonly Input[] = [
   ...FAULTS.map((fault) => ({ kind: 'hardware.fault', fault }) as const),
 ];
 
-/** People take up to a minute between two inputs, and the page's clock counts in pieces of 50 ms. */
+/** Uses typical times: up to a minute between two inputs, in the page clock's steps of 50 ms. */
 export const knownEntries: readonly JournalEntry[] = inputs.map((input, at) => ({
   atMs: at * 30_000 + ((at * 7919) % 590) * 50,
   input,

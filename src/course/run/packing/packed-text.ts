@@ -1,10 +1,10 @@
-/** Short texts for links: an arithmetic coder that writes down only what the guesser did not expect. */
+/** Compresses texts for links with an arithmetic coder driven by `ContextModel`. */
 import { Guesser } from './guesser.ts';
 
 const WHOLE = 2 ** 32;
 /** Ends the text. Texts may not contain it. */
 const END = 0;
-/** Surer than this, a guess costs nothing worth mentioning; being wrong would cost a lot. */
+/** Clamps probabilities: more certainty would save almost nothing, and a wrong prediction would cost many bits. */
 const CHANCE_MIN = 1 / 65_536;
 
 const PIECE_BYTES = 1000;
@@ -15,7 +15,7 @@ interface Piece {
   readonly bytes: number;
 }
 
-/** A guesser that has read `known` and expects more of the same. */
+/** Creates a model trained on the dictionary. */
 function readerOf(known: string): Guesser {
   const guesser = new Guesser();
   for (const byte of new TextEncoder().encode(known)) {
@@ -31,13 +31,13 @@ function bitOf(byte: number, place: number): 0 | 1 {
   return (byte >> place) & 1 ? 1 : 0;
 }
 
-/** The part of the present span, from `low` to `high`, that belongs to a 1: its last number. */
+/** Splits the interval from `low` to `high`. Returns the last value of the part that encodes a 1. */
 function split(guesser: Guesser, low: number, high: number): number {
   const chance = Math.min(1 - CHANCE_MIN, Math.max(CHANCE_MIN, guesser.guess()));
   return low + Math.floor((high - low) * chance);
 }
 
-/** A text without NUL as bytes. `known`: what such texts usually say; the same is needed to read it again. */
+/** Compresses a text, which must not contain NUL. `dictionary` is a typical text; decoding needs the same one. */
 export function packText(text: string, known: string): Uint8Array {
   const guesser = readerOf(known);
   const packed: number[] = [];
@@ -60,7 +60,7 @@ export function packText(text: string, known: string): Uint8Array {
   return Uint8Array.from([...packed, ...lastBytes(low, high)]);
 }
 
-/** The fewest bytes that, with zeros behind them, lie in the span. */
+/** The fewest bytes that fall within the interval when padded with zeros. */
 function lastBytes(low: number, high: number): readonly number[] {
   for (const count of [0, 1, 2, 3]) {
     const unit = 256 ** (4 - count);
@@ -71,8 +71,9 @@ function lastBytes(low: number, high: number): readonly number[] {
 }
 
 /**
- * Reads what `packText` wrote, with the same `known`, in pieces. A few bytes can hold megabytes, so the caller sets a limit.
- * @throws when the text has no end or is not UTF-8.
+ * Decodes the output of `packText` in pieces, with the same `dictionary`. A few bytes can expand to megabytes, so the
+ * caller must set a limit.
+ * @throws if the text has no end marker or is not UTF-8.
  */
 export function* unpackPieces(packed: Uint8Array, known: string): Generator<Piece, void, void> {
   const guesser = readerOf(known);

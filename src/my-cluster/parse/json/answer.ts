@@ -1,4 +1,4 @@
-/** One answer of the API, as the readers of its paths get it. */
+/** One API response, as passed to the reader for its path. */
 import type { Context } from '../context.ts';
 import type { Row } from './document.ts';
 

@@ -1,4 +1,4 @@
-/** The API's answers about nodes and the lists of guests. */
+/** Parses API responses about nodes and guest lists. */
 
 import { LIMITS } from '../../limits.ts';
 import { addGuest, addHost, addNode, addSettings, markRead, wholeNumber } from '../context.ts';
@@ -146,7 +146,9 @@ function stanzaOf(row: Row): string[] {
   ];
 }
 
-/** `/nodes/NODE/network`, read as the file that it stands for. It leaves out the networks of SDN. */
+/**
+ * Reads `/nodes/NODE/network` by converting it to the equivalent `interfaces` file. The response omits SDN networks.
+ */
 export function readNetwork({ context, line, rows, node }: Answer): boolean {
   const text = ['iface lo inet loopback', ...rows.flatMap(stanzaOf), 'source /etc/network/interfaces.d/*'];
   const lines = splitLines(text.join('\n')).map((each) => ({ ...each, number: line }));

@@ -1,4 +1,4 @@
-/** Finds one JSON or YAML document in the lines. The API's answers are a flat object or a list of them. */
+/** Finds and parses one JSON or YAML document in the lines. API responses are a flat object or a list of them. */
 import type { Line } from '../lines.ts';
 
 /** Every value as text. The keys of a nested object are joined with a dot, and the entries of a list with line breaks. */
@@ -51,7 +51,7 @@ function parseJson(text: string): Pick<Document, 'rows' | 'isList'> {
   } catch {
     return {};
   }
-  // Over HTTP, the answer is wrapped.
+  // Over HTTP, the response is wrapped in `data`.
   if (isObject(value) && value.data instanceof Object) value = value.data;
   const objects = Array.isArray(value) ? value : [value];
   return objects.every(isObject) ? { rows: objects.map(rowOf), isList: Array.isArray(value) } : {};

@@ -1,4 +1,4 @@
-/** The answers of `pvesh get` and the HTTP API, recognised by their path or by their shape. */
+/** Recognises responses of `pvesh get` and the HTTP API by their path or their shape. */
 import type { Topic } from '../../topics.ts';
 import { plainCommand } from '../commands.ts';
 import { addFlaw, type Context, markRead, type Reader } from '../context.ts';
@@ -18,16 +18,16 @@ import { readConfig, readHaRows, readReplicationRows, sectionsBy } from './setti
 interface Endpoint {
   /** Paths of a node are written without `/nodes/NODE`, and marked with a leading `~`. */
   readonly path: RegExp;
-  /** Keys that its first row has. */
+  /** Keys that the first row must have, optionally as `key=pattern`. */
   readonly keys: readonly string[];
   /** Returns whether everything was understood. */
   readonly read: (answer: Answer) => boolean;
   readonly topic?: Topic;
-  /** The id of the command that prints the same. With the topic's own name, a whole answer shows the topic. */
+  /** The id of the equivalent command. If it equals the topic, a complete response marks the topic as read. */
   readonly id?: string;
 }
 
-/** An endpoint whose whole answer shows its topic. */
+/** An endpoint whose complete response marks its topic as read. */
 function showing(topic: Topic, path: RegExp, keys: string[], read: Endpoint['read']): Endpoint {
   return { path, keys, read, topic, id: topic };
 }
@@ -98,7 +98,7 @@ function hasKeys(row: Row | undefined, keys: readonly string[]): boolean {
   });
 }
 
-/** What the command above the answer asks for. */
+/** Parses the `pvesh get` command above the response. */
 function requestOf({ command, host, lines }: Context, at: number) {
   const plain = lines[at - 1]?.command === undefined ? '' : plainCommand(command).replace(FORMATTING, '');
   const [, written, rest = ''] = /^pvesh get ['"]?\/?([^\s'"]*[^\s'"/])\/?['"]?(.*)$/.exec(plain) ?? [];

@@ -1,4 +1,7 @@
-/** The API's answers about HA, replication, storages, backups and single guests. The readers of the text formats interpret them. */
+/**
+ * Parses API responses about HA, replication, storages, backups and single guests, using the readers of the text
+ * formats.
+ */
 import { addJob, wholeNumber } from '../context.ts';
 import { addGuestConfig } from '../guest-config.ts';
 import { addHaStatus } from '../ha-status.ts';
@@ -65,7 +68,10 @@ function settingsOf(row: Row): (readonly [string, string])[] {
     .map(([key, value]) => [key.slice(0, 40), value.slice(0, 600)]);
 }
 
-/** `/nodes/NODE/qemu/ID/config` and its twin for containers. Without the path, the volumes tell whose it is. */
+/**
+ * Reads `/nodes/NODE/qemu/ID/config` or the container equivalent. Without a path, the volume names identify the
+ * guest.
+ */
 export function readConfig({ context, line, rows, node, path, isWhole }: Answer): boolean {
   return rows.every((row) => {
     const settings = settingsOf(row);

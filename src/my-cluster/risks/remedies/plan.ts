@@ -1,8 +1,11 @@
-/** A fix is written once, as commands and the changes they cause, so that the two cannot drift apart. */
+/**
+ * Helpers for building a fix. Each fix defines its commands and their effect on the inventory together, so that the
+ * two cannot drift apart.
+ */
 import type { Assumptions, Cluster, Guest, Inventory, Node } from '../../inventory.ts';
 import { distinct, type Finding } from '../finding.ts';
 
-/** What the admin has to check or wait for before going on. */
+/** A condition that the admin must check or wait for before continuing. */
 export type Condition =
   | 'configChecked'
   | 'linksChecked'
@@ -22,7 +25,7 @@ export type Condition =
   | 'cephClean';
 
 export interface Command {
-  /** Where to type it. */
+  /** The node on which to run the command. */
   readonly node: string;
   readonly line: string;
   /** The commands from here on are never copied together with the earlier ones. */
@@ -34,13 +37,13 @@ export interface Plan {
   readonly commands: Command[];
   /** The guests for which there is no safe command. */
   readonly leftOut: Set<number>;
-  /** Replaced with each change; the original is never modified. */
+  /** The cluster after the fix. Replaced with each change; the original is never modified. */
   fixed: Cluster;
 }
 
 export type Remedy = (plan: Plan) => void;
 
-/** Shell syntax that this code wrote itself. */
+/** Trusted shell syntax, which is inserted without quoting. */
 interface Syntax {
   readonly syntax: string;
 }
@@ -74,7 +77,7 @@ export function onlineNodes({ fixed }: Plan): string[] {
   return fixed.inventory.nodes.filter(({ isOffline }) => !isOffline).map(({ name }) => name);
 }
 
-/** Without a node, the commands work on any. */
+/** Adds commands to the plan. Without a node, they go to the first online one. */
 export function run(plan: Plan, node: string | undefined, ...lines: readonly string[]): void {
   for (const line of lines) plan.commands.push({ node: node ?? onlineNodes(plan)[0] ?? '', line });
 }

@@ -10,7 +10,7 @@ interface Mending {
   readonly changed?: Partial<Pool>;
 }
 
-/** `mend` gives a pool's commands, and what they change. */
+/** Builds a remedy for the affected pools. `repair` returns a pool's commands and their effect. */
 function forPools(mend: (pool: Pool, name: string) => Mending): Remedy {
   return (plan: Plan) => {
     const pools = plan.fixed.inventory.pools.map((pool) => {

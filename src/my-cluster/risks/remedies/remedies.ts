@@ -1,6 +1,6 @@
 /**
- * The fix of each risk. Those without an entry have only their text: they need hardware or a decision,
- * or they copy data, and nothing here knows whether it fits.
+ * Maps each risk to its fix. Risks without an entry have only a description: they need hardware or a decision, or
+ * would copy data that may not fit.
  */
 import type { Cluster } from '../../inventory.ts';
 import type { RiskCode } from '../codes.ts';

@@ -1,4 +1,4 @@
-/** Whether a node's Ceph pages have something to show. */
+/** The state of Ceph as seen from a node, which determines what its Ceph pages can show. */
 import { cephClusterOf } from '../../../../simulator/ceph/config.ts';
 import { monitorsAnswer } from '../../../../simulator/ceph/reach.ts';
 import type { CephCluster } from '../../../../simulator/ceph/types.ts';

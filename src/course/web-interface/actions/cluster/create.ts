@@ -1,4 +1,4 @@
-/** Create Cluster. */
+/** The Create Cluster dialog. */
 import { corosyncConfig } from '../../../../shell/api/cluster-config.ts';
 import { hostAddress } from '../../../../simulator/pmxcfs/host-address.ts';
 import type { Action } from '../../action.ts';

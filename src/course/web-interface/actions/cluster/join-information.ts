@@ -1,4 +1,7 @@
-/** The text that one node shows and the next one pastes. It has the shape of the real one. */
+/**
+ * Encodes and decodes the Join Information that is copied from a member to a new node, in the shape that Proxmox VE
+ * uses.
+ */
 import { corosyncConfig } from '../../../../shell/api/cluster-config.ts';
 import { webFingerprint } from '../../../../shell/programs/pvecm/certificate.ts';
 import { hostAddress } from '../../../../simulator/pmxcfs/host-address.ts';

@@ -1,4 +1,4 @@
-/** Create CT: the wizard, its `pct create`, and the way back. */
+/** The Create CT wizard. Converts its values to `pct create` and back. */
 import { storageOf } from '../../../../simulator/storage/volume-id.ts';
 import { type Action, type Context, isAtLeast } from '../../action.ts';
 import { commandLine } from '../../command-line.ts';

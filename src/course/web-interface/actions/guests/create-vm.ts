@@ -24,7 +24,7 @@ import { merged, propertyText, readNewDisk, readProperties, wizardForm } from '.
 /** Options that have a field of the same name. */
 const PLAIN = ['name', 'pool', 'scsihw', 'sockets', 'cores', 'memory'];
 const SWITCHES = ['ha-managed', 'onboot', 'agent', 'start'];
-/** What the wizard's drop-downs offer, where the command accepts more. */
+/** The values that the wizard's drop-downs offer, for options where the command accepts more. */
 const OFFERED: Readonly<Record<string, readonly string[]>> = {
   machine: ['pc', 'q35'],
   bios: ['seabios', 'ovmf'],

@@ -21,7 +21,7 @@ export function selectedId(context: Context): string {
   return String(selectedGuest(context)?.vmid ?? '');
 }
 
-/** Its configuration file; empty once the guest is gone. */
+/** The selected guest's configuration file; empty once the guest is gone. */
 export function selectedFile(context: Context): GuestText {
   const { world, host, node } = context;
   const file = guestText(world, host, selectedKind(context).type, selectedId(context), node);
@@ -64,7 +64,7 @@ export function ifSet(value: string | undefined): string {
 interface GuestCommand {
   readonly kind: GuestKind;
   readonly vmid: string;
-  /** The tab and the tree entry of its click. */
+  /** The browser tab and tree entry for the equivalent click. */
   readonly place: Target & { readonly host: string };
   readonly operands: readonly string[];
   readonly options: Values;

@@ -37,7 +37,7 @@ function wayOf(context: Context): Way {
   return context.selected?.type === 'qemu' ? 'live' : 'restart';
 }
 
-/** What a VM has on its node alone. A container is not checked before its task. */
+/** A VM's local disks, host devices and CD/DVD media. Containers are not checked before the task starts. */
 function localParts(context: Context, target: string) {
   const kind = selectedKind(context);
   if (kind.type !== 'qemu') return { disks: [], devices: [], hasCdrom: false };

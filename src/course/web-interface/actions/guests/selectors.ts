@@ -1,4 +1,4 @@
-/** The drop-downs for nodes, storages, files and bridges that several dialogs share. */
+/** Field builders shared by the dialogs, including the drop-downs for nodes, storages, files and bridges. */
 import { bridgesOf } from '../../../../simulator/guests/bridges.ts';
 import { usableStorage } from '../../../../simulator/storage/config.ts';
 import { volumesOf } from '../../../../simulator/storage/volumes.ts';

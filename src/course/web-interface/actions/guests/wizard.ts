@@ -1,4 +1,4 @@
-/** What the wizards for VMs and containers have in common. */
+/** Fields and helpers shared by the VM and container wizards. */
 import { nextFreeVmid } from '../../../../shell/api/guests.ts';
 import { readOptions } from '../../../../simulator/guests/disks.ts';
 import type { Context } from '../../action.ts';

@@ -1,4 +1,4 @@
-/** What the dialogs of HA resources, rules and groups share. */
+/** Fields and helpers shared by the dialogs for HA resources, rules and groups. */
 import type { GuestResourceRow } from '../../../../shell/api/resources.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';
 import { findGuest } from '../../../../simulator/guests/config.ts';

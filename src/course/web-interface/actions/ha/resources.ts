@@ -35,7 +35,7 @@ function settingsOf(row: HaResourceRow | undefined): Values {
   );
 }
 
-/** Like the real dialog, it counts only the votes of nodes, so a QDevice does not end the hint. */
+/** Like the real dialog, this counts only node votes, so the warning appears even with a QDevice. */
 function notesOf({ world, host, text }: Context, state: string | undefined): Note[] {
   const votes = configuredNodes(world, host).reduce((sum, node) => sum + node.votes, 0);
   const hints = [...(state === 'disabled' ? [DISABLING] : []), ...(votes < ENOUGH_VOTES ? [FEW_VOTES] : [])];

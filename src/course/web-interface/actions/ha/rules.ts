@@ -32,7 +32,10 @@ function selectedRule({ world, host, row }: Context, type: RuleType): HaRuleRow 
   return haRuleRows(world, host).find((rule) => rule.rule === row && rule.type === type);
 }
 
-/** The real dialog takes a random id of this form. Here it follows from the rules, so that a replay is the same. */
+/**
+ * The real dialog generates a random id of this form. Here it is derived from the rules, so that replays are
+ * deterministic.
+ */
 function newRuleId({ world, host }: Context, resources: string): string {
   const taken = haRuleRows(world, host).map(({ rule }) => rule);
   const hash = contentMd5([resources, ...taken].join(' '));
@@ -157,7 +160,7 @@ function ruleActions(type: RuleType): Readonly<Record<'add' | 'edit' | 'remove',
     recognize({ host, words }, world) {
       const row = readArguments(words, 'ha-manager rules remove')?.positional[0];
       if (row === undefined || !isAtLeast({ world, host }, '9')) return undefined;
-      // The command does not name the type. A rule that does not exist yet counts as the usual one.
+      // The command does not name the type. A rule that does not exist yet is assumed to be a node affinity rule.
       const listed = haRuleRows(world, host).find(({ rule }) => rule === row)?.type ?? 'node-affinity';
       return listed === type ? [{ host, ...PLACE, row, action: remove.id }] : undefined;
     },

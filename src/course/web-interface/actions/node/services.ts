@@ -5,7 +5,7 @@ import { commandLine, readArguments } from '../../command-line.ts';
 
 type Verb = 'start' | 'stop' | 'restart';
 
-/** The interface needs these. It does not stop them, and while they are stopped it cannot start them. */
+/** Services that the web interface depends on. It does not stop them, and cannot start them while they are stopped. */
 const ESSENTIAL = ['pveproxy', 'pvedaemon', 'pve-cluster'];
 
 function isPossible(verb: Verb, { world, node, row }: Context): boolean {

@@ -1,4 +1,4 @@
-/** Create: ZFS. */
+/** The "Create: ZFS" dialog, which creates a pool and optionally its storage. */
 import { diskRows } from '../../../../shell/api/disks.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';
 import { bytesText } from '../../../../simulator/os/amounts.ts';

@@ -1,4 +1,4 @@
-/** What the dialogs for disks and storages share. */
+/** Helpers shared by the dialogs for disks and storages. */
 import { disksOf } from '../../../../simulator/hardware/disks.ts';
 import type { Disk } from '../../../../simulator/hardware/types.ts';
 import type { Viewer } from '../../action.ts';

@@ -1,4 +1,4 @@
-/** The RAID levels of Create: ZFS, as vdevs of `zpool create` and back. */
+/** Converts between the RAID levels of the "Create: ZFS" dialog and the vdev arguments of `zpool create`. */
 
 const LEAST_DISKS: Readonly<Record<string, number>> = {
   single: 1,
@@ -9,7 +9,7 @@ const LEAST_DISKS: Readonly<Record<string, number>> = {
   raidz3: 5,
 };
 
-/** In the words of the API, which Proxmox VE does not translate. */
+/** Returns the API's error message, which Proxmox VE does not translate. */
 export function diskCountProblem(level: string, count: number): string | undefined {
   const least = LEAST_DISKS[level] ?? 1;
   if (level === 'raid10' && count % 2 !== 0) return 'raid10 needs an even number of disks';

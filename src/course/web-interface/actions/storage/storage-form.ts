@@ -52,7 +52,7 @@ export function contentName({ text }: Viewer, content: string): string {
   return label ? text(label) : content;
 }
 
-/** What the storage is made of. It is chosen once. */
+/** The field for the storage's backing pool or directory. It is read-only once the storage exists. */
 function sourceField(context: Context, type: string, storage: Storage | undefined): Field[] {
   const { world, host, text } = context;
   const label = { zfspool: 'ZFS Pool', rbd: 'Pool', dir: text('directory') }[type];
