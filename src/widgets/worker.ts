@@ -1,4 +1,7 @@
-/** The entry point for all jobs. Each worker entry is bundled with its own copy of the simulator, so there is only one. */
+/**
+ * The Web Worker entry point for all jobs. Each worker entry is bundled with its own copy of the simulator, so there
+ * is only one.
+ */
 import type { GradeRequest } from '../course/assignment/grade/material.ts';
 import { type CheckRequest, checkFiles } from '../course/maker/check-file.ts';
 import type { Cluster } from '../my-cluster/inventory.ts';
@@ -34,5 +37,5 @@ async function runJob(job: AnyRequest): Promise<void> {
   send({ isDone: true });
 }
 
-// The page hears of an error, but not of a rejected promise.
+// The page receives an event for an uncaught error, but not for a rejected promise.
 addEventListener('message', ({ data }: MessageEvent<AnyRequest>) => runJob(data).catch(reportError));

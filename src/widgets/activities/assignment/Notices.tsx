@@ -1,4 +1,4 @@
-/** What the last action did, or why it failed. It stays in the page, so that screen readers announce it. */
+/** Status messages about the last action. The live region stays mounted, so that screen readers announce them. */
 
 export interface Notice {
   readonly text: string;

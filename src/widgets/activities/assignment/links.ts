@@ -1,4 +1,4 @@
-/** The addresses of an assignment and its tasks. */
+/** The URLs of an assignment and its tasks. */
 
 import type { Lang } from '../../../i18n/texts.ts';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
@@ -6,11 +6,11 @@ import { pagePath } from '../../ui/frame/page-path.ts';
 
 export const ASSIGNMENT_PART = 'assignment';
 
-/** On the learner's page. With `task`, it shows that quiz or exam draw. */
+/** The URL fragment of a saved assignment on the learner's page. With `task`, it opens that quiz or exam. */
 export const keptFragment = (id: string, task?: string) =>
   fragmentTo(ASSIGNMENT_PART, task === undefined ? { id } : { id, task });
 
-/** The page on which a lab, a drill or an own exercise is played. */
+/** The page that runs a lab, a drill or a custom exercise. */
 export const taskPath = (lang: Lang, assignment: string, task: string) =>
   pagePath(lang, 'assignment/task') + fragmentTo('task', { assignment, task });
 

@@ -1,4 +1,4 @@
-/** What the step is going to do and, once it has run, its result. */
+/** The demo's caption: describes the current step and, once it has run, its result. */
 import type { RenderableProps } from 'preact';
 import type { DemoLayout } from '../../../course/demo/plan.ts';
 import { Words } from '../../ui/text/Words.tsx';
@@ -9,7 +9,7 @@ import { stepAt } from './outline.ts';
 import { demoTexts } from './texts.ts';
 
 interface Props extends PlayerProps {
-  /** How a slide is divided; undefined elsewhere. */
+  /** The pane layout on a slide; undefined elsewhere. */
   readonly layout?: DemoLayout | undefined;
 }
 

@@ -30,7 +30,7 @@ import { usePlayerKeys } from './usePlayerKeys.ts';
 import { VersionSwitch } from './VersionSwitch.tsx';
 
 interface DemoProps extends DemoSource {
-  /** Defaults to that of the deck on a slide, and to that of the version elsewhere. */
+  /** Defaults to the deck's plan on a slide, and to the selected version's plan elsewhere. */
   readonly plan?: DemoPlan;
   readonly hosts: readonly string[];
   /** Index of the first step in the short talk. */
@@ -80,7 +80,7 @@ function Demo(props: DemoProps) {
         : { ...(performer?.linkFields ?? linkedFields(place)), ...(isPage && { version }) },
   });
 
-  // In a lesson, the player fills the window from its first use, until the reader says otherwise.
+  // In a lesson, the player fills the window from its first use until the reader leaves full size.
   const [isFullSize, setFullSize] = useFullSize(name);
   const onUse = layout === 'embedded' && isFullSize === undefined ? () => setFullSize(true) : undefined;
   const player: PlayerProps = { lang, play, performer, steps, playback, onUse };

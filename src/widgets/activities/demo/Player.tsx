@@ -12,7 +12,7 @@ import { PlayerBar } from './PlayerBar.tsx';
 import { StepInput } from './StepInput.tsx';
 import { demoTexts } from './texts.ts';
 
-/** Nearly empty while the demo plays, when there is time to read only the caption. */
+/** Notes and actions beside the caption. Nearly empty during playback, when there is only time to read the caption. */
 function Aside(props: PlayerProps) {
   const { lang, play, performer, steps } = props;
   const text = demoTexts(lang);

@@ -17,7 +17,7 @@ function mainAction(props: PlayerProps): keyof typeof ICONS {
   return isPlaying(props) ? 'pause' : 'play';
 }
 
-/** The menu is shown after its entries have been rendered. */
+/** Defers the focus, because the menu becomes visible only after its entries have rendered. */
 function focusWhenShown(button: HTMLButtonElement | null): void {
   queueMicrotask(() => button?.focus());
 }
@@ -60,7 +60,7 @@ function StepMenu({ lang, play, steps, playback, onUse }: PlayerProps) {
 }
 
 interface Props extends PlayerProps {
-  /** In a talk, the deck's own Next button is the next move. */
+  /** Styles Play as the primary button. In a talk, the deck's Next button is primary instead. */
   readonly isPrimary?: boolean;
 }
 

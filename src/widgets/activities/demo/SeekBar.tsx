@@ -86,7 +86,7 @@ export function SeekBar(props: PlayerProps) {
       </div>
       {chapters.map(({ title, steps: [first] }) =>
         title ? (
-          // The keyboard reaches the chapters on the slider and in the list of steps.
+          // Not a tab stop: keyboard users reach the chapters through the slider and the list of steps.
           <button
             key={first.id}
             type="button"

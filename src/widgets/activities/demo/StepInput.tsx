@@ -1,4 +1,4 @@
-/** What a step types or clicks, and the choice between the two. */
+/** Shows a step's commands or click path, and the switch between the two input modes. */
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { InputModeSwitch } from '../../workbench/InputModeSwitch.tsx';
 import type { InputMode } from '../../workbench/input-mode.ts';

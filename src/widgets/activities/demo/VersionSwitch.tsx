@@ -8,7 +8,7 @@ interface Props {
   readonly onChange: (version: Version) => void;
 }
 
-/** Looks like the switch between clicking and typing, which stands beside it. */
+/** Switches between the short and the full demo. Styled like the adjacent input mode switch. */
 export function VersionSwitch({ lang, value, onChange }: Props) {
   const text = demoTexts(lang);
   return (

@@ -1,4 +1,4 @@
-/** All that the demo needs to play in the web interface, as one download. */
+/** Bundles the code that the demo needs to play in the web interface into one lazily loaded chunk. */
 
 import { useMemo } from 'preact/hooks';
 import de from '../../../../content/i18n/click-path.de.json' with { type: 'json' };

@@ -1,4 +1,4 @@
-/** What the views of the player share. */
+/** Props and helpers shared by the demo player's components. */
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/texts.ts';
 import type { Play } from './model.ts';
@@ -16,7 +16,7 @@ export interface ControlProps {
 export interface PlayerProps extends ControlProps {
   readonly steps: readonly ShownStep[];
   readonly playback: Playback;
-  /** The viewer has played, stepped or sought. */
+  /** Called when the viewer plays, steps or seeks. */
   readonly onUse?: (() => void) | undefined;
 }
 

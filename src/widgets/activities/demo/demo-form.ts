@@ -1,4 +1,7 @@
-/** Whether the demo clicks or types. In a lesson it follows the learner's preference; a talk has its own setting. */
+/**
+ * The demo's input mode: clicking or typing. In a lesson it follows the learner's preference; a talk has its own
+ * setting.
+ */
 import { remember, remembered } from '../../ui/browser/browser-memory.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { type InputMode, inputMode } from '../../workbench/input-mode.ts';
@@ -7,7 +10,7 @@ const TALK_KEY = 'quorate-demo-form';
 
 const toForm = (text: string | null | undefined): InputMode => (text === 'click' ? 'click' : 'type');
 
-/** The form that a link was made in, or without a link the learner's preference. */
+/** Returns the input mode in the link or, without a link, the learner's preference. */
 export function initialForm(linked?: Fields): InputMode {
   return linked ? toForm(linked.form) : inputMode.peek();
 }

@@ -1,4 +1,4 @@
-/** What a demo downloads, and when. With prepared steps, its cluster is usable before the programs have loaded. */
+/** Lazy loading for the demo. With precomputed steps, its cluster is usable before the shell programs have loaded. */
 import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { chosenIndexes } from '../../../course/demo/plan.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
@@ -15,14 +15,14 @@ import { openingOf, planOfVersion, versionOf } from './opening.ts';
 import type { OutlineStep } from './outline.ts';
 import { START_FILE, type StepFiles, stepFileName, stepFilesAt } from './step-files.ts';
 
-/** Leaves the main thread to the first picture and to a command that is waiting. */
+/** Delay before the programs load. It keeps the main thread free for the first diagram and any queued command. */
 const PROGRAMS_DELAY_MS = 1000;
 
 export interface ScriptSource {
   readonly lang: Lang;
   /** Defaults to the course's live demo. */
   readonly recorded?: readonly Step[] | undefined;
-  /** Where the prepared steps are, below the language's root. Empty in a copy of the course that lacks them. */
+  /** The folder of the precomputed steps, relative to the language's root. Empty in a build that lacks them. */
   readonly stepFolder?: string;
 }
 
@@ -55,7 +55,10 @@ export function stepFilesOf({ lang, stepFolder }: ScriptSource): StepFiles | und
   return stepFolder ? stepFilesAt(pagePath(lang, stepFolder)) : undefined;
 }
 
-/** The scene waits for this, so that the empty cluster does not show between the first picture and the first step. */
+/**
+ * Loads everything for the initial step. The scene waits for it, so that an empty cluster does not flash up after the
+ * prerendered diagram.
+ */
 function loadOpening(source: DemoSource, files: StepFiles): Promise<unknown> {
   const { scene, outline, from, layout } = source;
   const part = firstPart(scene);
@@ -90,7 +93,7 @@ export function openDemoScene(source: DemoSource): ClusterScene {
   });
 }
 
-/** Lines that are entered before the demo has opened wait for it. The programs load at the first pause in seeking. */
+/** Queues entered lines until the demo has opened, then loads the programs at the first pause in seeking. */
 export function useOpening(scene: ClusterScene, desk: Desk, isOpen: boolean): void {
   useLayoutEffect(() => (isOpen ? undefined : desk.hold()), [isOpen]);
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** What the demo shows for a state of its player. */
+/** The demo's playback status, and the layout and messages derived from it. */
 
 import type { DemoLayout } from '../../../course/demo/plan.ts';
 import type { HandBack, PlayerMemory, PlayerState } from '../../../course/demo/player.ts';
@@ -15,23 +15,23 @@ import type { DemoText } from './texts.ts';
 /** The step on the screen is waiting to start, has started, or shows its result. */
 export type Phase = 'ready' | 'running' | 'done';
 
-/** How far the play is. */
+/** The position and state of playback. `asleep` means that the script has not loaded yet. */
 export interface Play {
   readonly state: PlayerState | { readonly kind: 'asleep' | 'seeking' };
   /** The step that is running or comes next. */
   readonly stepIndex: number;
   readonly phase: Phase;
   readonly form: InputMode;
-  /** Why the clicked form is in the terminal now. */
+  /** The reason why click mode is currently using the terminal. */
   readonly shellReason?: ShellReason | undefined;
   /** Where the output of the step on the screen begins in `world.output`. */
   readonly outputFrom: number;
-  /** Set when handing back did not work. */
+  /** Set when the script could not resume after the viewer took over. */
   readonly astray?: Extract<HandBack, { kind: 'astray' }>;
   readonly powerCut?: PowerCut;
 }
 
-/** What another window needs to show the same play, and to take it up. Older stored talks lack some fields. */
+/** The state that another window needs to mirror playback and continue it. Older stored talks lack some fields. */
 export interface ShownPlay {
   readonly play: Pick<Play, 'state' | 'stepIndex'> & Partial<Play>;
   readonly memory: PlayerMemory;
@@ -50,7 +50,7 @@ export function shownIndex({ stepIndex, phase }: Pick<Play, 'stepIndex' | 'phase
   return phase === 'done' ? stepIndex - 1 : stepIndex;
 }
 
-/** False for a position that was stored under another choice of steps. */
+/** False for a position that was stored with a different selection of steps. */
 export function fitsChoice(
   play: Pick<Play, 'state' | 'stepIndex' | 'phase'>,
   chosen: readonly number[],
@@ -61,7 +61,7 @@ export function fitsChoice(
   return chosen.includes(shownIndex(play));
 }
 
-/** The number of a step among the shown ones. A skipped step that fails has that of the next shown one. */
+/** The number of a step among the shown ones. A skipped step that fails gets the number of the next shown step. */
 export function stepNumber(index: number, chosen: readonly number[]): number {
   return chosen.filter((one) => one < index).length + 1;
 }
@@ -79,12 +79,15 @@ export function showsResult(play: Play): boolean {
   return play.phase === 'done' && !isOffScript(play) && !isLoading(play);
 }
 
-/** A step without commands is watched in the picture. */
+/** Whether the step runs commands. Other steps are visible only in the cluster diagram. */
 export function hasCommands(step: Step | undefined): boolean {
   return step?.solution.some(({ kind }) => kind === 'command') ?? false;
 }
 
-/** Off the script, the presenter needs both panes. Without a choice, the picture is large while the terminal is empty. */
+/**
+ * Chooses a slide's panes. Off script, the presenter needs both. By default, the diagram is large while the terminal
+ * is empty.
+ */
 export function layoutOf(step: Step | undefined, play: Play, chosen: DemoLayout | undefined): DemoLayout {
   if (!step || isOffScript(play)) return 'both';
   const hasOutput = play.phase === 'done' ? typedCommands(step).length > 0 : hasCommands(step);
@@ -114,14 +117,14 @@ function failureText(text: Texts<DemoText>, lang: Lang, failure: Failure): strin
   }
 }
 
-/** Why the script is not running; undefined when nothing is in its way. */
+/** Explains why the script is not running; undefined if nothing blocks it. */
 export function noticeOf(text: Texts<DemoText>, lang: Lang, { state, astray }: Play): string | undefined {
   if (astray) return text('astray', { reasons: reasonsText(text, lang, astray.reasons) });
   if (state.kind === 'failed') return failureText(text, lang, state.failure);
   return state.kind === 'taken-over' ? text('takenOver') : undefined;
 }
 
-/** Milliseconds of the page's time until the next character: as uneven as a hand, the same each time. */
+/** Real-time delay before the next character. It varies like human typing, but is deterministic. */
 export function typingDelayMs(position: number, character: string): number {
   const base = character === ' ' ? 70 : 40;
   return base + ((position * 37) % 5) * 6;

@@ -1,4 +1,7 @@
-/** A link to a point of the script needs no run: `step:plug,phase:done,form:click,version:short`. */
+/**
+ * Encodes the position at which the demo opens as link fields, without a recorded run:
+ * `step:plug,phase:done,form:click,version:short`.
+ */
 import { chosenIndexes, type DemoPlan, planOfDeck } from '../../../course/demo/plan.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { type Play, shownIndex } from './model.ts';
@@ -30,7 +33,7 @@ export function versionOf(steps: readonly OutlineStep[], fields: Fields | undefi
   return isShort && fields?.version !== 'whole' ? 'short' : 'whole';
 }
 
-/** A running step opens at its start. */
+/** Returns the link fields for the current position. A link to a running step opens at its start. */
 export function openingFields(steps: readonly OutlineStep[], play: Play, version: Version): Fields {
   const step = steps[shownIndex(play)]?.id ?? '';
   return { step, ...(play.phase === 'done' && { phase: 'done' }), form: play.form, version };

@@ -1,12 +1,12 @@
-/** The script as plain data: what caption and seek bar show before the simulator has loaded. */
+/** An outline of the script as plain data, for the caption and seek bar before the simulator has loaded. */
 import type { Step } from '../../../course/exercise/exercise.ts';
 
 export type OutlineStep = Pick<Step, 'id' | 'title' | 'task' | 'chapter'>;
 
 export interface ShownStep extends OutlineStep {
-  /** In the whole script. */
+  /** Index in the whole script. */
   readonly index: number;
-  /** Among the shown steps, from 1. */
+  /** One-based position among the shown steps. */
   readonly number: number;
 }
 
@@ -43,7 +43,7 @@ export function stepAt(steps: readonly ShownStep[], index: number): ShownStep | 
   return steps.find((step) => step.index >= index) ?? steps.at(-1);
 }
 
-/** The steps that have changed the cluster unseen, just before the step `index`. */
+/** Returns the titles of the skipped steps that changed the cluster just before step `index`. */
 export function skippedTitles(
   script: readonly Step[],
   shown: readonly ShownStep[],
@@ -53,7 +53,10 @@ export function skippedTitles(
   return script.slice(previous + 1, index).flatMap(({ title, isMilestone }) => (isMilestone ? title : []));
 }
 
-/** Where a key on the seek bar leads from the step `index`. The index after the last step is the ending. */
+/**
+ * Returns the step to which a key press on the seek bar moves from step `index`. The index after the last step is the
+ * ending.
+ */
 export function indexAfterKey(key: string, steps: readonly ShownStep[], index: number): number | undefined {
   const indexes = steps.map((step) => step.index);
   const starts = chaptersOf(steps).map((chapter) => chapter.steps[0].index);

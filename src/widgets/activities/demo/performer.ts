@@ -23,15 +23,15 @@ import { adoptRun, createPlayer, isSameMark } from './scene-player.ts';
 import { DemoScreen } from './screen.ts';
 import { Seeker, type SeekProgress } from './seeker.ts';
 
-/** A page that was busy catches up by no more than this. */
+/** The maximum real time that playback makes up after the page was busy. */
 const BACKLOG_MAX_MS = 250;
 
 export class Performer {
   readonly play: Signal<Play> = signal(ASLEEP);
   steps: readonly Step[] = [];
-  /** Indexes of the steps that are shown. The others are played at once. */
+  /** Indexes of the steps that are shown. The others run instantly. */
   chosen: readonly number[] = [];
-  /** The page's first step; what comes before it is played at once. */
+  /** The first step shown on this page. Earlier steps run instantly. */
   from = 0;
   readonly canClick: boolean;
   readonly screen: DemoScreen;
@@ -42,10 +42,10 @@ export class Performer {
   #player: DemoPlayer;
   #phase = ASLEEP.phase;
   #dueMs = 0;
-  /** The run as last seen. Any other change is the user's. */
+  /** The run's position after the script's last action. Any difference from it was caused by the user. */
   #seen: StageMark;
   #hasStartedClock = false;
-  /** Set while another window performs. */
+  /** The player state of the leading window; set only while another window plays the demo. */
   #elsewhere: PlayerMemory | undefined;
 
   constructor(steps: readonly Step[], scene: ClusterScene, desk: Desk, options: PerformerOptions) {
@@ -73,19 +73,19 @@ export class Performer {
     return { play: this.play.value, memory: this.#elsewhere ?? this.#player.memory };
   }
 
-  /** The cluster as it is now, as a text for a link. */
+  /** The current run, encoded for a link. */
   get savedRun(): string | undefined {
     return this.#scene.save();
   }
 
-  /** What a link needs besides the run to open at this point of the script. */
+  /** The link fields that, together with the run, open the demo at this position. */
   get linkFields(): Fields {
     const play = this.play.peek();
     const isTakenOver = play.state.kind === 'taken-over';
     return encodePosition(this.steps, { ...play, isTakenOver, marks: this.#player.memory.marks });
   }
 
-  /** Shows what another window performs. */
+  /** Mirrors the playback of another window. */
   follow({ play, memory }: ShownPlay): void {
     this.#elsewhere = memory;
     const isAtEnd = play.stepIndex >= this.steps.length;
@@ -93,13 +93,13 @@ export class Performer {
     this.screen.choose(play.form ?? 'type');
   }
 
-  /** Another window performs from now on. */
+  /** Stops playing here, because another window takes the lead. */
   rest(): void {
     this.#seeker.cancel();
     this.#player.pause();
   }
 
-  /** Goes on here with what another window has performed so far, or from the page's first step. */
+  /** Continues from the position that another window has reached, or else from the page's first step. */
   async takeUp(): Promise<void> {
     if (this.screen.loading) await this.screen.loading;
     if (this.#scene.isLed.peek()) return;
@@ -154,7 +154,7 @@ export class Performer {
     this.#player.resume({ ...memory, state: { kind: 'taken-over' }, isInStep: false });
   }
 
-  /** Shows the step on the screen again in that form. The user's own changes stay until they hand back. */
+  /** Switches the input mode and shows the current step again. The user's own changes stay until the script resumes. */
   async chooseForm(form: InputMode): Promise<void> {
     if (form === this.screen.form) return;
     const { state } = this.#player;
@@ -166,7 +166,7 @@ export class Performer {
     if (this.#player.state.kind === 'taken-over') return this.#publish();
     if (phase === 'ready' && !this.#seeker.isSeeking) this.#do(() => this.#show('ready'));
     else {
-      // A link does not tell in which form its last step was played.
+      // A link does not record the input mode of its last step.
       if (
         phase === 'done' &&
         this.#player.hasResultOf(stepIndex - 1) &&
@@ -179,7 +179,7 @@ export class Performer {
       this.#do(() => this.#player.play(state.untilStepEnds));
   }
 
-  /** Plays on from step to step. It pauses after steps that are skipped. */
+  /** Starts continuous playback. It pauses after skipped steps. */
   start(delayMs = 0): void {
     if (this.#isBusy || !this.#isSceneReady || this.#scene.isLed.peek()) return;
     this.#do(() => this.#player.play());
@@ -214,7 +214,10 @@ export class Performer {
     return restarts ? this.jump(index) : this.jump(previous + 1, true);
   }
 
-  /** Like `jump`, but always gives the script's own cluster, also after changes that were handed back. */
+  /**
+   * Like `jump`, but always restores the scripted state, discarding even user changes that the script had continued
+   * with.
+   */
   seek(index: number, keepsResult = false): Promise<void> {
     return this.jump(index, keepsResult, true);
   }
@@ -343,7 +346,7 @@ export class Performer {
     const { world } = this.#scene;
     const position = { stepIndex: this.#seeker.target ?? index, phase: this.#phase };
     const start = marks.findLast((mark, step) => mark && step <= shownIndex(position));
-    // Experiments do not change what the script has measured.
+    // The user's experiments must not change the outage that the script measured.
     const kept = state.kind === 'taken-over' ? this.play.peek().powerCut : undefined;
     this.#seen = this.#scene.mark();
     this.play.value = {

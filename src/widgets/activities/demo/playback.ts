@@ -1,4 +1,7 @@
-/** What the viewer has asked of the player. Playing outlasts a seek, and a press during loading is not lost. */
+/**
+ * Handles the viewer's play, pause and seek requests. Playback continues after a seek, and requests made during
+ * loading are queued.
+ */
 import { type Signal, signal } from '@preact/signals';
 import { isLoading, isOffScript, shownIndex } from './model.ts';
 import type { Performer } from './performer.ts';
@@ -7,14 +10,14 @@ import { readingMs } from './reading-time.ts';
 type Request = (performer: Performer) => unknown;
 
 export class Playback {
-  /** The demo goes on from step to step by itself. */
+  /** Whether the demo advances from step to step automatically. */
   readonly isContinuous: Signal<boolean> = signal(false);
   #performer: Performer | undefined;
   #waiting: Request[] = [];
   /** The viewer took over during continuous play. */
   #wasInterrupted = false;
 
-  /** Returns the function that detaches it. */
+  /** Connects the controls to a loaded demo. Returns a function that disconnects them. */
   attach(performer: Performer): () => void {
     this.#performer = performer;
     const stop = performer.play.subscribe(() => queueMicrotask(() => this.#continue()));
@@ -52,7 +55,10 @@ export class Playback {
     void this.#performer?.seek(index);
   }
 
-  /** Changes to another version, at the same step or the next one that it has. From the start, it goes to the start. */
+  /**
+   * Switches to another selection of steps, keeping the current step or moving to the next selected one. A demo at
+   * its start stays at the start.
+   */
   switchSteps(ids: readonly string[] | undefined): void {
     const performer = this.#performer;
     if (!performer) return;

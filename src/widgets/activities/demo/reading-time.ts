@@ -1,10 +1,10 @@
-/** How long continuous play holds a caption. */
+/** The time for which continuous playback shows a caption. */
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Phase } from './model.ts';
 
 /** 15 characters a second, as for subtitles. */
 const CHARACTER_MS = 1000 / 15;
-/** To find and read the marked line, or the measured figures. */
+/** Extra time to find and read the highlighted line or the measured figures. */
 const LOOK_MS = { line: 2000, outage: 8000 } as const;
 
 export function readingMs(

@@ -1,4 +1,4 @@
-/** Puts the demo's player on a scene's run. */
+/** Creates a `DemoPlayer` for a scene and positions it in the scene's run. */
 import { DemoPlayer } from '../../../course/demo/player.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { StageMark } from '../../../course/script/stage.ts';
@@ -21,7 +21,10 @@ export function createPlayer(steps: readonly Step[], scene: ClusterScene): DemoP
   return player;
 }
 
-/** Moves a new player to the position of a linked run, under manual control. `session` was typed in last. */
+/**
+ * Moves a new player to the position of a linked run, under manual control. The returned `session` is the last one
+ * typed in.
+ */
 export function adoptRun(
   player: DemoPlayer,
   scene: ClusterScene,

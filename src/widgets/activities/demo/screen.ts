@@ -1,4 +1,4 @@
-/** Shows what the player does, in the terminal and the web interface, and says how long each thing takes. */
+/** Displays the demo player's actions in the terminal and the web interface, and determines how long each takes. */
 import { type Signal, signal } from '@preact/signals';
 import type { Cue } from '../../../course/demo/instruction.ts';
 import type { ClickedForm } from '../../../course/demo/player.ts';
@@ -15,7 +15,7 @@ import type { Desk } from '../../workbench/terminal/desk.ts';
 import { hasCommands, type Phase, typingDelayMs } from './model.ts';
 
 const ENTER_PAUSE_MS = 350;
-/** The pointer travels, and rests on its control before it clicks. */
+/** Time for the pointer to move to a control and pause there before it clicks. */
 const POINT_MS = 800;
 const FILL_MS = 60;
 const READ_MS = { page: 2500, task: 3500 };
@@ -24,17 +24,17 @@ type Clicks = typeof import('./clicked-form.tsx');
 
 export interface ScreenOptions {
   readonly lang: Lang;
-  /** Without motion a line or a field's value appears at once. */
+  /** With reduced motion, a line or a field's value appears at once. */
   readonly isCalm: boolean;
 }
 
 export class DemoScreen {
-  /** Undefined until the clicked form is first asked for. */
+  /** The click mode module; undefined until that mode is first selected. */
   readonly clicks: Signal<Clicks | undefined> = signal(undefined);
   form: InputMode = 'type';
-  /** Set while the chosen form is downloading. */
+  /** Set while the code for the selected input mode is loading. */
   loading: Promise<void> | undefined;
-  /** Why the clicked form is in the terminal now. */
+  /** The reason why click mode is currently using the terminal. */
   shellReason: ShellReason | undefined;
   readonly #scene: ClusterScene;
   readonly #desk: Desk;
@@ -55,12 +55,12 @@ export class DemoScreen {
     else this.loading ??= this.#loadClicks();
   }
 
-  /** The world for the click path of a step. */
+  /** The World from which a step's click path is derived. */
   get world() {
     return this.#scene.world;
   }
 
-  /** For the player. Undefined while the demo types. */
+  /** Converts a step into click instructions for the player. Undefined in typing mode. */
   get clickedForm(): ClickedForm | undefined {
     const clicks = this.#activeClicks;
     return (
@@ -69,7 +69,7 @@ export class DemoScreen {
     );
   }
 
-  /** Brings to the front where a step takes place. What was open in the web interface before is closed. */
+  /** Shows the terminal or page in which a step takes place, and closes anything left open in the web interface. */
   showStep(step: Step | undefined, phase: Phase): void {
     this.clearInput();
     this.#browser.marker.value = undefined;
@@ -92,7 +92,7 @@ export class DemoScreen {
     }
   }
 
-  /** Returns the milliseconds that it stays on the screen. */
+  /** Displays a cue and returns its duration in milliseconds. */
   show(cue: Cue): number {
     const { isCalm } = this.#options;
     const { marker } = this.#browser;
@@ -120,7 +120,10 @@ export class DemoScreen {
     }
   }
 
-  /** A person works here now. An open dialog stays; a half-typed command would run into theirs. */
+  /**
+   * Hands control to the user. An open dialog stays; a half-typed command is cleared so that it does not mix with
+   * their input.
+   */
   release(): void {
     if (this.#typed !== '') this.clearInput();
     this.shellReason = undefined;
@@ -128,14 +131,14 @@ export class DemoScreen {
     this.allowFocus();
   }
 
-  /** The dialogs that a person opens take the keyboard focus. */
+  /** Lets dialogs take the keyboard focus again, as they should when the user opens them. */
   allowFocus(): void {
     this.#browser.isScripted.value = false;
   }
 
   clearInput(): void {
     this.#typed = '';
-    // What was entered while the demo was opening runs afterwards.
+    // Keep input that was queued while the demo was opening; it runs afterwards.
     if (!this.#desk.isHeld) this.#desk.clear();
   }
 

@@ -1,4 +1,4 @@
-/** Brings a demo to the start of a step: from the build's prepared step if possible, and otherwise by replay. */
+/** Moves a demo to the start of a step: from a snapshot prepared at build time if possible, and otherwise by replay. */
 import type { DemoPlayer } from '../../../course/demo/player.ts';
 import { type PreparedStep, unpackStep } from '../../../course/demo/prepared-step.ts';
 import { isSameStart } from '../../../course/start/start.ts';
@@ -22,7 +22,7 @@ export interface Seek {
   readonly target: number;
   /** The result of the step before the target will be shown. */
   readonly keepsResult: boolean;
-  /** Also discards the changes that the user has handed back, and the steps that were played in the other form. */
+  /** Also discards user changes that the script continued with, and steps played in the other input mode. */
   readonly discardsChanges?: boolean;
   /** Runs one part of the work and shows its progress. */
   readonly update: (work: () => SeekProgress) => void;

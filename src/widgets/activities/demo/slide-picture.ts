@@ -1,8 +1,11 @@
-/** What the picture and the timeline leave out on a slide. */
+/** Filters that simplify the cluster diagram and the timeline on a slide. */
 import type { ClusterView, Counter } from '../../workbench/picture/view.ts';
 import type { Phase } from '../../workbench/timeline/phases.ts';
 
-/** Installing and configuring are seen in the terminal. Of the time before the first shown step, only failures matter. */
+/**
+ * Hides installation and configuration, which the terminal already shows. Before the first shown step, only failures
+ * matter.
+ */
 export function isForAudience({ kind, state, atMs }: Phase, firstStepMs: number): boolean {
   if (kind === 'package-installed' || kind === 'configured') return false;
   return (
@@ -10,7 +13,10 @@ export function isForAudience({ kind, state, atMs }: Phase, firstStepMs: number)
   );
 }
 
-/** Beside a healthy cluster, a slide shows no downtime unless it lasts or belongs to the step that began at `stepMs`. */
+/**
+ * Hides the downtime counter of a healthy cluster, unless the outage is ongoing or belongs to the step that began at
+ * `stepMs`.
+ */
 export function withoutPastDowntime(view: ClusterView, stepMs: number): ClusterView {
   const { summary, nodes } = view;
   if (!summary || nodes.some(({ tone }) => tone !== 'healthy')) return view;

@@ -1,4 +1,4 @@
-/** Keeps the demo and the page's address in step. */
+/** Keeps the demo's position and the page's URL in sync. */
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { partInAddress, writeAnchor, writePart } from '../../ui/frame/address.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
@@ -13,7 +13,7 @@ export function useLinkedFields(name: string, isLinkable: boolean): Fields | und
     if (first.kind === 'fields') setFields(first.fields);
     const onLink = ({ newURL }: HashChangeEvent): void => {
       const part = partInAddress(name);
-      // A link to a heading keeps the part in the address, but does not ask for it again.
+      // A link to a heading keeps the demo's fields in the URL, but must not apply them again.
       if (part.kind === 'fields' && newURL.includes(`${name}=`)) setFields({ ...part.fields });
     };
     addEventListener('hashchange', onLink);

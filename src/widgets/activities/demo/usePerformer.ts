@@ -35,7 +35,10 @@ function fieldsOfRun(place: LinkedPlace, isFirst: boolean): Fields | undefined {
   return part.kind === 'fields' && part.fields.run === place.scene.source ? part.fields : {};
 }
 
-/** A link with a run or a form decides. Other links, and work that this browser has kept, follow the learner's preference. */
+/**
+ * A link with a `run` or `form` field determines the input mode. Other links and saved work follow the learner's
+ * preference.
+ */
 function formOfRun(place: LinkedPlace, isFirst: boolean): InputMode | undefined {
   const part = partInAddress(place.name);
   if (part.kind !== 'fields' || !(part.fields.run ?? part.fields.form))

@@ -1,4 +1,4 @@
-/** The question between closing a ticket and its debrief. */
+/** Asks for the incident's cause after the ticket is closed and before the debrief. */
 import { useId, useState } from 'preact/hooks';
 import type { Incident } from '../../../course/drill/incident.ts';
 import type { Lang } from '../../../i18n/texts.ts';

@@ -18,9 +18,9 @@ import { Verdict } from './Verdict.tsx';
 interface Props extends CaseProps {
   readonly closing: Closing;
   readonly earlier?: Fields | undefined;
-  /** Says whether graded work passes. */
+  /** The pass or fail message for graded work. */
   readonly grade?: { readonly isPassed: boolean; readonly text: string } | undefined;
-  /** The button that leaves the debrief. It is the next move on the last page. */
+  /** Renders the button that leaves the debrief. It is the primary button on the last page. */
   readonly exit: (isPrimary: boolean) => ComponentChildren;
 }
 

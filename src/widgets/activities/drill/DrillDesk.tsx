@@ -1,4 +1,4 @@
-/** The workbench of one drill. The picture and the timeline stay hidden until the debrief. */
+/** The workbench of one drill. The cluster diagram and the timeline stay hidden until the debrief. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
 import type { DrillCase } from '../../../course/drill/case-number.ts';
@@ -27,11 +27,14 @@ interface Props extends CaseProps {
   readonly number: number;
   readonly store: TicketStore;
   readonly heading: Pick<WorkbenchProps, 'title' | 'back' | 'link'>;
-  /** Stands above the ticket. */
+  /** Shown above the ticket. */
   readonly note?: ComponentChildren;
-  /** The debrief says whether the work passes. */
+  /** Whether the debrief shows pass or fail. */
   readonly isGraded?: boolean;
-  /** Where the debrief leads. Called when it appears, because the result may change that. */
+  /**
+   * Returns the link that leaves the debrief. Called when the debrief appears, because the target may depend on the
+   * result.
+   */
   readonly next: () => { readonly href: string; readonly label: string };
 }
 
@@ -44,7 +47,7 @@ let visits = 0;
 
 export function TicketDesk({ lang, number, incident, lessons, store, heading, note, isGraded, next }: Props) {
   const name = `drill-${number}`;
-  // Going back to a case within the page opens what the record holds, not the scene of the earlier visit.
+  // Returning to a case within the page must load the saved attempt, not reuse the scene of the earlier visit.
   const visit = useMemo(() => visits++, [number]);
   const scene = openScene(`${name} ${visit}`, { scenario: incident.start, lang });
   const work = useMemo(() => new TicketWork(number, incident, scene, store), [scene]);
@@ -64,7 +67,7 @@ export function TicketDesk({ lang, number, incident, lessons, store, heading, no
   };
   const closing = work.closing.value;
   const isDebrief = closing?.isAsking === false;
-  // The question and the debrief need the room, and the debrief refers to the timeline.
+  // Leave the web interface: the question and the debrief need the space, and the debrief refers to the timeline.
   useEffect(() => closing && showTab(scene, undefined), [scene, Boolean(closing)]);
   const hosts = useMemo(() => incident.start.cluster.hosts.map((host) => host.name), [incident]);
   const exit = useMemo(() => (isDebrief ? next() : undefined), [isDebrief]);

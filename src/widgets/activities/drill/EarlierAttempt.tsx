@@ -1,4 +1,7 @@
-/** An attempt that cannot continue, because its fault is no longer the drill's. It can still be read and replayed. */
+/**
+ * Shows an attempt that cannot continue because the drill's fault has changed since. It can still be read and
+ * replayed.
+ */
 import { useMemo } from 'preact/hooks';
 import { journalOf } from '../../../course/assignment/journal.ts';
 import { decodeRun } from '../../../course/run/saved-run.ts';

@@ -1,4 +1,4 @@
-/** The lesson and the how-to guide for an incident's cause. */
+/** Links to the lesson and the how-to guide for an incident's cause. */
 import { Fragment } from 'preact';
 import type { Incident } from '../../../course/drill/incident.ts';
 import type { Lang } from '../../../i18n/texts.ts';

@@ -1,4 +1,7 @@
-/** The hosts as they are documented, without any state, and the jobs that the technician does on their parts. */
+/**
+ * The server room of a drill: shows the hosts' hardware without its state, and lets the learner order a technician's
+ * job on a part.
+ */
 import { Cable, HardDrive } from 'lucide-preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import '../../ui/drawings/disk.css';

@@ -1,4 +1,4 @@
-/** What an open ticket says: the report, the goals and how to get in. */
+/** The text of an open ticket: the report, the goals and the login details. */
 import { useComputed } from '@preact/signals';
 import type { Incident } from '../../../course/drill/incident.ts';
 import type { Lang } from '../../../i18n/texts.ts';
@@ -11,7 +11,7 @@ import { drillTexts } from './texts.ts';
 interface Props {
   readonly lang: Lang;
   readonly incident: Incident;
-  /** For each goal. */
+  /** Whether each goal is met. */
   readonly met: readonly boolean[];
 }
 

@@ -1,4 +1,4 @@
-/** The latest hint of a ticket. They lead from the ticket's own, through the places that show the cause, to the fix. */
+/** Shows a ticket's hints in order: its own hints, then the places that reveal the cause, then the fix. */
 import type { ComponentChildren } from 'preact';
 import { Words } from '../../ui/text/Words.tsx';
 import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';

@@ -20,7 +20,7 @@ interface Props extends CaseProps {
   readonly onClose: () => void;
 }
 
-/** By the number of hints that are left. */
+/** The help on offer, indexed by the number of hints left. */
 const OFFERS = ['giveUp', 'fix', 'clues'] as const;
 
 export function TicketView({ lang, incident, lessons, work, scene, onHint, onClose }: Props) {

@@ -12,7 +12,7 @@ export function attemptKey(drillId: string): string {
   return `drill:${drillId}`;
 }
 
-/** An attempt at one of this ticket's drills that is not finished. */
+/** Returns the case of an unfinished attempt at one of this ticket's drills, if any. */
 export function openCase(record: LearnerRecord, ticket: TicketEntry): DrillCase | undefined {
   const attempt = ticket.drills
     .map((id) => readEntry(record, 'runs', attemptKey(id)))

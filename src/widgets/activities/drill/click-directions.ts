@@ -21,7 +21,10 @@ function overviewTab(lang: Lang): string {
   return `${text('pane.terminal')} ${text('tab.andOverview')}`;
 }
 
-/** A page without the votes is no help in a diagnosis. */
+/**
+ * Returns the clicks for a command. Falls back to the shell if the page omits the vote counts, which a diagnosis
+ * needs.
+ */
 export function movesFor(command: Command, world: ShellWorld, inShell = false): readonly Move[] {
   if (inShell) return [{ kind: 'shell', command, reason: 'detail' }];
   return clickPath([command], world).map((move) =>
@@ -29,7 +32,10 @@ export function movesFor(command: Command, world: ShellWorld, inShell = false): 
   );
 }
 
-/** What has no button goes to the node's Shell page, or to the host's console if no web interface answers there. */
+/**
+ * A command without a button is directed to the node's Shell page, or to the host's console if its web interface is
+ * unreachable.
+ */
 function stepsFor(command: Command, world: ShellWorld, lang: Lang, inShell?: boolean): PathStep[] {
   const { host } = command;
   if (!isAnswering(world, host)) {

@@ -3,7 +3,7 @@ import type { Lang } from '../../../i18n/texts.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
 import { drillTexts } from './texts.ts';
 
-/** What a ticket has cost, in words, for the learner's debrief and the trainer's details. */
+/** Formats a ticket's elapsed time, downtime and data loss for the learner's debrief and the trainer's details. */
 export function costTexts(
   { elapsedMs, downtimeMs, lost }: Pick<Debrief, 'elapsedMs' | 'downtimeMs' | 'lost'>,
   lang: Lang,

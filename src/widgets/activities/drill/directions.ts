@@ -1,4 +1,7 @@
-/** Where to look and what to do in an incident, for a learner who types. `click-directions.ts` is the counterpart. */
+/**
+ * The hints, clues and solution of an incident as typed commands. `click-directions.ts` is the counterpart for
+ * clicking.
+ */
 import type { Incident } from '../../../course/drill/incident.ts';
 import type { Command, ScriptLine } from '../../../course/script/script.ts';
 import type { Lang } from '../../../i18n/texts.ts';
@@ -9,7 +12,7 @@ import { drillTexts } from './texts.ts';
 export interface Directions {
   /** The ticket's own hints, as Markdown. */
   readonly hints: readonly string[];
-  /** For each clue. */
+  /** One path per clue. */
   readonly clues: readonly (readonly PathStep[])[];
   readonly solution: readonly PathStep[];
 }

@@ -17,7 +17,10 @@ export async function loadIncident(
   return incidentOf(module, cause, seed);
 }
 
-/** In the revision of the learner's saved attempt at this case, if there is one and the course has it. */
+/**
+ * Loads the incident in the revision of the learner's saved attempt, if there is one and the course still has that
+ * revision.
+ */
 export function loadOwnIncident(drillCase: DrillCase, lang: Lang, record: LearnerRecord): Promise<Incident> {
   const saved = readEntry(record, 'runs', attemptKey(drillCase.drillId));
   const wanted = saved?.case === String(drillCase.number) ? revisionIn(saved) : undefined;

@@ -1,7 +1,10 @@
 import type { Incident } from '../../../course/drill/incident.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 
-/** Waiting for a goal is work, also in a visit without any input. Returns a function that stops watching. */
+/**
+ * Saves the run whenever another goal is met, even if the learner only waited. Returns a function that stops
+ * watching.
+ */
 export function saveReachedGoals({ step }: Incident, scene: ClusterScene, save: () => void): () => void {
   let metBefore = Number.POSITIVE_INFINITY;
   return scene.version.subscribe(() => {

@@ -1,4 +1,4 @@
-/** The learner's work on one case: hints, closing the ticket, naming the cause, and its place in the learner record. */
+/** The learner's work on one case: hints, closing the ticket, naming the cause, and saving to the learner record. */
 import { batch, signal } from '@preact/signals';
 import { type Debrief, debriefOf, isFixed } from '../../../course/drill/debrief.ts';
 import type { Incident } from '../../../course/drill/incident.ts';
@@ -21,26 +21,29 @@ const ASKING = 'asking';
 
 export interface Closing {
   readonly debrief: Debrief;
-  /** Taken before the ticket was closed, in this and in earlier cases of the drill. */
+  /** Help used before the ticket was closed, in this and in earlier cases of the drill. */
   readonly help: Help;
   readonly isAsking: boolean;
   /** The id of the cause that the learner named; empty for none. Undefined if the question was never asked. */
   readonly answer?: string | undefined;
 }
 
-/** A saved run carries the script that broke its cluster. One that cannot be read is left to the scene, which says so. */
+/**
+ * Whether a saved run has a different fault setup from the incident. False for an unreadable run, which the scene
+ * reports itself.
+ */
 export function hasOtherSetup(saved: string, { start }: Incident): boolean {
   const read = decodeRun(saved);
   return read.ok && !isSameStart({ ...start, setup: toStart(read.run.scenario).setup }, start);
 }
 
-/** Where the attempt at a drill, the help taken for it and its result are kept. */
+/** Storage for a drill's attempt, the help used and the result. */
 export interface TicketStore {
   readonly key: string;
   saved(): Fields | undefined;
   /** Undefined discards the attempt. The help stays. */
   save(fields: Fields | undefined): void;
-  /** The attempt that a correction of the drill has ended. */
+  /** The attempt that was invalidated by a correction of the drill. */
   earlier(): Fields | undefined;
   keepEarlier(fields: Fields): void;
   help(): Help;
@@ -49,7 +52,7 @@ export interface TicketStore {
   finish?(result: DrillResult, help: Help): void;
 }
 
-/** Beside the attempt of this key, so that no new attempt replaces it. */
+/** Stores the invalidated attempt under a separate key, so that a new attempt does not replace it. */
 export function earlierAttempt(
   store: RecordStore,
   key: string,
@@ -60,7 +63,7 @@ export function earlierAttempt(
   };
 }
 
-/** A drill's place in the learner's progress through the course. */
+/** Stores a drill as part of the learner's course progress. */
 export function courseTicketStore(store: RecordStore, drillId: string): TicketStore {
   return {
     key: attemptKey(drillId),
@@ -90,7 +93,7 @@ export class TicketWork implements AttemptStore {
   /** Set once the ticket is closed. What the learner tries afterwards is neither judged nor saved. */
   readonly closing = signal<Closing | undefined>(undefined);
   readonly isReady = signal(false);
-  /** The saved attempt at this case met a fault that the drill no longer has, so a new attempt has begun. */
+  /** Set if the saved attempt used a fault that the drill no longer has, so that a new attempt has begun. */
   readonly outdated = signal<'unfinished' | 'finished' | undefined>(undefined);
 
   readonly #case: string;
@@ -138,7 +141,7 @@ export class TicketWork implements AttemptStore {
     this.#store.save(fields);
   }
 
-  /** What is saved beside the run; undefined once the run of the closed ticket is saved. */
+  /** The fields saved with the run; undefined once the run of the closed ticket is saved. */
   fields(): Fields | undefined {
     if (this.#isClosingSaved) return undefined;
     const counted: Fields = this.#isCounted ? { counted: '1' } : {};
@@ -161,7 +164,7 @@ export class TicketWork implements AttemptStore {
     this.isReady.value = true;
   }
 
-  /** Trying things out after the debrief is no help for a result. */
+  /** Counts a use of help. Experiments after the ticket is closed do not count. */
   count(kind: HelpKind): void {
     if (this.closing.peek()) return;
     this.#store.count(kind);

@@ -5,7 +5,10 @@ import { useModule } from '../../ui/frame/useModule.ts';
 import { inputMode } from '../../workbench/input-mode.ts';
 import { type Directions, typedDirections } from './directions.ts';
 
-/** For the learner's input mode. Undefined while the click paths load. Use it only once the scene has its run. */
+/**
+ * Returns an incident's directions for the learner's input mode; undefined while the click paths load. Use it only
+ * once the scene has its run.
+ */
 export function useDirections(incident: Incident, lang: Lang): Directions | undefined {
   const isClicking = inputMode.value === 'click';
   const clicks = useModule(() => import('./click-directions.ts'), isClicking);

@@ -16,7 +16,7 @@ interface Props {
   readonly lang: Lang;
   readonly course: Course;
   readonly attempt: Attempt;
-  /** The attempt's place among the learner's attempts, from 1. */
+  /** The attempt's one-based number among the learner's attempts. */
   readonly number: number;
   readonly score: WrittenScore;
   readonly result: PracticalResult;

@@ -1,4 +1,4 @@
-/** The drills' workbench under exam rules: no hints, no way back, and no case number. */
+/** The drill workbench under exam rules: no hints, no undo and no case number. */
 import { useEffect, useMemo } from 'preact/hooks';
 import { debriefOf, isFixed } from '../../../course/drill/debrief.ts';
 import type { Incident } from '../../../course/drill/incident.ts';

@@ -1,4 +1,4 @@
-/** How to measure a failover, and the fields for its two figures. */
+/** Instructions for measuring a failover, and the input fields for downtime and data loss. */
 import { type Reports, TOLERANCE_S } from '../../../course/exam/tasks.ts';
 import { gradeNumber } from '../../../course/quiz/grade-number.ts';
 import type { Lang } from '../../../i18n/texts.ts';
@@ -8,10 +8,10 @@ import { examTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
-  /** Which failover is graded, or that there is none yet. */
+  /** A sentence that names the graded failover, or says that there is none yet. */
   readonly status: string;
   readonly hasFailover: boolean;
-  /** The figures that are not passed yet. */
+  /** The measurements that the learner has not yet got right. */
   readonly asked: readonly (keyof Reports)[];
   readonly reports: Reports;
   readonly onChange: (report: keyof Reports, typed: string) => void;

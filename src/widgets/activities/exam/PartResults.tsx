@@ -23,7 +23,7 @@ interface Props {
   readonly isWrittenPassed: boolean;
 }
 
-/** The ways on from a build that is not passed yet, or that lacks a task. */
+/** Buttons to start, continue or repeat a build that is not passed yet or has unfinished tasks. */
 function NextSteps({ lang, attempt, isWrittenPassed }: Props) {
   const text = examTexts(lang);
   const { run, result } = attempt.practical ?? {};

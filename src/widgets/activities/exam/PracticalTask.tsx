@@ -5,7 +5,7 @@ import { Words } from '../../ui/text/Words.tsx';
 import { TaskList } from './TaskList.tsx';
 import { examTexts } from './texts.ts';
 
-/** What the candidate does after these decides the rescue and the measurements too. */
+/** The candidate's actions after these tasks also affect the rescue task and the measurements. */
 const FAILOVER_TASKS = ['failover', 'master-failover'];
 
 interface Props {

@@ -1,4 +1,4 @@
-/** What follows a submitted part: the result, the certificate, the review and earlier attempts. */
+/** The page shown after a part is submitted: the result, the certificate, the review and earlier attempts. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { type Attempt, gradeOf } from '../../../course/exam/attempt.ts';
 import { EXAM_MODULES, scoreWritten } from '../../../course/exam/blueprint.ts';
@@ -23,7 +23,7 @@ interface Props {
   readonly course: Course;
   /** Oldest first. */
   readonly attempts: readonly Attempt[];
-  /** The attempt that was open on this page until a moment ago. */
+  /** The `startedAt` of the attempt that was open on this page until just now. */
   readonly justEnded: number | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** Says before an attempt starts that it will not be saved. */
+/** Warns before an attempt starts if it cannot be saved. */
 import { TriangleAlert } from 'lucide-preact';
 import { useMemo } from 'preact/hooks';
 import type { Lang } from '../../../i18n/texts.ts';
@@ -6,7 +6,7 @@ import { hasRoomFor } from '../../ui/record/room.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { examTexts } from './texts.ts';
 
-/** The answers, and the longest run of the practical part that is stored uncompressed. */
+/** Storage needed for the answers and the longest practical run that is stored uncompressed. */
 const ATTEMPT_CHARACTERS = 130_000;
 
 export function StorageWarning({ lang }: { readonly lang: Lang }) {

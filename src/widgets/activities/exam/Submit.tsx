@@ -1,4 +1,4 @@
-/** The button that ends a part, after asking. */
+/** The button that submits an exam part after confirmation. */
 import { useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -7,7 +7,7 @@ import { examTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
-  /** What is still open, and what submitting means. */
+  /** The confirmation text: the unfinished items and the consequences of submitting. */
   readonly summary: string;
   readonly isReady: boolean;
   readonly onSubmit: () => void;

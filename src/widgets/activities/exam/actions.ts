@@ -29,11 +29,11 @@ import { recordStore } from '../../ui/record/store.ts';
 
 export const newSeed = () => Math.floor(Math.random() * 2 ** 31);
 
-/** Names the build or the incident that is open. */
+/** Returns a key that identifies the open part: the build or an incident. */
 const partOf = (attempt: Attempt) =>
   attempt.clock && `exam:${attemptId(attempt)} ${attempt.practical?.seed} ${incidentsOf(attempt).length}`;
 
-/** The part that this page was opened with or has begun. It also shows parts that other tabs begin. */
+/** The part that this tab was opened with or has started, as opposed to one started in another tab. */
 let ownPart: string | undefined;
 
 export function enterPart(attempt: Attempt): void {

@@ -3,11 +3,11 @@ import type { Path } from '../../../course/record/next-step.ts';
 import type { LessonLinks } from '../drill/Reading.tsx';
 import type { ModuleTitles } from './module-names.ts';
 
-/** What the build tells the exam, so that it shows a result without loading the simulator. */
+/** Course data prepared at build time, so that the exam can show a result without loading the simulator. */
 export interface Course {
-  /** With their placeholders. */
+  /** The practical tasks, with their placeholders still unfilled. */
   readonly tasks: readonly { readonly id: string; readonly title: string; readonly task: string }[];
-  /** Those that ask for the cause. */
+  /** The drill tickets that ask for the cause. */
   readonly tickets: readonly (TicketEntry & { readonly title: string })[];
   readonly lessons: LessonLinks;
   readonly modules: ModuleTitles;

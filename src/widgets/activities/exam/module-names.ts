@@ -1,4 +1,4 @@
-/** The exam names its questions by the modules of the course. */
+/** Formats the module names by which the exam groups its questions. */
 import { BLOCKS, type Block, CORE_PERCENT } from '../../../course/exam/blueprint.ts';
 import { PASS_PERCENT } from '../../../course/record/progress.ts';
 import type { Lang } from '../../../i18n/texts.ts';

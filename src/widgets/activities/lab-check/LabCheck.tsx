@@ -24,12 +24,12 @@ import { labCheckTexts } from './texts.ts';
 interface Props {
   readonly lang: Lang;
   readonly exercise: CompiledExercise;
-  /** In the course's names. */
+  /** The tasks with the course's example names, not those of the learner's cluster. */
   readonly tasks: readonly Task[];
   readonly paths: ClickPaths;
 }
 
-/** Output that shows nothing does not replace an earlier result. */
+/** Output from which no goal can be judged does not replace an earlier result. */
 const showsAnything = ({ met, unmet }: PastedResult) => met.length + unmet.length > 0;
 
 function LabCheck({ lang, exercise, tasks, paths }: Props) {

@@ -7,7 +7,7 @@ import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
 import type { PathStep } from '../../workbench/click-path/step.ts';
 import { type LabCheckTexts, lookForText } from './texts.ts';
 
-/** By task id, in the course's names. */
+/** Keyed by task id. The paths use the course's example names. */
 export type ClickPaths = Readonly<Record<string, readonly PathStep[]>>;
 
 interface Props {

@@ -2,7 +2,7 @@
 import type { PastedResult } from '../../../course/record/sections.ts';
 import type { LabCheckTexts } from './texts.ts';
 
-/** Goals that are left to the learner count neither as met nor as missed. */
+/** Goals that the learner must check by hand count neither as met nor as missed. */
 export function resultText(text: LabCheckTexts, { met, unmet, unseen, byHand }: PastedResult): string {
   const total = met.length + unmet.length + unseen.length;
   return [

@@ -13,7 +13,7 @@ const LOOK_FOR: Readonly<Record<string, keyof typeof en>> = {
   'failover/recovered': 'lookFor.failover',
 };
 
-/** How the learner judges a goal (`step/goal`) that no collected output shows. */
+/** Returns instructions for manually checking a goal (`step/goal`) that the collected output cannot show. */
 export function lookForText(text: LabCheckTexts, goal: string): string | undefined {
   const key = LOOK_FOR[goal];
   return key && text(key);

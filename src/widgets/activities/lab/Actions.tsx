@@ -79,7 +79,7 @@ export function Actions(props: Props) {
           key={button.label}
           isPrimary={primary === button}
           {...control(faultControl(button.fault))}
-          // It appears where Next was, and must not take the second half of a double click.
+          // This button appears where Next was, so ignore the second click of a double click.
           onClick={({ detail }) => detail <= 1 && guide.inject(button.fault)}
         >
           {button.label}

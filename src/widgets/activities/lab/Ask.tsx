@@ -1,4 +1,4 @@
-/** A question of a lab: it may be tried until it is right, and a wrong answer is told what is probably mixed up. */
+/** A lab question with unlimited retries. A wrong answer gets feedback on the likely misconception. */
 
 import { useState } from 'preact/hooks';
 import { type Answer, type Grade, grade } from '../../../course/quiz/grade.ts';

@@ -1,4 +1,4 @@
-/** Says at the end of a lab whether it counts, and where to go on. */
+/** Shows at the end of a lab whether it counts towards course progress, and the button to continue. */
 
 import { labStatus } from '../../../course/exercise/credit.ts';
 import { HELP_KINDS, type Help } from '../../../course/record/help.ts';

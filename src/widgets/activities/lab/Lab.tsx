@@ -16,7 +16,7 @@ import type { LessonLink, StepLessons } from './guide-props.ts';
 import { labTexts } from './texts.ts';
 import { type LoadedLab, loadLab, useGuide } from './useGuide.ts';
 
-/** What another page brings to play an exercise here. */
+/** Lets another page run its own exercise in this component. */
 export interface LabHost {
   readonly load: () => Promise<LoadedLab>;
   readonly store: AttemptStore;
@@ -43,7 +43,7 @@ interface Props {
 }
 
 function Lab({ id, goal, start, lesson, lessons, isGuided, host, ...workbench }: Props) {
-  // Before the workbench reads the preference.
+  // Must run before the workbench reads the input mode preference.
   useMemo(() => isGuided && typeof document !== 'undefined' && suggestInputMode('click'), []);
   const { lang, name, hosts, canBeOlder } = workbench;
   const loading = useRef<ReturnType<typeof loadLab>>();

@@ -1,4 +1,4 @@
-/** The text of the step that the learner works on: task, way, goals, question and hints. */
+/** The content of the current step: task, directions, goals, question and hints. */
 import type { VNode } from 'preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { commandsOf } from '../../../course/script/script.ts';

@@ -24,7 +24,7 @@ interface Props extends PaperSteps {
   readonly name: string;
   readonly goal: string;
   readonly lesson: LessonLink;
-  /** Another page keeps the work, and says what follows the last step. */
+  /** `store` and `ending` let another page save the work and supply the final screen. */
   readonly store?: PaperStore;
   readonly ending?: Screen;
 }

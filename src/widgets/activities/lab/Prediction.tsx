@@ -1,4 +1,7 @@
-/** What the learner expects to happen, and afterwards what did. A prediction is never graded. */
+/**
+ * Asks the learner to predict a step's outcome, and later compares the prediction with the result. It is never
+ * graded.
+ */
 import { useState } from 'preact/hooks';
 import type { Prediction } from '../../../course/exercise/exercise.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';

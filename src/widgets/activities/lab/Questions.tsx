@@ -8,7 +8,7 @@ import { Ask } from './Ask.tsx';
 
 interface Props {
   readonly lang: Lang;
-  /** Unique on the page; begins the ids of the fields. */
+  /** Prefix of the fields' ids; unique on the page. */
   readonly id: string;
   readonly questions: readonly LocalQuestion[];
   readonly answered: readonly string[];

@@ -1,4 +1,4 @@
-/** Shows one step of a lab at a time: its task, then its result until the learner goes on. */
+/** Shows one step of a lab at a time: its task, then its result until the learner continues. */
 import { Check } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
@@ -19,16 +19,16 @@ interface Props {
   readonly steps: readonly ShownStep[];
   readonly lessons?: StepLessons;
   readonly intro: string;
-  /** How the later steps offer the introduction, which the first one shows. */
+  /** Whether later steps repeat the introduction expanded or collapsed. The first step always shows it. */
   readonly laterIntro?: 'open' | 'folded' | undefined;
   /** The number of finished steps. */
   readonly stepIndex: number;
-  /** The step that the learner has gone on to. If it is finished, its result is shown. */
+  /** The step that the learner has opened. If it is finished, its result is shown. */
   readonly openIndex: number;
   readonly onNext: () => void;
-  /** The open step, or what follows the last one. */
+  /** The content of the open step, or the ending after the last one. */
   readonly screen: Screen | undefined;
-  /** What stands before and after the explanation of a finished step. */
+  /** Returns the content shown before and after the explanation of a finished step. */
   readonly resultOf: (index: number) => {
     readonly before?: ComponentChildren;
     readonly after: ComponentChildren;
@@ -92,7 +92,7 @@ export function Steps(props: Props) {
       {text(openIndex < steps.length ? 'backToStep' : 'backToEnd', { step: openIndex + 1 })}
     </Button>
   ) : (
-    // It appears where Check was, and must not take the second half of a double click.
+    // This button appears where Check was, so ignore the second click of a double click.
     <Button key="next" isPrimary class="lab-next" onClick={({ detail }) => detail <= 1 && onNext()}>
       {following ? (
         <>

@@ -1,4 +1,4 @@
-/** The end of a guided lab: what the learner's power cut cost. */
+/** The end of a guided lab: the downtime and data loss caused by the learner's power cut. */
 import de from '../../../../content/i18n/tour-end.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/tour-end.en.json' with { type: 'json' };
 import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';

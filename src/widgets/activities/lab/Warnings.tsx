@@ -8,7 +8,7 @@ import { labTexts } from './texts.ts';
 interface Props {
   readonly lang: Lang;
   readonly warnings: readonly Warning[];
-  /** About a failed request. */
+  /** Advice about a failed web interface request. */
   readonly failure: string | undefined;
 }
 

@@ -13,7 +13,7 @@ import { speedOf } from '../../workbench/speed.ts';
 const DEFAULT_WAIT_MS = 15_000;
 /** Lets logs and counters catch up with a result that the learner is about to read. */
 const SETTLE_MS = 5000;
-/** How long the command that reached the goals may take to print the rest of its output. */
+/** The time allowed for the command that reached the goals to print the rest of its output. */
 const FINISH_MS = 30_000;
 
 export class LabClock {
@@ -21,7 +21,7 @@ export class LabClock {
   readonly #openStep: () => Step | undefined;
   /** Sessions with a command that will end by itself. */
   readonly #commands = new Set<string>();
-  /** One for each click since the clock was started. */
+  /** One function per web interface request since the clock started; each returns true while its request is running. */
   #requests: (() => boolean)[] = [];
   /** Undefined while the clock is paused or the learner runs it from the toolbar. */
   #pauseAtMs: number | undefined;
@@ -66,7 +66,7 @@ export class LabClock {
     this.#runFor(this.#openStep()?.timeoutMs ?? SETTLE_MS);
   }
 
-  /** The goals are reached: pauses shortly, whoever started the clock. */
+  /** Call when the goals are reached. Pauses the clock soon, even if the learner started it. */
   windDown(): void {
     if (this.#scene.pace.peek() === 'paused') return;
     const nowMs = this.#scene.nowMs.peek();
@@ -91,7 +91,7 @@ export class LabClock {
     const step = this.#openStep();
     if (!step) return input.kind === 'hardware.fault' ? DEFAULT_WAIT_MS : 0;
     if (step.clock === 'manual') return 0;
-    // Faults give no sign of when they are over.
+    // A fault has no completion signal, so it gets the step's full timeout.
     return input.kind.startsWith('shell.') ? (step.waitMs ?? DEFAULT_WAIT_MS) : step.timeoutMs;
   }
 

@@ -1,4 +1,7 @@
-/** What follows the last step of a lab: its credit, the common mistake to look at, and the way on. */
+/**
+ * The screens after the last step of a lab: its credit, a demonstration of a common mistake, and the button to
+ * continue.
+ */
 import type { Mistake } from '../../../course/exercise/exercise.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useModule } from '../../ui/frame/useModule.ts';
@@ -56,7 +59,7 @@ function Summary({ lesson, ...props }: GuideProps & { readonly lesson: LessonLin
   );
 }
 
-/** `own` is the ending of a page that plays the exercise outside the course. */
+/** `own` is a custom ending, for a page that runs the exercise outside the course. */
 export function endScreen(props: GuideProps, lesson: LessonLink, own: Screen | undefined): Screen {
   const { lang, guide } = props;
   const text = labTexts(lang);

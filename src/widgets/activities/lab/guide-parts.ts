@@ -1,4 +1,4 @@
-/** What a lab needs once its cluster runs. The workbench does not wait for it. */
+/** The lab guide's code as one lazily loaded chunk. The workbench renders without waiting for it. */
 export { loadExercise } from '../../workbench/exercises.ts';
 export { loadWhenIdle } from '../../workbench/load-when-idle.ts';
 export { Guide } from './guide.ts';

@@ -3,14 +3,14 @@ import type { Lang } from '../../../i18n/texts.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import type { Guide } from './guide.ts';
 
-/** What each part of the guide is given. */
+/** Props and types shared by the lab guide's components. */
 export interface GuideProps {
   readonly lang: Lang;
   readonly guide: Guide;
   readonly scene: ClusterScene;
 }
 
-/** What the guide pane shows at one time. */
+/** One screen of the guide pane. */
 export interface Screen {
   /** Default: the step's title. */
   readonly title?: string | undefined;
@@ -18,7 +18,7 @@ export interface Screen {
   readonly actions: ComponentChildren;
 }
 
-/** By id: the lessons that steps refer to. */
+/** The lessons that steps refer to, keyed by id. */
 export type StepLessons = Readonly<Record<string, Omit<LessonLink, 'path'>>>;
 
 /** The lesson that a lab belongs to. */
@@ -27,6 +27,6 @@ export interface LessonLink {
   /** Leads to the lab's card in the lesson. */
   readonly href: string;
   readonly label: string;
-  /** A how-to guide takes the lesson's place. */
+  /** True if the link leads to a how-to guide instead of a lesson. */
   readonly isHowTo?: boolean;
 }

@@ -1,4 +1,7 @@
-/** Leads through a lab on the page's cluster: tracks the goals, and holds each step's result until the learner goes on. */
+/**
+ * The lab guide's controller: tracks the goals on the page's cluster, and shows each step's result until the learner
+ * continues.
+ */
 
 import { batch, effect, type Signal, signal, untracked } from '@preact/signals';
 import { type Task, withDownloads } from '../../../course/base/task.ts';
@@ -45,11 +48,11 @@ export class Guide {
   readonly #run: Attempt;
   readonly #report: (event: LabEvent) => void;
   readonly #verifier = new TaskRunner();
-  /** The learner's attempt while something else is shown, also as the text for a link. */
+  /** The learner's run, set aside during a demonstration. `saved` is its encoding for a link. */
   #own: { readonly run: SavedRun; readonly saved: string } | undefined;
   #isReturning = false;
 
-  /** `report` hears what the learner does here, but nothing that a link brought. */
+  /** `report` receives the learner's actions on this page, but not progress restored from a link. */
   constructor(lab: Exercise, scene: ClusterScene, desk: Desk, report: (event: LabEvent) => void = () => {}) {
     this.#report = report;
     this.lab = lab;
@@ -75,7 +78,7 @@ export class Guide {
         untracked(() => this.#update());
       }),
       this.clock.watch(),
-      // A task viewer or error would be about something that no longer happened.
+      // An open task viewer or error dialog would refer to an action that was undone.
       this.#scene.onTakeBack(() => this.subject.closeWindows()),
     ];
     return () => {
@@ -134,7 +137,7 @@ export class Guide {
     };
   }
 
-  /** What a link needs besides the run; undefined while saved progress is still being checked. */
+  /** The link fields besides the run; undefined while saved progress is still being verified. */
   get fields(): Fields | undefined {
     const { isReady, stepIndex, openIndex, settled, hints, predicted } = this.view.peek();
     if (!isReady) return undefined;
@@ -148,7 +151,7 @@ export class Guide {
     return this.#own ? { ...fields, [RUN_FIELD]: this.#own.saved } : fields;
   }
 
-  /** What has been done to the cluster since the current step began. */
+  /** The inputs since the current step began. */
   get inputs(): readonly Input[] {
     return this.#inputsIn(this.#stepStart);
   }
@@ -160,14 +163,14 @@ export class Guide {
       this.#scene.apply({ kind: 'hardware.fault', fault });
   }
 
-  /** One of the step's buttons. */
+  /** Injects the fault of one of the step's buttons. */
   inject(fault: Fault): void {
     this.subject.show('cluster');
     this.prepareFor(fault);
     this.#scene.apply({ kind: 'hardware.fault', fault });
   }
 
-  /** Lets time run. A step without commands is watched in the picture. */
+  /** Runs the clock. For a step without commands, also shows the cluster diagram. */
   wait(): void {
     if (this.lab.kind === 'lab' && commandsOf(this.step?.solution ?? []).length === 0)
       this.subject.show('cluster');
@@ -195,7 +198,7 @@ export class Guide {
     this.#change({ hints: this.view.peek().hints + 1 });
   }
 
-  /** What happens in a demonstration is not the learner's doing. */
+  /** Counts a use of help, except during a demonstration. */
   countHelp(kind: HelpKind): void {
     if (!this.view.peek().aside) this.#report({ kind });
   }
@@ -207,7 +210,7 @@ export class Guide {
     if (this.step) this.subject.open(this.step);
   }
 
-  /** A question has been answered correctly. */
+  /** Records a correct answer to a question. */
   settle(question: string, answer?: Answer): void {
     this.#report({ kind: 'done', step: this.#run.step?.id ?? '', question, answer });
     this.#run.settle(question);
@@ -234,7 +237,7 @@ export class Guide {
     this.#show('way-back', this.lab.mistake?.wayBack, () => this.#run.takeWayBack());
   }
 
-  /** Ends what is shown: the cluster is again as the learner had it. */
+  /** Ends the demonstration and restores the learner's own run. */
   async returnToMine(): Promise<void> {
     if (!this.#own || this.#isReturning) return;
     this.#isReturning = true;
@@ -329,7 +332,7 @@ export class Guide {
   #update({ isOpening = false } = {}): void {
     const before = this.view.peek();
     if (!before.isReady) return;
-    // A demonstration or a look at the past neither finishes nor reopens a step.
+    // Neither a demonstration nor viewing an earlier time finishes or reopens a step.
     const isLive = before.aside === undefined && !this.#scene.isInPast.peek();
     if (isLive) this.#run.followBack();
     let state = this.#run.look();

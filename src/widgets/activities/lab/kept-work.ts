@@ -1,4 +1,4 @@
-/** Finds the work that is kept for a lab, from any page. The entries are those of `frame/kept-part.ts`. */
+/** Finds a lab's saved work from any page. The storage entries are those written by `frame/kept-part.ts`. */
 
 import { rememberByTab, rememberedByTab } from '../../ui/browser/browser-memory.ts';
 import { workId } from '../../ui/frame/kept-part.ts';
@@ -7,7 +7,7 @@ import { recordStore } from '../../ui/record/store.ts';
 
 const keyOf = (path: string, name: string) => `quorate-kept ${path} ${name}`;
 
-/** The first release kept a lab's work under its lesson's path. Moves it, unless the lab page has newer work. */
+/** The first release saved a lab's work under its lesson's path. Moves it, unless the lab page has newer work. */
 export function moveLessonWork(name: string, lessonPath: string, labPath: string): boolean {
   const from = keyOf(lessonPath, name);
   const to = keyOf(inRootLanguage(labPath), name);
@@ -19,7 +19,7 @@ export function moveLessonWork(name: string, lessonPath: string, labPath: string
   return isMoved;
 }
 
-/** The address that opens the lab with its kept work; undefined when there is none. */
+/** Returns the URL that opens the lab with its saved work; undefined if there is none. */
 export function resumeAddress(name: string, labPath: string): string | undefined {
   if (recordStore.get('runs', workId(labPath, name))) return labPath;
   const [openedWith, fragment] = rememberedByTab(keyOf(inRootLanguage(labPath), name))?.split('\n') ?? [];

@@ -1,4 +1,4 @@
-/** Chooses the buttons of an open step: the next kind of help, and the one move that is primary. */
+/** Chooses the buttons of an open step: the next level of help, and the primary action. */
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { faultWords } from '../../../course/script/directives.ts';
 import type { ScriptLine } from '../../../course/script/script.ts';
@@ -32,7 +32,7 @@ export function nextHelp(
 }
 
 export interface StepMoves {
-  /** Without the fault that the learner has just caused. */
+  /** The step's fault buttons, except the one for the fault that the learner has just caused. */
   readonly faults: Step['buttons'];
   readonly offersWait: boolean;
   /** Undefined while the next move is made outside the guide, or time is passing. */
@@ -76,7 +76,7 @@ export function stepMoves(
       warnings.length > 0);
   const primary = (): StepMoves['primary'] => {
     if (clicks?.activity.value === 'doing') return undefined;
-    // The advice of other labs often names a repair, which teaches more.
+    // Only guided labs push the reset. Elsewhere the warning often suggests a repair, which teaches more.
     if (warnings.length > 0) return guide.lab.guided ? 'reset' : undefined;
     if (!isReached && kind === 'fault')
       return faults.find(({ fault }) => !caused.includes(faultWords(fault)));

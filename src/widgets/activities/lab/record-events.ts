@@ -4,10 +4,10 @@ import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';
 import { recordStore } from '../../ui/record/store.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 
-/** By lab: the name under which lesson 11.1 finds the learner's own failover. */
+/** Maps a lab to the record key from which lesson 11.1 reads the learner's failover measurement. */
 const MEASUREMENTS: Readonly<Record<string, string>> = { 'LAB-11': 'lab', 'first-hour': 'first-hour' };
 
-/** Enters what the learner achieves in a lab into the record. */
+/** Returns a listener that writes the learner's lab progress to the learner record. */
 export function recordEvents(lab: Exercise, scene: ClusterScene): (event: LabEvent) => void {
   return (event) => {
     recordStore.update((record) => withLabEvent(record, lab, event, Date.now()));

@@ -1,10 +1,10 @@
-/** What helps after a wrong answer without giving the right one away. */
+/** Feedback on a wrong answer that does not give the right one away. */
 import type { Answer, SettledGrade } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Texts } from '../../../i18n/texts.ts';
 import type { LabText } from './texts.ts';
 
-/** What is probably mixed up, or how much of it is right. */
+/** Returns the likely misconception, or how much of the answer is right. */
 export function remarkOn(
   question: LocalQuestion,
   answer: Answer,

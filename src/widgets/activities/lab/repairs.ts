@@ -1,4 +1,7 @@
-/** A learner may cut off a node in the picture instead of with the step's button. The later repair must undo that too. */
+/**
+ * Finds extra repairs for a step's repair button. A learner may have cut off a node in the diagram instead of with
+ * the step's button, and that must be undone too.
+ */
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import { faultWords } from '../../../course/script/directives.ts';
 import type { Fault } from '../../../simulator/hardware/types.ts';
@@ -11,7 +14,7 @@ function inverseOf(fault: Fault): Fault | undefined {
   return fault.kind === 'cut-path' ? { ...fault, kind: 'restore-path' } : undefined;
 }
 
-/** What must go with the button's fault. Faults that the lab itself asks for are left to its own steps. */
+/** Returns the repairs to apply along with `button`. Faults that the lab itself asks for are left to its own steps. */
 export function repairsFor(button: Fault, { steps }: Exercise, inputs: readonly Input[]): Fault[] {
   if (button.kind !== 'heal' && button.kind !== 'power-on') return [];
   const planned = steps.flatMap(({ buttons }) => buttons.map(({ fault }) => faultWords(fault)));

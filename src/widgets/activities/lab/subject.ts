@@ -1,4 +1,4 @@
-/** Brings into view what a step is about. Finishing a step never changes the view. */
+/** Switches the workbench to the pane that a lab step needs. Finishing a step never changes the view. */
 import { type Signal, signal } from '@preact/signals';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { NodeTab } from '../../../course/web-interface/browser.ts';
@@ -6,14 +6,14 @@ import { browserOf, showTab } from '../../workbench/browser.ts';
 import type { WorkbenchPane } from '../../workbench/props.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 
-/** A step that begins with a fault, or only waits, is watched in the picture. */
+/** Returns the cluster diagram for a step that begins with a fault or only waits, and otherwise the terminal. */
 export function paneOf({ solution }: Step): WorkbenchPane {
   return solution.find(({ kind }) => kind === 'command' || kind === 'fault')?.kind === 'command'
     ? 'terminal'
     : 'cluster';
 }
 
-/** A dialog stays if the learner has entered something in it. */
+/** Closes a tab's pop-up windows, except a dialog in which the learner has entered something. */
 function withoutWindows(tab: NodeTab): NodeTab {
   const dialog = Object.keys(tab.dialog?.entered ?? {}).length > 0 ? tab.dialog : undefined;
   return { ...tab, dialog, task: undefined, retry: undefined, error: undefined };
@@ -31,7 +31,7 @@ export class Subject {
     this.#scene = scene;
   }
 
-  /** A node's web interface stays in front of it. */
+  /** Selects the pane, but leaves a node's open web interface in front of it. */
   prepare(pane: WorkbenchPane): void {
     this.front.value = { pane, key: this.front.peek().key + 1 };
   }
@@ -47,7 +47,10 @@ export class Subject {
     state.value = { ...state.peek(), tabs: Object.fromEntries(tabs) };
   }
 
-  /** A step that only asks may be about what the previous one left on the screen. */
+  /**
+   * Shows a step's pane. A step with only questions keeps the view, because they may refer to the previous step's
+   * output.
+   */
   open(step: Step): void {
     if (step.goals.length + step.solution.length === 0) return;
     this.closeWindows();

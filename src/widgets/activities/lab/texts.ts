@@ -1,4 +1,4 @@
-/** The texts around a lab. */
+/** The interface texts of a lab. */
 import de from '../../../../content/i18n/lab.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/lab.en.json' with { type: 'json' };
 import { type Lang, type Texts, textsFor } from '../../../i18n/texts.ts';

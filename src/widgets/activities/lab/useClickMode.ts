@@ -1,4 +1,4 @@
-/** Loads the code that follows and performs a step's moves: in Click mode at once, else for "do it for me". */
+/** Loads the code that tracks and performs a step's actions: immediately in Click mode, otherwise on "Do it for me". */
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { inputMode } from '../../workbench/input-mode.ts';
@@ -9,7 +9,7 @@ import type { GuideProps } from './guide-props.ts';
 
 export interface ClickHelp {
   readonly clicks: ClickMode.ClickGuide | undefined;
-  /** Only in Click mode. */
+  /** The Click mode components; undefined in Type mode. */
   readonly parts: typeof ClickMode | undefined;
   readonly doIt: () => void;
 }

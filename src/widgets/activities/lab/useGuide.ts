@@ -1,4 +1,4 @@
-/** Brings a lab and the page's cluster together. */
+/** Loads a lab and connects its guide to the page's cluster. */
 
 import { useSignal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
@@ -16,14 +16,14 @@ import { moveLessonWork } from './kept-work.ts';
 
 interface LabPlace extends LinkedPlace {
   readonly hosts: readonly string[];
-  /** May the nodes run an older Proxmox VE? */
+  /** Whether the nodes may run an older Proxmox VE release. */
   readonly canBeOlder: boolean;
   readonly lessonPath: string;
-  /** Keeps the attempt instead of the lab's own page. */
+  /** A store for the attempt that replaces the lab page's own. */
   readonly store?: AttemptStore | undefined;
 }
 
-/** The guide's code and the exercise. The scene waits for them, so that both are there for the first input. */
+/** Loads the guide's code and the exercise. The scene waits for them, so that both are ready for the first input. */
 export async function loadLab(id: string, lang: Lang) {
   const [parts] = await Promise.all([
     download(() => import('./guide-parts.ts')),
@@ -40,7 +40,7 @@ export function useGuide(load: () => Promise<LoadedLab>, place: LabPlace) {
   const guide = useSignal<Guide | undefined>(undefined);
   const pane = useRef<LoadedLab['LabGuide']>();
   useEffect(() => void moveLessonWork(name, lessonPath, location.pathname), [name]);
-  // The scene would ask for it only after the next paint.
+  // Start loading now; the scene would do so only after the next paint.
   useLayoutEffect(() => void load(), []);
   const session = useExercise({
     ...place,

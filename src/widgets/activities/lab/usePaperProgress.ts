@@ -1,4 +1,4 @@
-/** The progress of a paper lab. The learner record keeps it, for both languages. */
+/** The progress of a paper lab, saved in the learner record and shared by both languages. */
 
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { type LabEvent, withLabEvent } from '../../../course/exercise/credit.ts';
@@ -18,7 +18,7 @@ import { Ownership } from '../../ui/record/ownership.ts';
 import { recordStore } from '../../ui/record/store.ts';
 import type { AttemptStore } from '../../workbench/useExercise.ts';
 
-/** A step with its answers, which the build has worked out. */
+/** A step whose questions and answers were computed at build time. */
 export interface AskedStep extends Pick<Step, 'id' | 'title' | 'task' | 'done' | 'hints'> {
   readonly questions: readonly LocalQuestion[];
 }
@@ -27,7 +27,7 @@ export interface PaperSteps extends StepOrder {
   readonly steps: readonly AskedStep[];
 }
 
-/** Keeps the progress, and hears what the learner does. */
+/** Saves the progress and receives the learner's actions. */
 export interface PaperStore extends AttemptStore {
   report(event: LabEvent): void;
 }

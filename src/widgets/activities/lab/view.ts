@@ -1,15 +1,15 @@
-/** What the guide pane draws. */
+/** The view model of the lab's guide pane. */
 import type { StepState } from '../../../course/exercise/attempt.ts';
 import type { Progress } from '../../../course/exercise/progress.ts';
 
-/** What is shown instead of the learner's own attempt. */
+/** A demonstration shown instead of the learner's attempt: the common mistake, or the recovery from it. */
 export type Aside = 'mistake' | 'way-back';
 
 export interface LabView extends StepState {
   readonly isReady: boolean;
   /** The number of finished steps. The goals, warnings and questions are those of the next. */
   readonly stepIndex: number;
-  /** The step that the learner has gone on to. While it is less than `stepIndex`, its result is shown. */
+  /** The step that the learner has opened. While it is less than `stepIndex`, its result is shown. */
   readonly openIndex: number;
   /** The next step's setup will take back what the learner has done since the result. */
   readonly undoesInputs?: boolean;

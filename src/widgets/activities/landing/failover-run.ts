@@ -27,7 +27,7 @@ export class FailoverRun implements PictureScene {
     return this.#simulation?.world;
   }
 
-  /** What the main button does: restore power where it is missing, else cut it on the guest's node. */
+  /** The main button's action: restore power wherever it is off, or else cut it on the guest's node. */
   get nextFault(): Extract<Fault, { kind: 'power-on' | 'power-off' | 'feed-on' }> | undefined {
     const { world } = this;
     if (!world) return undefined;

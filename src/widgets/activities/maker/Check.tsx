@@ -12,7 +12,7 @@ export const hasPassed = (result: CheckResult) => 'problems' in result && result
 
 interface CheckProps {
   readonly lang: Lang;
-  /** A new list is checked anew. */
+  /** Passing a new array restarts the check. */
   readonly files: readonly string[];
   /** Called for each file as soon as it is checked. */
   readonly onResult: (result: CheckResult, index: number) => void;

@@ -11,7 +11,7 @@ import type { Recorder } from './useRecording.ts';
 const keyOf = ({ check }: Offer) => JSON.stringify(check);
 const isByWaiting = ({ caveat }: Offer) => caveat === 'waiting';
 
-/** By step. Until the trainer chooses, the most telling one stands, if it has no caveat. */
+/** Returns the chosen goals per step. The default is the top-ranked offer, if it has no caveat. */
 export function chosenOffers(
   { steps }: RecordedExercise,
   goals: Draft['goals'],

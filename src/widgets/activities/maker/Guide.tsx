@@ -1,4 +1,7 @@
-/** Leads from an untouched cluster to a shared exercise. */
+/**
+ * The exercise maker's guide pane, which takes the trainer through the stages from building a cluster to sharing the
+ * exercise.
+ */
 import { useEffect, useRef } from 'preact/hooks';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -75,7 +78,7 @@ export function Guide({ lang, scene, session }: Props & { readonly session: Draf
   const heading = useRef<HTMLHeadingElement>(null);
   const hasActed = useRef(false);
   useEffect(() => {
-    // The button that led here is gone. An undo in the toolbar keeps its focus.
+    // Focus the heading, because the clicked button no longer exists. An undo in the toolbar keeps its focus.
     if (hasActed.current && !hasLostMark) heading.current?.focus();
   }, [draft.stage]);
   const update: DraftSession['update'] = (changes) => {

@@ -1,4 +1,4 @@
-/** The exercises that this browser keeps: share, edit, delete or import one. */
+/** Lists the exercises saved in this browser, with actions to share, edit, delete and import them. */
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { ExerciseFile } from '../../../course/exercise/schema.ts';
 import type { CheckResult } from '../../../course/maker/check-file.ts';
@@ -35,7 +35,7 @@ interface EditProps extends RowProps {
   readonly setEdits: (words: Words | undefined) => void;
 }
 
-/** The changed file is checked again before it replaces the kept one. */
+/** The changed file is checked again before it replaces the saved one. */
 function EditTexts({ lang, tools, id, source, file, edits, setEdits }: EditProps) {
   const text = makerTexts(lang);
   const root = useRef<HTMLDivElement>(null);

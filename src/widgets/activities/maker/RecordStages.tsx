@@ -27,7 +27,7 @@ function presentMark(scene: ClusterScene): Mark {
   return { position, afterMs: atMs - scene.startMs.peek() };
 }
 
-/** What was done up to the moment that is shown, and whether that moment can be marked. */
+/** Returns the actions up to the displayed time, and whether that time can be marked. */
 function useRun(scene: ClusterScene) {
   scene.version.value;
   const { position } = scene.mark();
@@ -53,7 +53,7 @@ function Notes({ lang, scene, busy }: Pick<Props, 'lang' | 'scene'> & { readonly
   );
 }
 
-/** The workbench stays usable after the last step has ended. */
+/** Warns about actions made after the last step ended, since the workbench stays usable. */
 export function LateActions({ lang, scene, draft }: Pick<Props, 'lang' | 'scene' | 'draft'>) {
   const end = draft.marks.at(-1)?.position ?? 0;
   const hasLate = useRun(scene).actions.some(({ mark }) => mark.position >= end);

@@ -1,4 +1,4 @@
-/** The ways to pass a checked exercise on. */
+/** Shares a validated exercise as a link, as a file or in an assignment. */
 import { Download } from 'lucide-preact';
 import { useMemo } from 'preact/hooks';
 import type { Lang } from '../../../i18n/texts.ts';

@@ -1,4 +1,4 @@
-/** The title of an exercise, and the task and hints of each step. */
+/** The form for an exercise's title, and for the task and hints of each step. */
 import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
 import type { StepWords, Words } from '../../../course/maker/write-file.ts';
@@ -14,10 +14,10 @@ interface FieldProps {
   readonly label: string;
   readonly value: string;
   readonly onChange: (value: string) => void;
-  /** Makes it a field of several lines. */
+  /** If set, the field is a text area. */
   readonly rows?: number;
   readonly hint?: string | undefined;
-  /** Why the form cannot be sent with this value. */
+  /** The validation error that blocks submission. */
   readonly refusal?: string | false;
 }
 

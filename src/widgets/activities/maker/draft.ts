@@ -1,4 +1,4 @@
-/** The exercise that is being made. Its run is stored beside it, apart from the learner record. */
+/** The draft in the exercise maker. It is saved together with its run, separately from the learner record. */
 import * as z from 'zod/mini';
 import { parseJson } from '../../../course/base/json.ts';
 import { draftFile } from '../../../course/files/draft-file.ts';
@@ -14,14 +14,14 @@ const draftSchema = z.object({
   stage: z.enum(['build', 'solve', 'goals', 'texts', 'check', 'share']),
   /** The start, and then the end of each step. */
   marks: z.array(z.object({ position: count, afterMs: count })),
-  /** By step: the chosen checks as JSON, or null while the suggestion stands. */
+  /** Per step: the chosen checks as JSON, or null while the suggested one applies. */
   goals: z.array(z.nullable(z.array(z.string()))),
   kind: z.enum(['lab', 'drill']),
   words: z.object({
     title: z.string(),
     steps: z.readonly(z.array(z.object({ title: z.string(), task: z.string(), hints: z.string() }))),
   }),
-  /** Set once it is kept, so that checking it again replaces it. */
+  /** Set once the exercise is saved, so that a later check replaces the saved version. */
   id: z.optional(z.string()),
 });
 
@@ -42,14 +42,17 @@ export type DraftWithRun = z.infer<typeof fileSchema>;
 
 export const exerciseDraftFile = draftFile('exercise', fileSchema);
 
-/** Whichever half the browser refuses, the export holds both. */
+/** If storing either the draft or its run fails, the offered export contains both. */
 function store(key: string, text: string): void {
   storeOrReport(key, text, exerciseDraftFile.name, () =>
     exerciseDraftFile.write({ draft: readDraft(), run: readDraftRun() }),
   );
 }
 
-/** In this browser its id may belong to another exercise, so it is checked and kept anew. */
+/**
+ * Clears an imported draft's id, which may belong to another exercise in this browser. The draft must be checked and
+ * saved again.
+ */
 export function asImported(draft: Draft): Draft {
   return { ...draft, id: undefined, stage: draft.stage === 'share' ? 'texts' : draft.stage };
 }
@@ -70,7 +73,10 @@ export function storeDraftRun(run: string): void {
   store(RUN_KEY, run);
 }
 
-/** Goes back to the recording with its first marks. The texts stay; without a start, it is another exercise. */
+/**
+ * Returns the draft to the recording stage with its first `count` marks. The texts stay. Without a start mark it
+ * becomes a new exercise.
+ */
 export function withMarks(draft: Draft, count: number): Draft {
   return {
     ...draft,

@@ -1,4 +1,7 @@
-/** The checked exercises in this browser, for the guide and the list below it. */
+/**
+ * Saves and deletes the trainer's validated exercises in this browser, and shares state between the maker's guide and
+ * the list.
+ */
 import { signal } from '@preact/signals';
 import { fileNameOf } from '../../../course/files/file-name.ts';
 import { ownExercises } from '../../ui/files/shelf.ts';
@@ -7,7 +10,7 @@ import type { DraftWithRun } from './draft.ts';
 /** Passes an imported draft from the list to the guide. */
 export const importedDraft = signal<DraftWithRun | undefined>(undefined);
 
-/** Rises with each change. */
+/** Incremented whenever an exercise is saved or deleted. */
 export const keptVersion = signal(0);
 
 /** `exercise check` finds files with this ending in a folder. */

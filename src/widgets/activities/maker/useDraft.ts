@@ -1,4 +1,4 @@
-/** Keeps the draft in step with its run: opens and saves both, and drops the marks that an undo has taken away. */
+/** Keeps the maker's draft in sync with its run: loads and saves both, and drops the marks that an undo has removed. */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { marksWithin } from '../../../course/maker/marks.ts';
 import { partInAddress, writePart } from '../../ui/frame/address.ts';
@@ -25,7 +25,7 @@ export interface DraftSession {
   readonly draft: Draft;
   /** The last change has removed a mark, because the run no longer has it. */
   readonly hasLostMark: boolean;
-  /** A run from the sandbox or a file that would replace unfinished work, and the way to decide. */
+  /** Accepts or rejects a run from the sandbox or a file. Set only while one is waiting to replace unfinished work. */
   readonly onOffer: ((isAccepted: boolean) => void) | undefined;
   update(changes: Partial<Draft>): void;
 }

@@ -22,7 +22,7 @@ export function useRecording(
     const { run } = scene;
     if (!recorder || !marks || !run || !isReady) return undefined;
     const task = recorder.record(scene.start, { ...run, startMs: scene.startMs.peek() }, marks, lang);
-    // The page shows first that the button was heard.
+    // Defer the work, so that the page can first respond to the click.
     const timer = setTimeout(() => runner.run(task, (recording) => setResult({ marks, recording })));
     return () => {
       clearTimeout(timer);

@@ -3,7 +3,7 @@ import en from '../../../../content/i18n/checks.en.json' with { type: 'json' };
 import type { Wording } from '../../../course/exercise/sentence.ts';
 import { type Lang, tableFor } from '../../../i18n/texts.ts';
 
-/** The sentences of all checks. */
+/** The sentence templates that describe each kind of check. */
 export function wordingOf(lang: Lang): Wording {
   return { lang, sentences: tableFor(lang, { de, en }) };
 }

@@ -1,4 +1,7 @@
-/** The editable assumptions. Links and QDevice can also be changed against the paste, to try an improvement. */
+/**
+ * The editable assumptions. The Corosync links and the QDevice can also override the pasted output, to try an
+ * improvement.
+ */
 import {
   ASSUMPTION_RANGES,
   type Assumptions,

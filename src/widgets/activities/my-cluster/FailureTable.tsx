@@ -1,4 +1,4 @@
-/** What each failure does, with equal rows merged. */
+/** The table of failures and their effects, with equal rows merged. */
 import { useMemo, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/texts.ts';
 import type { Cluster } from '../../../my-cluster/inventory.ts';

@@ -1,4 +1,4 @@
-/** How far a simulation is, or why it has stopped. */
+/** Shows a simulation's progress, or the reason why it stopped. */
 import type { ClusterTexts } from '../../../my-cluster/sentences/names.ts';
 import { JobBar } from '../../ui/job/JobBar.tsx';
 import type { Simulation } from './useSimulation.ts';

@@ -1,4 +1,4 @@
-/** Which lines were read, ignored or unclear. A line number selects its lines in the paste box. */
+/** Lists the pasted lines that were read, ignored or unclear. A line number selects its lines in the paste box. */
 import type { LineRange, Paste } from '../../../my-cluster/parse/paste.ts';
 import { rangeText } from '../../../my-cluster/sentences/input-text.ts';
 import type { ClusterTexts } from '../../../my-cluster/sentences/names.ts';

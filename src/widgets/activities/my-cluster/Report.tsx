@@ -71,7 +71,7 @@ export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: 
   const assessment = useMemo(() => assess(text, cluster, rows), [cluster, rows]);
   const { findings, notChecked } = assessment;
   const { date, isAnonymised } = cluster.inventory;
-  // Progress renders the report for every row. Unchanged elements are skipped.
+  // The report renders again for every simulated row. Memoised elements are skipped.
   const risks = useMemo(() => <Risks {...{ lang, cluster, assessment, rows }} />, [assessment]);
   const nodes = useMemo(() => <NodeCards {...{ lang, cluster }} />, [cluster]);
   const heading = useRef<HTMLHeadingElement>(null);
@@ -80,7 +80,7 @@ export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: 
     heading.current?.scrollIntoView();
   }, [pasted.inventory]);
   useEffect(() => {
-    // The button that cancels has gone, and may have had the focus.
+    // The Cancel button has disappeared and may have had the focus.
     if (rows && document.activeElement === document.body) heading.current?.focus({ preventScroll: true });
   }, [rows]);
   const count =

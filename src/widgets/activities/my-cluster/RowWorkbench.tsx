@@ -1,4 +1,7 @@
-/** A row of the report in the workbench. It opens over the page, so the user's names reach neither address nor storage. */
+/**
+ * Replays a row of the report in the workbench. It opens as a dialog, so that names from the user's cluster never
+ * reach the URL or storage.
+ */
 import { useCallback, useEffect, useMemo, useRef } from 'preact/hooks';
 import type { Lang } from '../../../i18n/texts.ts';
 import type { Cluster } from '../../../my-cluster/inventory.ts';

@@ -1,4 +1,4 @@
-/** The verdict and the severity of a risk, each as colour, sign and word. */
+/** Badges for the overall verdict and for a risk's severity, each with a colour, an icon and a label. */
 
 import type { Tone } from '../../../course/base/tone.ts';
 import type { ClusterTexts } from '../../../my-cluster/sentences/names.ts';

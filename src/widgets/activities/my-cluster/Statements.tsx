@@ -1,4 +1,4 @@
-/** What a failure leads to, each statement with the sign of its state. */
+/** Lists the consequences of a failure, each with a status icon. */
 import type { Statement } from '../../../my-cluster/sentences/outcome-text.ts';
 
 export function Statements({ statements }: { readonly statements: readonly Statement[] }) {

@@ -1,4 +1,4 @@
-/** The link fields that open a pool in the vdev builder and in the expansion planner. Both know only data vdevs. */
+/** The link fields that open a pool in the vdev builder and in the expansion planner. Both support only data vdevs. */
 
 import { diskRange } from '../../../course/models/pool-design/design.ts';
 import { diskWord, writeRack, writeVdevs } from '../../../course/models/pool-design/notation.ts';

@@ -1,4 +1,4 @@
-/** One cell of the table in full, and the way to the workbench. */
+/** A dialog with the details of one cell of the results table, and a button that opens the attempt in the workbench. */
 import { useMemo, useState } from 'preact/hooks';
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';

@@ -1,4 +1,4 @@
-/** All that grading says about one attempt, for the details and the workbench's guide. */
+/** The full grading result of one attempt, for the details dialog and the workbench's guide. */
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
 import type { GradedItem, TaskResult } from '../../../course/assignment/result.ts';

@@ -1,4 +1,4 @@
-/** One result in short, as a cell and the details show it. */
+/** The short form of a task's result, for table cells and the details dialog. */
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import type { TaskResult, TaskStatus } from '../../../course/assignment/result.ts';
 import { isAttempt, metCount } from '../../../course/assignment/table.ts';

@@ -25,7 +25,7 @@ interface Props {
   readonly tickets: readonly TicketEntry[];
   readonly id: string;
   readonly assignment: Assignment;
-  /** Also those for other assignments. */
+  /** All loaded hand-ins, including those for other assignments. */
   readonly handIns: readonly Received[];
   readonly onRemove: (received: Received) => void;
 }
@@ -42,7 +42,7 @@ export function Report({ lang, tickets, id, assignment, handIns: all, onRemove }
   const focusHeading = () => heading.current?.focus({ preventScroll: true });
   const hadJobFocus = useRef(false);
   useEffect(() => {
-    // The button that cancels has gone.
+    // Restore the focus after the Cancel button has disappeared.
     if (phase === 'done' && hadJobFocus.current && document.activeElement === document.body) focusHeading();
   }, [phase]);
 

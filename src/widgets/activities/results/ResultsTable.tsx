@@ -16,7 +16,7 @@ import './results-table.css';
 
 /** More columns do not fit across a sheet of paper. */
 const PRINTED_TASKS_MAX = 5;
-/** A longer table scrolls in its place. */
+/** A longer table gets its own scroll bar. */
 const UNSCROLLED_ROWS_MAX = 15;
 /** A longer table lays out only the rows in view. */
 const EAGER_ROWS_MAX = 100;

@@ -34,7 +34,7 @@ async function loadPaperLab(id: string, lang: Lang, revision: number): Promise<P
   );
 }
 
-/** A module that this version of the course does not have has no file. */
+/** Skips modules that this version of the course lacks; their files return 404. */
 async function loadKnownQuestions(keys: readonly string[], lang: Lang): Promise<Questions> {
   const modules = [...new Set(keys.map(moduleOfKey))].filter((module) => /^M\d+$/.test(module));
   const banks = modules.map(async (module) => {

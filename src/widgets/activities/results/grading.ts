@@ -18,7 +18,7 @@ export async function loadMaterial(
   return downloadMaterial(assignment, lang, tickets);
 }
 
-/** Where the journals of this task begin; undefined if it has no cluster. */
+/** Returns the Start from which this task's journals are replayed; undefined if the task has no cluster. */
 export function startOf(material: Material, taskId: string): Start | undefined {
   const task = material.find(({ id }) => id === taskId);
   return task && 'start' in task ? task.start : undefined;

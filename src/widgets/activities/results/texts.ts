@@ -1,4 +1,4 @@
-/** The words for results, shared by the table, the details and the CSV file. */
+/** The texts for results, shared by the table, the details and the CSV file. */
 import de from '../../../../content/i18n/results.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/results.en.json' with { type: 'json' };
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';

@@ -8,7 +8,7 @@ import type { Lang } from '../../../i18n/texts.ts';
 import { type Phase, useJob } from '../../ui/job/useJob.ts';
 import { type GradePart, type GradeRequest, loadMaterial, type Material } from './grading.ts';
 
-/** Each redraw sums up the whole table and leaves garbage, so results are collected for this long. */
+/** Each render totals the whole table and allocates memory, so results are batched for this long. */
 const REDRAW_MS = 1000;
 
 /** `unloaded`: the course's exercises or questions could not be downloaded. */
@@ -23,7 +23,7 @@ interface Input {
 
 export function useGrading({ lang, tickets, assignment, handIns }: Input) {
   const [book] = useState(() => new Gradebook());
-  /** Changes whenever the book does. */
+  /** Incremented whenever the gradebook changes. */
   const [revision, setRevision] = useState(0);
   const [stop, setStop] = useState<Stop>();
   const [batch, setBatch] = useState<readonly Received[]>();

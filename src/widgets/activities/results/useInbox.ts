@@ -27,7 +27,7 @@ export function useInbox() {
     };
     let followed = linkedId();
     void followLink();
-    // A link to a heading keeps the part, and must not undo the trainer's choice.
+    // A link to a heading keeps the assignment in the URL, but must not undo the trainer's selection.
     return onAddressChange(() => {
       if (linkedId() !== followed) void followLink();
       followed = linkedId();

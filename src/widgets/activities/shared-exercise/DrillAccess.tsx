@@ -1,4 +1,7 @@
-/** What a drill with steps offers instead of click paths and fault buttons: the password, and jobs for the server room. */
+/**
+ * The root password and the server room jobs, which a drill with steps offers instead of click paths and fault
+ * buttons.
+ */
 
 import { useMemo, useState } from 'preact/hooks';
 import { otherJobs } from '../../../course/drill/other-jobs.ts';

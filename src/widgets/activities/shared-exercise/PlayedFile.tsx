@@ -1,4 +1,4 @@
-/** Plays an exercise from a file in the way that its kind asks for, or says why it cannot be played. */
+/** Runs an exercise from a file as a paper lab, a ticket or a lab, or explains why it cannot run. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { ExerciseFile } from '../../../course/exercise/schema.ts';
@@ -19,7 +19,7 @@ import { SETUP_SECONDS_MAX, type SetupProblem, trySetup } from './try-setup.ts';
 interface Props {
   readonly setting: Setting;
   readonly file: ExerciseFile;
-  /** Shows a message, and the way on from it. */
+  /** Renders an error message with a way to continue. */
   readonly refuse: (message: string) => ComponentChildren;
 }
 

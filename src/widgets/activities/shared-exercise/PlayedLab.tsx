@@ -28,7 +28,7 @@ let visits = 0;
 
 function hostOf({ setting, lab, start }: Props) {
   const { lang, attempt, link } = setting;
-  // Coming back to an exercise within the page opens what the record holds, not the scene of the earlier visit.
+  // Returning to an exercise within the page must load the saved attempt, not reuse the scene of the earlier visit.
   const name = `exercise-${++visits}`;
   const scene = openScene(name, { scenario: start, lang, pace: 'paused', programs: 'on-demand' });
   const store = new StepsStore(attempt, lab, scene);

@@ -1,4 +1,4 @@
-/** One case of a ticket, on the desk of the course's drills. */
+/** One case of a ticket, in the workbench of the course's drills. */
 import type { Incident } from '../../../course/drill/incident.ts';
 import { TicketDesk } from '../drill/DrillDesk.tsx';
 import { ticketStore } from './kept-attempt.ts';
@@ -8,7 +8,7 @@ import type { Setting } from './setting.ts';
 interface Props {
   readonly setting: Setting;
   readonly incident: Incident;
-  /** A ticket from a file has none. */
+  /** The case number. A ticket from a file has none. */
   readonly number?: number;
 }
 

@@ -23,14 +23,14 @@ const loadPlayer = () => import('./open.tsx');
 function Opener({ lang, problem = '' }: { readonly lang: Lang; readonly problem?: string }) {
   const text = sharedTexts(lang);
   const [message, setMessage] = useState('');
-  // An alert is announced only if its text arrives after it.
+  // Screen readers announce an alert only if its text is set after the element exists.
   useEffect(() => setMessage(problem), [problem]);
   const open = async ([chosen]: readonly File[]) => {
     if (!chosen) return;
     setMessage('');
     const packed = await (await download(loadPlayer)).packChosen(lang, chosen);
     if ('message' in packed) return setMessage(packed.message);
-    // The address may hold this very exercise already, and then does not change.
+    // The URL may already hold this exercise. It then does not change, so restore the message.
     setMessage(problem);
     location.replace(fragmentTo(EXERCISE_PART, { file: packed.field }));
   };

@@ -1,4 +1,4 @@
-/** What stands before and after the guide of an exercise on a page that is not its own. */
+/** The note above the guide of a shared or assigned exercise, and the link at its end. */
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import type { Setting } from './setting.ts';
 

@@ -5,10 +5,10 @@ import type { Values } from '../../../course/exercise/exercise.ts';
 import type { ExerciseFile } from '../../../course/exercise/schema.ts';
 import type { Lang } from '../../../i18n/language.ts';
 
-/** Where the texts of an exercise appear. */
+/** Selects the elements that contain an exercise's texts. */
 const PLACES = '[data-pane="guide"], .wb-title, .played-paper';
 
-/** The same for a text as it is written in Markdown and as it is shown, also behind a step's number. */
+/** Reduces a text to its letters, so that its Markdown source matches its rendered form, even after a step number. */
 const lettersOf = (text: string): string => text.replace(/\]\(https:[^)]*\)|\P{L}/gu, '');
 
 function stringsIn(value: unknown): readonly string[] {
@@ -16,7 +16,7 @@ function stringsIn(value: unknown): readonly string[] {
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(stringsIn) : [];
 }
 
-/** The language of each text that the page's language lacks, by its `lettersOf`. */
+/** Maps each untranslated text, reduced by `lettersOf`, to its language. */
 export function foreignTexts({ texts = {} }: ExerciseFile, lang: Lang, names: Values = {}) {
   const named = filled(texts, names);
   const own = new Set(['', ...stringsIn(named[lang])]);
@@ -27,7 +27,7 @@ export function foreignTexts({ texts = {} }: ExerciseFile, lang: Lang, names: Va
   );
 }
 
-/** Returns the text of the node that no part of it accounts for. */
+/** Sets `lang` on matching elements recursively. Returns the node's text that remains unmarked. */
 function mark(node: Node, foreign: ReadonlyMap<string, string>, pageLang: Lang): string {
   if (!(node instanceof HTMLElement)) return node instanceof Text ? node.data : '';
   const isPageText = node.classList.contains('sr-only');
@@ -41,8 +41,8 @@ function mark(node: Node, foreign: ReadonlyMap<string, string>, pageLang: Lang):
 }
 
 /**
- * The guides mix such texts with the page's own, and every lab would pay for knowing the language of each.
- * So they are found in the page instead. Returns a function that stops it.
+ * Watches the DOM and marks untranslated texts. The guides mix these with the page's own texts, and passing a
+ * language with each would add cost to every lab. Returns a function that stops watching.
  */
 export function markForeignTexts(foreign: ReadonlyMap<string, string>, pageLang: Lang): () => void {
   const markAll = () => {

@@ -1,4 +1,7 @@
-/** An attempt that is kept under a key of its own in the learner record, apart from the course's progress. */
+/**
+ * Saves an attempt at a shared or assigned exercise under its own key in the learner record, separately from course
+ * progress.
+ */
 
 import { type Signal, signal } from '@preact/signals';
 import type { Moment } from '../../../course/assignment/hand-in.ts';
@@ -27,13 +30,13 @@ export class KeptAttempt {
     this.key = key;
   }
 
-  /** Without the help. */
+  /** Returns the saved fields, without the help counts. */
   saved(): Fields | undefined {
     const { help: _, ...fields } = this.#entry;
     return Object.keys(fields).length > 0 ? fields : undefined;
   }
 
-  /** The help outlasts the attempt. */
+  /** Replaces the attempt but preserves the help counts. */
   save(fields: Fields | undefined): void {
     this.#write(fields, this.help());
   }
@@ -46,7 +49,7 @@ export class KeptAttempt {
     this.#write(this.saved(), withHelp(this.help(), kind));
   }
 
-  /** For the list of tasks. A hand-in does not hold it. */
+  /** Records a failure for the task list. It is not included in a hand-in. */
   noteVerdict(isFailed: boolean): void {
     const key = failureKey(this.key);
     if (isFailed) this.#store.set('runs', key, { marks: this.#entry.marks ?? '' });
@@ -68,7 +71,10 @@ export class KeptAttempt {
 
 const isDone = (fields: Fields | undefined) => fields !== undefined && runStatusOf(fields) === 'done';
 
-/** A debrief shows the solution, so an attempt that follows one has had that help. */
+/**
+ * Adapts the attempt to a `TicketStore`. A debrief shows the solution, so retrying after one counts as having used
+ * that help.
+ */
 export function ticketStore(attempt: KeptAttempt): TicketStore {
   return {
     key: attempt.key,
@@ -84,14 +90,14 @@ export function ticketStore(attempt: KeptAttempt): TicketStore {
   };
 }
 
-/** The work on an exercise with steps. A paper lab has no scene. */
+/** Stores the work on an exercise with steps. A paper lab has no scene. */
 export class StepsStore implements PaperStore {
   readonly #attempt: KeptAttempt;
   readonly #exercise: Outline;
   readonly #scene: ClusterScene | undefined;
   readonly #resumed: Fields | undefined;
   #answers: Answers;
-  /** What this page has read or written last. */
+  /** The fields that this page last read or wrote. */
   readonly #latest: Signal<Fields | undefined>;
 
   constructor(attempt: KeptAttempt, exercise: Outline, scene?: ClusterScene) {

@@ -1,4 +1,4 @@
-/** Everything that the page of a shared exercise needs once it has a link or a file. */
+/** Opens a shared exercise from a link or a file. Loaded on demand. */
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { fingerprintOf } from '../../../course/base/fingerprint.ts';
@@ -18,7 +18,7 @@ import { exerciseProblemText } from './read.ts';
 import type { Setting } from './setting.ts';
 import { EXERCISE_PART, sharedTexts } from './texts.ts';
 
-/** The file as the field of a link, or why it cannot be used. */
+/** Packs the chosen file into a link field, or returns an error message. */
 export async function packChosen(
   lang: Lang,
   chosen: File,
@@ -50,7 +50,8 @@ export function LinkedExercise({ lang, lessons, field, refuse }: Props) {
   if ('problem' in read) return <>{refuse(exerciseProblemText(lang, read))}</>;
   const text = sharedTexts(lang);
   const other = { href: pagePath(lang, 'exercise'), label: text('other') };
-  // Anyone can choose an id, so the content names the work. A corrected text keeps it.
+  // Anyone can choose an id, so the work is keyed by the exercise's content. Texts are excluded, so that correcting
+  // one keeps the work.
   const { texts: _, ...logic } = read.file;
   const setting: Setting = {
     ...{ lang, lessons, back: { ...other, label: text('back') }, next: other },

@@ -1,4 +1,4 @@
-/** Links to a passed-around exercise, and the messages about one that cannot be used. */
+/** Builds the link to a shared exercise, and the error and warning messages for its file. */
 
 import type { YamlWarning } from '../../../course/exercise/yaml-warnings.ts';
 import { packFile } from '../../../course/files/packed.ts';
@@ -9,7 +9,7 @@ import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { EXERCISE_PART, sharedTexts } from './texts.ts';
 
-/** Without the origin. `text` is that of the exercise file. */
+/** Returns the link without the origin. `text` is the content of the exercise file. */
 export function exerciseLink(lang: Lang, text: string): string {
   return pagePath(lang, 'exercise') + fragmentTo(EXERCISE_PART, { file: packFile(text) });
 }

@@ -7,15 +7,15 @@ export interface Link {
   readonly label: string;
 }
 
-/** What a page says around an exercise that it plays, and where it keeps the work. */
+/** The texts, links and storage that a page supplies when it runs a shared or assigned exercise. */
 export interface Setting {
   readonly lang: Lang;
   readonly attempt: KeptAttempt;
   readonly lessons: LessonLinks;
-  /** Stands above the guide, and says where the exercise comes from. */
+  /** A note above the guide that says where the exercise comes from. */
   readonly note: string;
   readonly back: Link;
-  /** What the end of the exercise says, and where it leads. */
+  /** The closing message, shown with the `next` link. */
   readonly ending: string;
   readonly next: Link;
   /** An address that opens the same exercise for someone else. */

@@ -2,7 +2,7 @@ import de from '../../../../content/i18n/shared-exercise.de.json' with { type: '
 import en from '../../../../content/i18n/shared-exercise.en.json' with { type: 'json' };
 import { type Lang, type Texts, textsFor } from '../../../i18n/texts.ts';
 
-/** The page's part of the address. */
+/** The name of this page's part of the URL fragment. */
 export const EXERCISE_PART = 'exercise';
 
 export function sharedTexts(lang: Lang): Texts<keyof typeof en> {

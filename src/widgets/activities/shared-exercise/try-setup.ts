@@ -7,7 +7,10 @@ import { messageOf } from '../../workbench/scene/notice.ts';
 export const SETUP_SECONDS_MAX = 60;
 
 export interface SetupProblem {
-  /** `command`: a line of the script failed. `too-long`: in the cluster's time. `too-slow`: on this computer. */
+  /**
+   * `command`: a line of the script failed. `too-long`: it took too much simulated time. `too-slow`: it took too much
+   * real time.
+   */
   readonly cause: 'command' | 'start' | 'too-long' | 'too-slow';
   /** In English. */
   readonly message: string;

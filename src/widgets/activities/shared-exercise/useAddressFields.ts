@@ -2,7 +2,10 @@ import { useEffect, useState } from 'preact/hooks';
 import { onAddressChange, partInAddress } from '../../ui/frame/address.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 
-/** The fields of a part of the address: undefined until the page runs, null without the part, and none if it is damaged. */
+/**
+ * Returns the fields of a part of the URL fragment: undefined before hydration, null if the part is absent, and empty
+ * if it is damaged.
+ */
 export function useAddressFields(name: string) {
   const [fields, setFields] = useState<Fields | null>();
   useEffect(() => {

@@ -8,7 +8,7 @@ import type { Setting } from '../shared-exercise/setting.ts';
 
 interface Props {
   readonly setting: Setting;
-  /** Of the exercise file. */
+  /** The content of the exercise file. */
   readonly text: string;
   readonly refuse: (message: string) => ComponentChildren;
 }

@@ -1,4 +1,4 @@
-/** The page of one task: reads the assignment and the task from the address, and loads the desk that plays it. */
+/** The page of one task: reads the assignment and the task from the URL, and loads the view that runs it. */
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import { useModule } from '../../ui/frame/useModule.ts';
 import '../shared-exercise/played.css';
@@ -6,7 +6,7 @@ import { useAddressFields } from '../shared-exercise/useAddressFields.ts';
 import type { Course } from './TaskDesk.tsx';
 import { taskTexts } from './texts.ts';
 
-// Imported statically, the desk would move the simulator into the chunk that every cluster picture needs.
+// A static import would move the simulator into the chunk that every cluster diagram needs.
 const loadDesk = () => import('./TaskDesk.tsx');
 
 function Task(course: Course) {

@@ -1,4 +1,4 @@
-/** Plays one task of a kept assignment, and keeps the work under the assignment's keys. */
+/** Runs one task of a saved assignment, and saves the work under the assignment's keys. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { type AssignedTask, assignedRevision } from '../../../course/assignment/assignment.ts';
@@ -22,7 +22,7 @@ import type { Paper } from '../shared-exercise/paper.ts';
 import type { Link, Setting } from '../shared-exercise/setting.ts';
 import { taskTexts } from './texts.ts';
 
-/** What the build knows about the course. */
+/** Course data prepared at build time. */
 export interface Course {
   readonly lang: Lang;
   readonly tickets: readonly TicketEntry[];
@@ -43,7 +43,7 @@ function Refusal({ message, back }: { readonly message: string; readonly back: L
   );
 }
 
-/** A `RangeError` says that the course has no exercise of that id and revision. */
+/** Swallows a `RangeError`, which means that the course has no exercise of that id and revision. */
 function unlessUnknown(error: unknown): undefined {
   if (!(error instanceof RangeError)) throw error;
   return undefined;

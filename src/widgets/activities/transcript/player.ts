@@ -9,10 +9,10 @@ import type { Desk } from '../../workbench/terminal/desk.ts';
 /** A wait is shown as a time-lapse of at most this many frames. */
 const FRAMES_MAX = 60;
 const FRAME_MS = 50;
-/** Virtual time per frame at the least, and per call into the simulator at the most. */
+/** The minimum virtual time per frame. `PIECE_MS` is the maximum per call into the simulator. */
 const FRAME_SPAN_MIN_MS = 1000;
 const PIECE_MS = 10_000;
-/** Real time after which the page gets a turn. */
+/** Real time after which the player yields to the event loop. */
 const SLICE_MS = 20;
 
 export class TranscriptPlayer {

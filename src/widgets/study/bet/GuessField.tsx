@@ -1,4 +1,4 @@
-/** One guess: a time, empty at first so that nothing suggests an answer. */
+/** The duration field for one guess of the bet. It starts empty, so that nothing suggests an answer. */
 
 import { accepted, type Checked, type Issue } from '../../../availability/issue.ts';
 import { formatDuration, formatHours, readDuration } from '../../../availability/notation/duration.ts';

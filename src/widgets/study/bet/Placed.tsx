@@ -1,4 +1,4 @@
-/** A placed wager as a table, beside the simulator's results where they are given. */
+/** Shows a placed bet as a table, beside the simulator's results if they are given. */
 
 import { formatDuration } from '../../../availability/notation/duration.ts';
 import { type Architecture, architectures } from '../../../course/worlds/architectures.ts';

@@ -1,4 +1,4 @@
-/** The form: two guesses for each architecture. */
+/** The bet form: a guess of downtime and of data loss for each architecture. */
 
 import type { Architecture } from '../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../i18n/texts.ts';
@@ -12,7 +12,7 @@ interface Props {
   readonly id: string;
   readonly places: readonly Architecture[];
   readonly slip: SlipState;
-  /** Missing guesses are marked. */
+  /** Whether to mark empty fields as errors. */
   readonly marksMissing: boolean;
   readonly change: (slip: SlipState) => void;
   readonly submit: () => void;

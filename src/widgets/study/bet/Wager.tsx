@@ -1,4 +1,4 @@
-/** The bet on a power cut. It is kept in the learner record, so that later simulations can show it too. */
+/** The bet on a power cut. It is saved in the learner record, so that later simulations can show it too. */
 import { type Architecture, architectures } from '../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
@@ -13,7 +13,7 @@ import './wager.css';
 interface WagerProps {
   readonly lang: Lang;
   readonly id?: string;
-  /** Shown as soon as the bet is placed. With them, the bet is only about the dual node. */
+  /** The simulated results, shown once the bet is placed. If they are given, the bet covers only the dual node. */
   readonly answers?: Answers | undefined;
 }
 

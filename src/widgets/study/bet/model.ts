@@ -1,4 +1,7 @@
-/** The wager: a guess of downtime and lost data, for the dual node alone or for all three architectures. */
+/**
+ * The learner's bet on a power cut: a guess of downtime and data loss, for the dual node alone or for all three
+ * architectures.
+ */
 
 import type { Range } from '../../../availability/issue.ts';
 import { readDuration } from '../../../availability/notation/duration.ts';
@@ -12,27 +15,27 @@ export type GuessKind = (typeof guessKinds)[number];
 type Guess = Readonly<Record<GuessKind, Duration>>;
 export type Wager = Readonly<Partial<Record<Architecture, Guess>> & { 'dual-node': Guess }>;
 
-/** What the power cut costs in the simulator, as formatted durations and in seconds. */
+/** The simulated downtime and data loss, as formatted durations and in seconds. */
 type Answer = Readonly<Record<GuessKind, string>> & {
   readonly seconds: Readonly<Record<GuessKind, number>>;
   readonly worstLossMs?: number | undefined;
 };
 export type Answers = Readonly<Partial<Record<Architecture, Answer>>>;
 
-/** The architectures that a wager is about. */
+/** Returns the architectures that a bet covers. */
 export function placesOf(wager: Wager): readonly Architecture[] {
   return architectures.filter((place) => wager[place]);
 }
 
-/** A wager that is being filled in. */
+/** A bet that is still being filled in. */
 export type Slip = Readonly<Record<Architecture, Readonly<Partial<Record<GuessKind, Duration>>>>>;
 
 export const emptySlip: Slip = { 'single-node': {}, 'dual-node': {}, ceph: {} };
 
-/** Limits of a guess in hours: nothing up to a year. */
+/** The limits of a guess in hours: from zero to one year. */
 export const guessRange: Range = { minimum: 0, maximum: 8_760 };
 
-/** The slip with one guess set or, with undefined, taken back. */
+/** Returns the draft with one guess set, or removed if it is undefined. */
 export function withGuess(
   slip: Slip,
   place: Architecture,
@@ -43,7 +46,7 @@ export function withGuess(
   return { ...slip, [place]: guess ? { ...others, [kind]: guess } : others };
 }
 
-/** The wager of a slip on which nothing is missing for these architectures, otherwise undefined. */
+/** Returns the bet if the draft has all guesses for these architectures, and otherwise undefined. */
 export function completeWager(
   slip: Slip,
   places: readonly Architecture[] = architectures,
@@ -59,7 +62,7 @@ function completeGuess({ downtime, lostData }: Slip[Architecture]): Guess | unde
   return downtime && lostData ? { downtime, lostData } : undefined;
 }
 
-/** What the browser's memory holds. */
+/** The result of reading a saved bet. */
 export type Stored =
   | { readonly kind: 'none' }
   | { readonly kind: 'placed'; readonly wager: Wager }
@@ -68,7 +71,7 @@ export type Stored =
 
 const version = 1;
 
-/** The wager as text: version, then `architecture:downtime,lostData` for each. */
+/** Serialises a bet: the version, then `architecture:downtime,lostData` for each architecture. */
 export function writeWager(wager: Wager): string {
   const token = ({ value, unit }: Duration) => `${value}${unit}`;
   const parts = architectures.flatMap((place) => {
@@ -78,7 +81,7 @@ export function writeWager(wager: Wager): string {
   return [`v${version}`, ...parts].join('|');
 }
 
-/** Reads what `writeWager` wrote. A text of a later version is told apart from a damaged one. */
+/** Parses the output of `writeBet`. It distinguishes a newer version from damaged text. */
 export function readWager(text: string | null): Stored {
   if (text === null) return { kind: 'none' };
   const [head = '', ...parts] = text.split('|');

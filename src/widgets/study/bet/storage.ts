@@ -1,4 +1,4 @@
-/** The bet in the learner record or, on a deck, in the running talk. */
+/** Saves the bet in the learner record or, in a slide deck, in the running talk. */
 import { recordStore } from '../../ui/record/store.ts';
 import { readWager, type Stored, type Wager, writeWager } from './model.ts';
 import { talkBet } from './talk-bet.ts';
@@ -26,7 +26,7 @@ export function forgetWager(): void {
   else recordStore.set('bet', 'bet', undefined);
 }
 
-/** Calls back when the bet was placed, changed or deleted. Returns a function that stops it. */
+/** Calls the listener when the bet is placed, changed or deleted. Returns a function that unsubscribes. */
 export function onWagerChange(listener: () => void): () => void {
   let before = storedText();
   return (isInTalk() ? talkBet : recordStore).subscribe(() => {

@@ -1,9 +1,9 @@
-/** The bet that was placed before, for widgets that measure what it was about. */
+/** Reads the learner's placed bet, for widgets that compare it with a measurement. */
 import { useEffect, useState } from 'preact/hooks';
 import type { Wager } from './model.ts';
 import { onWagerChange, storedWager } from './storage.ts';
 
-/** Undefined where none was placed, and until the browser's memory has been read. */
+/** Undefined if no bet was placed, and until browser storage has been read. */
 export function usePlacedWager(): Wager | undefined {
   const [wager, setWager] = useState<Wager | undefined>(undefined);
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** The wager on the page: an empty slip on the server, then what the browser remembers. */
+/** The state of the bet widget: an empty form on the server, then the bet saved in the browser. */
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Architecture } from '../../../course/worlds/architectures.ts';
 import { completeWager, emptySlip, placesOf, type Slip, type Wager } from './model.ts';
@@ -19,7 +19,7 @@ export type Happening =
 
 interface State {
   readonly slip: Slip;
-  /** The wager in force; while it is being changed the slip is open as well. */
+  /** The placed bet. It stays in force while the form is reopened to change it. */
   readonly placed: Wager | undefined;
   readonly isOpen: boolean;
   readonly happening: Happening;
@@ -27,10 +27,10 @@ interface State {
 
 const blank: State = { slip: emptySlip, placed: undefined, isOpen: true, happening: 'start' };
 
-/** `asked`: the architectures to bet on. A stored wager on more of them keeps them all. */
+/** `asked` lists the architectures to bet on. A saved bet that covers more keeps them all. */
 export function useWager(asked: readonly Architecture[]) {
   const [state, setState] = useState<State>(blank);
-  // Before anything can be entered: it would be written over.
+  // Read the saved bet before the user can type, or it would overwrite their input.
   useLayoutEffect(() => {
     const read = () => {
       const stored = storedWager();

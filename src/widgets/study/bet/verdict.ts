@@ -1,4 +1,4 @@
-/** How far a guess for the dual node was from the measurement, and where the measured value comes from. */
+/** Describes how far a guess for the dual node was from the measurement, and explains the measured value. */
 import { type Duration, hoursOf } from '../../../availability/notation/time-unit.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';

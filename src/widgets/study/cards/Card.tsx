@@ -1,4 +1,4 @@
-/** One card: its front is a button that turns it; then its back, the way to the lesson, and four answers. */
+/** One flash card. Its front is a button that flips it to show the back and four buttons for rating recall. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { GRADES, type Grade } from '../../../course/cards/schedule.ts';
@@ -8,15 +8,18 @@ import { cardTexts } from './texts.ts';
 interface Props {
   readonly lang: Lang;
   readonly front: ComponentChildren;
-  /** Belongs to the front, but may scroll or be a list, so the button follows it. */
+  /**
+   * Extra content of the front. It may scroll or be a list, so it precedes the flip button instead of being inside
+   * it.
+   */
   readonly details?: ComponentChildren;
   readonly back: ComponentChildren;
-  /** When the card comes again after each answer. */
+  /** The card's next due date for each rating, as text. */
   readonly comesAgain: Readonly<Record<Grade, string>>;
   readonly onGrade: (grade: Grade) => void;
 }
 
-/** Scrolls as little as possible. Of a card that is taller than the window, the question stays in view. */
+/** Scrolls the card into view as little as possible. If it is taller than the window, its question stays visible. */
 export function showCard(card: Element | null | undefined): void {
   if (!card) return;
   card.scrollIntoView({ block: 'nearest' });
@@ -30,7 +33,7 @@ export function Card({ lang, front, details, back, comesAgain, onGrade }: Props)
   const [isTurned, setTurned] = useState(false);
   const known = useRef<HTMLButtonElement>(null);
   const card = useRef<HTMLFormElement>(null);
-  // The key that turned the card goes on: it says “well”.
+  // Focus the "good" rating, so that the key that flipped the card also moves on.
   useLayoutEffect(() => {
     if (!isTurned) return;
     known.current?.focus({ preventScroll: true });

@@ -1,4 +1,6 @@
-/** Flash cards: the day's cards of a deck one by one, each comes again by how well it was known. */
+/**
+ * Flash cards with spaced repetition: shows a deck's cards for today one by one, and reschedules each by its rating.
+ */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { parseLearned } from '../../../course/cards/saved-cards.ts';
 import { begunToday, NEW_A_DAY, today } from '../../../course/cards/today.ts';
@@ -53,7 +55,7 @@ function Cards({ lang, cards, modules }: Props) {
   const asked = card ? faceOf(card, side) : question && faceOfQuestion(question, lang);
   const learned = parseLearned(memory[id]);
   const place = `${id} ${learned?.reps}`;
-  // The next card takes the focus, and the last one gives it to the sentence at the end. Changing the deck leaves it there.
+  // Focus the next card, or the closing message after the last one. Changing the deck does not move the focus.
   useEffect(() => {
     if (hasMoved.current) {
       frame.current?.querySelector<HTMLElement>('button.card-front, .quiz-score')?.focus();

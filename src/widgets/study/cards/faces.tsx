@@ -1,4 +1,4 @@
-/** What the two sides of each kind of card show. */
+/** Renders the front and back of each kind of flash card. */
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import { shownOrder } from '../../../course/quiz/shuffle.ts';
 import type { Lang } from '../../../i18n/texts.ts';
@@ -36,7 +36,7 @@ export function faceOf(card: CardFace, side: Side) {
   };
 }
 
-/** What there is to choose from, order or match. */
+/** Returns the texts that a question offers to choose from, order or match. */
 function choicesOf(question: LocalQuestion): readonly string[] {
   if (question.type === 'numeric') return [];
   if (question.type === 'match') return question.pairs.map(({ left }) => left);

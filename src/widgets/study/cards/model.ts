@@ -1,4 +1,4 @@
-/** The cards as the page shows them: decks, sides, and when a card comes again, in words. */
+/** The view model of the flash cards: decks, sides and due date texts. */
 import { daysBetween, GRADES, type Grade, type Learned, withGrade } from '../../../course/cards/schedule.ts';
 import type { Today } from '../../../course/cards/today.ts';
 import { missedCardId, moduleOfKey } from '../../../course/quiz/key.ts';
@@ -18,7 +18,7 @@ export interface CardFace {
   /** An abbreviation spelt out. */
   readonly full: string;
   readonly meaning: string;
-  /** False where the explanation names the term: then there is no riddle in it. */
+  /** Whether the card can be asked in reverse. False if the explanation gives the term away. */
   readonly isTwoWay: boolean;
   /** The lesson that explains the term. */
   readonly lesson: { readonly name: string; readonly href: string };
@@ -31,7 +31,7 @@ export interface Module {
 }
 
 export const SIDES = ['term', 'meaning'] as const;
-/** What the front of a card shows. */
+/** The side of a card that is shown first. */
 export type Side = (typeof SIDES)[number];
 
 /**
@@ -57,7 +57,7 @@ export function missedIn(
   return new Map(chosen.map((question) => [missedCardId(question.id), question]));
 }
 
-/** When the card would come again after each answer: “today”, “in 3 days”. */
+/** Returns the card's next due date for each rating: “today”, “in 3 days”. */
 export function comesAgain(learned: Learned | undefined, nowMs: number, lang: Lang): Record<Grade, string> {
   const when = (grade: Grade) => dayText(daysBetween(nowMs, withGrade(learned, grade, nowMs).due), lang);
   const [again, hard, good, easy] = GRADES.map(when);

@@ -1,4 +1,4 @@
-/** The flash cards' dates in the learner record, and the missed questions that have become cards. */
+/** The flash cards' review schedule in the learner record, and the missed questions that have become cards. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { missedKeyOf, parseLearned } from '../../../course/cards/saved-cards.ts';
 import { type Grade, withGrade } from '../../../course/cards/schedule.ts';

@@ -1,4 +1,4 @@
-/** What a page does to save, update and remove offline copies. */
+/** Saves, updates and removes offline copies from a page. */
 
 import { LANGUAGES } from '../../../i18n/language.ts';
 import type { Lang } from '../../../i18n/texts.ts';

@@ -32,7 +32,7 @@ function Placement({ lang, course, modules }: Props) {
   const frame = useRef<HTMLElement>(null);
   const hasMoved = useRef(false);
   const place = round && `${round.seed} ${round.at}`;
-  // After a reload, a waiting question takes the focus too, so that the keys go on working.
+  // After a reload, an unanswered question takes the focus too, so that the keyboard shortcuts keep working.
   useLayoutEffect(() => {
     const target = frame.current?.querySelector<HTMLElement>('legend, .quiz-result-title, button');
     if (hasMoved.current) target?.focus();

@@ -1,4 +1,4 @@
-/** What the placement test found: the next step, the lessons to skip in each module, and the answers. */
+/** The result of the placement test: the next step, the lessons to skip in each module, and the answers. */
 import { BookOpen, SkipForward } from 'lucide-preact';
 import type { JSX } from 'preact';
 import { isGuessed, placementScore } from '../../../course/advice/placement.ts';

@@ -1,4 +1,7 @@
-/** The scores of a placement test taken in 0.3.0. It rated groups of lessons, and its skips still rest on them. */
+/**
+ * The scores of a placement test taken in 0.3.0. That test rated groups of lessons, and the lessons it skips still
+ * follow those groups.
+ */
 import { placementScore } from '../../../course/advice/placement.ts';
 import { idOfKey } from '../../../course/quiz/key.ts';
 import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';

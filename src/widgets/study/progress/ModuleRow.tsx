@@ -1,4 +1,4 @@
-/** One module on the progress page. It unfolds into its lessons, labs and quiz. */
+/** One module on the progress page. It expands to show its lessons, labs and quiz. */
 import {
   ChevronRight,
   Circle,

@@ -12,7 +12,7 @@ import { pathTexts } from './path-texts.ts';
 interface Props {
   readonly lang: Lang;
   readonly from?: LabOrigin | undefined;
-  /** Saves the download on a page that already has it. */
+  /** The learning path, if the page already has it. Otherwise it is downloaded. */
   readonly path?: Path;
 }
 

@@ -1,4 +1,7 @@
-/** Lesson 11.1: the learner's bet beside what they measured, and how far they are with each of the five tools. */
+/**
+ * Lesson 11.1: the learner's bet beside their measurements, and their progress on quorum, fencing, replication,
+ * checksums and backup.
+ */
 import { Check, Circle } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { hoursOf } from '../../../availability/notation/time-unit.ts';

@@ -1,4 +1,4 @@
-/** How much of the course is done, and the button that leads to the next step. */
+/** Shows the completed share of the course, and the button that leads to the next step. */
 import type { JSX } from 'preact';
 import { coursePercent } from '../../../course/record/progress.ts';
 import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';

@@ -1,4 +1,4 @@
-/** How much the learner has done of each kind of work that they have begun. */
+/** Tiles with the learner's totals for each kind of activity that they have started. */
 import { attemptId, readAttempts } from '../../../course/exam/attempt.ts';
 import { scoreWritten } from '../../../course/exam/blueprint.ts';
 import { isIncidentPassed } from '../../../course/exam/incidents.ts';

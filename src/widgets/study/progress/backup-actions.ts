@@ -1,4 +1,4 @@
-/** What the buttons for export, import and deletion do. */
+/** The actions that export, import and delete the learner record. */
 import { FILE_BYTES_MAX, type OtherKind, readRecordFile } from '../../../course/record/file.ts';
 import { importChanges } from '../../../course/record/import-changes.ts';
 import { type LearnerRecord, withImported } from '../../../course/record/record.ts';
@@ -66,7 +66,7 @@ export function deleteAll(): Outcome {
     for (const key of Object.keys(sessionStorage))
       if (key.startsWith('quorate-kept ')) sessionStorage.removeItem(key);
   } catch {
-    // Storage that is denied holds nothing.
+    // If storage is blocked, there is nothing to delete.
   }
   return recordStore.clear() ? { code: 'deleted' } : { code: 'notDeleted', isError: true };
 }

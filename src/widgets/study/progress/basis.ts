@@ -1,4 +1,4 @@
-/** What a module's level rests on, in words. */
+/** Describes the evidence on which the learner's level in a module is based. */
 import { type Evidence, SOURCES, type Source } from '../../../course/advice/evidence.ts';
 import { placementScore } from '../../../course/advice/placement.ts';
 import { idOfKey } from '../../../course/quiz/key.ts';

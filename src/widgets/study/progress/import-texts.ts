@@ -1,4 +1,7 @@
-/** Apart from the other texts of the progress page, because the landing page loads those. */
+/**
+ * The texts for importing a record. They are separate from the other progress texts, which the landing page loads
+ * too.
+ */
 import de from '../../../../content/i18n/import.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/import.en.json' with { type: 'json' };
 import { type Lang, type Texts, textsFor } from '../../../i18n/texts.ts';

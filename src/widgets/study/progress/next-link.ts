@@ -32,7 +32,10 @@ function stepAfter(record: LearnerRecord, path: Path, page: string): Step {
   return nextStep(withEntry(record, 'lessons', step.id, true, Date.now()), path, index + 1);
 }
 
-/** @param page The slug of the lesson, module or quiz that the link ends. */
+/**
+ * Returns the link to the learner's next step.
+ * @param page The slug of the lesson, module or quiz at whose end the link appears.
+ */
 export function nextLink(lang: Lang, record: LearnerRecord, path: Path, page?: string): NextLink {
   if (page !== undefined) {
     const onward = linkTo(lang, stepAfter(record, path, page));
@@ -42,7 +45,10 @@ export function nextLink(lang: Lang, record: LearnerRecord, path: Path, page?: s
   return isNewcomer(record, path) ? { ...link, label: pathTexts(lang)('start') } : link;
 }
 
-/** At the end of the activity at `pathname`. A lab leads back to its guide, or to its lesson while that is unread. */
+/**
+ * Returns the link at the end of the activity at `pathname`. A lab leads back to its how-to guide, or to its lesson
+ * while that is unread.
+ */
 export function linkAfterActivity(
   lang: Lang,
   record: LearnerRecord,
@@ -56,6 +62,6 @@ export function linkAfterActivity(
   if (from && lesson && !readEntry(record, 'lessons', lesson.id))
     return { href: from.href, label: text('back', { number: lesson.id.slice(1) }) };
   const link = nextLink(lang, record, path);
-  // A run from a shared link earns nothing, so the activity that has just ended can still be open.
+  // A run from a shared link earns no credit, so the activity that has just ended may still count as unfinished.
   return pathname.startsWith(link.href) ? linkTo(lang, stepFrom(record, path, 0)) : link;
 }

@@ -20,9 +20,9 @@ interface Props {
   readonly seed: number;
   /** Undefined for an older placement test, which stored only the verdicts. */
   readonly answers: Readonly<Record<string, Answer>> | undefined;
-  /** By default, those without an answer. */
+  /** The keys of the skipped questions. Defaults to those without an answer. */
   readonly unanswered?: readonly string[];
-  /** The modules that the keys may come from. By default, all that they name. */
+  /** The modules that the keys may come from. Defaults to all modules named in the keys. */
   readonly modules?: readonly string[];
 }
 

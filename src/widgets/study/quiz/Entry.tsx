@@ -1,4 +1,4 @@
-/** The entry that fits the question. */
+/** Renders the answer input for the question's type. */
 import type { Answer } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { EntryProps } from './entry.ts';

@@ -1,4 +1,7 @@
-/** Pairs to be matched: each left side has a list to choose from, and the right sides can be dragged there. */
+/**
+ * The input for a matching question. Each left item has a drop-down list, and the right items can also be dragged
+ * onto it.
+ */
 import { useState } from 'preact/hooks';
 import { shownOrder } from '../../../course/quiz/shuffle.ts';
 import { plain } from '../../ui/text/backticks.ts';

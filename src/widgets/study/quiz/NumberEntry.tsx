@@ -1,4 +1,6 @@
-/** A field for a number; afterwards the right value, how it comes about, and which slip gives the typed one. */
+/**
+ * The input for a numeric question. After grading, it shows the correct value, its derivation and the likely mistake.
+ */
 import { answerNote } from '../../ui/controls/reading-note.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import type { EntryProps } from './entry.ts';

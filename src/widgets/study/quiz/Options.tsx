@@ -1,4 +1,4 @@
-/** Options to choose from, numbered for the keyboard; afterwards each with its explanation. */
+/** The options of a choice question, numbered for keyboard shortcuts. After grading, each shows its explanation. */
 import type { LocalOption } from '../../../course/quiz/local-question.ts';
 import { shownOrder } from '../../../course/quiz/shuffle.ts';
 import { Words } from '../../ui/text/Words.tsx';

@@ -1,4 +1,7 @@
-/** Steps to be put in order: dragged, or moved by buttons; afterwards the right order with its reasons. */
+/**
+ * The input for an ordering question: drag the items or move them with buttons. After grading, it shows the correct
+ * order with reasons.
+ */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Button } from '../../ui/controls/Button.tsx';
 import { plain } from '../../ui/text/backticks.ts';

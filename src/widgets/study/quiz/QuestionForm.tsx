@@ -1,4 +1,4 @@
-/** One question with its entry, its check button and, once answered, everything explained. */
+/** The form for one quiz question: the answer input, the Check button and, once answered, the explanations. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { type Answer, type Grade, grade } from '../../../course/quiz/grade.ts';
@@ -9,12 +9,12 @@ import { QuestionLinks } from './QuestionLinks.tsx';
 import { quizTexts } from './texts.ts';
 
 interface Props extends QuestionProps {
-  /** Stands above the question: its number, or what this is. */
+  /** A label above the question, such as its number. */
   readonly label: string;
-  /** The settled answer; undefined while the question is open. */
+  /** The submitted answer; undefined while the question is open. */
   readonly settled: Answer | undefined;
   readonly onSettle: (answer: Answer) => void;
-  /** What can be done after the answer. */
+  /** The buttons that replace Check once the question is answered. */
   readonly children?: ComponentChildren;
 }
 
@@ -26,7 +26,7 @@ export function QuestionForm({ lang, id, question, seed, label, settled, onSettl
   const settledNow = useRef(false);
   const given = settled && grade(question, settled, lang);
   const graded = given?.verdict === 'unclear' ? undefined : given;
-  // Enter goes on: the way on takes the focus that the check button had.
+  // Move the focus from Check to the button that replaces it, so that Enter continues.
   useLayoutEffect(() => {
     if (!settled || !settledNow.current) return;
     settledNow.current = false;

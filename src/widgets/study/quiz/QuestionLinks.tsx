@@ -1,4 +1,4 @@
-/** Where to go after an answer: the section that teaches it, and the situation in the sandbox. */
+/** Links shown after an answer: to the section that teaches the topic, and to the scenario in the sandbox. */
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';

@@ -1,4 +1,4 @@
-/** A whole quiz: a start, the questions one by one, the result; wrong answers can be practised again. */
+/** A complete quiz: the start screen, the questions one by one, and the result. Wrong answers can be retried. */
 import { useEffect, useRef } from 'preact/hooks';
 import { presentId } from '../../../course/quiz/round.ts';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -9,7 +9,7 @@ import { quizTexts } from './texts.ts';
 import { type QuizSpec, useRound } from './useRound.ts';
 
 interface Props extends QuizSpec {
-  /** How many questions it draws from. */
+  /** The number of questions that the quiz draws from. */
   readonly pool: number;
 }
 
@@ -21,8 +21,8 @@ function Quiz(props: Props) {
   const frame = useRef<HTMLElement>(null);
   const hasMoved = useRef(false);
   const place = round && `${round.seed} ${round.pass} ${round.at}`;
-  // A new question or the result takes the focus. On a page just opened only a question that waits for its answer does,
-  // so that the keys go on working, and only while nobody has the focus elsewhere.
+  // Focus each new question and the result. On page load, focus only an open question, so that the keyboard shortcuts
+  // keep working, and only if nothing else has the focus.
   useEffect(() => {
     const heading = frame.current?.querySelector<HTMLElement>('legend, .quiz-result-title');
     if (hasMoved.current) heading?.focus();

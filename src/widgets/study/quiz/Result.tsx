@@ -1,4 +1,4 @@
-/** How the round went, which questions were missed, and where to read about them. */
+/** The result of a quiz round: the score, the missed questions and links to read about them. */
 import { type Questions, type Round, wrongIds } from '../../../course/quiz/round.ts';
 import type { Score } from '../../../course/record/sections.ts';
 import type { Lang } from '../../../i18n/texts.ts';

@@ -1,4 +1,7 @@
-/** The feedback on an order or a match: for each place the learner's choice, the correct entry and the reason. */
+/**
+ * The feedback on an ordering or matching question: for each row, the learner's choice, the correct entry and the
+ * reason.
+ */
 import type { SettledGrade } from '../../../course/quiz/grade.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';

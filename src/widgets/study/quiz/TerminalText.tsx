@@ -1,4 +1,4 @@
-/** What a terminal shows, to the letter; it scrolls sideways, also by keyboard. */
+/** Shows terminal output verbatim. It scrolls horizontally, also by keyboard. */
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
 
 export function TerminalText({ label, output }: { readonly label: string; readonly output: string }) {

@@ -1,11 +1,11 @@
-/** What each kind of entry needs to be drawn. */
+/** The props shared by the answer inputs of all question types. */
 import type { Answer, SettledGrade } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 
 export interface QuestionProps {
   readonly lang: Lang;
-  /** Unique on the page; begins the ids of the fields. */
+  /** Prefix of the fields' ids; unique on the page. */
   readonly id: string;
   readonly question: LocalQuestion;
   /** Shuffles the options. */
@@ -16,7 +16,7 @@ export interface EntryProps<Type extends LocalQuestion['type'], Kind extends Ans
   extends QuestionProps {
   readonly question: Extract<LocalQuestion, { type: Type }>;
   readonly answer: Extract<Answer, { kind: Kind }>;
-  /** Set once the answer counts: then nothing can be changed any more. */
+  /** Set once the answer is final. The input is then read-only. */
   readonly graded: SettledGrade | undefined;
   readonly onChange: (answer: Answer) => void;
 }

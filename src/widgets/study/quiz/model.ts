@@ -1,4 +1,4 @@
-/** The answer while it is being given: how it begins and what each touch changes. */
+/** Creates and edits a draft answer to a quiz question, and formats the feedback on it. */
 
 import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
 import type { Answer, Grade } from '../../../course/quiz/grade.ts';
@@ -9,7 +9,7 @@ import type { Lang } from '../../../i18n/texts.ts';
 import { unitQuestion } from '../../ui/controls/reading-note.ts';
 import { quizTexts } from './texts.ts';
 
-/** Nothing chosen or typed yet; steps to be ordered lie there in disorder. */
+/** Returns an empty answer. The items of an ordering question start shuffled. */
 export function blankAnswer(question: LocalQuestion, seed: number): Answer {
   switch (question.type) {
     case 'numeric':
@@ -23,14 +23,14 @@ export function blankAnswer(question: LocalQuestion, seed: number): Answer {
   }
 }
 
-/** An option chosen: the only one or, where several may be right, one more or one less. */
+/** Selects an option, or toggles it if several may be right. */
 export function withOption(chosen: readonly number[], option: number, isMultiple: boolean): Answer {
   if (!isMultiple) return { kind: 'choice', chosen: [option] };
   const others = chosen.filter((one) => one !== option);
   return { kind: 'choice', chosen: others.length < chosen.length ? others : [...chosen, option] };
 }
 
-/** The step at one place moved to another; outside the list nothing moves. */
+/** Moves an item to another index. A target outside the list changes nothing. */
 export function withMove(order: readonly number[], from: number, to: number): Answer {
   const moved = [...order];
   if (to >= 0 && to < order.length) moved.splice(to, 0, ...moved.splice(from, 1));
@@ -38,14 +38,14 @@ export function withMove(order: readonly number[], from: number, to: number): An
 }
 
 /**
- * A right side put beside a left one; −1 takes away what is there. The other places keep theirs, even the same one:
- * whoever goes through a list with the arrow keys passes entries that are in use elsewhere.
+ * Assigns a right item to a left one; −1 clears the assignment. Other rows keep theirs, even the same item, because
+ * arrowing through a drop-down list passes entries that are in use elsewhere.
  */
 export function withPair(rights: readonly number[], left: number, right: number): Answer {
   return { kind: 'match', rights: rights.map((one, at) => (at === left ? right : one)) };
 }
 
-/** A right value with its unit, as the language writes it. */
+/** Formats the correct value with its unit for the language. */
 export function valueText(value: number, unit: string, lang: Lang): string {
   const number = formatNumber(value, lang, exact);
   if (unit === '') return number;
@@ -54,7 +54,7 @@ export function valueText(value: number, unit: string, lang: Lang): string {
 
 type Reason = Extract<Grade, { verdict: 'unclear' }>['reason'];
 
-/** Why an answer cannot be graded yet, for quizzes and for the questions in lessons. */
+/** The messages for an answer that cannot be graded yet, for quizzes and for the questions in lessons. */
 export function unclearSentences(question: LocalQuestion, lang: Lang): Record<Reason, string> {
   const text = quizTexts(lang);
   const unit = question.type === 'numeric' ? question.unit : '';
@@ -67,7 +67,7 @@ export function unclearSentences(question: LocalQuestion, lang: Lang): Record<Re
   };
 }
 
-/** What the live region says to a grade. */
+/** Returns the live region's text for a grade. */
 export function verdictSentence(question: LocalQuestion, graded: Grade, lang: Lang): string {
   return graded.verdict === 'unclear'
     ? unclearSentences(question, lang)[graded.reason]

@@ -1,9 +1,9 @@
 /**
- * What this browser remembers from one visit to the next; nothing is sent anywhere. Where storage is switched off,
- * nothing is remembered and everything else works.
+ * Guarded access to `localStorage` and `sessionStorage`; nothing is sent anywhere. If storage is disabled, nothing is
+ * saved and everything else still works.
  */
 
-/** The text kept under a name; null when there is none. */
+/** Reads a `localStorage` entry; null if there is none. */
 export function remembered(name: string): string | null {
   try {
     return localStorage.getItem(name);
@@ -12,7 +12,7 @@ export function remembered(name: string): string | null {
   }
 }
 
-/** Keeps a text; false when the browser refuses. */
+/** Writes a `localStorage` entry. Returns false if the browser refuses. */
 export function remember(name: string, text: string): boolean {
   try {
     localStorage.setItem(name, text);
@@ -26,11 +26,11 @@ export function forget(name: string): void {
   try {
     localStorage.removeItem(name);
   } catch {
-    // Nothing was kept where keeping is refused.
+    // If storage is blocked, there is nothing to remove.
   }
 }
 
-/** The text that this tab keeps under a name until it is closed; null when there is none. */
+/** Reads an entry of this tab's `sessionStorage`; null if there is none. */
 export function rememberedByTab(name: string): string | null {
   try {
     return sessionStorage.getItem(name);
@@ -39,7 +39,7 @@ export function rememberedByTab(name: string): string | null {
   }
 }
 
-/** Keeps a text in this tab alone; undefined forgets it. False when the browser refuses. */
+/** Writes a `sessionStorage` entry, or removes it if `text` is undefined. Returns false if the browser refuses. */
 export function rememberByTab(name: string, text: string | undefined): boolean {
   try {
     if (text === undefined) sessionStorage.removeItem(name);
@@ -50,10 +50,10 @@ export function rememberByTab(name: string, text: string | undefined): boolean {
   }
 }
 
-/** Calls back when another window has changed what is kept under a name. Gives the way to stop. */
+/** Calls the listener when another window changes this `localStorage` entry. Returns a function that unsubscribes. */
 export function onRememberedElsewhere(name: string, listener: () => void): () => void {
   const hear = ({ key }: StorageEvent) => {
-    // Without a key everything was cleared.
+    // A null key means that the whole storage was cleared.
     if (key === name || key === null) listener();
   };
   addEventListener('storage', hear);

@@ -1,4 +1,4 @@
-/** Has the reader asked the browser to download as little as possible? */
+/** Whether the browser's data saver (Save-Data) is switched on. */
 export function savesData(): boolean {
   return 'connection' in navigator && Object(navigator.connection).saveData === true;
 }

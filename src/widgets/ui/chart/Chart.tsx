@@ -34,13 +34,13 @@ export interface Plot {
 }
 
 interface Props {
-  /** What the chart shows, for screen readers. */
+  /** The chart's text alternative, for screen readers. */
   readonly description: string;
   readonly x: Axis;
   /** Omit it for a timeline: `plot.y` then runs from 0 at the bottom to 1 at the top. */
   readonly y?: Axis;
   readonly height?: number;
-  /** Room at the left for the names of lanes. A narrow chart has none. */
+  /** Width reserved on the left for the names of lanes. A narrow chart ignores it. */
   readonly nameWidth?: number;
   readonly series?: readonly Series[];
   /** Further SVG marks, drawn below the series. */

@@ -3,10 +3,10 @@ import type { Tone } from '../drawings/Sign.tsx';
 import type { Axis, Plot } from './Chart.tsx';
 import './lanes.css';
 
-/** A y axis without ticks. It leaves room for the names of the lanes. */
+/** A y axis without ticks, which leaves space for the names of the lanes. */
 export const NO_SCALE: Axis = { domain: [0, 1], ticks: [], label: '', format: String };
 
-/** Generous, because text is larger on a slide. */
+/** Estimated width of a character. It is generous, because text is larger on a slide. */
 const LETTER_WIDTH = 8;
 const PATTERN_WIDTH_MIN = 3;
 
@@ -18,7 +18,7 @@ export interface Span {
   readonly from: number;
   readonly to: number;
   readonly tone: Tone;
-  /** From long to short. */
+  /** Alternative labels, longest first. The first that fits is shown. */
   readonly labels?: readonly string[];
   /** A bar with a pattern stays visible however short it is. */
   readonly pattern?: 'hatched' | 'lined';

@@ -1,4 +1,4 @@
-/** One of a few, as radio buttons in a row with a legend. */
+/** A row of radio buttons with a legend. */
 import { labelled, type OptionProps } from './options.ts';
 
 interface Props<Value extends string | number> extends OptionProps<Value> {

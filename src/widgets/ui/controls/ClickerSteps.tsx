@@ -1,4 +1,4 @@
-/** States of a widget that a presenter's clicker steps through, where no row of buttons offers them. */
+/** Hidden buttons that let a presenter's clicker step through widget states that have no visible buttons. */
 
 interface Props<Value> {
   readonly values: readonly Value[];

@@ -1,4 +1,4 @@
-/** Asks before something is lost. */
+/** A confirmation dialog for destructive actions. */
 import { useRef } from 'preact/hooks';
 import { Dialog } from '../frame/Dialog.tsx';
 import { Button } from './Button.tsx';

@@ -1,4 +1,4 @@
-/** A time with unit: text field (`8 h`, `52,6 min`), unit select and, where asked for, a slider. */
+/** A duration input: a text field (`8 h`, `52,6 min`), a unit selector and an optional slider. */
 
 import type { ComponentChildren } from 'preact';
 import { type Issue, type Range, rangeIssue } from '../../../availability/issue.ts';
@@ -22,7 +22,7 @@ interface Props {
   readonly range: Range;
   readonly units: readonly TimeUnit[];
   readonly onChange: (value: Duration) => void;
-  /** The values of a slider. Without them there is none. */
+  /** The slider's values. If omitted, no slider is shown. */
   readonly stops?: readonly Duration[];
   /** Shown after the unit. */
   readonly children?: ComponentChildren;
@@ -78,7 +78,7 @@ export function DurationField(props: Props) {
         }))}
         onChange={(unit) => {
           const next = { value: value.value, unit };
-          // Out of range, it is refused as if it had been typed.
+          // An out-of-range result is rejected as if it had been typed.
           if (rangeIssue(hoursOf(next), range)) return draft.type(formatDuration(next, lang));
           draft.keepFor(next);
           onChange(next);

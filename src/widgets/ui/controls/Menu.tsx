@@ -5,7 +5,7 @@ import { Button } from './Button.tsx';
 import { Popup } from './Popup.tsx';
 
 interface Props {
-  /** What the button shows. */
+  /** The button's content. */
   readonly label: ComponentChildren;
   /** The button's name, if the label is only an icon. */
   readonly name?: string;

@@ -1,4 +1,7 @@
-/** A text field for a number in some notation: reads while one types, keeps the value in force while it cannot. */
+/**
+ * A text field for a number in a given notation. It parses on each keystroke, and keeps the last valid value while
+ * the text is invalid.
+ */
 import type { ComponentChildren } from 'preact';
 import type { Issue } from '../../../availability/issue.ts';
 import type { Lang } from '../../../i18n/texts.ts';
@@ -6,7 +9,7 @@ import type { FieldNotation } from './issue-text.ts';
 import { TextField } from './TextField.tsx';
 import { type DraftOptions, useDraft } from './useDraft.ts';
 
-/** What every field of a number is told. */
+/** The props shared by all number fields. */
 export interface NumberFieldProps {
   readonly lang: Lang;
   readonly id: string;
@@ -17,12 +20,12 @@ export interface NumberFieldProps {
 }
 
 interface Props extends NumberFieldProps {
-  /** As the input has it. */
+  /** Formats a value for the input. */
   readonly format: (value: number) => string;
   readonly read: DraftOptions<number, Issue>['read'];
   readonly explain?: DraftOptions<number, Issue>['explain'];
   readonly notation: FieldNotation;
-  /** As the value in force is said; `format` if not given. */
+  /** Formats the last valid value for the error message. Defaults to `format`. */
   readonly say?: (value: number) => string;
   readonly inputMode: 'decimal' | 'numeric';
   readonly children?: ComponentChildren;

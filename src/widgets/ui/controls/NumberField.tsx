@@ -1,4 +1,4 @@
-/** A number with its limits, and its unit beside it. */
+/** An input for a number within a range, with an optional unit. */
 
 import type { ComponentChildren } from 'preact';
 import type { Range } from '../../../availability/issue.ts';

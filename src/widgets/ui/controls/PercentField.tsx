@@ -1,4 +1,4 @@
-/** A share of one as percent: `99,99`, `99.99 %` or `0,9999`. */
+/** An input for a fraction of 1, shown as a percentage. It accepts `99,99`, `99.99 %` or `0,9999`. */
 import type { Range } from '../../../availability/issue.ts';
 import { formatNumber, significant } from '../../../availability/notation/format-number.ts';
 import { formatPercentExactly, percentOf, readPercent } from '../../../availability/notation/percent.ts';
@@ -8,7 +8,7 @@ import { NotationField, type NumberFieldProps } from './NotationField.tsx';
 interface Props extends NumberFieldProps {
   /** Limits of the share, 0 … 1. */
   readonly range: Range;
-  /** A number below 1 without a percent sign is the share itself, as with availabilities. */
+  /** Reads a number below 1 without a percent sign as the fraction itself, as is usual for availabilities. */
   readonly readsShares?: boolean;
 }
 
@@ -34,7 +34,7 @@ export function PercentField({ range, readsShares, ...field }: Props) {
   );
 }
 
-/** A percent sign stands beside the input, so every number in it is percent. */
+/** Appends a percent sign to a bare number, matching the one shown beside the input. */
 function withSign(text: string): string {
   return /\d[.,]?$/.test(text.trim()) ? `${text}%` : text;
 }

@@ -1,4 +1,4 @@
-/** The open part of every menu. It lies above the page; Escape, or a click or focus outside, closes it. */
+/** The popover used by every menu. Escape, or a click or focus outside, closes it. */
 import type { HTMLAttributes } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import './menu.css';
@@ -6,7 +6,7 @@ import './menu.css';
 interface Props extends Omit<HTMLAttributes<HTMLDivElement>, 'ref'> {
   /** The control that opened it. It gets the focus back after Escape. */
   readonly anchor: HTMLElement;
-  /** What the popup must not cover. Default: the anchor. */
+  /** The element that the popup must not cover. Defaults to the anchor. */
   readonly beside?: HTMLElement;
   readonly onClose: () => void;
 }
@@ -27,7 +27,7 @@ function place(popup: HTMLElement, anchor: HTMLElement, beside: HTMLElement): vo
   popup.style.left = `${Math.max(MARGIN_PX, Math.min(anchor.getBoundingClientRect().left, rightmost))}px`;
 }
 
-/** Fields keep the arrow keys for themselves. */
+/** Moves the focus with the arrow keys, Home and End, unless a form field has it. */
 function moveFocus(popup: HTMLElement, event: KeyboardEvent): void {
   const items = [...popup.querySelectorAll<HTMLElement>('button:enabled, a[href], summary')];
   const current = items.findIndex((item) => item.matches(':focus'));

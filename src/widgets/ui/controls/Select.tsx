@@ -1,11 +1,11 @@
-/** One of several, as a select. */
+/** A labelled drop-down list. */
 import type { SelectHTMLAttributes } from 'preact';
 import { labelled, type OptionProps } from './options.ts';
 
 type InputProps<Value extends string | number> = Omit<OptionProps<Value>, 'id'> &
   Pick<SelectHTMLAttributes<HTMLSelectElement>, 'id' | 'class' | 'aria-label' | 'aria-describedby'>;
 
-/** The bare element, for a place that names it in another way, such as the unit beside a number. */
+/** The `<select>` without a visible label, such as the unit beside a number. */
 export function SelectInput<Value extends string | number>({
   options,
   onChange,
@@ -15,7 +15,7 @@ export function SelectInput<Value extends string | number>({
   return (
     <select
       class="input"
-      // Or the browser, when one comes back to the page, shows what was chosen then, and the widget does not know it.
+      // Otherwise the browser restores the previous choice on back navigation without notifying the widget.
       autocomplete="off"
       {...select}
       onChange={(event) => {

@@ -1,4 +1,4 @@
-/** A labelled text input with its explanation: what is wrong stands at the field and belongs to it. */
+/** A labelled text input with its validation error, note and hint, linked by `aria-describedby`. */
 import type { ComponentChildren } from 'preact';
 import type { Issue } from '../../../availability/issue.ts';
 import type { Lang } from '../../../i18n/texts.ts';
@@ -13,15 +13,15 @@ interface Props {
   readonly label: string;
   readonly draft: Pick<Draft<unknown>, 'text' | 'issue' | 'note' | 'type' | 'settle'>;
   readonly notation: FieldNotation;
-  /** The value in force, said when the text cannot be read; undefined if there is none. */
+  /** The last valid value, mentioned in the error message; undefined if there is none. */
   readonly kept?: string | undefined;
   /** An issue from outside the field, such as one between two fields. */
   readonly issue?: Issue | undefined;
   readonly hint?: string | undefined;
   readonly inputMode?: 'text' | 'decimal' | 'numeric';
-  /** Stands beside the input: a unit, a select. */
+  /** Shown beside the input, such as a unit or a select. */
   readonly children?: ComponentChildren;
-  /** Stands below the input: a slider. */
+  /** Shown below the input, such as a slider. */
   readonly below?: ComponentChildren;
 }
 

@@ -1,4 +1,4 @@
-/** A whole number with its limits, as a number input with steps. */
+/** An input for an integer within a range. */
 
 import { accepted, type Checked, rangeIssue, refused } from '../../../availability/issue.ts';
 import { exact, formatNumber } from '../../../availability/notation/format-number.ts';

@@ -8,7 +8,7 @@ type Action = readonly (string | number)[];
 /** Keeps a link short enough to paste. */
 export const ACTIONS_MAX = 200;
 
-/** Stands for the empty list: a field without a value is a link that was cut off. */
+/** Represents the empty list, because a field without a value indicates a truncated link. */
 const NO_ACTIONS = 'none';
 
 const tokenOf = (action: Action) => action.join('.');
@@ -42,7 +42,7 @@ export function useActionLog<One extends Action>(codec: SettingsCodec<readonly O
   return {
     linked,
     actions,
-    /** Was the last action refused because the list is full? */
+    /** Whether the last action was rejected because the list is full. */
     isFull: refusedAt === actions,
     run: (action: One) =>
       actions.length < ACTIONS_MAX ? linked.change([...actions, action]) : setRefusedAt(actions),

@@ -1,11 +1,11 @@
-/** The sentence for an issue, in the reader's language. */
+/** Localised validation messages for input fields. */
 
 import type { Issue } from '../../../availability/issue.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { unitQuestion } from './reading-note.ts';
 import { sharedTexts } from './texts.ts';
 
-/** How a field writes its own numbers: limits in the field's unit, and an example of a good entry. */
+/** A field's notation for use in messages: a formatter for its limits, and an example of valid input. */
 export interface FieldNotation {
   readonly limit: (value: number) => string;
   readonly example: string;

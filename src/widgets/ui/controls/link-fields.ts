@@ -6,7 +6,7 @@ import type { Duration, TimeUnit } from '../../../availability/notation/time-uni
 import type { SettingsCodec } from '../frame/useLinkedSettings.ts';
 
 export interface Format<Value> {
-  /** Returns null for a text that makes the link damaged. */
+  /** Returns null for invalid text, which marks the whole link as damaged. */
   read(text: string): Value | null;
   write(value: Value): string;
   /** The link leaves the field out while it has its default value. */
@@ -50,7 +50,7 @@ export const sliders = (ranges: Readonly<Record<string, Stops>>) =>
     ]),
   );
 
-/** A share of one, such as `0.9999` or `1e-7`. */
+/** A fraction of 1, such as `0.9999` or `1e-7`. */
 export const share = (range: Range): Format<number> => ({
   read: (text) => {
     const read = readNumber(text, 'en');

@@ -1,4 +1,4 @@
-/** Tells the reader how an ambiguous or converted value was read. */
+/** Notes that explain how an ambiguous or converted value was interpreted. */
 import de from '../../../../content/i18n/reading.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/reading.en.json' with { type: 'json' };
 import { type Range, rangeIssue } from '../../../availability/issue.ts';
@@ -45,12 +45,12 @@ function note(
   return isObvious ? undefined : text('readAs', { value: format(shown, lang) });
 }
 
-/** For a field. `range` is in `unit`, or in hours for a duration. */
+/** Returns the note for an input field. `range` is in `unit`, or in hours for a duration. */
 export function fieldNote(typed: string, lang: Lang, unit: Unit, range: Range): string | undefined {
   return note('field', typed, lang, unit, range);
 }
 
-/** For an answer, which counts if any of its readings is right. */
+/** Returns the note for a quiz answer, which counts if any of its interpretations is right. */
 export function answerNote(typed: string, lang: Lang, unit: Unit): string | undefined {
   return note('answer', typed, lang, unit, unit === '%' ? { maximum: 100 } : {});
 }

@@ -1,4 +1,4 @@
-/** Words that the availability widgets share. */
+/** Texts shared by the input fields and the availability widgets. */
 import de from '../../../../content/i18n/availability.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/availability.en.json' with { type: 'json' };
 import { type Lang, type Texts, textsFor } from '../../../i18n/texts.ts';

@@ -1,4 +1,4 @@
-/** What stands in a field while it is typed. The value in force changes only when the text can be read. */
+/** Holds a field's text while it is being typed. The value changes only when the text can be parsed. */
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Checked, Issue } from '../../../availability/issue.ts';
 
@@ -7,22 +7,22 @@ export interface DraftOptions<Value, Problem> {
   readonly format: (value: Value) => string;
   readonly read: (text: string) => Checked<Value, Problem>;
   readonly onChange: (value: Value) => void;
-  /** Says how a readable text was understood, where that is not obvious. */
+  /** Explains how valid text was interpreted, where that is not obvious. */
   readonly explain?: (text: string) => string | undefined;
-  /** Tells values apart that are written alike; `format` if not given. */
+  /** Returns a key that distinguishes values that are formatted alike. Defaults to `format`. */
   readonly identify?: (value: Value) => string;
 }
 
 export interface Draft<Value, Problem = Issue> {
-  /** Text for the input: what was typed, or the value as it is usually written. */
+  /** The input's text: as typed, or else the formatted value. */
   readonly text: string;
   readonly issue: Problem | undefined;
-  /** How the last typed text was understood. It stays after leaving the field. */
+  /** Explains how the last typed text was interpreted. It stays after leaving the field. */
   readonly note: string | undefined;
   type(text: string): void;
-  /** Leaving the field: a readable text becomes the usual notation, an unreadable one stays as it is. */
+  /** Call on blur: normalises valid text and leaves invalid text as it is. */
   settle(): void;
-  /** Keeps an unreadable text in the field although the value changes, because of another part of the same field. */
+  /** Keeps invalid text in the field when another part of the same field, such as its unit, changes the value. */
   keepFor(value: Value): void;
 }
 

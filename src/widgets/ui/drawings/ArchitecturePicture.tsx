@@ -1,4 +1,4 @@
-/** An architecture in small: boxes are nodes, slabs are disks and a dashed arrow is replication. */
+/** A small diagram of an architecture: boxes are nodes, bars are disks and a dashed arrow is replication. */
 import type { Architecture } from '../../../course/worlds/architectures.ts';
 import './architecture.css';
 
@@ -7,11 +7,11 @@ const NODE_WIDTH = 40;
 
 interface Props {
   readonly architecture: Architecture;
-  /** How many servers there are. Missing ones are drawn dashed, and Ceph uses them all. */
+  /** The number of available servers. Missing ones are drawn dashed, and Ceph uses them all. */
   readonly servers?: number;
 }
 
-/** Says nothing that the text beside it does not say, so assistive technology passes over it. */
+/** Decorative and hidden from assistive technology, because the text beside it has the same information. */
 export function ArchitecturePicture({ architecture, servers = NODES[architecture] }: Props) {
   const count = Math.max(NODES[architecture], architecture === 'ceph' ? servers : 0);
   const step = architecture === 'dual-node' ? 80 : 48;

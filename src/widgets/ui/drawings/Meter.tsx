@@ -1,11 +1,14 @@
-/** Amounts against a limit, in the colour of the nearest `data-tone`. The text beside a meter must say the same. */
+/**
+ * Meters that show an amount against a limit, in the colour of the nearest `data-tone`. They are hidden from screen
+ * readers, so the text beside them must give the same information.
+ */
 import './meter.css';
 
 interface CountProps {
   readonly count: number;
   readonly total: number;
   readonly needed: number;
-  /** How many of the filled cells are a QDevice's votes. */
+  /** The number of filled cells that are a QDevice's votes. */
   readonly fromDevice?: number;
 }
 

@@ -13,7 +13,7 @@ interface PartProps {
   readonly children: ComponentChildren;
 }
 
-/** `head` is the top row: the name in a `<b>` or on a button, and what stands beside it. */
+/** `head` is the top row: the name in a `<b>` or on a button, and anything shown beside it. */
 export function NodeBox(props: PartProps & { readonly head: ComponentChildren }) {
   const { head, tone, isOff, class: name = '', style, children } = props;
   return (

@@ -1,4 +1,4 @@
-/** Two nodes with the same guest, and something between them. */
+/** Draws two nodes side by side, each with the state of the same guest, and any content between them. */
 import type { ComponentChildren } from 'preact';
 import { GuestPill, NodeBox } from './Node.tsx';
 import './node-pair.css';
@@ -10,7 +10,7 @@ export function NodePair({ children }: { readonly children: ComponentChildren })
 
 interface Props {
   readonly name: string;
-  /** What the guest is doing on this node. */
+  /** The guest's status text on this node. */
   readonly guest: string;
   readonly tone: Tone;
   readonly isDown?: boolean;

@@ -1,4 +1,4 @@
-/** What a program says to a pool or a command, and what that means. */
+/** A coloured panel that says whether a command is accepted, and a block for the program's output. */
 import type { ComponentChildren } from 'preact';
 import './drawing.css';
 import type { Tone } from './Sign.tsx';
@@ -18,7 +18,7 @@ export function Verdict({ tone, label, children }: Props) {
   );
 }
 
-/** Programs speak English on every page. */
+/** Program output is in English, whatever the page's language. */
 export function ProgramOutput({ lines }: { readonly lines: readonly string[] }) {
   return lines.length === 0 ? null : (
     <pre class="draw-output" lang="en">

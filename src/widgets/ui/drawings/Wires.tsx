@@ -4,7 +4,7 @@ import './wires.css';
 export interface Wire {
   readonly path: string;
   readonly class?: string | undefined;
-  /** It carries nothing and is drawn dotted. */
+  /** A wire that is down is drawn dotted. */
   readonly isDown?: boolean;
 }
 

@@ -10,7 +10,7 @@ import './share-link.css';
 
 interface Props {
   readonly lang: Lang;
-  /** On this site, without the origin. */
+  /** The link's path on this site, without the origin. */
   readonly path: string;
 }
 

@@ -1,4 +1,7 @@
-/** A trainer's documents of one kind in this browser. Each has its own key, so that damage to one spares the others. */
+/**
+ * Stores a trainer's documents of one kind in this browser. Each has its own key, so that a corrupt one does not
+ * affect the others.
+ */
 import { parseJson } from '../../../course/base/json.ts';
 import { readStored, removeStored, storeOrReport } from '../frame/unsaved.ts';
 

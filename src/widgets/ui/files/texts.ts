@@ -1,4 +1,4 @@
-/** The messages about files and links that people pass around. */
+/** Messages about shared files and links. */
 import de from '../../../../content/i18n/files.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/files.en.json' with { type: 'json' };
 import type { FileKind, FileProblem } from '../../../course/files/problem.ts';

@@ -8,7 +8,7 @@ import { bindingOf } from './binding.ts';
 import { binomialTerms } from './chunks.ts';
 import { quantityText } from './quantity-text.ts';
 
-/** Symbols (MTTF) or the numbers behind them (26,280 h). */
+/** Whether to show symbols (MTTF) or their values (26,280 h). */
 export type Shown = 'symbols' | 'numbers';
 
 export interface MathProps {
@@ -64,7 +64,7 @@ export function ExpressionMath({ lang, shown, expression }: MathProps) {
   }
 }
 
-/** Brackets where the parent binds tighter than the part. */
+/** Adds brackets if the enclosing operator has higher precedence. */
 function Bracketed({ binding, ...math }: MathProps & { readonly binding: number }) {
   const inner = <ExpressionMath {...math} />;
   if (bindingOf(math.expression) >= binding) return inner;

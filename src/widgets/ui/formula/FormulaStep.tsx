@@ -10,7 +10,7 @@ import { resultText } from './quantity-text.ts';
 interface Props {
   readonly lang: Lang;
   readonly step: Step;
-  /** What the step is about, if not the step's own symbol: a group of a diagram. */
+  /** Replaces the step's own symbol on the left-hand side, for example with a group of a block diagram. */
   readonly subject?: Quantity;
 }
 

@@ -1,6 +1,9 @@
 import type { Expression } from '../../../availability/expression.ts';
 
-/** How tightly an expression binds: sums 1, products 2, powers 3, single things 4. */
+/**
+ * Returns an expression's operator precedence: sums 1, products 2, powers 3, and 4 for terms that never need
+ * brackets.
+ */
 export function bindingOf(expression: Expression): number {
   switch (expression.kind) {
     case 'sum':

@@ -17,7 +17,7 @@ export interface Chunk {
   readonly close: number;
 }
 
-/** The pieces of an expression in reading order; `binding` is how tightly its surroundings bind. */
+/** Returns the chunks of an expression in reading order. `precedence` is that of the enclosing operator. */
 export function chunksOf(expression: Expression, binding = 0): readonly Chunk[] {
   const chunks = flatChunks(expression);
   return bindingOf(expression) < binding ? bracketed(chunks) : chunks;

@@ -1,4 +1,4 @@
-/** The numbers of a formula, written so that the digits that count are seen. */
+/** Formats the numbers in a formula so that their significant digits are visible. */
 import type { Quantity } from '../../../availability/expression.ts';
 import { formatDuration } from '../../../availability/notation/duration.ts';
 import { formatNumber, significant } from '../../../availability/notation/format-number.ts';
@@ -7,7 +7,7 @@ import type { Lang } from '../../../i18n/texts.ts';
 
 type Measured = Pick<Quantity, 'value' | 'unit'>;
 
-/** A number with its unit, as it stands inside a formula. */
+/** Formats a number with its unit for use inside a formula. */
 export function quantityText({ value, unit }: Measured, lang: Lang): string {
   switch (unit) {
     case 'hours':
@@ -29,7 +29,10 @@ export function resultText({ value, unit }: Measured, lang: Lang): string {
     : quantityText({ value, unit }, lang);
 }
 
-/** 0.999696 rather than a percentage, because shares are multiplied; three digits of what is missing to 1. */
+/**
+ * Writes 0.999696 rather than a percentage, because fractions are multiplied. Shows three significant digits of 1 −
+ * share.
+ */
 function shareText(share: number, lang: Lang): string {
   const missing = 1 - share;
   const decimals = missing > 1e-15 ? Math.min(15, 2 - Math.floor(Math.log10(missing))) : 1;

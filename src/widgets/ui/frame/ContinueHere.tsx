@@ -1,4 +1,4 @@
-/** Stands in for work that this tab does not own. */
+/** Replaces a widget whose saved work is open in another tab, and offers to continue in this one. */
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import de from '../../../../content/i18n/ownership.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/ownership.en.json' with { type: 'json' };
@@ -8,7 +8,7 @@ import type { Ownership } from '../record/ownership.ts';
 
 interface Props {
   readonly lang: Lang;
-  /** The id of the widget's element, which gets the focus when it is back. */
+  /** The id of the widget's element, which gets the focus when it reappears. */
   readonly id: string;
   readonly ownership: Ownership;
 }

@@ -1,10 +1,11 @@
+/** A button that copies the HTML for embedding a widget in another site. */
 import de from '../../../../content/i18n/embed.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/embed.en.json' with { type: 'json' };
 import { type Lang, textsFor } from '../../../i18n/texts.ts';
 import { CopyButton } from './CopyButton.tsx';
 import { embedCode } from './embed-code.ts';
 
-/** Room for the credit below an embedded widget, in pixels. */
+/** Height of the credit line below an embedded widget, in pixels. */
 const CREDIT_HEIGHT = 80;
 
 interface Props {

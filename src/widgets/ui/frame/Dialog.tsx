@@ -1,11 +1,11 @@
-/** A window over the page: it takes the focus, keeps it, and gives it back; Escape closes it. */
+/** A modal dialog. It traps the focus and restores it on closing; Escape closes it. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useId, useRef } from 'preact/hooks';
 import './dialog.css';
 
 interface Props {
   readonly title: string;
-  /** What the button in the corner is called. */
+  /** The accessible name of the close button. */
   readonly close: string;
   readonly isWide?: boolean;
   readonly onClose: () => void;

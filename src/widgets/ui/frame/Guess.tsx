@@ -9,7 +9,7 @@ export interface GuessProps {
   readonly options: Readonly<Record<string, string>>;
   /** The id of what happened, from the model. Undefined until the reader has done what the question asks. */
   readonly outcome: string | undefined;
-  /** Why that is the answer. It follows the verdict. */
+  /** An explanation of the answer, shown after the verdict. */
   readonly reason?: string;
   /** The reader has done something that keeps the question from being answered. */
   readonly isOffTrack?: boolean;

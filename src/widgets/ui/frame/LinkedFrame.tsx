@@ -1,4 +1,7 @@
-/** The frame of a widget whose settings live in the link: notice, reset, link and the settled sentence are the same in all. */
+/**
+ * A `WidgetFrame` for a widget whose settings are stored in the URL. It wires up the damaged-link notice, Reset, Copy
+ * link and the debounced summary.
+ */
 
 import type { ComponentChildren } from 'preact';
 import type { Texts } from '../../../i18n/texts.ts';
@@ -23,17 +26,17 @@ interface Props<Settings>
     | 'notice'
   > {
   readonly linked: LinkedSettings<Settings>;
-  /** The widget's texts. `noScript` is said below the stage where no script runs. */
+  /** The widget's texts. `noScript` is shown below the content if JavaScript is off. */
   readonly text: Texts<'title' | 'question' | 'noScript'>;
-  /** Instead of its usual question. */
+  /** Overrides the default question. */
   readonly question?: string;
   /** The possible answers to the question. Needs a codec with an `opening`. */
   readonly guess?: GuessProps;
-  /** The stage. */
+  /** The widget's main content. */
   readonly children: ComponentChildren;
-  /** Class of the stage's content. */
+  /** CSS class of the main content's wrapper. */
   readonly stageClass?: string;
-  /** What else goes back to its first state. */
+  /** Resets any state that is not in the URL. */
   readonly onReset?: () => void;
 }
 

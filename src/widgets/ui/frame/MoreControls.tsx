@@ -1,11 +1,11 @@
-/** The controls that a widget's first question does not need. Only a lesson folds them. */
+/** Controls that a widget's opening question does not need. They are collapsed only in a lesson. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 
 interface Props {
   readonly id: string;
   readonly label: string;
-  /** A link may have set any of them, so they must not affect the result unseen. */
+  /** Starts expanded, because a link may have set a control that would otherwise affect the result unseen. */
   readonly isFromLink: boolean;
   readonly children: ComponentChildren;
 }

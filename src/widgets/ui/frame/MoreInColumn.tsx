@@ -1,6 +1,6 @@
 /**
- * Further controls of a widget with a `headline`, in the column beside the result. While a lesson keeps them folded,
- * it also hides the presets, the details and everything with the class `widget-later`.
+ * Extra controls of a widget with a `headline`, in the column beside the result. While they are collapsed in a
+ * lesson, the presets, the details and everything with the class `widget-later` are hidden too.
  */
 import type { ComponentChildren } from 'preact';
 import de from '../../../../content/i18n/frame.de.json' with { type: 'json' };

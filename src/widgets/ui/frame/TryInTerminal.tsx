@@ -1,4 +1,4 @@
-/** The way from a widget to a terminal that begins with what the widget shows. */
+/** A link from a widget to a terminal that is set up with the widget's current state. */
 import de from '../../../../content/i18n/frame.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/frame.en.json' with { type: 'json' };
 import type { Lang } from '../../../i18n/texts.ts';
@@ -6,7 +6,7 @@ import { textsFor } from '../../../i18n/texts.ts';
 
 export interface TerminalLink {
   readonly href: string;
-  /** Commands that are typed there first; empty where the widget shows them already. */
+  /** The setup commands to list beside the link; empty if the widget already shows them. */
   readonly lines: readonly string[];
 }
 

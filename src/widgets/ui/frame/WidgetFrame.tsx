@@ -1,6 +1,6 @@
 /**
- * The anatomy every widget shares, so that it is learnt once:
- * question → stage → controls → what just happened → reset · copy link · open in the sandbox.
+ * The layout shared by all widgets, so that readers learn it once: question, main content (`stage`), controls, live
+ * summary, and a footer with Reset, Copy link and the sandbox link.
  */
 import type { ComponentChildren } from 'preact';
 import de from '../../../../content/i18n/frame.de.json' with { type: 'json' };
@@ -22,32 +22,32 @@ export interface WidgetFrameProps {
   /** Unique on the page; anchor of the frame and, usually, the widget's key in the fragment. */
   readonly id: string;
   readonly title: string;
-  /** What to try or look for. */
+  /** The question or task for the reader. */
   readonly question?: ComponentChildren;
   /** A `Guess` below the question. */
   readonly guess?: ComponentChildren;
   readonly phase?: Phase | undefined;
   readonly stage: ComponentChildren;
-  /** Controls and presets that the first question does not need. A lesson folds them. */
+  /** Controls and presets that the opening question does not need. A lesson collapses them. */
   readonly more?: ComponentChildren;
   readonly controls?: ComponentChildren;
   /** Puts the controls above the stage. */
   readonly hasControlsFirst?: boolean;
-  /** Saves height. The stage must show the outcome itself, because `happened` is only announced. */
+  /** Saves height. The main content must show the outcome itself, because `summary` is then only for screen readers. */
   readonly isCompact?: boolean;
   readonly presets?: ComponentChildren;
   /** The main result. With it, result and stage are pinned beside the controls. */
   readonly headline?: ComponentChildren;
-  /** A `Fold` below stage and controls. */
+  /** A `Disclosure` below the main content and the controls. */
   readonly details?: ComponentChildren;
   /** Further buttons for the footer. */
   readonly actions?: ComponentChildren;
-  /** One sentence on what just happened; announced to screen readers when it changes. */
+  /** A one-sentence summary of the result, announced to screen readers when it changes. */
   readonly happened: string;
   readonly onReset?: () => void;
-  /** The address that brings the present settings back; called when the reader wants it. */
+  /** Returns a URL that restores the current settings. Called on demand. */
   readonly link?: () => string;
-  /** Where the same thing can be explored freely. Without it there is no such link. */
+  /** An optional link to a terminal in which the reader can explore the same setup. */
   readonly terminal?: TerminalLink | undefined;
   /** The link's settings could not be read. */
   readonly isDamaged?: boolean;

@@ -2,7 +2,7 @@
 import { rememberByTab, rememberedByTab } from '../browser/browser-memory.ts';
 import { RELOAD_EVENT } from './download-notice.ts';
 
-/** Returns what `read` gave before such a reload, once. */
+/** Saves the result of `read` before such a reload. Returns and clears the entries saved by the previous page load. */
 export function keepAcrossReload(name: string, read: () => Record<string, string>): [string, string][] {
   const key = `quorate-reload ${location.pathname} ${name}`;
   addEventListener(RELOAD_EVENT, () => rememberByTab(key, new URLSearchParams(read()).toString()));

@@ -1,4 +1,7 @@
-/** The page's address in the browser: reads and writes widgets' parts of the fragment, follows its changes. */
+/**
+ * Reads and writes the widgets' settings in the URL fragment, and watches it for changes. Each widget has its own
+ * "part" of the fragment.
+ */
 import { signal } from '@preact/signals';
 import type { Fields, Fragment, PartReading } from './fragment.ts';
 import {
@@ -13,14 +16,14 @@ import {
 
 type Listener = () => void;
 
-/** The settings of every widget as they stand in the address; another window may `adoptParts` them. */
+/** All widgets' settings as encoded in the URL. Another window can pass them to `adoptParts`. */
 export const partsInAddress = signal('');
 
 const listeners = new Set<Listener>();
 let current: Fragment = { anchor: '', parts: new Map() };
 let isFollowing = false;
 
-/** Starts following the address (once per page); also called by the first widget that needs it. */
+/** Starts watching the URL, once per page. The other functions call it as needed. */
 export function followAddress(): void {
   if (isFollowing) return;
   isFollowing = true;
@@ -30,13 +33,13 @@ export function followAddress(): void {
   if (current.parts.size > 0) scrollToAnchor(current.anchor);
 }
 
-/** What the address says about one widget. */
+/** Reads one widget's part of the URL. */
 export function partInAddress(widget: string): PartReading {
   followAddress();
   return readPart(current, widget);
 }
 
-/** Writes one widget's settings into the address without a new history entry; `null` takes them out. */
+/** Writes one widget's settings to the URL without a new history entry; `null` removes them. */
 export function writePart(widget: string, fields: Fields | null): void {
   followAddress();
   current = withPart(current, widget, fields);
@@ -56,7 +59,7 @@ export function writeAnchor(anchor: string): void {
   replaceAddress();
 }
 
-/** Takes over the widgets' settings of another window that shows this page. */
+/** Applies the widget settings of another window that shows this page. */
 export function adoptParts(parts: string): void {
   followAddress();
   current = { anchor: current.anchor, parts: parseFragment(parts).parts };
@@ -64,12 +67,15 @@ export function adoptParts(parts: string): void {
   for (const listener of listeners) listener();
 }
 
-/** A link to this page with this widget's settings alone: other widgets' settings are not passed on unasked. */
+/** Returns a link to this page with only this widget's settings, so that others are not shared by accident. */
 export function linkWith(widget: string, fields: Fields): string {
   return `${location.origin}${location.pathname}${fragmentTo(widget, fields)}`;
 }
 
-/** Calls back after the address changed from outside (an edited address, back, a heading link). Gives the way to stop. */
+/**
+ * Calls the listener after an external URL change (an edit, Back or a heading link). Returns a function that
+ * unsubscribes.
+ */
 export function onAddressChange(listener: Listener): () => void {
   followAddress();
   listeners.add(listener);
@@ -92,7 +98,7 @@ function replaceAddress(): void {
   history.replaceState(history.state, '', `${location.pathname}${location.search}${hash}`);
 }
 
-/** The browser cannot find `heading?part`: it looks for an element of that very name. */
+/** Scrolls manually, because the browser would look for an element whose id is the whole of `heading?part`. */
 function scrollToAnchor(anchor: string): void {
   if (anchor === '') return;
   const target = document.getElementById(safeDecode(anchor));

@@ -1,8 +1,8 @@
-/** Tells whoever asks about the things of one kind that a page has made, also those made before the question. */
+/** An append-only list whose listeners receive every item, including those added before they subscribed. */
 
 export interface Announced<Thing> {
   add(thing: Thing): void;
-  /** Calls back for each, now and later. Gives the way to stop. */
+  /** Calls the listener for each existing and future item. Returns a function that unsubscribes. */
   each(listener: (thing: Thing) => void): () => void;
 }
 

@@ -1,10 +1,10 @@
-/** The address of a drill's case. */
+/** The URL of a drill's case. */
 
 import type { Lang } from '../../../i18n/texts.ts';
 import { fragmentTo } from './fragment.ts';
 import { pagePath } from './page-path.ts';
 
-/** The drill's part of the address. */
+/** The name of the drill's part of the URL fragment. */
 export const PART = 'drill';
 
 export function casePath(lang: Lang, number: number): string {

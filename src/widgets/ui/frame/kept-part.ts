@@ -1,6 +1,6 @@
 /**
- * What somebody did in a widget. The learner record keeps it for the page's plain address, in both languages.
- * Work that continues from a link is kept by the tab, for as long as the address stays the same.
+ * Saves the user's work in a widget. Work at the page's plain URL goes to the learner record, shared by both
+ * languages. Work that continues from a link goes to session storage, and applies only while the URL stays the same.
  */
 
 import { ROOT_LANGUAGE } from '../../../i18n/language.ts';
@@ -12,14 +12,14 @@ import { type Fields, fragmentTo, type PartReading, parseFragment, readPart } fr
 import { inRootLanguage, pagePath } from './page-path.ts';
 
 interface Kept {
-  /** What the address said about the widget. */
+  /** The widget's part of the URL when the work was saved, as JSON. */
   readonly address: string;
   readonly part: PartReading;
 }
 
 const NO_ADDRESS = JSON.stringify({ kind: 'absent' });
 
-/** As it was when the page opened: what is kept from then on is for the next time. */
+/** The saved work as it was when the page opened. Later saves apply only to the next page load. */
 const keptBefore = new Map<string, readonly (Kept | undefined)[]>();
 
 /** The id of a widget's work in the record. `path` is that of its page in either language. */
@@ -50,7 +50,7 @@ function readRecord(widget: string): Kept | undefined {
   return fields && { address: NO_ADDRESS, part: { kind: 'fields', fields } };
 }
 
-/** What a widget begins with: what was kept, or what the address says. */
+/** Returns a widget's initial state: its saved work, or else its part of the URL. */
 export function firstPart(widget: string): PartReading {
   if (!keptBefore.has(widget)) keptBefore.set(widget, [readTab(widget), readRecord(widget)]);
   const kept = keptBefore.get(widget)?.find((one) => one?.address === addressOf(widget));
@@ -58,9 +58,8 @@ export function firstPart(widget: string): PartReading {
 }
 
 /**
- * Keeps what a link would say; undefined: there is nothing to keep.
- * With `isOwn`, work that began with a link replaces the learner's own in the record.
- * Returns false if neither the record nor the tab could keep it.
+ * Saves a widget's link fields, or removes the entry if they are undefined. With `isOwn`, work that began with a link
+ * replaces the learner's own in the record. Returns false if neither the record nor session storage could save it.
  */
 export function keepPart(widget: string, fields: Fields | undefined, isOwn = false): boolean {
   const isPlain = addressOf(widget) === NO_ADDRESS;
@@ -70,7 +69,7 @@ export function keepPart(widget: string, fields: Fields | undefined, isOwn = fal
   return rememberByTab(nameOf(widget), isPlain && isInRecord ? undefined : text) || isInRecord;
 }
 
-/** A widget's place in the record, which tabs share. `isOwn` is that of `keepPart`. */
+/** Describes a widget's entry in the record, which all tabs share. `isOwn` has the same meaning as in `savePart`. */
 export function pageWork(widget: string, isOwn: boolean): SavedWork {
   return {
     key: workId(location.pathname, widget),

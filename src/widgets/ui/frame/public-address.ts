@@ -3,7 +3,7 @@ import { ROOT_LANGUAGE } from '../../../i18n/language.ts';
 import { remembered } from '../browser/browser-memory.ts';
 import { pagePath } from './page-path.ts';
 
-/** Who can open an address, judging by its text alone. */
+/** An address's reachability, judged from its text alone: this computer, the local network or anyone. */
 export type Reach = 'computer' | 'network' | 'anyone';
 
 /** Loopback, unspecified and link-local addresses. */
@@ -18,7 +18,7 @@ const OF_NETWORK = [
 ];
 const HOST = /^(?:\[.+\]|\w[\w-]*(?:\.\w[\w-]*)*)$/;
 
-/** Without a final dot, and with an IPv4 address that is mapped into IPv6 in its usual form. */
+/** Returns the host without a trailing dot, and converts an IPv4-mapped IPv6 address to IPv4. */
 function hostOf({ hostname }: URL): string {
   const [, high, low = ''] = /^\[::ffff:(\w+):(\w+)\]$/.exec(hostname) ?? [];
   if (high === undefined) return hostname.replace(/\.$/, '');
@@ -64,7 +64,7 @@ export function ownRoot(): string {
   return new URL('.', new URL(pagePath(ROOT_LANGUAGE, ''), location.href)).href;
 }
 
-/** An address of this site as others should get it: below the public address, if one is set. */
+/** Returns a shareable URL for a page of this site, below the public address if one is set. */
 export function publicAddress(address: string): string {
   const publicRoot = parsePublicAddress(remembered('quorate.presenter.address') ?? '');
   return toPublic(new URL(address, location.href).href, ownRoot(), publicRoot);

@@ -1,8 +1,8 @@
-/** What the browser refused to store on this page, apart from the learner record. The storage notice reports it. */
+/** Tracks failed storage writes on this page, apart from the learner record. The storage notice reports them. */
 import { forget, remember, remembered } from '../browser/browser-memory.ts';
 import { requestPersistence } from '../browser/persist.ts';
 
-/** Dispatched on `window` before the page exports or closes. Widgets save what they were about to save. */
+/** Dispatched on `window` before the page exports or closes, so that widgets flush pending saves. */
 export const SAVE_EVENT = 'quorate:save';
 
 /** Dispatched on `window` when `refusedEntries` has changed. */
@@ -10,7 +10,7 @@ export const REFUSED_EVENT = 'quorate:refused';
 
 interface RefusedEntry {
   readonly text: string;
-  /** Set for work. A setting has none. */
+  /** The export file name. The user's work has one; a setting does not. */
   readonly fileName: string | undefined;
   readonly fileText: () => string;
   isExported: boolean;
@@ -47,7 +47,10 @@ export function removeStored(key: string): void {
 
 export const refusedWork = () => [...refusedEntries.values()].filter(({ fileName }) => fileName);
 
-/** The refused work as files, which now counts as exported. Entries that belong to one file give it once. */
+/**
+ * Returns the unsaved work as files and marks it as exported. Entries that belong to the same file yield it only
+ * once.
+ */
 export function exportRefusedWork(): readonly { readonly name: string; readonly text: string }[] {
   const names = new Map<string, string>();
   for (const entry of refusedEntries.values()) {

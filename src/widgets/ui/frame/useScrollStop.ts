@@ -1,13 +1,13 @@
-/** What scrolls in its place is a stop of the Tab key: the arrow keys must reach what cannot be seen. */
+/** Makes a scrollable element a tab stop, so that keyboard users can scroll it with the arrow keys. */
 import { type MutableRef, useEffect, useRef, useState } from 'preact/hooks';
 
 interface ScrollStop<E extends HTMLElement> {
   readonly ref: MutableRef<E | null>;
-  /** Undefined while everything fits: then there is nothing to stop for. */
+  /** Undefined while the content fits and no tab stop is needed. */
   readonly tabIndex: 0 | undefined;
 }
 
-/** For an element that scrolls when its content is too large; it needs a label where its text does not tell what it is. */
+/** Attach the result to an element that may overflow. Give that element a label unless its text identifies it. */
 export function useScrollStop<E extends HTMLElement>(): ScrollStop<E> {
   const ref = useRef<E>(null);
   const [isScrolling, setScrolling] = useState(true);
@@ -20,7 +20,8 @@ export function useScrollStop<E extends HTMLElement>(): ScrollStop<E> {
       const { scrollWidth, clientWidth, scrollHeight, clientHeight } = entry.target;
       setScrolling(scrollWidth > clientWidth || scrollHeight > clientHeight);
     });
-    // Observed anew with each drawing, it tells once the page is laid out; to ask now would lay it out an extra time.
+    // Observe again after each render. The callback runs after layout, whereas measuring now would force an extra
+    // one.
     observer.current.unobserve(current);
     observer.current.observe(current);
   });

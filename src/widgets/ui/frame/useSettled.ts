@@ -1,4 +1,4 @@
-/** A sentence for the live region that waits until the hand rests: a moving slider is not read out step by step. */
+/** Debounces the text of a live region, so that a moving slider is not announced at every step. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 const restMs = 500;

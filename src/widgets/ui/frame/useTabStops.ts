@@ -1,10 +1,10 @@
-/** Of a list with arrow keys one entry is a stop of the Tab key. */
+/** A roving tabindex: in a list navigated with the arrow keys, only one entry is a tab stop. */
 import type { RefObject } from 'preact';
 import { useEffect } from 'preact/hooks';
 
 /**
- * Makes the entries for which `isStop` holds reachable with Tab; all are drawn with `tabIndex={-1}`. It is done when the
- * picture stands: for the entry that has the focus a browser lays out the whole page, if anything else has changed.
+ * Makes the entries for which `isStop` holds reachable with Tab; render all of them with `tabIndex={-1}`. It runs
+ * after paint, because changing the focused entry's tabindex forces a page layout if other changes are pending.
  */
 export function useTabStops(
   list: RefObject<HTMLElement>,
@@ -19,5 +19,5 @@ export function useTabStops(
   });
 }
 
-/** The entry that is selected, in tabs and trees. */
+/** An `isStop` for tabs and trees, which picks the selected entry. */
 export const isSelected = (entry: HTMLElement) => entry.ariaSelected === 'true';

@@ -1,9 +1,9 @@
-/** How far a long computation is, and the ways to begin it, to call it off and to begin again. */
+/** A progress bar for a long computation, with a button to start, cancel or restart it. */
 import { Button } from '../controls/Button.tsx';
 import './job.css';
 import type { Phase } from './useJob.ts';
 
-/** Without `start` it begins by itself, and is begun again only when it was called off. */
+/** Omit `start` for a job that starts automatically. It can then be restarted only after a cancellation or an error. */
 interface Words {
   readonly start?: string;
   readonly cancel: string;
@@ -14,14 +14,14 @@ interface Props {
   readonly phase: Phase;
   /** From 0 to 1. */
   readonly progress: number;
-  /** The same in words. */
+  /** The progress as text. */
   readonly label: string;
   readonly words: Words;
   readonly run: () => void;
   readonly cancel: () => void;
 }
 
-/** What the button does in this phase; undefined where there is nothing to do. */
+/** Returns the button's label in this phase; undefined if no button is needed. */
 function wordFor(phase: Phase, { start, cancel, again }: Words): string | undefined {
   if (phase === 'running') return cancel;
   if (phase === 'idle') return start;

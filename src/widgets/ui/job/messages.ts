@@ -1,4 +1,4 @@
-/** What the worker and its page say to each other: one request, then parts of the answer, then the end. */
+/** The messages between the page and the worker: one request, then partial results, then a done message. */
 export type JobMessage<Part> = { readonly isDone: false; readonly part: Part } | { readonly isDone: true };
 
 export type JobName = 'arena' | 'years' | 'my-cluster' | 'lab-check' | 'grade' | 'exercise-check';

@@ -1,4 +1,4 @@
-/** A long computation in a worker: the page goes on, shows each part as it comes, and may call it off. */
+/** Runs a long computation in a Web Worker, streams its partial results and lets the page cancel it. */
 
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { downloadFile, isDownloadError } from '../frame/download.ts';
@@ -13,14 +13,14 @@ interface State<Part> {
 }
 
 export interface Job<Request, Part> extends State<Part> {
-  /** Begins anew; what was running is forgotten. */
+  /** Starts a new run and discards any that is in progress. */
   run(request: Request): void;
   cancel(): void;
-  /** Calls it off without leaving anything to show. */
+  /** Cancels the job and discards its results. */
   clear(): void;
 }
 
-/** The worker is kept for the next request when it has ended its work. Without `keepsWorker` its memory is freed instead. */
+/** A finished worker is reused for the next request. If `keepsWorker` is false, it is terminated to free its memory. */
 export function useJob<Request, Part>(name: JobName, { keepsWorker = true } = {}): Job<Request, Part> {
   const [state, setState] = useState<State<Part>>({ phase: 'idle', parts: [] });
   const worker = useRef<{ readonly worker: Worker; isBusy: boolean } | undefined>(undefined);

@@ -1,4 +1,4 @@
-/** What the colours and patterns of a drawing mean. */
+/** A legend for the colours and patterns of a drawing. */
 import type { ComponentChildren } from 'preact';
 import type { Tone } from '../drawings/Sign.tsx';
 import './legend.css';

@@ -1,4 +1,4 @@
-/** Where the learner record is kept. */
+/** The storage backend of the learner record. */
 import { isReleasedKey } from '../../../course/record/migrate.ts';
 import { forget, onRememberedElsewhere, remember, remembered } from '../browser/browser-memory.ts';
 
@@ -7,13 +7,13 @@ export interface RecordBackend {
   load(): string | null | undefined;
   /** False when the text could not be stored. */
   save(text: string): boolean;
-  /** Calls back when someone else has changed the text. Returns a function that stops it. */
+  /** Calls the listener when the text is changed externally. Returns a function that unsubscribes. */
   subscribe(listener: () => void): () => void;
-  /** What the first release stored, by key. */
+  /** Returns the entries stored by the first release, by key. */
   loadReleased?(): Readonly<Record<string, string>>;
   /** Sets unreadable text aside before it is replaced. */
   backUp?(text: string): void;
-  /** Removes what the two functions above refer to. */
+  /** Removes the first release's entries and the backup. */
   clearOld?(): void;
 }
 

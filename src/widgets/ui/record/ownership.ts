@@ -8,13 +8,13 @@ import { type RecordStore, recordStore } from './store.ts';
 export interface SavedWork {
   /** The same in all tabs that save to the same place. */
   readonly key: string;
-  /** What is saved there now, as plain data. */
+  /** Returns the currently saved work as plain data. */
   saved(): unknown;
-  /** What this tab began with, if it read that earlier. */
+  /** Returns the work that this tab started from, if it was read earlier. */
   savedAtOpening?(): unknown;
   /** False while this tab saves its work elsewhere. */
   isShared?(): boolean;
-  /** Removes what a reload would open instead of the saved work. */
+  /** Removes this tab's own copy, which a reload would open instead of the saved work. */
   dropTabCopy?(): void;
 }
 
@@ -28,12 +28,12 @@ const textOf = (saved: unknown) => JSON.stringify(saved ?? null);
 
 export class Ownership {
   readonly state = signal<OwnershipState>('owner');
-  /** Called just before another tab takes over, to save what is still waiting. */
+  /** Called just before another tab takes over, to flush pending saves. */
   readonly beforeHandOver = new Set<() => void>();
   readonly work: SavedWork;
   readonly #store: RecordStore;
   #known: string;
-  /** From taking the work until the first write. The previous owner's last save can still arrive then. */
+  /** Set from taking ownership until the first write. The previous owner's last save can still arrive in that time. */
   #arrival: { released?: string } | undefined;
   #hasWritten = false;
   #isWriting = false;
@@ -55,7 +55,7 @@ export class Ownership {
     channel.onmessage = ({ data }: MessageEvent<Message>) => this.#receive(data);
     this.#channel = channel;
     if (isBegunElsewhere) this.state.value = 'elsewhere';
-    // A page in the back/forward cache hears nothing, but it is shown again when it returns.
+    // A page in the back/forward cache receives no messages, so check again when it becomes visible.
     const onShow = () => !document.hidden && this.#announce();
     const stopRecord = this.#store.subscribe(() => this.#compare());
     document.addEventListener('visibilitychange', onShow);

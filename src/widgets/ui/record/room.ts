@@ -1,4 +1,4 @@
-/** Finds out in advance whether the browser will store a piece of work. */
+/** Probes whether `localStorage` has enough free space for a piece of work. */
 import { forget, remember } from '../browser/browser-memory.ts';
 
 export const PROBE_KEY = 'quorate.probe';

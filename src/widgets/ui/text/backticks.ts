@@ -1,4 +1,4 @@
-/** In questions and exercises, what stands between backticks is code. */
+/** Splits a question's or exercise's text at backticks, and maps each code span with `code`. */
 export function mapCode<Code>(text: string, code: (piece: string) => Code): (string | Code)[] {
   return text.split(/`([^`]*)`/).map((piece, at) => (at % 2 ? code(piece) : piece));
 }

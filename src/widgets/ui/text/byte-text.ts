@@ -1,4 +1,4 @@
-/** Numbers of bytes in the reader's language. */
+/** Formats byte sizes for the reader's language. */
 import { formatNumber, significant } from '../../../availability/notation/format-number.ts';
 import { type Lang, noBreakSpace } from '../../../i18n/language.ts';
 
@@ -12,12 +12,12 @@ function scaled(bytes: number, lang: Lang, step: number, units: readonly string[
   return `${formatNumber(bytes / step ** power, lang, significant(digits))}${noBreakSpace}${units[power]}`;
 }
 
-/** `14.43 TiB`, `16 KiB`: as ZFS counts. */
+/** Binary units, as ZFS uses them: `14.43 TiB`, `16 KiB`. */
 export function binaryText(bytes: number, lang: Lang): string {
   return scaled(bytes, lang, 1024, BINARY);
 }
 
-/** `15.87 TB`: as disks are sold. */
+/** Decimal units, as disk vendors use them: `15.87 TB`. */
 export function decimalText(bytes: number, lang: Lang, digits?: number): string {
   return scaled(bytes, lang, 1000, DECIMAL, digits);
 }

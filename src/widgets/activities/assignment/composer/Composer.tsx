@@ -1,4 +1,4 @@
-/** The trainer puts an assignment together and shares it. */
+/** The editor in which a trainer composes and shares an assignment. */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { ASSIGNMENT_LIMITS, type Assignment } from '../../../../course/assignment/assignment.ts';
 import type { TaskChoice } from '../../../../course/assignment/choice.ts';
@@ -44,13 +44,13 @@ export interface Preset {
 interface Props {
   readonly lang: Lang;
   readonly syllabus: TrainerSyllabus;
-  /** By the name that the link's field `preset` gives. */
+  /** Keyed by the value of the link field `preset`. */
   readonly presets: Readonly<Record<string, Preset>>;
 }
 
 const problem = (text: string): Notice => ({ text, isProblem: true });
 
-/** Adds what can be added, with one notice for each task. */
+/** Adds the valid tasks to the draft and returns one notice per task. A string in `tasks` is an error message. */
 function withTasks(lang: Lang, before: Draft, tasks: readonly (NewTask | string)[]) {
   const text = composerTexts(lang);
   let draft = before;

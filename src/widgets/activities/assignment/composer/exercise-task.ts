@@ -13,6 +13,6 @@ export function readExerciseTask(lang: Lang, file: string): NewTask | string {
   return { kind: 'exercise', file, title: exercise.title || exercise.id, minutes: labMinutes(exercise) };
 }
 
-/** For a file that `readExerciseTask` has accepted. */
+/** Returns the warnings about a file that `readExerciseTask` has accepted. */
 export const readWarnings = (lang: Lang, file: string) =>
   exerciseWarningTexts(lang, readYaml(file).warnings());

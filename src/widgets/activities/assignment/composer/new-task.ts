@@ -1,4 +1,4 @@
-/** Makes a task from a choice or an exercise file. A string is the reason why there is none. */
+/** Creates a task from the trainer's choice or an exercise file. On failure, the functions return an error message. */
 import { resolveChoice, type TaskChoice } from '../../../../course/assignment/choice.ts';
 import { courseTitle, type NewTask, type TrainerSyllabus } from '../../../../course/assignment/syllabus.ts';
 import type { Lang } from '../../../../i18n/texts.ts';

@@ -25,7 +25,7 @@ export function listShared(): readonly SharedAssignment[] {
   return listed.toReversed();
 }
 
-/** False if the browser refuses. */
+/** Saves the assignment in browser storage. Returns false if that fails. */
 export function keepShared(assignment: Assignment): boolean {
   return ownAssignments.write(assignmentId(assignment), writeAssignment(assignment), nameOf(assignment));
 }

@@ -33,7 +33,7 @@ export function useStoredDraft() {
     draft,
     isLoaded,
     isDamaged,
-    /** For code that has waited for a download since the last render. */
+    /** Returns the latest draft, for async code whose `draft` may be stale. */
     current: () => latest.current,
     save: (next: Draft) => {
       latest.current = next;

@@ -1,4 +1,4 @@
-/** The learner's page: the list of kept assignments, one of them, or its quiz or exam draw. */
+/** The learner's page. It shows the list of saved assignments, a single assignment, or one of its quizzes or exams. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { keptAssignment, withoutAssignment } from '../../../../course/assignment/kept.ts';
 import { keptIds } from '../../../../course/assignment/kept-ids.ts';
@@ -77,7 +77,7 @@ function Assignments({ lang, syllabus }: Props) {
 
   const { id } = view;
   const isKept = id !== undefined && keptIds(record).includes(id);
-  // The id follows from the content, so other changes to the record need no new reading.
+  // The id is derived from the content, so other changes to the record do not require parsing it again.
   const assignment = useMemo(() => (isKept ? keptAssignment(record, id) : undefined), [view, isKept]);
   const kept = id !== undefined && assignment ? { lang, syllabus, record, id, assignment } : undefined;
   const row = kept && taskRows(kept).find(({ task, href }) => task.id === view.task && href);

@@ -20,7 +20,7 @@ interface Props {
 export function HandInForm({ kept, rows }: Props) {
   const { lang, record, id } = kept;
   const text = assignmentTexts(lang);
-  // The trainer's table matches a later hand-in by the name, so it is kept with the work.
+  // The trainer's results table matches later hand-ins by name, so the name is saved with the work.
   const nameKey = workKey(id, 'hand-in');
   const [name, setName] = useState(readEntry(record, 'runs', nameKey)?.name ?? '');
   const [notices, setNotices] = useState<readonly Notice[]>([]);

@@ -1,4 +1,4 @@
-/** The page of a quiz or an exam draw. Its questions and their code are downloaded when it opens. */
+/** The page of an assigned quiz or exam. Its questions and their code are loaded when it opens. */
 import type { TaskOf } from '../../../../course/assignment/assignment.ts';
 import { useModule } from '../../../ui/frame/useModule.ts';
 import { keptFragment } from '../links.ts';

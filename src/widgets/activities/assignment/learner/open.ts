@@ -1,4 +1,4 @@
-/** Reads an assignment from a link or a file and keeps it in the learner record. */
+/** Reads an assignment from a link or a file and saves it in the learner record. */
 import { ASSIGNMENT_FILE, assignmentId, readAssignment } from '../../../../course/assignment/assignment.ts';
 import { keptAssignment, withAssignment } from '../../../../course/assignment/kept.ts';
 import { unpackFile } from '../../../../course/files/packed.ts';
@@ -11,9 +11,9 @@ import type { Notice } from '../Notices.tsx';
 import { assignmentTexts } from '../texts.ts';
 
 export interface Opened {
-  /** Undefined if it could not be read. */
+  /** Undefined if the assignment could not be read. */
   readonly id?: string;
-  /** False if it lasts only as long as the page. */
+  /** False if the assignment is only in memory and will be lost with the page. */
   readonly isStored: boolean;
   readonly notices: readonly Notice[];
 }

@@ -11,7 +11,7 @@ import type { Notice } from '../Notices.tsx';
 import { assignmentTexts } from '../texts.ts';
 import type { Kept } from './task-rows.ts';
 
-/** What the trainer's page would say, while the learner can still do something about it. */
+/** Runs the checks of the trainer's page now, while the learner can still fix a problem. */
 function problemOf(file: string): FileProblem | undefined {
   const { bytesMax } = HAND_IN_FILE;
   if (new Blob([file]).size > bytesMax) return { problem: 'too-large', bytesMax };

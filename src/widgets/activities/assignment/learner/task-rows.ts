@@ -16,6 +16,7 @@ export interface TaskRow {
   readonly href: string | undefined;
 }
 
+/** A saved assignment with the data needed to display it. */
 export interface Kept {
   readonly lang: Lang;
   readonly syllabus: Syllabus;

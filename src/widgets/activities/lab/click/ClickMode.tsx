@@ -30,7 +30,7 @@ export function hintsOf({ hints, solution }: Step, props: Props): readonly (stri
   return [...(givesCommand ? hints.slice(0, -1) : hints), <Path key="path" {...props} detail="all" />];
 }
 
-/** Where the step is done. This costs no hint. */
+/** Shows where in the web interface the step is done. This does not count as a hint. */
 export function Where({ step, ...props }: Props & { readonly step: Step }) {
   const text = clickTexts(props.lang);
   const kinds = props.clicks.moves.map(({ kind }) => kind);

@@ -1,4 +1,4 @@
-/** Follows the moves of a lab's step: what is in front, "Show me where" and "Do it for me". */
+/** Tracks the learner's progress along a step's click path, and implements "Show me where" and "Do it for me". */
 import { batch, effect, type Signal, signal, untracked } from '@preact/signals';
 import type { Step } from '../../../../course/exercise/exercise.ts';
 import { tabOf } from '../../../../course/web-interface/browser.ts';
@@ -29,7 +29,7 @@ export interface Front {
   readonly isTerminal: boolean;
 }
 
-/** Tab, tree, page and row. */
+/** Reaching a control takes at most four navigations: tab, tree, page and row. */
 const NAVIGATIONS_MAX = 4;
 
 function frontOf(move: Move): Front[] {
@@ -41,17 +41,17 @@ function frontOf(move: Move): Front[] {
 
 export class ClickGuide {
   readonly activity: Signal<'showing' | 'doing' | undefined> = signal(undefined);
-  /** What to do next, or how "Do it for me" has ended. */
+  /** The next instruction, or the outcome of "Do it for me". */
   readonly instruction: Signal<Instruction | undefined> = signal(undefined);
-  /** Where the next move is made, while something else is in front. */
+  /** The tab or terminal of the next move, if it is not the visible one. */
   readonly elsewhere: Signal<Front | undefined> = signal(undefined);
   readonly failure: Signal<string | undefined> = signal(undefined);
   /** The first move that is still to be made. */
   next: Move | undefined;
   readonly nextKind: Signal<'command' | 'fault' | 'wait' | undefined> = signal(undefined);
-  /** How "Do it for me" has ended in this step. */
+  /** The outcome of "Do it for me" in this step. */
   readonly ending: Signal<Ending | undefined> = signal(undefined);
-  /** In Type mode every command is typed, and nothing is brought to the front unasked. */
+  /** In Type mode every command is typed, and the view never switches automatically. */
   readonly mode: InputMode;
   readonly #place: Place;
   readonly #paths = new Map<Step, readonly Move[]>();
@@ -60,7 +60,7 @@ export class ClickGuide {
   #reading: Move | undefined;
   #performance: Performance | undefined;
   #dueMs = 0;
-  /** The ids of the advice in spite of which the learner wants to be shown the way. */
+  /** The ids of the warnings that the learner has chosen to ignore. */
   #passedAdvice: readonly string[] = [];
 
   constructor(guide: Guide, scene: ClusterScene, desk: Desk, mode: InputMode = 'click') {
@@ -129,7 +129,10 @@ export class ClickGuide {
     if (host !== undefined) this.bringToFront({ host, isTerminal: true });
   }
 
-  /** Some advice stays until the goal is met, and the click path is its remedy. */
+  /**
+   * Shows the next move despite the warnings. Some stay until the goal is met, and following the click path resolves
+   * them.
+   */
   showAnyway(): void {
     this.#passedAdvice = this.#place.guide.view.peek().warnings.map(({ id }) => id);
     this.#follow();
@@ -146,7 +149,7 @@ export class ClickGuide {
     }
   }
 
-  /** All programs must have loaded. */
+  /** Starts "Do it for me". All shell programs must have loaded. */
   doIt(isAtOnce: boolean): void {
     const { guide, scene, desk } = this.#place;
     const step = this.#step;
@@ -167,14 +170,14 @@ export class ClickGuide {
     this.#end(this.#performance && 'stopped');
   }
 
-  /** Real time has passed. True if there is more to do at once. */
+  /** Advances "Do it for me" by real time. Returns true if more work is already due. */
   tick(realMs: number, hasTime: HasTime = () => true): boolean {
     const { scene } = this.#place;
     this.#dueMs -= realMs;
     while (this.#performance && this.#dueMs <= 0 && !scene.pending.peek()) {
       if (!hasTime()) return true;
       const performance = this.#performance;
-      // Keeps the reactions to an input from ending the performance while it is running.
+      // The batch stops reactions to an input from closing the generator while it is running.
       const next = batch(() => performance.next());
       if (performance !== this.#performance) break;
       if (next.done) this.#end(next.value);
@@ -239,7 +242,7 @@ export class ClickGuide {
     if (ending && !isReached) scene.setPace('paused');
   }
 
-  /** The run was taken back, so what was under way no longer fits. */
+  /** Clears the tracking state, which is stale after an undo or a change of step. */
   #forget(): void {
     this.#seen.clear();
     this.#passedAdvice = [];
@@ -259,7 +262,7 @@ export class ClickGuide {
     if (hasPredicted || view.openIndex > before.openIndex) this.#showNextMove();
   }
 
-  /** A fault is watched in the picture, and so is the wait after it. */
+  /** Switches to the view of the next move. A fault and the wait after it are shown in the cluster diagram. */
   #showNextMove(): void {
     if (this.mode === 'type' || !this.#step) return;
     const { guide, stage } = this.#place;
@@ -329,7 +332,7 @@ export class ClickGuide {
   }
 }
 
-/** Most clock ticks change nothing and must not render again. */
+/** Sets a signal only if its content differs, because most clock ticks change nothing and must not cause a render. */
 function assign<T>(target: Signal<T>, value: T): void {
   if (JSON.stringify(value) !== JSON.stringify(target.peek())) target.value = value;
 }

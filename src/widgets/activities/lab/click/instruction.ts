@@ -1,4 +1,4 @@
-/** Says in one sentence what to do next, and which control takes it. */
+/** Builds the "Show me where" instruction: one sentence about the next action, and the control to use. */
 
 import type { Step } from '../../../../course/exercise/exercise.ts';
 import { faultWords } from '../../../../course/script/directives.ts';
@@ -24,11 +24,11 @@ export interface Instruction {
   readonly sentence: string;
   /** A `data-control` of the web interface or the guide. */
   readonly control?: string;
-  /** The host whose terminal takes it. */
+  /** The host in whose terminal the learner must type. */
   readonly terminal?: string;
-  /** The gesture, if it only leads to another place. */
+  /** The gesture, if it is pure navigation. */
   readonly navigation?: Gesture | undefined;
-  /** It refers to the step's advice instead of the next move. */
+  /** True if the sentence refers to the step's warning instead of the next move. */
   readonly isAdvice?: boolean;
 }
 

@@ -66,7 +66,7 @@ function findTyped(command: Command, after: number, { inputs, world }: StepSoFar
 
 const recognized = new WeakMap<Input, readonly Click[]>();
 
-/** What an input amounts to in the web interface, whether it was clicked or typed. */
+/** Returns the web interface clicks equivalent to an input, whether it was clicked or typed. */
 function clicksOf(input: Input, world: ShellWorld): readonly Click[] {
   if (input.kind !== 'shell.line' && input.kind !== 'shell.request') return [];
   const [host, text] = input.kind === 'shell.line' ? [input.session, input.text] : [input.host, input.line];
@@ -79,7 +79,7 @@ function clicksOf(input: Input, world: ShellWorld): readonly Click[] {
   return clicks;
 }
 
-/** A value that only one of them names is a default, and does not tell them apart. */
+/** A field that only one of the clicks sets is treated as a default and ignored. */
 function isSameClick(made: Click, wanted: Click): boolean {
   const sorted = (value: string) => itemsOf(value).sort().join();
   const agrees = ([name, value]: [string, string]) => {
@@ -135,7 +135,7 @@ function isOver(move: Move, world: ShellWorld): boolean {
   return move.line.conditions.every(({ isMet }) => isMet(world));
 }
 
-/** The moves up to this index are behind the learner, in whichever way they got there. */
+/** Returns the index of the last move that the learner no longer needs, however they met the goals. */
 function lastPassed(moves: readonly Move[], { world, hasMetGoals }: StepSoFar): number {
   if (!hasMetGoals) return -1;
   const waited = moves.findLastIndex((move) => isOver(move, world));

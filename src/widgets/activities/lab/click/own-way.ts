@@ -5,13 +5,13 @@ import type { ClickStage } from '../../../../course/web-interface/make-gesture.t
 import type { Move } from '../../../../course/web-interface/path.ts';
 import { readDialog } from '../../../../course/web-interface/press.ts';
 
-/** No later click depends on these, so any valid value does, unless the task names one. */
+/** No later click depends on these fields, so any valid value is accepted unless the task names one. */
 const FREE_FIELDS = ['clustername', 'comment', 'description'];
 
 function ownClick(click: Click, task: string, { browser, world, text }: ClickStage): Click {
   const { host, resource, action, values } = click;
   const { dialog, pages } = tabOf(browser, host);
-  // The node's whole log has the service's lines too, and its place has the same name.
+  // The node's system log includes the service's lines, and its page has the same name.
   if (action === 'service.log' && pages.node === 'syslog') return { host, resource, page: 'syslog' };
   if (!values || !dialog || dialog.action !== action) return click;
   const filled = readDialog({ world, host, text }, dialog)?.filled;

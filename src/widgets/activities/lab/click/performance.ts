@@ -31,7 +31,7 @@ export interface Place {
 
 export type Ending = 'done' | 'stuck' | 'stopped';
 
-/** Yields the real milliseconds to let pass before it goes on. */
+/** Yields the real milliseconds to wait before it continues. */
 export type Performance = Generator<number, Ending, void>;
 
 const NO_REQUEST_RUNS: Condition = {
@@ -80,7 +80,7 @@ function* pointAt(control: string, { scene }: Place) {
   yield GESTURE_MS;
 }
 
-/** False if the learner has paused the clock meanwhile. */
+/** Advances the clock. Returns false if the learner has paused it meanwhile. */
 function* letTimePass(wait: Wait, { guide, scene, stage }: Place, isAtOnce: boolean) {
   if (isAtOnce) {
     scene.advance(timeToPass(wait, stage.world, 'polled'));
@@ -94,7 +94,7 @@ function* letTimePass(wait: Wait, { guide, scene, stage }: Place, isAtOnce: bool
   return scene.pace.peek() !== 'paused' || guide.view.peek().isReached;
 }
 
-/** `isAtOnce` leaves out the pointer, the typing and all pauses. */
+/** Plays the moves. `isAtOnce` skips the pointer, the typing and all pauses. */
 export function* perform(moves: readonly Move[], step: Step, place: Place, isAtOnce: boolean): Performance {
   const { guide, scene, stage } = place;
   const run = runOf(moves, step, stage);

@@ -1,4 +1,7 @@
-/** One architecture: its picture, its downtime and data loss against the targets, and what speaks against it. */
+/**
+ * The card of one architecture: its diagram, its downtime and data loss against the targets, and its unmet
+ * requirements.
+ */
 
 import type { Assessment, Needs } from '../../../../course/models/architecture/choose.ts';
 import type { Lang } from '../../../../i18n/texts.ts';

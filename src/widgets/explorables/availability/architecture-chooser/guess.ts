@@ -1,4 +1,4 @@
-/** The question of each topic: its answers, and what lowering the RPO shows. */
+/** The prediction question of each topic, whose answer is revealed when the reader lowers the RPO. */
 import { assess, type Needs } from '../../../../course/models/architecture/choose.ts';
 
 /** Stops of the RPO slider, in minutes. */
@@ -6,13 +6,13 @@ export const LOW_RPOS = [5, 2, 1, 0] as const;
 
 const replicationMeets = (needs: Needs) => !assess('dual-node', needs).obstacles.includes('rpo');
 
-/** Does replication meet an RPO of one minute? Undefined until the reader's is that low. */
+/** Whether replication meets an RPO of one minute. Undefined until the reader has set the RPO that low. */
 export function meetsOneMinute(needs: Needs) {
   if (needs.rpoMinutes > 1) return undefined;
   return replicationMeets({ ...needs, rpoMinutes: 1 }) ? 'yes' : 'no';
 }
 
-/** The highest RPO that replication misses. Undefined until it misses the reader's. */
+/** The highest RPO that replication misses. Undefined until it misses the RPO that the reader has set. */
 export function missedRpo(needs: Needs) {
   if (replicationMeets(needs)) return undefined;
   return LOW_RPOS.find((rpoMinutes) => !replicationMeets({ ...needs, rpoMinutes }));

@@ -23,7 +23,7 @@ export const minutesText = (lang: Lang, minutes: number) =>
     ? quantityText(lang, minutes / 60, 'h')
     : quantityText(lang, Math.round(10 * minutes) / 10, 'min');
 
-/** What the architecture needs besides time: `3 servers, 10 Gbit/s, Ceph skills`. */
+/** Lists the hardware and skills that are lacking for the architecture: `3 servers, 10 Gbit/s, Ceph skills`. */
 export function missingText(lang: Lang, { architecture, obstacles }: Assessment): string {
   const text = chooserTexts(lang);
   const { servers, gigabits } = MINIMUMS[architecture];

@@ -1,4 +1,4 @@
-/** The two things to try first with the selected node: fail it, and duplicate it. */
+/** The main buttons of the block builder: duplicate the selected node, and fail or repair it. */
 import { addInParallel, blockLimit } from '../../../../course/models/block-diagram/edit.ts';
 import { isWorking } from '../../../../course/models/block-diagram/failure.ts';
 import { blockCount, findNode, type Group, nameOf } from '../../../../course/models/block-diagram/tree.ts';

@@ -1,4 +1,7 @@
-/** Baukasten: a service as blocks in series and side by side, with the formula it uses and the block that gains most. */
+/**
+ * A reliability block diagram editor: models a service as blocks in series and in parallel, and shows the formula and
+ * the block most worth improving.
+ */
 import { useState } from 'preact/hooks';
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
@@ -41,7 +44,7 @@ function BlockBuilder({ lang, preset = 'chain', id = 'block-builder' }: BlockBui
   const diagram = writeDiagram(root);
   const [failure, setFailure] = useState<{ readonly diagram: string; readonly ids: readonly string[] }>();
   const failedIds = failure?.diagram === diagram ? failure.ids : [];
-  // Duplicates add up, so the total does not tell what the last one saved.
+  // Duplications accumulate, so the downtime saved by the last one is stored separately.
   const [duplicate, setDuplicate] = useState<{ readonly diagram: string; readonly savedHours: number }>();
   const onDuplicate = (next: Group): void => {
     setDuplicate({ diagram: writeDiagram(next), savedHours: view.downtimeHours - build(next).downtimeHours });

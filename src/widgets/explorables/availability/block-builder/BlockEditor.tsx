@@ -96,7 +96,7 @@ function RatingFields({ lang, id, block: { rating }, change }: Props) {
   );
 }
 
-/** Hours in a unit that reads well, without the noise of the conversion. */
+/** Converts hours to a readable unit and removes floating-point noise. */
 function readable(hours: number) {
   const { value, unit } = durationIn(readableUnit(hours), hours);
   return { value: Number(value.toPrecision(10)), unit };

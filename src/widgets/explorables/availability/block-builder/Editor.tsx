@@ -1,4 +1,4 @@
-/** What can be done with the selected node. */
+/** The editor for the selected block or group: move, remove, change its values, or add a block. */
 
 import {
   addInSeries,

@@ -1,4 +1,4 @@
-/** What the diagram amounts to: availability, formulas, and what each block is worth. */
+/** The results of a block diagram: its availability, the formulas and each block's importance. */
 
 import { evaluateBlock } from '../../../../availability/evaluate.ts';
 import { quantity } from '../../../../availability/expression.ts';
@@ -19,7 +19,7 @@ interface Props {
 }
 
 interface TotalProps extends Omit<Props, 'root'> {
-  /** By the block that was just duplicated. */
+  /** Annual downtime saved by the block that was just duplicated. */
   readonly savedHours: number;
 }
 

@@ -1,4 +1,4 @@
-/** The rule of the selected group: series or side by side, how many must run, β. */
+/** Edits the selected group: series or parallel, the number of members required, and the common-cause share β. */
 import type { Redundant } from '../../../../availability/diagram.ts';
 import { formatPercent } from '../../../../availability/notation/percent.ts';
 import type { Group } from '../../../../course/models/block-diagram/tree.ts';

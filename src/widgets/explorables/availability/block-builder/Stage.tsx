@@ -1,4 +1,4 @@
-/** The diagram: nested lists of buttons, so that it reads as what it shows. */
+/** Renders the block diagram as nested lists of buttons, so that screen readers get its structure. */
 
 import type { Diagram } from '../../../../availability/diagram.ts';
 import { formatAvailability } from '../../../../availability/notation/percent.ts';

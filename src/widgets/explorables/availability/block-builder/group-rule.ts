@@ -1,4 +1,4 @@
-/** What holds in a redundant group, in words: `parallel: 1 von 2 genügt, β = 5 %`. */
+/** Describes a redundant group's rule: how many of its members must work, and the common-cause share β. */
 import type { Redundant } from '../../../../availability/diagram.ts';
 import { formatPercent } from '../../../../availability/notation/percent.ts';
 import type { Lang } from '../../../../i18n/texts.ts';

@@ -1,10 +1,10 @@
-/** Which device of the example chain is most worth buying twice? */
+/** The prediction question: which device of the example chain is most worth duplicating? */
 import { addInParallel } from '../../../../course/models/block-diagram/edit.ts';
 import { build } from '../../../../course/models/block-diagram/model.ts';
 import { writeDiagram } from '../../../../course/models/block-diagram/notation.ts';
 import type { Group } from '../../../../course/models/block-diagram/tree.ts';
 
-/** The chain begins with these. */
+/** The first three blocks of the chain, in order. */
 export const DEVICES = ['ups', 'switch', 'server'] as const;
 
 /** The hours of downtime a year that a second one of each device saves. */
@@ -15,7 +15,7 @@ export function savings(chain: Group): readonly number[] {
     .map(({ id }) => before - build(addInParallel(chain, id)).downtimeHours);
 }
 
-/** Undefined until the reader has duplicated one of the devices, and changed nothing else. */
+/** Returns the answer. Undefined until the reader has duplicated one of the devices and changed nothing else. */
 export function bestDevice(chain: Group, now: Group) {
   const asked = chain.members
     .slice(0, DEVICES.length)

@@ -1,4 +1,4 @@
-/** What is selected, what the diagram amounts to, and the block that gains most. */
+/** The block builder's live summary: the selection, the availability and the block most worth improving. */
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import { formatAvailability } from '../../../../availability/notation/percent.ts';
 import type { BuilderView } from '../../../../course/models/block-diagram/model.ts';
@@ -6,7 +6,7 @@ import { findNode, type Group, nameOf, placeOf } from '../../../../course/models
 import type { Lang } from '../../../../i18n/texts.ts';
 import { builderTexts } from './texts.ts';
 
-/** Where the selected node stands, so that a move is heard. */
+/** Describes the selected node's position, so that screen readers announce a move. */
 export function selection(lang: Lang, root: Group, id: string): string {
   const node = findNode(root, id);
   const place = placeOf(root, id);

@@ -1,4 +1,4 @@
-/** The builder's part of the link. */
+/** Encodes the block builder's diagram in the URL. */
 
 import { readDiagram, writeDiagram } from '../../../../course/models/block-diagram/notation.ts';
 import type { Group } from '../../../../course/models/block-diagram/tree.ts';

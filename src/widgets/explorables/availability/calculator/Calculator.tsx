@@ -1,3 +1,4 @@
+/** The availability calculator: computes availability, MTBF or MTTR from the other two. */
 import type { JSX } from 'preact';
 import { calculate } from '../../../../course/models/calculator.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
@@ -17,7 +18,7 @@ import { useGuess } from './useGuess.ts';
 interface CalculatorProps {
   readonly lang: Lang;
   readonly preset?: CalculatorPreset;
-  /** Needed only where a page has two of them. */
+  /** Needed only if a page has two calculators. */
   readonly id?: string;
 }
 

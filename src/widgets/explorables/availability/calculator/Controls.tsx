@@ -1,4 +1,4 @@
-/** The two values that the result is computed from. */
+/** The calculator's input fields for the two values from which the result is computed. */
 import type { JSX } from 'preact';
 import { yearHours } from '../../../../availability/downtime.ts';
 import { type FieldIssue, rangeIssue } from '../../../../availability/issue.ts';

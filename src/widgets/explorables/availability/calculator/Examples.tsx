@@ -35,7 +35,7 @@ interface StepsProps extends Pick<Props, 'linked'> {
   readonly opening: CalculatorSettings;
 }
 
-/** Both offers and the slow repair, each compared with the opening values. */
+/** Clicker steps for twice the MTBF, half the MTTR and the slow repair, each compared with the initial values. */
 export function OfferSteps({ linked, opening }: StepsProps): JSX.Element {
   const slow = compared(opening, calculatorPresets['slow-repair']);
   const steps = [

@@ -1,4 +1,7 @@
-/** The folded part: solving for a time, the definitions of MTBF and year, and the downtime in other periods. */
+/**
+ * The calculator's collapsible options: solving for a time, the definitions of MTBF and year, and the downtime in
+ * other periods.
+ */
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import { yearHours } from '../../../../availability/downtime.ts';
@@ -40,7 +43,7 @@ export function Modes({ lang, linked, view }: Props): JSX.Element {
     settings.convention !== 'uptime' && text('convention.cycle'),
     settings.year !== 'common' && text(`year.${settings.year}`),
   ].filter(Boolean);
-  // Once a link has opened it, going back to the defaults must not close it.
+  // Once a link has expanded the section, returning to the defaults must not collapse it.
   const isOpen = useRef(false);
   isOpen.current ||= linked.phase === 'linked' && inUse.length > 0;
   return (

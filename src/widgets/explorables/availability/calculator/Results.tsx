@@ -1,4 +1,4 @@
-/** The calculator's stage: formula, result, its place among the classes, and what the next class takes. */
+/** The calculator's output: the formula, the result, its availability class and the requirements of the next class. */
 import type { JSX } from 'preact';
 import type { CalculatorResult } from '../../../../course/models/calculator.ts';
 import type { Lang } from '../../../../i18n/texts.ts';

@@ -1,4 +1,7 @@
-/** What the current result is compared with, and the two offers: twice the MTBF or half the MTTR. */
+/**
+ * The calculator's before-and-after comparison, and its two suggested improvements ("offers"): double the MTBF or
+ * halve the MTTR.
+ */
 import { hoursOf } from '../../../../availability/notation/time-unit.ts';
 import { tidy } from '../../../../availability/notation/units.ts';
 import { type CalculatorSettings, scaled } from '../../../../course/models/calculator.ts';
@@ -17,13 +20,16 @@ function settingsOf({ before: _before, offer: _offer, ...settings }: CalculatorS
   return settings;
 }
 
-/** The same for settings that differ only in their units, the length of the year or an unused field. */
+/**
+ * Returns a key that is equal for settings that differ only in their units, the length of the year or an unused
+ * field.
+ */
 export function inputKey({ sought, convention, mtbf, mttr, goal }: CalculatorSettings): string {
   const values = { mtbf: tidy(hoursOf(mtbf)), mttr: tidy(hoursOf(mttr)), availability: goal };
   return JSON.stringify({ ...values, [sought]: null, convention });
 }
 
-/** `next`, compared with `before` unless that is the same calculation or solves for something else. */
+/** Returns `next` with `before` as its baseline, unless that is the same calculation or solves for something else. */
 export function compared(before: CalculatorState, next: CalculatorState): CalculatorState {
   const isComparable = before.sought === next.sought && inputKey(before) !== inputKey(next);
   return { ...settingsOf(next), before: isComparable ? settingsOf(before) : undefined };

@@ -1,4 +1,4 @@
-/** Which gains more: twice the MTBF or half the MTTR? */
+/** The prediction question: which of the two offers gains more, twice the MTBF or half the MTTR? */
 import { type CalculatorSettings, calculate } from '../../../../course/models/calculator.ts';
 import { type CalculatorState, inputKey, OFFERS, type Offer, toggleOffer } from './comparison.ts';
 

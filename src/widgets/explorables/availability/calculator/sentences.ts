@@ -42,7 +42,7 @@ export function summarizeBefore(lang: Lang, { before }: CalculatorState): Summar
   return view.kind === 'result' ? summarize(lang, before, view) : undefined;
 }
 
-/** What the next class or the reader's own target takes. The times are marked with `**`. */
+/** Describes the times needed for the next class or the reader's own target. The times are marked with `**`. */
 export function adviceText(lang: Lang, settings: CalculatorSettings, view: CalculatorResult): string {
   const text = calculatorTexts(lang);
   if (settings.sought !== 'availability')
@@ -90,7 +90,7 @@ export function assumptionText(lang: Lang, settings: CalculatorState): string {
   });
 }
 
-/** Everything that the stage shows, for screen readers. */
+/** Summarises the whole result for screen readers. */
 export function happened(lang: Lang, state: CalculatorState, view: CalculatorView): string {
   const text = calculatorTexts(lang);
   if (view.kind === 'impossible') return text('impossible');

@@ -1,4 +1,4 @@
-/** The calculator's examples and its part of the link. */
+/** The calculator's examples and the URL encoding of its settings. */
 import { roundedDuration } from '../../../../availability/notation/time-unit.ts';
 import { meanTimes } from '../../../../course/models/architecture/mean-times.ts';
 import {
@@ -25,7 +25,7 @@ import { type CalculatorState, inputKey, OFFERS } from './comparison.ts';
 
 /** The three architectures, and the single node with a slow repair. */
 export const MAIN_EXAMPLES = ['server', 'dual-node', 'ceph', 'slow-repair'] as const;
-/** Examples of the folded modes: solving for the MTBF, and times for which its definition matters. */
+/** Examples in the collapsible section: solving for the MTBF, and times for which its definition matters. */
 export const FOLDED_EXAMPLES = ['failover', 'conventions'] as const;
 const EXAMPLES = [...MAIN_EXAMPLES, ...FOLDED_EXAMPLES] as const;
 export type CalculatorPreset = (typeof EXAMPLES)[number];

@@ -7,7 +7,7 @@ import { type CalculatorState, compared } from './comparison.ts';
 
 interface Edit {
   readonly update: (changes: Partial<CalculatorSettings>) => void;
-  /** For the element around the field. They notice when a change ends. */
+  /** Listeners for the element around the field, which detect the end of a change. */
   readonly listeners: Pick<HTMLAttributes<HTMLDivElement>, 'onFocusOut' | 'onKeyDown' | 'onPointerDown'>;
 }
 

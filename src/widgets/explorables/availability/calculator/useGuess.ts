@@ -1,4 +1,4 @@
-/** The lesson's question about the two offers. */
+/** The lesson's prediction question: does twice the MTBF or half the MTTR gain more? */
 import { useMemo } from 'preact/hooks';
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import type { CalculatorSettings } from '../../../../course/models/calculator.ts';

@@ -1,4 +1,4 @@
-/** Clients, switches, nodes and power. Every part is a button that fails or repairs it. */
+/** Draws the clients, switches, nodes and power supplies. Every part is a button that fails or repairs it. */
 
 import { BatteryCharging, Diamond, Network, Power, Users } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
@@ -37,7 +37,7 @@ interface PartProps {
   readonly part: Part;
   readonly name: string;
   readonly class: string;
-  /** Its state while it has not failed. */
+  /** The status colour of the part while it has not failed. */
   readonly tone?: string;
   readonly style?: ReturnType<typeof at>;
   readonly children?: ComponentChildren;

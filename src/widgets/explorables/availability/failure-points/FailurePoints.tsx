@@ -18,7 +18,7 @@ import { ANSWERS, answerOf } from './guess.ts';
 import { changed, codecFor, EXAMPLES, type Settings, TOPICS, type Topic, toggled } from './settings.ts';
 import { describeOutcome, failureTexts } from './texts.ts';
 
-/** The options beside the picture, and those among the further controls. */
+/** Per topic, the options shown beside the diagram (`first`) and in the collapsed section (`more`). */
 const OPTIONS = {
   stages: { first: ['qdevice', 'hasSecondSwitch', 'hasSecondUps'], more: ['isMultiple'] },
   'dual-node': {

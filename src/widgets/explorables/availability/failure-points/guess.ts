@@ -1,4 +1,4 @@
-/** The question of each topic: its answers, and what the reader's failure shows. */
+/** The prediction question of each topic, whose answer is revealed when the reader fails a part. */
 import { outcomeOf } from '../../../../course/models/architecture/failure-points.ts';
 import type { Settings, Topic } from './settings.ts';
 

@@ -1,4 +1,4 @@
-/** Where the parts and wires of the picture are. `x` is in percent of its width, `y` in units of about one line. */
+/** Positions of the diagram's parts and wires. `x` is in percent of its width, `y` in units of about one line. */
 import {
   linksOf,
   nodeIdsOf,

@@ -1,4 +1,4 @@
-/** What the learner can change, the examples, and the link format. */
+/** The settings of the single-point-of-failure widget, its examples and its link format. */
 import {
   type Part,
   partsOf,
@@ -19,9 +19,9 @@ import {
 
 export interface Settings extends Setup {
   readonly failed: readonly Part[];
-  /** Parts that the learner has failed on their own. */
+  /** Parts that the learner has tested as the only failure. */
   readonly tested: readonly Part[];
-  /** Otherwise failing one part repairs the previous one. */
+  /** Allows several failures at once. Otherwise, failing one part repairs the previous one. */
   readonly isMultiple: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** A field of cells as two patterns and a few rectangles: 8,760 cells cost no more than one. */
+/** Draws a grid of cells with two SVG patterns and a few rectangles, so that 8,760 cells cost no more than one. */
 import type { CellField } from './model.ts';
 
 interface Props {
@@ -19,7 +19,7 @@ export function CellPicture({ id, caption, alt, field }: Props) {
     key: `${x} ${y} ${h}`,
     x: x * cell,
     y: y * cell,
-    // A sliver of a second still has to be seen.
+    // Keep even a tiny fraction of a cell visible.
     width: Math.max(w * cell, 1),
     height: h * cell,
   }));

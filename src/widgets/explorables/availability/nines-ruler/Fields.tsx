@@ -1,4 +1,4 @@
-/** The two pictures of the ruler: the period in hours, an hour in seconds. */
+/** The two downtime grids of the nines ruler: the period in hours, and one hour in seconds. */
 
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import type { Lang } from '../../../../i18n/texts.ts';

@@ -1,3 +1,4 @@
+/** Shows how much downtime a given number of nines allows per year, month or week. */
 import type { Lang } from '../../../../i18n/texts.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { PercentField } from '../../../ui/controls/PercentField.tsx';

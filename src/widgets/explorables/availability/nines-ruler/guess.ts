@@ -1,4 +1,4 @@
-/** How much downtime a year do four nines allow? */
+/** The prediction question: how much downtime a year do four nines allow? */
 import { measure, type RulerSettings } from './model.ts';
 
 const HOURS = { decimal: 0.53, minutes: 53 / 60, hours: 5.3 } as const;

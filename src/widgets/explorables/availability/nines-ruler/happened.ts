@@ -1,4 +1,4 @@
-/** One sentence on what the ruler shows. */
+/** The nines ruler's live summary sentence. */
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import { formatNumber, significant, upToDecimals } from '../../../../availability/notation/format-number.ts';
 import { formatAvailability } from '../../../../availability/notation/percent.ts';

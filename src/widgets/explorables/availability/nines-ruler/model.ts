@@ -1,4 +1,7 @@
-/** What the ruler of nines shows: a period as a field of hours, one hour of it as a field of seconds. */
+/**
+ * The view model of the nines ruler: the downtime in a period as a grid of hours, and its first hour as a grid of
+ * seconds.
+ */
 import { downtimeIn } from '../../../../availability/downtime.ts';
 import type { Range } from '../../../../availability/issue.ts';
 import { fromAvailability } from '../../../../availability/step.ts';
@@ -21,7 +24,7 @@ interface CellRect {
   readonly height: number;
 }
 
-/** A field of equal cells, filled from the first cell on. */
+/** A grid of equal cells, filled from the first cell onwards. */
 export interface CellField {
   readonly columns: number;
   readonly rows: number;
@@ -57,7 +60,7 @@ export function measure({ availability, period }: RulerSettings): RulerView {
   };
 }
 
-/** The rectangles that cover the first `cells` of a field: whole rows, the begun row, the begun cell. */
+/** Computes the rectangles that cover the first `cells` of a grid: the full rows, a partial row and a partial cell. */
 export function fill(field: { columns: number; rows: number }, cells: number): CellField {
   const { columns, rows } = field;
   const whole = Math.floor(cells);

@@ -9,7 +9,7 @@ export interface Ends {
 
 /** 90 % to 99.99999 %. */
 export const SLIDER_ENDS: Ends = { from: 1, to: 7 };
-/** 99 % to 99.9999 %, which leaves room for each class's downtime. */
+/** 99 % to 99.9999 %, which leaves space to label each class with its downtime. */
 export const RESULT_ENDS: Ends = { from: 2, to: 6 };
 
 const STEPS_PER_NINE = 100;

@@ -1,4 +1,4 @@
-/** First values of the ruler and its part of the link. */
+/** The nines ruler's initial settings and their URL encoding. */
 import { linkCodec, oneOf, share } from '../../../ui/controls/link-fields.ts';
 import { availabilityRange, type RulerSettings, rulerPeriods } from './model.ts';
 

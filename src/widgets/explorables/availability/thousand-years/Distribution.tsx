@@ -1,4 +1,4 @@
-/** How many years had which downtime: a bar to scale for each architecture, and the same as a table. */
+/** The distribution of annual downtime, as a stacked bar per architecture and as a table. */
 import '../../../ui/drawings/meter.css';
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import type { Architecture } from '../../../../course/worlds/architectures.ts';

@@ -1,4 +1,4 @@
-/** What the simulated years came to, beside the formula or the talk's figures. */
+/** A table of the simulated mean annual downtime beside the formula's or the talk's figures. */
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import { formatAvailability } from '../../../../availability/notation/percent.ts';
 import type { Lang } from '../../../../i18n/texts.ts';

@@ -1,4 +1,4 @@
-/** Years of random failures on three architectures. */
+/** A Monte Carlo simulation of years of random failures on three architectures. */
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
 import { architectures } from '../../../../course/worlds/architectures.ts';

@@ -1,4 +1,4 @@
-/** In how many years does the dual node have no outage? */
+/** The prediction question: in how many years does the dual node have no outage? */
 import type { Simulated } from './model.ts';
 
 const SHARES = { third: 1 / 3, most: 0.7, all: 1 } as const;

@@ -1,4 +1,4 @@
-/** Plays the years away from the page, one architecture after the other. */
+/** The worker job that simulates years of random failures, one architecture after another. */
 import { architectures } from '../../../../course/worlds/architectures.ts';
 import { simulateYears } from '../../../../course/worlds/years.ts';
 import type { YearsPart } from './model.ts';

@@ -1,4 +1,7 @@
-/** The yearly downtimes of each architecture beside the formula and the slide. */
+/**
+ * Statistics of each architecture's simulated annual downtime, and the values expected from the formula and the
+ * talk's slide.
+ */
 import { slideClasses } from '../../../../availability/classes.ts';
 import { redundantUnavailability } from '../../../../availability/combine.ts';
 import { yearHours } from '../../../../availability/downtime.ts';
@@ -13,17 +16,17 @@ export interface YearsPart {
   readonly downtimes: readonly number[];
 }
 
-/** Nodes, how many of them must work, and what the slide promises for such a cluster. */
+/** Per architecture: the number of nodes, how many must work, and the availability class claimed on the slide. */
 const claims = {
   'single-node': { nodes: 1, required: 1, slide: 'simple' },
   'dual-node': { nodes: 2, required: 1, slide: 'cluster' },
   ceph: { nodes: 3, required: 2, slide: 'high' },
 } as const;
 
-/** The slide's classes that the three are measured by, the strictest first. */
+/** The slide's availability classes that apply to the three architectures, strictest first. */
 const limits = slideClasses.filter(({ id }) => id !== 'raised').toReversed();
 
-/** Years by their downtime: none, up to what each of the slide's classes leaves, and more than all of them. Hours. */
+/** Histogram bins for annual downtime in hours: none, up to the limit of each class, and above all limits. */
 export const bins = [
   { id: 'none', upToHours: 0 },
   ...limits.map(({ id, computedHoursPerYear: upToHours }) => ({ id, upToHours })),
@@ -34,11 +37,11 @@ export interface Expectation {
   readonly architecture: Architecture;
   /** Unavailability that the slide allows. */
   readonly slide: number;
-  /** By the β-factor formula, for servers alone: neither failovers nor votes are in it. */
+  /** Unavailability by the β-factor formula. It covers only the servers, not failover time or quorum. */
   readonly formula: number;
 }
 
-/** What there is without simulating anything. */
+/** Returns the expected unavailability of each architecture, which needs no simulation. */
 export function expectations({ common }: YearsSettings): readonly Expectation[] {
   const { mttfHours: mtbfHours, repairHours: mttrHours } = server;
   const { unavailability } = availabilityFromRepair({ convention: 'uptime', mtbfHours, mttrHours });
@@ -56,13 +59,13 @@ export function expectations({ common }: YearsSettings): readonly Expectation[] 
 export interface Simulated {
   readonly years: number;
   readonly meanHours: number;
-  /** Half the width of the band that holds the true mean with 95 %. */
+  /** Half-width of the 95 % confidence interval of the mean. */
   readonly marginHours: number;
   /** Years in each of `bins`. */
   readonly counts: readonly number[];
 }
 
-/** The yearly downtimes of one architecture; undefined while there are none. */
+/** Summarises the annual downtimes of one architecture; undefined while there are none. */
 export function summarise(downtimes: readonly number[]): Simulated | undefined {
   const years = downtimes.length;
   if (years === 0) return undefined;
@@ -75,6 +78,6 @@ export function summarise(downtimes: readonly number[]): Simulated | undefined {
   return { years, meanHours, marginHours: 1.96 * Math.sqrt(variance / years), counts };
 }
 
-/** Share of a year, and back. */
+/** Converts annual downtime to unavailability. `hoursOf` is the inverse. */
 export const unavailabilityOf = (hoursPerYear: number): number => hoursPerYear / yearHours.common;
 export const hoursOf = (unavailability: number): number => unavailability * yearHours.common;

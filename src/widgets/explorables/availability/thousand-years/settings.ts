@@ -1,13 +1,16 @@
-/** What the years are drawn with: the values of the course's examples, and three that the reader changes. */
+/**
+ * Parameters of the thousand-year simulation: fixed values from the course's examples, and three that the reader can
+ * change.
+ */
 import type { Rates } from '../../../../course/worlds/random-faults.ts';
 import { linkCodec, oneOf } from '../../../ui/controls/link-fields.ts';
 
 /** Share of the nodes' failures that hits all of them at once, in percent. */
 export const commonShares = ['0', '5', '10'] as const;
-/** Is the QDevice's host looked after, or does a failure there go unnoticed for three months? */
+/** Whether the QDevice host is monitored, or a failure there goes unnoticed for three months. */
 export const watches = ['watched', 'unwatched'] as const;
 
-/** How many years are simulated. */
+/** The choices for the number of simulated years. */
 export const lengths = ['50', '200', '1000'] as const;
 
 export interface YearsSettings {
@@ -20,11 +23,11 @@ const UNNOTICED_HOURS = { watched: 0, unwatched: 90 * 24 } as const;
 /** The server of lesson 2.1. */
 export const server = { mttfHours: 26_280, repairHours: 8 } as const;
 
-/** What the worker is asked for. */
+/** The request sent to the worker. */
 export interface YearsRequest {
   readonly rates: Rates;
   readonly years: number;
-  /** Another seed, other years. */
+  /** Seed of the random failures. */
   readonly seed: number;
 }
 

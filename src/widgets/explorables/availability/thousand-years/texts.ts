@@ -1,4 +1,4 @@
-/** The texts of the thousand years. */
+/** The texts of the thousand-year simulation. */
 import de from '../../../../../content/i18n/years.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/years.en.json' with { type: 'json' };
 import { type Lang, type Texts, textsFor } from '../../../../i18n/texts.ts';

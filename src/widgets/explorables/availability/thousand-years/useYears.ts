@@ -1,4 +1,4 @@
-/** The settings of the years and what has been simulated with them. */
+/** Holds the settings of the thousand-year simulation, runs it in the worker and collects the results. */
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Architecture } from '../../../../course/worlds/architectures.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
@@ -11,7 +11,7 @@ export function useYears(id: string) {
   const job = useJob<YearsRequest, YearsPart>('years');
   const [seed, setSeed] = useState(1);
   const request = requestOf(linked.settings, seed);
-  // At once: nothing that is begun then is called off.
+  // A layout effect clears the job immediately, so that it cannot cancel a run started just after the change.
   useLayoutEffect(job.clear, [JSON.stringify(request.rates), request.years]);
   const downtimesOf = (architecture: Architecture) =>
     job.parts.filter((part) => part.architecture === architecture).flatMap(({ downtimes }) => downtimes);
@@ -19,7 +19,10 @@ export function useYears(id: string) {
     const downtimes = downtimesOf(expectation.architecture);
     return { ...expectation, downtimes, simulated: summarise(downtimes) };
   });
-  /** The same years under other settings; other years when these have been seen to the end. */
+  /**
+   * Starts the simulation. It keeps the seed after a change of settings, and uses a new one when repeating a finished
+   * run.
+   */
   const play = () => {
     const next = job.phase === 'done' ? seed + 1 : seed;
     setSeed(next);

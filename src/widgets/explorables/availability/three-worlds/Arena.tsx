@@ -1,4 +1,7 @@
-/** One row of faults comes upon a single node, a ZFS dual node and a Ceph cluster; a client counts what it costs. */
+/**
+ * Applies one timeline of faults to a single node, a ZFS dual node and a Ceph cluster, and compares the downtime and
+ * data loss that a client sees.
+ */
 import { architectures } from '../../../../course/worlds/architectures.ts';
 import { masterSeats, presetNames } from '../../../../course/worlds/timeline.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
@@ -26,7 +29,7 @@ import { useArena } from './useArena.ts';
 interface ArenaProps {
   readonly lang: Lang;
   readonly id?: string;
-  /** What F3 leads to, played while the page was built. */
+  /** The result of preset F3 (a power cut), simulated at build time. */
   readonly initial: ArenaResult;
 }
 

@@ -1,4 +1,4 @@
-/** The row of faults as fields: which one, and when. */
+/** The editable list of faults, each with its kind and time. */
 import type { TimeUnit } from '../../../../availability/notation/time-unit.ts';
 import { faultKinds } from '../../../../course/worlds/timeline.ts';
 import type { Lang } from '../../../../i18n/texts.ts';

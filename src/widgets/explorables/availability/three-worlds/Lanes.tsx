@@ -1,4 +1,7 @@
-/** Outages and lost records of the three worlds on one time axis. The table beside it says the same in numbers. */
+/**
+ * Outages and lost records of the three architectures on one time axis. The result table gives the same data as
+ * numbers.
+ */
 import { useState } from 'preact/hooks';
 import { architectures } from '../../../../course/worlds/architectures.ts';
 import type { Timeline } from '../../../../course/worlds/timeline.ts';

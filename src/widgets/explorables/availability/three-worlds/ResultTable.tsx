@@ -1,4 +1,6 @@
-/** Downtime, lost records and the reason for each world, beside the learner's bet where that was about this fault. */
+/**
+ * Downtime, lost records and their cause for each architecture, beside the learner's bet if it was about this fault.
+ */
 import { formatDuration } from '../../../../availability/notation/duration.ts';
 import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
 import { type Architecture, architectures } from '../../../../course/worlds/architectures.ts';
@@ -12,7 +14,7 @@ import { WorldsTable } from './WorldsTable.tsx';
 interface Props {
   readonly lang: Lang;
   readonly results: ShownResults;
-  /** What a row without a result says. */
+  /** The message for a row without a result. */
   readonly absent: 'healthy' | 'waiting' | 'missing';
   readonly wager: Wager | undefined;
 }

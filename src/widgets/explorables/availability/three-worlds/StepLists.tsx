@@ -1,4 +1,4 @@
-/** What happened in each world, step by step, for those who want to know. */
+/** A collapsible list of events for each architecture. */
 import { architectures } from '../../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { Steps } from '../../../workbench/timeline/Steps.tsx';

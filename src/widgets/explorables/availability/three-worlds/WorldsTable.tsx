@@ -1,4 +1,4 @@
-/** A table with a row for each world. A cell with `data-label` says on a phone what its number is. */
+/** A table with one row per architecture. On a phone, each cell is labelled with its `data-label`. */
 import { Table, type TableProps } from '../../../ui/readouts/Table.tsx';
 import './worlds-table.css';
 

@@ -1,4 +1,4 @@
-/** Which stretch of a timeline is drawn, and where its marks are. Seconds since the timeline began. */
+/** The visible range and the ticks of the time axis, in seconds since the start of the timeline. */
 import { architectures } from '../../../../course/worlds/architectures.ts';
 import type { Timeline } from '../../../../course/worlds/timeline.ts';
 import type { ShownResults } from './useArena.ts';
@@ -10,7 +10,7 @@ export interface Axis {
 
 const outagesOf = (results: ShownResults) => architectures.flatMap((each) => results[each]?.outages ?? []);
 
-/** A little more than everything that is drawn. */
+/** Returns an axis that covers all faults and outages, with a small margin. */
 export function wholeAxis({ faults }: Timeline, results: ShownResults): Axis {
   const ends = [...faults.map(({ atS }) => atS), ...outagesOf(results).map(({ untilS }) => untilS)];
   return { fromS: 0, lengthS: Math.max(60, ...ends) * 1.04 };
@@ -19,7 +19,7 @@ export function wholeAxis({ faults }: Timeline, results: ShownResults): Axis {
 const EXCERPT_S = 900;
 const BEFORE_S = 300;
 
-/** The quarter of an hour in which the first outage begins; undefined where the whole is hardly longer. */
+/** Returns the 15 minutes around the start of the first outage; undefined if the whole axis is hardly longer. */
 export function excerptOf({ lengthS }: Axis, results: ShownResults): Axis | undefined {
   const firstS = Math.min(...outagesOf(results).map(({ sinceS }) => sinceS));
   if (!Number.isFinite(firstS) || lengthS < 2 * EXCERPT_S) return undefined;
@@ -27,13 +27,13 @@ export function excerptOf({ lengthS }: Axis, results: ShownResults): Axis | unde
   return { fromS: Math.max(0, fromS), lengthS: EXCERPT_S };
 }
 
-/** Between two marks: the first that leaves room for their words. */
+/** Candidate tick intervals. The first that leaves space for the labels is used. */
 const STEPS_S = [60, 300, 600, 1800, 3600, 7200, 14_400, 28_800, 43_200];
 const MARKS_MAX = 5;
-/** Later marks would have their words outside. */
+/** The label of a tick beyond this share of the axis would overflow. */
 const LAST_SHARE = 0.82;
 
-/** The moments that are marked. */
+/** Returns the times of the ticks. */
 export function marksOf({ fromS, lengthS }: Axis): readonly number[] {
   const stepS = STEPS_S.find((seconds) => lengthS / seconds < MARKS_MAX) ?? lengthS;
   const first = Math.ceil(fromS / stepS);

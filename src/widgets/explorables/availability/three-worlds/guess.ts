@@ -1,4 +1,4 @@
-/** Is either cluster back at least a minute sooner after a power cut? */
+/** The prediction question: is either cluster back at least a minute sooner after a power cut? */
 import type { FaultPreset } from '../../../../course/worlds/timeline.ts';
 import type { ShownResults } from './useArena.ts';
 

@@ -1,11 +1,11 @@
-/** What the timeline has led to, in one sentence. */
+/** The architecture comparison's live summary sentence. */
 import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
 import { architectures } from '../../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { arenaTexts } from './texts.ts';
 import type { ShownResults } from './useArena.ts';
 
-/** `Single node: 8 h 1 min down, 0 records lost; …`, for the worlds that have been played. */
+/** `Single node: 8 h 1 min down, 0 records lost; …`, for the architectures simulated so far. */
 export function happened(lang: Lang, results: ShownResults): string {
   const text = arenaTexts(lang);
   const clauses = architectures.flatMap((each) => {

@@ -1,4 +1,4 @@
-/** Plays timelines away from the page, one architecture after the other. */
+/** The worker job that runs a fault timeline on one architecture after another. */
 import { architectures } from '../../../../course/worlds/architectures.ts';
 import { runTimeline } from '../../../../course/worlds/run.ts';
 import type { ArenaPart, ArenaRequest } from './request.ts';

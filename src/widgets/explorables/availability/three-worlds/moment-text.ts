@@ -1,7 +1,7 @@
-/** Moments of a timeline, counted from its beginning. */
+/** Formats a time relative to the start of a timeline. */
 import { clockText } from '../../../workbench/scene/clock-text.ts';
 
-/** `+04:00`, `+8:04:00`; `−00:02` for what happened shortly before. */
+/** `+04:00` or `+8:04:00`; `−00:02` for a time before the start. */
 export function momentText(ms: number): string {
   return `${ms < 0 ? '−' : '+'}${clockText(Math.abs(ms))}`;
 }

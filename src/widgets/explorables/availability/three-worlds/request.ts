@@ -1,4 +1,4 @@
-/** What the arena asks of its worker, and what comes back. */
+/** The request and response types of the architecture comparison's worker job. */
 import type { Architecture } from '../../../../course/worlds/architectures.ts';
 import type { Timeline } from '../../../../course/worlds/timeline.ts';
 import type { Lang } from '../../../../i18n/texts.ts';

@@ -1,4 +1,7 @@
-/** What became of each architecture in a timeline, in the reader's words. Made where the simulator is: in the worker, or at build. */
+/**
+ * Converts each architecture's run into a localised result. It needs the simulator, so it runs in the worker or at
+ * build time.
+ */
 import type { Architecture } from '../../../../course/worlds/architectures.ts';
 import type { Run } from '../../../../course/worlds/run.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
@@ -26,17 +29,17 @@ export interface WorldResult {
   readonly lostRecords: number;
   readonly lostTime: string;
   readonly outages: readonly Stretch[];
-  /** When the lost records had been written. */
+  /** The periods in which the lost records were written. */
   readonly lost: readonly Stretch[];
-  /** False when the guest was still away at the end. */
+  /** False if the guest was still down at the end. */
   readonly isBack: boolean;
-  /** What held it up for the longest time. */
+  /** The main cause of the downtime. */
   readonly reason?: string;
-  /** What led to it; their moments are counted from the beginning, too. */
+  /** The sequence of events, with times relative to the start of the timeline. */
   readonly steps: readonly ShownStep[];
 }
 
-/** `null`: there is nothing that these faults could hit. */
+/** `null` means that the faults do not apply to that architecture. */
 export type ArenaResult = Readonly<Record<Architecture, WorldResult | null>>;
 
 function reasonFor({ client, obstacles }: Run, steps: readonly Step[], reader: Reader): string | undefined {
@@ -63,7 +66,7 @@ function secondsSince(startMs: number) {
   });
 }
 
-/** A run in numbers and words; `null` when there was none. */
+/** Summarises a run as figures and localised text; `null` if there was no run. */
 export function tellRun(run: Run | undefined, lang: Lang): WorldResult | null {
   if (!run) return null;
   const { world, startMs, client } = run;

@@ -1,4 +1,7 @@
-/** The timeline as the reader sets it: faults with times in their own units, and where the CRM master is. */
+/**
+ * The settings of the architecture comparison: faults with their times as entered, and the location of the CRM
+ * master.
+ */
 import type { Range } from '../../../../availability/issue.ts';
 import { type Duration, hoursOf } from '../../../../availability/notation/time-unit.ts';
 import {
@@ -26,27 +29,27 @@ export interface ArenaSettings {
 export const NO_FAULT: ArenaSettings = { faults: [], master: 'elsewhere' };
 
 export const faultsMax = 8;
-/** Two days of virtual time are simulated within seconds. */
+/** The allowed times of a fault, in hours. Two days of virtual time are simulated within seconds. */
 export const momentRange: Range = { minimum: 0, maximum: 48 };
 
-/** Seconds in the largest unit that keeps them whole. */
+/** Converts seconds to minutes if that gives a whole number. */
 function momentOf(atS: number): Duration {
   return atS % 60 === 0 ? { value: atS / 60, unit: 'min' } : { value: atS, unit: 's' };
 }
 
-/** The settings that are this fault of the table. */
+/** Returns the settings for a fault preset. */
 export function presetSettings(preset: FaultPreset): ArenaSettings {
   const { faults, master }: Timeline = faultPresets[preset];
   return { faults: faults.map(({ kind, atS }) => ({ kind, at: momentOf(atS) })), master };
 }
 
-/** The timeline that is to be played. */
+/** Converts the settings to the timeline to simulate. */
 export function timelineOf({ faults, master }: ArenaSettings): Timeline {
   const timed = faults.map(({ kind, at }) => ({ kind, atS: Math.round(hoursOf(at) * 3600) }));
   return { faults: timed.sort((a, b) => a.atS - b.atS), master };
 }
 
-/** The fault of the table that these settings are; undefined for a timeline of one's own. */
+/** Returns the preset that matches these settings; undefined for a custom timeline. */
 export function presetOf(settings: ArenaSettings): FaultPreset | undefined {
   const key = JSON.stringify(timelineOf(settings));
   return presetNames.find((name) => JSON.stringify(timelineOf(presetSettings(name))) === key);

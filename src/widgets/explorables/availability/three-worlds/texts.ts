@@ -1,4 +1,4 @@
-/** The texts of the arena. */
+/** The texts of the architecture comparison. */
 import de from '../../../../../content/i18n/arena.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/arena.en.json' with { type: 'json' };
 import { type Lang, type Texts, textsFor } from '../../../../i18n/texts.ts';

@@ -1,4 +1,7 @@
-/** The settings of the arena and what they have led to: the first results come with the page, all others from the worker. */
+/**
+ * The settings and results of the architecture comparison. The initial results are prerendered; all others come from
+ * the worker.
+ */
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import type { Architecture } from '../../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
@@ -8,13 +11,13 @@ import type { ArenaPart, ArenaRequest } from './request.ts';
 import type { ArenaResult, WorldResult } from './result.ts';
 import { arenaCodec, presetSettings, timelineOf } from './settings.ts';
 
-/** A time that is being typed is not simulated letter by letter. */
+/** Avoids a simulation for every keystroke while a time is typed. */
 const REST_MS = 400;
 
-/** Undefined while a world has not been played. */
+/** An architecture's entry is undefined until it has been simulated. */
 export type ShownResults = Readonly<Partial<Record<Architecture, WorldResult | null>>>;
 
-/** `initial`: what F3 leads to. */
+/** `initial` is the prerendered result of preset F3. */
 export function useArena(id: string, lang: Lang, initial: ArenaResult) {
   const codec = useMemo(() => arenaCodec(id, presetSettings('F3')), [id]);
   const linked = useLinkedSettings(codec);
@@ -24,7 +27,7 @@ export function useArena(id: string, lang: Lang, initial: ArenaResult) {
   const isInitial = key === JSON.stringify(timelineOf(codec.initial));
   const play = () => job.run({ timeline, lang });
 
-  // At once: nothing that is begun then is called off.
+  // A layout effect clears the job immediately, so that it cannot cancel a run started just after the change.
   useLayoutEffect(() => {
     job.clear();
     if (isInitial || timeline.faults.length === 0) return;

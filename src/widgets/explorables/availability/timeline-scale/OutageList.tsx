@@ -1,4 +1,4 @@
-/** The outages as fields: everything that can be drawn can be typed. */
+/** The outages as input fields, the keyboard alternative to drawing them. */
 import type { TimeUnit } from '../../../../availability/notation/time-unit.ts';
 import { addInLongestUptime } from '../../../../course/models/outage-record/edit.ts';
 import {

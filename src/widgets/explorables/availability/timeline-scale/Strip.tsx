@@ -1,4 +1,4 @@
-/** A strip of time: up is plain, down is red and hatched. */
+/** A horizontal time bar: uptime is plain, downtime is red and hatched. */
 import '../../../ui/drawings/tones.css';
 import '../../../ui/drawings/meter.css';
 import type { Outage } from '../../../../availability/observed.ts';

@@ -1,4 +1,6 @@
-/** The time line to draw on, and the same time sorted: all of the uptime, then all of the downtime. */
+/**
+ * Two time bars: one on which the reader draws outages, and one with the total uptime followed by the total downtime.
+ */
 import { formatDuration } from '../../../../availability/notation/duration.ts';
 import { hoursOf } from '../../../../availability/notation/time-unit.ts';
 import { addOutage, changeOutage } from '../../../../course/models/outage-record/edit.ts';

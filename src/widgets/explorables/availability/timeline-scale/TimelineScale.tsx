@@ -1,3 +1,4 @@
+/** Lets the reader draw outages on a timeline, and derives the availability, MTTF and MTTR from them. */
 import type { TimeUnit } from '../../../../availability/notation/time-unit.ts';
 import { splitLongest } from '../../../../course/models/outage-record/edit.ts';
 import { maximumOutages, recordRange, weigh } from '../../../../course/models/outage-record/model.ts';

@@ -1,4 +1,4 @@
-/** The numbers of the record, and what the two readings of MTBF make of them. */
+/** The timeline's observed figures, and a comparison of the availability under the two definitions of MTBF. */
 
 import { yearHours } from '../../../../availability/downtime.ts';
 import { formatHours } from '../../../../availability/notation/duration.ts';

@@ -1,10 +1,10 @@
-/** What does splitting an outage do to the availability? */
+/** The prediction question: how does splitting an outage affect the availability? */
 import { splitLongest } from '../../../../course/models/outage-record/edit.ts';
 import { type TimelineSettings, weigh } from '../../../../course/models/outage-record/model.ts';
 
 export const TRENDS = ['rises', 'same', 'falls'] as const;
 
-/** Undefined until the record is the opening one, split once. */
+/** Returns the answer. Undefined unless the timeline is the initial one with its outage split once. */
 export function trendAfterSplit(opening: TimelineSettings, now: TimelineSettings) {
   if (JSON.stringify(now) !== JSON.stringify(splitLongest(opening))) return undefined;
   const difference = weigh(now).observed.unavailability - weigh(opening).observed.unavailability;

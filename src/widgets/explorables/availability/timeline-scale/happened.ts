@@ -1,4 +1,4 @@
-/** One sentence on what the time line weighs. */
+/** The outage timeline's live summary sentence: availability, MTTF and MTTR. */
 import { formatDuration } from '../../../../availability/notation/duration.ts';
 import { significant } from '../../../../availability/notation/format-number.ts';
 import { formatAvailability } from '../../../../availability/notation/percent.ts';
@@ -6,7 +6,10 @@ import type { TimelineSettings, TimelineView } from '../../../../course/models/o
 import type { Lang } from '../../../../i18n/texts.ts';
 import { timelineTexts } from './texts.ts';
 
-/** Hours of the record with four digits: comparing 100 h with 110 h needs the same unit everywhere. */
+/**
+ * Formats a duration in hours with at least four significant digits. Comparing 100 h with 110 h needs the same unit
+ * everywhere.
+ */
 export function hoursText(hours: number, lang: Lang): string {
   return formatDuration({ value: hours, unit: 'h' }, lang, significant(hours >= 1_000 ? 7 : 4));
 }

@@ -1,4 +1,4 @@
-/** First values of the time line and its part of the link. */
+/** The outage timeline's presets and the URL encoding of its settings. */
 import {
   lengthRange,
   maximumOutages,
@@ -8,7 +8,10 @@ import {
 } from '../../../../course/models/outage-record/model.ts';
 import { duration, linkCodec, list, oneOf, row } from '../../../ui/controls/link-fields.ts';
 
-/** `tight`: 10 h of repair after 100 h, where the reading of MTBF matters. `server`: 8 h after 3 years, where not. */
+/**
+ * `tight`: 10 h of repair after 100 h, where the definition of MTBF matters. `server`: 8 h after 3 years, where it
+ * does not.
+ */
 export type TimelinePreset = 'tight' | 'server';
 
 export const timelinePresets: Readonly<Record<TimelinePreset, TimelineSettings>> = {

@@ -9,7 +9,7 @@ type Stroke =
 interface Options {
   readonly recordHours: number;
   readonly snapHours: number;
-  /** Outages as they stand in the list, not joined. */
+  /** The outages as listed, without merging overlaps. */
   readonly outages: readonly Outage[];
   readonly draw: (outage: Outage) => void;
   readonly move: (index: number, startHours: number) => void;
@@ -52,7 +52,7 @@ export function useDrawing({ recordHours, snapHours, outages, draw, move }: Opti
   };
 }
 
-/** From left to right, whichever way it was drawn; a mere click is an outage of four steps. */
+/** Converts a stroke in either direction to an outage. A plain click gives one that is four snap intervals long. */
 function drawnOutage(
   { fromHours, toHours }: { fromHours: number; toHours: number },
   snapHours: number,

@@ -1,7 +1,7 @@
-/** The model's answer to each topic's question. Undefined until the reader has done what it asks. */
+/** The answer to each topic's prediction question. Undefined until the reader has done what it asks. */
 import { type Settings, STEPS, STORED, stateOf } from './settings.ts';
 
-/** How many copies are stored when the VM gets its acknowledgement. */
+/** The number of copies stored when the VM gets its acknowledgement. */
 export const writeAnswerOf = ({ step }: Settings) =>
   STEPS[step] === 'acknowledge' ? String(STORED[step]) : undefined;
 

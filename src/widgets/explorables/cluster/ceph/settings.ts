@@ -1,4 +1,4 @@
-/** What the learner can change, the examples, and the link format. */
+/** The Ceph explorer's settings, examples and link format. */
 import { type CephEvent, cephAfter, hostsOf } from '../../../../course/models/architecture/ceph-model.ts';
 import {
   anyText,
@@ -12,7 +12,7 @@ import {
 
 export const OBJECTS = 16;
 export const STEPS = ['locate', 'send', 'replicate', 'confirm', 'acknowledge'] as const;
-/** How many copies are stored at each step. */
+/** The number of copies stored at each step. */
 export const STORED = [0, 0, 1, 3, 3];
 export const EVENTS_MAX = 60;
 
@@ -44,7 +44,10 @@ export type Topic = keyof typeof TOPICS;
 export const stateOf = (topic: Topic, settings: Settings) =>
   cephAfter({ ...settings, osdsPerNode: TOPICS[topic].osdsPerNode }, settings.events);
 
-/** Appends an event. A cluster that is complete again has no history worth keeping. */
+/**
+ * Appends an event. The history is dropped once everything is repaired, and reduced to the failed parts if it grows
+ * too long.
+ */
 export function withEvent(settings: Settings, event: CephEvent): Settings {
   const next = { ...settings, events: [...settings.events, event] };
   const { failed } = stateOf('failure', next);

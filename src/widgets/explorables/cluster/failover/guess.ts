@@ -1,4 +1,4 @@
-/** The answers to each topic's question, and the one that the model gives. */
+/** The options of each topic's prediction question, and the correct one according to the model. */
 import { storyOf } from './model.ts';
 import { presetsFor, type Settings, type Setup } from './settings.ts';
 
@@ -10,11 +10,14 @@ export const ANSWERS = {
   mttr: ['tenSeconds', 'oneMinute', 'threeMinutes', 'tenMinutes'],
 } as const;
 
-/** Where the clock stands once the reader has caused the failure. For fencing, that is when the VM stops. */
+/** The time slider's position once the reader has caused the failure. For fencing, that is when the VM stops. */
 export const causedAt = (setup: Setup, settings: Settings): number =>
   setup.topic === 'fencing' ? storyOf(setup, settings).resetS : presetsFor(setup).powerCut.at;
 
-/** The answer nearest to the time that the question asks for. Undefined until the clock runs with the real watchdog. */
+/**
+ * The answer nearest to the time that the question asks for. Undefined until the clock has advanced with the default
+ * watchdog timeout.
+ */
 export function answerOf(setup: Setup, settings: Settings): Answer | undefined {
   if (settings.at === 0 || settings.watchdog !== setup.timeouts.watchdogS) return undefined;
   const { resetS, answeredS } = storyOf(setup, settings);

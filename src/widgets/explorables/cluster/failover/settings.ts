@@ -1,4 +1,4 @@
-/** What the learner can change, the presets, and the link format. All times are seconds. */
+/** The failover explorer's settings, presets and link format. All times are in seconds. */
 import type { HaTimeouts } from '../../../../course/models/cluster/failover-timeline.ts';
 import { linkCodec, sliders } from '../../../ui/controls/link-fields.ts';
 
@@ -13,7 +13,7 @@ export interface Setup {
 }
 
 export const RANGES = {
-  /** When PMX1 fails. Its LRM runs a round at 0, 10 and 20. */
+  /** The time at which PMX1 fails. Its LRM runs a round at 0, 10 and 20. */
   loss: { min: 0, max: 29 },
   master: [0, 1],
   watchdog: { min: 30, max: 200, step: 10 },

@@ -7,7 +7,7 @@ export const COLUMNS = 24;
 export const ROWS = 7;
 const PAGES = COLUMNS * ROWS;
 const END = RANGES.at.max;
-/** The pause takes the positions from here to just before the end. */
+/** The slider position at which the guest's final pause begins. It lasts until just before the end. */
 const PAUSE_FROM = 92;
 
 export type Page = 'current' | 'dirty' | 'missing';
@@ -28,7 +28,10 @@ export const planOf = ({ ram, network, dirty, throttle }: Settings) =>
     throttle === 1,
   );
 
-/** What the slowest network does to the opening's migration. Undefined until the reader has chosen it. */
+/**
+ * The answer to the prediction question: the effect of the slowest network on the initial migration. Undefined until
+ * the reader has selected it.
+ */
 export function answerOf(settings: Settings): 'longer' | 'never' | undefined {
   const { network, dirty, throttle } = settings;
   if (network !== RANGES.network[0] || dirty !== PRESETS.busy.dirty || throttle === 1) return undefined;

@@ -1,4 +1,4 @@
-/** One node: its power button, what it may do, and the control that the topic adds. */
+/** The card of one node: its power button, its quorum status and the topic's extra control. */
 
 import { Button } from '../../../ui/controls/Button.tsx';
 import { GuestPill, NodeBox } from '../../../ui/drawings/Node.tsx';

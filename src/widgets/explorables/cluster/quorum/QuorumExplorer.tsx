@@ -1,4 +1,4 @@
-/** Cut links and power off nodes to see who keeps quorum, who may write and who fences. */
+/** Cut links and power off nodes to see which nodes keep quorum, which may write and which fence themselves. */
 import { useState } from 'preact/hooks';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import '../../../workbench/picture/picture.css';

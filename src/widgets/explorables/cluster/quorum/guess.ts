@@ -1,4 +1,4 @@
-/** The answers to each topic's question, and the one that the model gives. */
+/** The options of each topic's prediction question, and the correct one according to the model. */
 import { outcomeOf, written } from './model.ts';
 import { type Settings, TOPICS, type Topic } from './settings.ts';
 
@@ -11,14 +11,14 @@ export const ANSWERS = {
 
 type Answer = (typeof ANSWERS)[Topic][number];
 
-/** Is this the opening cluster, cut in the middle and otherwise intact? */
+/** Whether this is the initial cluster, cut in the middle and otherwise intact. */
 function isHalved(topic: Topic, { votes, device, cuts, off, unlinked }: Settings): boolean {
   const { opening } = TOPICS[topic];
   const isSameCluster = votes.join() === opening.votes.join() && device === opening.device;
   return isSameCluster && cuts.join() === String(votes.length / 2) && off.length + unlinked.length === 0;
 }
 
-/** Has the reader changed more than the cut in the middle that the question asks for? */
+/** Whether the reader has changed more than the cut in the middle that the question asks for. */
 export function isOffTrack(topic: Topic, settings: Settings): boolean {
   const cuts = settings.cuts.length > 0 ? settings.cuts : [settings.votes.length / 2];
   return topic !== 'files' && !isHalved(topic, { ...settings, cuts });

@@ -1,10 +1,12 @@
-/** Turns settings into a split for the simulator's quorum rules, and applies the learner's changes. */
+/**
+ * Converts the settings into network partitions for the simulator's quorum rules, and applies the learner's changes.
+ */
 import { type SteadyState, steadyState, type Tally } from '../../../../simulator/quorum/steady-state.ts';
 import { cluster, type Settings } from './settings.ts';
 
 export type NodeTone = 'healthy' | 'blocked' | 'fenced' | 'failed';
 
-/** A stretch of the network between two cuts. */
+/** A part of the network between two cuts. */
 export interface Segment {
   readonly first: number;
   readonly size: number;

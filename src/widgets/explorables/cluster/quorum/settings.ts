@@ -1,4 +1,4 @@
-/** What the learner can change, the presets, and the link format. Lists of nodes hold node IDs, starting at 1. */
+/** The quorum explorer's settings, presets and link format. Lists of nodes hold node IDs, starting at 1. */
 import {
   flag,
   type LinkFields,
@@ -68,7 +68,7 @@ interface TopicSetup {
   readonly initial: Settings;
   readonly opening: Settings;
   readonly presets: readonly (keyof typeof PRESETS)[];
-  /** Can the learner change nodes, votes, QDevice and HA? */
+  /** Whether the learner can change nodes, votes, QDevice and HA. */
   readonly isEditable: boolean;
 }
 
@@ -104,7 +104,7 @@ const FIELDS: LinkFields<Settings> = {
   hasHa: ['ha', optional(flag('on', 'off'))],
 };
 
-/** Can the controls of this topic produce these settings? */
+/** Whether the controls of this topic can produce these settings. */
 function fits(topic: Topic, settings: Settings): boolean {
   const { votes, versions, device, hasHa, forced, cuts, off, unlinked, previous } = settings;
   const { initial, isEditable } = TOPICS[topic];

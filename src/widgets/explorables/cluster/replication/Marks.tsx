@@ -1,4 +1,7 @@
-/** The drawing: what each node has, the runs between them, and the age of the replica below. */
+/**
+ * The replication chart's SVG content: the data on each node, the replication runs between them, and the age of the
+ * replica below.
+ */
 import type { Run } from '../../../../course/models/cluster/replication-timeline.ts';
 import type { Plot } from '../../../ui/chart/Chart.tsx';
 import { Cursor, Lane } from '../../../ui/chart/Lanes.tsx';

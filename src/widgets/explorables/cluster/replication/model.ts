@@ -1,4 +1,4 @@
-/** One hour of a replication job, and what the crash loses. */
+/** Models one hour of a replication job and the data lost in a crash. */
 import {
   lossAt,
   replicaAge,
@@ -21,7 +21,10 @@ export function hourOf({ crash, interval, load, failures }: Settings) {
 
 export type Hour = ReturnType<typeof hourOf>;
 
-/** How the loss compares with the interval. Undefined unless the crash interrupts a run. */
+/**
+ * The answer to the prediction question: whether the loss exceeds the interval. Undefined unless the crash interrupts
+ * a run.
+ */
 export function answerOf(settings: Settings): 'less' | 'more' | undefined {
   const { isMidRun, lostS } = hourOf(settings);
   if (!isMidRun) return undefined;

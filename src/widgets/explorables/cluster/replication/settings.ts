@@ -1,4 +1,4 @@
-/** What the learner can change, the presets, and the link format. */
+/** The replication explorer's settings, presets and link format. */
 import { linkCodec, sliders } from '../../../ui/controls/link-fields.ts';
 
 export const HOUR_S = 3600;

@@ -35,7 +35,7 @@ export const mirrorCodec = {
   opening: [],
 };
 
-/** What RAID-1 returned, once it has read a damaged copy. */
+/** The answer to the mirror question. Undefined until RAID-1 has read a damaged copy. */
 export const mirrorOutcome = ({ result }: Mirrors) =>
   result?.kind === 'read' && result.raid !== WRITTEN ? 'wrong' : undefined;
 
@@ -73,9 +73,9 @@ export const treeCodec = {
 export const blockInFocus = (actions: readonly TreeAction[]): DataBlock =>
   actions.flatMap(([, target]) => DATA_BLOCKS.filter((block) => block === target)).at(-1) ?? 'B';
 
-/** Is it the pool that the question is about: a mirror with the checksums where ZFS keeps them? */
+/** Whether this is the pool that the question is about: a mirror with each checksum in the parent block, as in ZFS. */
 export const isAskedPool = ({ layout, place }: ChecksumTree) => layout === 'mirror' && place === 'parent';
 
-/** What ZFS returned for B, once it has read its damaged copy. */
+/** The result of reading block B. Undefined until ZFS has read its damaged copy. */
 export const treeOutcome = (tree: ChecksumTree) =>
   isAskedPool(tree) && tree.blocks.get('B')?.[0]?.status === 'repaired' ? tree.outcomes.get('B') : undefined;

@@ -1,4 +1,4 @@
-/** The two things about `zpool add` that moving disks does not say. */
+/** The two options of `zpool add` that moving disks cannot express: the vdev type and `-f`. */
 import type { JSX } from 'preact';
 import { type AddMove, VDEV_TYPES } from '../../../../course/models/expansion/move.ts';
 import type { Lang } from '../../../../i18n/texts.ts';

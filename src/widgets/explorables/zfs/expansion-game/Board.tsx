@@ -20,7 +20,7 @@ interface Props {
   readonly onInput: (input: Input) => void;
 }
 
-/** How many disks fit beside the free ones. A vdev's bay and padding take the room of one and a half. */
+/** The number of disks that fit beside the free ones. A vdev's bay and padding are as wide as one and a half disks. */
 const ROW_WIDTH = 12;
 
 export function Board({ lang, scene, groups, onInput }: Props): JSX.Element {
@@ -29,7 +29,7 @@ export function Board({ lang, scene, groups, onInput }: Props): JSX.Element {
   const root = useRef<HTMLDivElement>(null);
   const [isDragged, setDragged] = useState(false);
 
-  // Data moves in a preview and when a move runs, but not after Undo.
+  // Animate the data in a preview and when a move runs, but not after Undo.
   const count = position.accepted.length;
   const lastCount = useRef(count);
   useLayoutEffect(() => {

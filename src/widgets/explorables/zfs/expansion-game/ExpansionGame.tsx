@@ -49,7 +49,7 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
   const taskBox = useRef<HTMLDivElement>(null);
   const runButton = useRef<HTMLButtonElement>(null);
 
-  // Input belongs to one position. It lapses when a move, Undo or a link changes the game.
+  // The input applies to one game position. It is discarded when a move, Undo or a link changes the game.
   const [entered, setEntered] = useState(firstLevel === 'free' ? { game, input: OPENING } : undefined);
   const scene = sceneOf(position, entered?.game === game ? entered.input : initialInput(position));
   const { draft } = scene;

@@ -14,9 +14,9 @@ export interface Draft {
   readonly selected: readonly Part[];
   /** The move that Run would make. */
   readonly move?: Move | undefined;
-  /** It took the place of another move that had not run. */
+  /** True if the move replaced another planned move that had not run. */
   readonly isReplacement?: boolean;
-  /** Why the last place that was picked gave no move. */
+  /** The reason why the last pick produced no move. */
   readonly notice?: 'select-first' | 'in-use' | 'run-first';
 }
 
@@ -46,12 +46,14 @@ export function leavingOf(move: Move | undefined, vdevs: readonly PoolVdev[]): r
   return vdevs.find((vdev) => vdevName(vdev) === move.target)?.disks.map(({ name }) => name) ?? [move.target];
 }
 
-/** The planned move already takes this disk somewhere. */
+/** Whether the planned move already involves this disk. */
 function isMoving({ vdevs }: Pool, { move }: Draft, { name }: Part): boolean {
   return [...arrivingOf(move), ...leavingOf(move, vdevs)].includes(name);
 }
 
-/** A new vdev is like the pool's RAIDZ if it has enough disks for that. */
+/**
+ * Suggests the type of a new vdev: the pool's RAIDZ level if there are enough disks, else a mirror or a single disk.
+ */
 function suggestType({ vdevs }: Pool, count: number): VdevType {
   const raidz = vdevs.find(({ layout }) => layout.type === 'raidz' && count >= layout.parity + 2);
   return (
@@ -84,7 +86,9 @@ function moveIn(pool: Pool, draft: Draft, disk: string, place: Part): Move | und
   return { verb: 'attach', target, disk };
 }
 
-/** What picking this place would do. Of several selected disks, attach and replace take the last. */
+/**
+ * Returns the move that picking this target would plan. Of several selected disks, attach and replace take the last.
+ */
 export function moveTo(pool: Pool, draft: Draft, place: Part): Move | undefined {
   const held = draft.selected.at(-1);
   if (!held) return undefined;
@@ -97,7 +101,7 @@ export function moveTo(pool: Pool, draft: Draft, place: Part): Move | undefined 
   return isMember ? { verb: 'detach', target: held.name } : { verb: 'remove', target: vdevName(vdev) };
 }
 
-/** The planned move stays until another replaces it, so that the places do not shift under the pointer. */
+/** The planned move stays until another replaces it, so that the drop targets do not shift under the pointer. */
 function select(pool: Pool, { selected, move }: Draft, part: Part): Draft {
   return { selected: [...selected.filter((other) => isFree(pool, part) && isFree(pool, other)), part], move };
 }
@@ -107,7 +111,7 @@ function plan(draft: Draft, move: Move): Draft {
   return { selected: [], move, isReplacement: draft.move !== undefined && !isContinued };
 }
 
-/** Puts the selection back, and takes it out of the planned move. */
+/** Clears the selection and removes its disks from the planned move. */
 function putBack(pool: Pool, draft: Draft): Draft {
   const names = draft.selected.filter((part) => isMoving(pool, draft, part)).map(({ name }) => name);
   if (names.length === 0) return { selected: [], move: draft.move };
@@ -123,7 +127,7 @@ const inUse = (pool: Pool, draft: Draft, held: Part): Draft => ({
   notice: isMoving(pool, draft, held) ? 'run-first' : 'in-use',
 });
 
-/** A click, a tap or Enter on a part of the drawing. */
+/** Handles a click, a tap or Enter on a part of the drawing. */
 export function pick(pool: Pool, draft: Draft, part: Part): Draft {
   const others = draft.selected.filter((other) => !isSamePart(other, part));
   if (others.length < draft.selected.length) return { selected: others, move: draft.move };
@@ -135,7 +139,7 @@ export function pick(pool: Pool, draft: Draft, part: Part): Draft {
   return isFree(pool, held) ? putBack(pool, draft) : inUse(pool, draft, held);
 }
 
-/** Dragging a selected disk takes the whole selection along. */
+/** Starts a drag. Dragging a selected disk takes the whole selection along. */
 export function grab(pool: Pool, draft: Draft, part: Part): Draft {
   const isSelected = draft.selected.some((other) => isSamePart(other, part));
   const selected = isSelected ? draft.selected.filter((other) => !isSamePart(other, part)) : [];

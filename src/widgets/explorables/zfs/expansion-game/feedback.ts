@@ -28,7 +28,7 @@ export function requirementText(lang: Lang, { kind, value }: Requirement): strin
   return text(`goal.${kind}`, { size: decimalText(value, lang, 2) });
 }
 
-/** Why the pool is lost, and what would have saved it. */
+/** Explains why the pool is lost and what would have saved it. */
 function lossText(lang: Lang, { pool, conditions }: Position, vdev: PoolVdev): string {
   const text = gameTexts(lang);
   if (vdev.layout.type !== 'disk') return text('lost.vdev', { name: vdevName(vdev) });

@@ -1,4 +1,4 @@
-/** Lets each sector that a move has copied or shifted travel from its old place, one after the other. */
+/** Animates each sector that a move has copied or shifted from its old position, one after another. */
 import { contentsOf } from '../../../../course/models/expansion/contents.ts';
 import type { Pool } from '../../../../course/models/expansion/pool.ts';
 import { elementOf, partOf } from '../pool-drawing/parts.ts';

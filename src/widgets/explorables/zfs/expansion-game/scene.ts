@@ -1,4 +1,6 @@
-/** What the widget shows for a position and the player's input. Free play previews a move, and a level does not. */
+/**
+ * The expansion game's view model for a position and the player's input. Free play previews a move; a level does not.
+ */
 import { applyMove } from '../../../../course/models/expansion/apply.ts';
 import { worstDisks } from '../../../../course/models/expansion/failure.ts';
 import type { Attempt, Position } from '../../../../course/models/expansion/game.ts';
@@ -16,7 +18,7 @@ export interface Input {
 
 export interface Scene extends Input {
   readonly position: Position;
-  /** The move whose result is on show. */
+  /** The move whose result is displayed. */
   readonly attempt: Attempt | undefined;
   /** The pool after that move. */
   readonly pool: Pool;
@@ -24,7 +26,7 @@ export interface Scene extends Input {
   readonly canRun: boolean;
 }
 
-/** Fails the disks that hurt most in the pool on show, which may be a preview. */
+/** Starts a failure test with the worst-case disks of the displayed pool, which may be a preview. */
 export function testInput({ pool, position, draft, isPreview }: Scene): Input {
   return {
     draft: isPreview ? { selected: [], move: draft.move } : EMPTY_DRAFT,

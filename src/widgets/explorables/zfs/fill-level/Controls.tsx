@@ -1,4 +1,7 @@
-/** Fill, delete, hold, and how to search. */
+/**
+ * The controls of the pool fill level widget: the fill level, the share of data deleted, a snapshot, the kind of
+ * files and the allocation strategy.
+ */
 
 import { searches } from '../../../../course/models/fill-level/metaslab-store.ts';
 import type { FillSettings } from '../../../../course/models/fill-level/model.ts';

@@ -1,4 +1,4 @@
-/** Füllstand: a pool that fills up, metaslab by metaslab, and what deleting gives back. */
+/** Shows how a ZFS pool fills up metaslab by metaslab, and how much space deleting frees. */
 import { useMemo, useState } from 'preact/hooks';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';

@@ -1,4 +1,4 @@
-/** How many metaslabs use best fit, or that the pool is full. */
+/** Shows the number of metaslabs that use best-fit allocation, or that the pool is full. */
 
 import { formatPercent } from '../../../../availability/notation/percent.ts';
 import type { FillView } from '../../../../course/models/fill-level/model.ts';

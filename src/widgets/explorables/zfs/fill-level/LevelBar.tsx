@@ -1,4 +1,4 @@
-/** How much of the pool is taken, with the marks that people and ZFS go by. */
+/** A bar of the pool's used space, with marks at 80, 90 and 96 % and at the reserved slop space. */
 
 import '../../../ui/drawings/meter.css';
 import { formatNumber, upToDecimals } from '../../../../availability/notation/format-number.ts';

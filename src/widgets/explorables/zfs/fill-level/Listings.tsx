@@ -1,4 +1,4 @@
-/** The pool as the two commands tell it. The headings are theirs. */
+/** The pool's figures as `zpool list` and `zfs list -o space` report them, with their column headings. */
 
 import type { FillView } from '../../../../course/models/fill-level/model.ts';
 import type { Lang } from '../../../../i18n/texts.ts';

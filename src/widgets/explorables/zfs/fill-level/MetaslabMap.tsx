@@ -1,4 +1,7 @@
-/** All metaslabs of the vdev: how full each is, what a snapshot holds of it, and how it is searched. */
+/**
+ * A map of the vdev's metaslabs, showing each one's fill level, its space held by a snapshot and its allocation
+ * strategy.
+ */
 
 import type { FillView } from '../../../../course/models/fill-level/model.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
@@ -6,7 +9,7 @@ import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { fillTexts } from './texts.ts';
 
-/** The same as the picture, in words. */
+/** The map's text alternative. */
 function mapSentence(lang: Lang, { metaslabs, metaslabBytes, bySize }: FillView): string {
   const text = fillTexts(lang);
   const used = metaslabs.map(({ live, held }) => live + held);
@@ -41,7 +44,7 @@ export function MetaslabMap({ lang, view, chosen }: Props) {
       <div class="fl-map" role="img" aria-label={mapSentence(lang, view)}>
         {metaslabs.map(({ live, held, isBySize }, at) => (
           <span
-            // The place is the identity: metaslabs do not move.
+            // The index is a stable key, because metaslabs do not move.
             key={at}
             class={`fl-cell ${isBySize ? 'fl-by-size' : ''} ${at === chosen ? 'fl-chosen' : ''}`}
             style={{ '--live': live, '--held': held }}

@@ -1,4 +1,4 @@
-/** One metaslab enlarged: its free stretches in the order of addresses. */
+/** A close-up of one metaslab, with its free ranges in address order. */
 
 import type { FillView, MetaslabView } from '../../../../course/models/fill-level/model.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
@@ -6,7 +6,7 @@ import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { fillTexts } from './texts.ts';
 
-/** Units of the drawing's width. */
+/** The drawing's width in SVG units. */
 const width = 1000;
 
 interface Props {

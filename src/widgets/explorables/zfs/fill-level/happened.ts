@@ -1,4 +1,4 @@
-/** What the pool is like now, in one sentence or two. */
+/** The live summary of the pool's capacity, fragmentation and available space. */
 
 import type { FillView } from '../../../../course/models/fill-level/model.ts';
 import type { Lang } from '../../../../i18n/texts.ts';

@@ -1,4 +1,4 @@
-/** First values, and the part of the link. */
+/** The fill level widget's initial settings and their URL encoding. */
 
 import { searches } from '../../../../course/models/fill-level/metaslab-store.ts';
 import type { FillSettings } from '../../../../course/models/fill-level/model.ts';
@@ -13,11 +13,11 @@ const initial: FillSettings = {
   search: 'zfs',
   seed: 1,
 };
-/** More than this is left of no pool; and seeds stay readable. */
+/** The largest share of the data that can be deleted, in per cent. Seeds are limited so that they stay readable. */
 export const mostDeleted = 90;
 const mostSeed = 9_999;
 
-/** The codec of one such widget on a page. */
+/** Returns the URL codec for the widget with this id. */
 export function fillCodec(id: string) {
   return linkCodec(id, initial, {
     level: whole(0, 100),
@@ -29,7 +29,7 @@ export function fillCodec(id: string) {
   });
 }
 
-/** Another set of files of the same kind. */
+/** Returns the next seed, which generates another set of files of the same kind. */
 export function nextSeed(seed: number): number {
   return seed >= mostSeed ? 1 : seed + 1;
 }

@@ -1,4 +1,4 @@
-/** The terminal that begins with the pool that is filled here. */
+/** The ZFS sandbox setup for the widget's terminal link: the same single-disk pool, still empty. */
 
 import { diskBytes } from '../../../../course/models/fill-level/model.ts';
 import type { BenchStart } from '../../../workbench/scene/bench-link.ts';

@@ -1,4 +1,4 @@
-/** Parts that the RAID and ZFS explorables share. */
+/** Components shared by the RAID and ZFS explorables. */
 
 import type { ComponentChildren } from 'preact';
 import de from '../../../../../content/i18n/block-parts.de.json' with { type: 'json' };
@@ -19,12 +19,12 @@ interface FrameProps<Settings, Name extends string> {
   readonly title: string;
   readonly question: string;
   readonly guess?: GuessProps;
-  /** Further controls. They follow the presets, which a lesson folds too. */
+  /** Extra controls, shown after the presets. A lesson collapses both. */
   readonly more?: ComponentChildren;
   readonly presets: Readonly<Record<Name, Settings>>;
   readonly presetLabel: (name: Name) => string;
   readonly sentence: string;
-  /** The action log refused the last action. */
+  /** True if the action log is full and rejected the last action. */
   readonly isFull?: boolean;
   readonly children: ComponentChildren;
 }
@@ -56,7 +56,7 @@ export function BlockFrame<Settings, Name extends string>(props: FrameProps<Sett
 interface Move {
   readonly label: string;
   readonly run: () => void;
-  /** It would change nothing. The button stays, so that it keeps the focus. */
+  /** True if the move would change nothing. The button stays, so that it keeps the focus. */
   readonly isDisabled?: boolean;
 }
 
@@ -103,7 +103,7 @@ interface ResultProps {
   readonly verdict: string;
 }
 
-/** What the application gets, shown large. */
+/** Prominently shows the value that the application reads, with a verdict. */
 export function Result({ tone, label, value, verdict }: ResultProps) {
   return (
     <p class="draw-panel blk-result" data-tone={tone}>

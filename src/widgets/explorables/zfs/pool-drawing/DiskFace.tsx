@@ -1,4 +1,6 @@
-/** One disk, as tall as it is large, with its sectors and the space that its vdev cannot use. */
+/**
+ * Draws one disk with a height proportional to its size, showing its sectors and the space that its vdev cannot use.
+ */
 import type { JSX } from 'preact';
 import { rowsOf, type Scale } from '../../../../course/models/pool-design/blocks.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
@@ -10,7 +12,7 @@ interface Props {
   readonly disk: DrawnDisk;
   readonly scale: Scale;
   readonly lostBlocks: readonly string[];
-  /** What picking this disk would do. */
+  /** A label for the action that picking this disk would trigger. */
   readonly action: string | undefined;
 }
 

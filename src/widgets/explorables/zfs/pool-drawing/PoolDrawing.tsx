@@ -16,11 +16,11 @@ interface Props {
   readonly label: string;
   readonly groups: readonly DrawnGroup[];
   readonly scale: Scale;
-  /** Low disks. Tab stops once in each group, and the arrow keys reach the other disks. */
+  /** Draws shorter disks. Tab stops once in each group, and the arrow keys reach the other disks. */
   readonly isCompact?: boolean;
   readonly lostBlocks?: readonly string[];
   readonly selected?: readonly Part[];
-  /** Marks the places that take the selection, with a word for what would happen there. */
+  /** Returns an action label for each part that is a valid target for the selection. */
   readonly actionAt?: (part: Part) => string | undefined;
   readonly onPick?: (part: Part) => void;
   readonly drag?: DragHandlers;

@@ -1,10 +1,10 @@
-/** What the pool drawing shows, and the parts of it that the reader can pick. */
+/** The data types of the pool drawing, and helpers for its selectable parts. */
 import type { FilledDisk } from '../../../../course/models/pool-design/blocks.ts';
 import type { PlanDisk } from '../../../../simulator/zfs/planner/task.ts';
 import type { Tone } from '../../../ui/drawings/Sign.tsx';
 
 export interface DrawnDisk extends PlanDisk, Partial<Pick<FilledDisk, 'sectors' | 'usableBytes'>> {
-  /** Stands for any disk of its size. */
+  /** True for a placeholder that represents any disk of its size. */
   readonly isUnnamed?: boolean;
   readonly state?: 'arriving' | 'leaving' | 'failed' | undefined;
 }
@@ -25,7 +25,7 @@ export interface DrawnGroup {
 
 const PART_KINDS = ['disk', 'group', 'bay'] as const;
 
-/** A bay has the name of its group. */
+/** A selectable part of the drawing. A bay has the name of its group. */
 export interface Part {
   readonly kind: (typeof PART_KINDS)[number];
   readonly name: string;

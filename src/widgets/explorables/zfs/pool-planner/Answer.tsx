@@ -1,4 +1,4 @@
-/** The list of commands, or why there is none and what a rebuild would be. */
+/** The planner's result: the list of commands, or the obstacles and the commands for rebuilding the pool instead. */
 
 import type { Lang } from '../../../../i18n/texts.ts';
 import type { PlanAnswer, PlanStep } from '../../../../simulator/zfs/planner/task.ts';

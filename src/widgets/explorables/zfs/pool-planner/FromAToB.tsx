@@ -1,3 +1,4 @@
+/** The pool planner: finds the `zpool` commands that turn the current pool (A) into a target pool (B). */
 import { versions } from '../../../../course/models/pool-design/design.ts';
 import { plannerAdapter } from '../../../../course/models/pool-planner/adapter.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
@@ -27,7 +28,7 @@ interface FromAToBProps {
   readonly id?: string;
 }
 
-/** Before and after RAIDZ expansion. */
+/** OpenZFS versions without and with RAIDZ expansion. */
 const VERSION_STEPS = ['2.1', '2.3'] as const;
 
 function FromAToB({ lang, puzzle = 'expand', id = 'from-a-to-b' }: FromAToBProps) {

@@ -1,4 +1,4 @@
-/** The current pool with its free disks, and the target. */
+/** Draws the current pool with its free disks beside the target pool. */
 import type { JSX } from 'preact';
 import { freePlaces } from '../../../../course/models/pool-design/design.ts';
 import { disksAt, fromRows } from '../../../../course/models/pool-design/rows.ts';

@@ -1,4 +1,4 @@
-/** Steps, obstacles and pools in the reader's language. */
+/** Formats the pool planner's steps, obstacles and pools in the reader's language. */
 
 import type { VdevRow } from '../../../../course/models/pool-design/rows.ts';
 import type { Journey } from '../../../../course/models/pool-planner/journey.ts';
@@ -47,7 +47,7 @@ export function obstacleText(lang: Lang, obstacle: Obstacle): string {
   }
 }
 
-/** The task and its answer, for screen readers. */
+/** Summarises the request and the plan for screen readers. */
 export function happened(lang: Lang, journey: Journey, view: JourneyView): string {
   const text = journeyTexts(lang);
   const asked = text('happened.asked', {

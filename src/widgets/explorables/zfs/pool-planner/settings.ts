@@ -1,4 +1,4 @@
-/** The widget's part of the link: rows as `mirror.2.hdd4~stripe.1.hdd4`. */
+/** Encodes the pool planner's request in the URL, with vdevs as `mirror.2.hdd4~stripe.1.hdd4`. */
 
 import { ashiftRange, versions } from '../../../../course/models/pool-design/design.ts';
 import { vdevKinds } from '../../../../course/models/pool-design/edit.ts';
@@ -10,7 +10,7 @@ import { placesFormat, sizesFormat } from '../pool-setup/row-formats.ts';
 const disks = { count: whole(1, limits.disks), sizes: sizesFormat };
 const vdevs = list(row('.', { kind: oneOf(vdevKinds), ...disks }), '~', limits.disks);
 
-/** The codec of one such widget on a page. */
+/** Returns the URL codec for the planner with this id. */
 export function journeyCodec(id: string, initial: Journey): SettingsCodec<Journey> {
   return linkCodec(
     id,

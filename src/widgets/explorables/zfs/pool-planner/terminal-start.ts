@@ -1,4 +1,7 @@
-/** The terminal that begins with pool A and the free disks: the way to B is the reader's. */
+/**
+ * The ZFS sandbox setup for the planner's terminal link: the current pool and its free disks. The reader runs the
+ * plan.
+ */
 
 import { type Journey, startSetup } from '../../../../course/models/pool-planner/journey.ts';
 import { taskOf } from '../../../../course/models/pool-planner/model.ts';

@@ -1,10 +1,10 @@
-/** Answers small tasks while rendering, also on the server, and large ones in slices. */
+/** Runs the planner's search: small ones during rendering, also on the server, and large ones in time slices. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Journey } from '../../../../course/models/pool-planner/journey.ts';
 import { type JourneyView, journeyView } from '../../../../course/models/pool-planner/model.ts';
 import { TaskRunner } from '../../../workbench/scene/task-runner.ts';
 
-/** Enough for the presets. */
+/** The number of search steps run synchronously, which is enough for the presets. */
 const STEPS_AT_ONCE = 500;
 const PROGRESS_AT_ONCE = 0.01;
 

@@ -17,7 +17,7 @@ export interface RowContext {
   readonly id: string;
   /** Without types to choose from, the row is just disks. */
   readonly kinds?: readonly VdevKind[] | undefined;
-  /** How many more disks fit. */
+  /** The number of disks that can still be added. */
   readonly room: number;
   /** The exact sizes of the disks in use. */
   readonly knownSizes: readonly number[];

@@ -1,4 +1,7 @@
-/** On a pool tool's own page: takes over the pool in the link, and adds the current one to the links of the tabs. */
+/**
+ * Passes a pool between the pool tools' pages: imports the pool from the link, and adds the current pool to the links
+ * of the tabs.
+ */
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type {
   PoolAdapter,
@@ -19,11 +22,14 @@ interface Received {
 
 interface Handover {
   readonly pool: SharedPool;
-  /** What could not be taken over. */
+  /** A message about anything that could not be imported. */
   readonly notice: string | undefined;
 }
 
-/** The tools' own parts go along while they describe this pool, so that going back restores moves and settings. */
+/**
+ * Updates the tabs' links. Each tool's own URL part is included while it describes this pool, so that going back
+ * restores moves and settings.
+ */
 function linkTabs(id: string, pool: SharedPool, isUnchanged: boolean): void {
   const parts = new Map(
     [...parseFragment(location.hash).parts].filter(([name]) => isUnchanged || name === id),

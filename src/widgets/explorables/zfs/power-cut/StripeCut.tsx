@@ -44,7 +44,7 @@ interface SectorProps {
   readonly disk: number;
   readonly value: number | undefined;
   readonly note: string;
-  /** Does it belong to the stripe that is read after the restart? */
+  /** Whether the sector belongs to the stripe that is read after the restart. */
   readonly isLive: boolean;
 }
 

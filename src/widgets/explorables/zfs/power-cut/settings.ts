@@ -52,7 +52,10 @@ export const stripeCodec = {
   opening: { ...hole, step: 0, isPowered: true, failedDisk: undefined },
 };
 
-/** What RAID-5 rebuilds for D₂, once the power has failed between the two writes and that disk is gone. */
+/**
+ * Whether RAID-5 rebuilds D₂ correctly. Undefined until the power has failed between the two writes and that disk has
+ * failed.
+ */
 export function stripeOutcome(failure: StripeFailure) {
   if (
     failure.isPowered ||

@@ -1,4 +1,4 @@
-/** How long a rebuild takes, how likely it is to hit a read error, and what that costs. */
+/** Shows how long a rebuild takes, how likely it is to hit a read error, and what data that loses. */
 
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import '../../../ui/drawings/disk.css';

@@ -48,7 +48,7 @@ export const codec = {
   opening: { ...desktop, isHealthy: true },
 };
 
-/** Rebuilds out of 100 that hit a read error. */
+/** The prediction question's options: the number of rebuilds out of 100 that hit a read error. */
 export const GUESSES = [1, 15, 85];
 
 /** The model's answer, once a disk has failed in the array that the question describes. */

@@ -1,4 +1,4 @@
-/** The pool. Picking a vdev or a disk asks whether it can be removed. */
+/** The pool drawing of the removal check. Picking a vdev or a disk checks whether it can be removed. */
 import type { JSX } from 'preact';
 import { fillDisks, sampleBlocks, scaleOf } from '../../../../course/models/pool-design/blocks.ts';
 import type { ShownVdev } from '../../../../course/models/remove-check/model.ts';
@@ -11,7 +11,7 @@ import { removeTexts } from './texts.ts';
 interface Props {
   readonly lang: Lang;
   readonly vdevs: readonly ShownVdev[];
-  /** In percent. */
+  /** The pool's usage in percent. */
   readonly used: number;
   readonly chosen: string;
   readonly onChoose: (name: string) => void;

@@ -1,4 +1,4 @@
-/** Tells whether ZFS would remove a vdev or a disk, and why not. */
+/** Shows whether `zpool remove` would succeed for a vdev or a disk and, if not, why. */
 import { useMemo } from 'preact/hooks';
 import { versions } from '../../../../course/models/pool-design/design.ts';
 import { removalAdapter } from '../../../../course/models/remove-check/adapter.ts';

@@ -1,4 +1,4 @@
-/** The answer: the command, yes or no, what the program says, and what that means. */
+/** The result of the removal check: the command, whether it is allowed, zpool's error message and an explanation. */
 
 import type { Verdict } from '../../../../course/models/remove-check/model.ts';
 import { poolName } from '../../../../course/models/remove-check/sample-pool.ts';

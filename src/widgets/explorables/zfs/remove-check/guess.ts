@@ -12,7 +12,7 @@ function isRefusedAt(used: number): boolean {
   return view.kind === 'pool' && !view.verdict.isAllowed;
 }
 
-/** Known once the reader has raised the usage far enough for ZFS to refuse. */
+/** Returns the answer. Undefined until the reader has raised the usage far enough for ZFS to refuse. */
 export function limitOutcome({ used }: RemoveCase): string | undefined {
   return isRefusedAt(used) ? GUESSED_LIMITS.find(isRefusedAt)?.toString() : undefined;
 }

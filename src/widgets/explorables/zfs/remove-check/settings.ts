@@ -1,4 +1,4 @@
-/** The widget's part of the link: rows as `data.mirror.2.12~log.stripe.1.12`. */
+/** Encodes the removal check's settings in the URL, with vdevs as `data.mirror.2.12~log.stripe.1.12`. */
 
 import { ashiftRange, versions } from '../../../../course/models/pool-design/design.ts';
 import { diskCount, KINDS_WITHOUT_DRAID } from '../../../../course/models/pool-design/rows.ts';
@@ -35,7 +35,7 @@ const vdev: Format<CaseRow> = {
   write: (value) => columns.write(value).replace(/\.ssd960$/, ''),
 };
 
-/** The codec of one such widget on a page. */
+/** Returns the URL codec for the widget with this id. */
 export function removeCodec(id: string, initial: RemoveCase): SettingsCodec<RemoveCase> {
   return linkCodec(
     id,

@@ -1,4 +1,4 @@
-/** The terminal that begins with the pool of the case. */
+/** The ZFS sandbox setup for the removal check's terminal link. */
 
 import type { RemoveCase } from '../../../../course/models/remove-check/case.ts';
 import { poolName } from '../../../../course/models/remove-check/sample-pool.ts';
@@ -6,7 +6,10 @@ import { caseVdevs } from '../../../../course/models/remove-check/vdevs.ts';
 import type { BenchStart } from '../../../workbench/scene/bench-link.ts';
 import { poolLines } from '../../../workbench/terminal/pool-lines.ts';
 
-/** Disks and commands. What lies in the pool and what troubles it stay behind, except for the checkpoint. */
+/**
+ * Returns the disks and the commands that create the pool. Its data and the selected complication are not reproduced,
+ * except for a checkpoint.
+ */
 export function removeStart(removeCase: RemoveCase): BenchStart {
   const { version, trouble } = removeCase;
   const vdevs = caseVdevs(removeCase);

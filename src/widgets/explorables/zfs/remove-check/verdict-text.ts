@@ -1,4 +1,4 @@
-/** Yes or no, and the rule behind it, in the reader's language. */
+/** Localised sentences that say whether `zpool remove` is allowed, and which ZFS rule decides it. */
 
 import type { RemoveView, Verdict } from '../../../../course/models/remove-check/model.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
@@ -44,6 +44,7 @@ export function verdictSentence(lang: Lang, verdict: Verdict): string {
   return removeTexts(lang)(`yes.${verdict.plan.kind}`, { moved });
 }
 
+/** The widget's live summary: whether the selected vdev or disk can be removed, and why. */
 export function happened(lang: Lang, view: RemoveView): string {
   const text = removeTexts(lang);
   if (view.kind === 'unclear') return text('unclear');

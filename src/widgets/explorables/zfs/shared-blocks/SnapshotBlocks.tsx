@@ -1,4 +1,4 @@
-/** Overwrite blocks, take snapshots, clone and send, and watch who holds which block. */
+/** Overwrite blocks, take snapshots, clone and send, and see which dataset or snapshot references each block. */
 import { useRef } from 'preact/hooks';
 import {
   applyToPool,

@@ -64,7 +64,7 @@ export const poolCodec = {
   opening: { ...logs, var: 4 },
 };
 
-/** Where the database is short of space, once /var alone has grown far enough for that. */
+/** The layouts in which the database runs out of space. Undefined until /var alone has grown enough to cause that. */
 export function poolOutcome(demand: SpaceDemand) {
   if (demand.home !== logs.home || demand.db !== logs.db || inPool(demand).db === demand.db) return undefined;
   return onPartitions(demand).db < demand.db ? 'both' : 'pool';

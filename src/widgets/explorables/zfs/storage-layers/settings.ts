@@ -1,4 +1,4 @@
-/** The selected fault in the link. */
+/** Encodes the storage layers widget's selected fault in the URL. */
 import {
   FAULTS,
   type Fault,
@@ -18,7 +18,7 @@ export const codec: SettingsCodec<Selection> = {
   decode: ({ fault }) => oneOf([...FAULTS, 'none']).read(fault ?? codec.initial),
 };
 
-/** How many stacks return correct data after a lost write. */
+/** The answer to the prediction question: the number of stacks that return correct data after a lost write. */
 export const layersOutcome = (fault: Selection) =>
   fault === 'lostWrite'
     ? String(STACKS.filter((stack) => traceFault(stack, fault).result === 'correct').length)

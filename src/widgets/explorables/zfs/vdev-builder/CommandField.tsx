@@ -1,4 +1,4 @@
-/** The `zpool create` line: shown, copied, and typed. */
+/** An editable field with the design's `zpool create` command, and a button to copy it. */
 import {
   commandNotes,
   readCommand,

@@ -1,4 +1,4 @@
-/** The pool and the free disks. Drag disks, or select them and then pick a place. */
+/** The vdev builder's drawing of the pool and the free disks. Drag disks, or select them and then pick a target. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { type Design, placeOfDisk } from '../../../../course/models/pool-design/design.ts';
@@ -13,7 +13,7 @@ import type { EditorProps } from './props.ts';
 import { builderTexts } from './texts.ts';
 
 interface Props extends EditorProps {
-  /** In percent. */
+  /** The pool's usage in percent. */
   readonly used: number;
   /** The vdev that the form edits. */
   readonly editedVdev: number;

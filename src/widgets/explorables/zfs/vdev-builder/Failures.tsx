@@ -1,4 +1,4 @@
-/** How likely the pool survives one, two, three … failures at once. */
+/** A table of the probability that the pool survives one, two, three or more simultaneous disk failures. */
 
 import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
 import type { BuilderResult } from '../../../../course/models/pool-design/model.ts';
@@ -10,7 +10,7 @@ import { shareText } from './labels.ts';
 import { builderTexts } from './texts.ts';
 
 const rowLimit = 8;
-/** Beyond this the number of cases is not read any more. */
+/** Larger numbers of combinations are too long to read and are not shown. */
 const countLimit = 1_000_000n;
 
 interface Props {

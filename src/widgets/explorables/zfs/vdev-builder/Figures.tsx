@@ -1,4 +1,4 @@
-/** Capacity and fault tolerance, and the bar with its marks. */
+/** The pool's usable capacity and fault tolerance, and a bar with the fill level thresholds. */
 
 import '../../../ui/drawings/meter.css';
 import { effectiveBytes } from '../../../../course/models/pool-design/capacity.ts';
@@ -10,7 +10,7 @@ import { binaryText } from '../../../ui/text/byte-text.ts';
 import { bothUnits, failuresText } from './labels.ts';
 import { builderTexts } from './texts.ts';
 
-/** Shares of the usable space at which one plans and acts: operational rules, no limits of ZFS. */
+/** Fill levels at which to plan an expansion and to act. They are operational rules, not limits of ZFS. */
 const marks = [
   { name: 'plan', share: 0.8, tone: 'degraded' },
   { name: 'act', share: 0.9, tone: 'failed' },

@@ -1,4 +1,6 @@
-/** What the pool may become next: steps that are possible, and those that are not, with the reason. */
+/**
+ * Lists the `zpool` commands that could change this pool later, each with its effect or the reason why it is refused.
+ */
 
 import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { ShownMove } from '../../../../course/models/pool-design/model.ts';

@@ -1,4 +1,7 @@
-/** Everything about a pool that is worth unfolding: one block, the calculation, failures, speed, what comes next. */
+/**
+ * The vdev builder's collapsible panels: a block's layout, the capacity calculation, failures, performance and later
+ * changes.
+ */
 import type { ComponentChildren } from 'preact';
 import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { BuilderResult } from '../../../../course/models/pool-design/model.ts';
@@ -20,7 +23,7 @@ interface Props {
   readonly view: BuilderResult;
 }
 
-/** Shapes of vdevs whose block is drawn. */
+/** The maximum number of distinct vdev geometries for which a block is drawn. */
 const blockLimit = 3;
 
 export function Panels({ lang, design, view }: Props) {

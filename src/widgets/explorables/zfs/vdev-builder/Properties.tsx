@@ -1,4 +1,4 @@
-/** Sector size, blocks, compression, version, and `-f`. */
+/** Form fields for the pool's ashift, block size, compression ratio, OpenZFS version and `-f`. */
 
 import {
   blockBytes,
@@ -15,11 +15,11 @@ import { binaryText } from '../../../ui/text/byte-text.ts';
 import type { EditorProps } from './props.ts';
 import { builderTexts } from './texts.ts';
 
-/** What one meets; the line takes up to 16. */
+/** The ashift values found in practice. The command field accepts up to 16. */
 const usualAshifts = [9, 10, 11, 12, 13] as const;
-/** Below it sectors are smaller than those of nearly all disks. */
+/** A lower ashift gives sectors smaller than those of nearly all disks. */
 const usualAshift = 12;
-/** Smaller blocks than a sector of 4 KiB make sense only below ashift 12. */
+/** Blocks smaller than 4 KiB make sense only below ashift 12. */
 const leastShownBlock = 4096;
 
 export function BlockSize({ lang, linked }: EditorProps) {

@@ -1,4 +1,4 @@
-/** More disks into the rack, and free ones out of it. */
+/** Adds disks to the rack and removes unused ones. */
 import { useState } from 'preact/hooks';
 import {
   type CatalogueDisk,

@@ -1,4 +1,4 @@
-/** What zpool itself says to this pool, in its own words and in the reader's. */
+/** Shows why `zpool create` would reject this pool: a localised explanation and zpool's own message. */
 
 import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { Problems, VdevProblem } from '../../../../course/models/pool-design/problems.ts';

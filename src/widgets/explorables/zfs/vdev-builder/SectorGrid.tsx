@@ -1,4 +1,4 @@
-/** The sectors of one block on the disks of a vdev, and the same in words. */
+/** Draws the sectors of one block across the disks of a vdev, with a text description. */
 
 import type { BlockFacts } from '../../../../course/models/pool-design/capacity.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
@@ -9,9 +9,9 @@ import { binaryText } from '../../../ui/text/byte-text.ts';
 import { countText, shareText } from './labels.ts';
 import { builderTexts } from './texts.ts';
 
-/** More rows than this say nothing new. */
+/** Further rows only repeat the pattern. */
 const rowLimit = 8;
-/** Up to so many columns a sector has room for its letter and number, or for the letter alone. */
+/** The most columns at which a sector still fits its letter and number, and its letter alone. */
 const [fullColumns, letterColumns] = [8, 24] as const;
 const letters = { data: 'D', parity: 'P', padding: '' } as const;
 
@@ -93,7 +93,7 @@ export function SectorGrid({ lang, block }: Props) {
   );
 }
 
-/** What the colours and letters mean. */
+/** The legend for the sectors' colours and letters. */
 export function SectorLegend({ lang }: { readonly lang: Lang }) {
   const text = builderTexts(lang);
   return (

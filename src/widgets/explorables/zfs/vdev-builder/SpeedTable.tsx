@@ -1,4 +1,4 @@
-/** How much work the pool does at once, beside that of one disk. */
+/** A table of the pool's estimated performance, in multiples of one disk. */
 
 import { formatNumber, upToDecimals } from '../../../../availability/notation/format-number.ts';
 import type { Design } from '../../../../course/models/pool-design/design.ts';

@@ -1,4 +1,6 @@
-/** vdev-Baukasten: a pool from a rack of disks, with its space, its chances and what it may become. */
+/**
+ * The vdev builder: design a pool from a rack of disks, and see its capacity, fault tolerance and expansion options.
+ */
 import { useMemo, useState } from 'preact/hooks';
 import { builderAdapter } from '../../../../course/models/pool-design/adapter.ts';
 import { freePlaces } from '../../../../course/models/pool-design/design.ts';

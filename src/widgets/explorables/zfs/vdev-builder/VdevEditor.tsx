@@ -1,4 +1,4 @@
-/** Kind and width of one vdev, and making and dissolving vdevs. */
+/** Edits the type and width of one vdev, and adds and removes vdevs. */
 
 import { freePlaces } from '../../../../course/models/pool-design/design.ts';
 import {

@@ -1,10 +1,10 @@
-/** The way of the calculation as a list: what is done, how, and what is left. */
+/** Lists the steps of the capacity calculation, each with its formula and size. */
 
 import type { Lang } from '../../../../i18n/texts.ts';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import type { WayStep } from './way.ts';
 
-/** A minus sign as long as the plus. */
+/** Formats a negative size with a typographic minus sign. */
 function signed(bytes: number, write: (bytes: number) => string): string {
   return bytes < 0 ? `−${write(-bytes)}` : write(bytes);
 }

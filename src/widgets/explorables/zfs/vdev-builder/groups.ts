@@ -1,4 +1,4 @@
-/** A design as groups of the drawing. Each group is named after its `Target`. */
+/** Converts a pool design into the groups of the pool drawing. Each group is named after its `Target`. */
 import type { Scale } from '../../../../course/models/pool-design/blocks.ts';
 import { type Design, freePlaces, placeOfDisk } from '../../../../course/models/pool-design/design.ts';
 import type { Target } from '../../../../course/models/pool-design/edit.ts';
@@ -44,7 +44,7 @@ export function groupOfDisk({ vdevs }: Design, place: number): Target {
   return at < 0 ? 'rack' : at;
 }
 
-/** A disk stands for the group that it is in. */
+/** Returns the drop target for a part. For a disk, that is the group that contains it. */
 export function targetOf(design: Design, { kind, name }: Part): Target {
   if (kind === 'disk') return groupOfDisk(design, placeOfDisk(design, name) ?? -1);
   return name === 'new' || name === 'rack' ? name : Number(name);

@@ -1,4 +1,4 @@
-/** What the pool is and comes to, in one sentence. */
+/** The vdev builder's live summary: the pool's layout, usable capacity and fault tolerance. */
 
 import { effectiveBytes } from '../../../../course/models/pool-design/capacity.ts';
 import { type Design, freePlaces } from '../../../../course/models/pool-design/design.ts';

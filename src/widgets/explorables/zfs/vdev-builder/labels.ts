@@ -1,4 +1,6 @@
-/** What things are called: vdevs as `zpool status` names them, counts, and sizes in both units. */
+/**
+ * Formats the vdev builder's labels: vdev names as in `zpool status`, counts, and sizes in binary and decimal units.
+ */
 import { formatNumber, upToDecimals } from '../../../../availability/notation/format-number.ts';
 import { type Design, layoutWord } from '../../../../course/models/pool-design/design.ts';
 import { narrowNoBreakSpace } from '../../../../i18n/language.ts';
@@ -6,7 +8,7 @@ import type { Lang } from '../../../../i18n/texts.ts';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import { builderTexts } from './texts.ts';
 
-/** `raidz2-0`; the place counts top-level vdevs, of which a stripe has one per disk. */
+/** Returns a name such as `raidz2-0`. The index counts top-level vdevs, of which a stripe has one per disk. */
 export function vdevName(lang: Lang, { vdevs }: Pick<Design, 'vdevs'>, group: number): string {
   const vdev = vdevs[group];
   const word = vdev && layoutWord(vdev);
@@ -27,7 +29,7 @@ export function toleratesText(lang: Lang, count: number): string {
   return text(count === 1 ? 'tolerates.one' : 'tolerates.many', { count });
 }
 
-/** A chance or share with one decimal; what is neither certain nor impossible never looks so. */
+/** Formats a probability or share with one decimal, without ever rounding it to 0 % or 100 %. */
 export function shareText(lang: Lang, share: number): string {
   const percent = (value: number) =>
     `${formatNumber(value * 100, lang, upToDecimals(1))}${narrowNoBreakSpace}%`;

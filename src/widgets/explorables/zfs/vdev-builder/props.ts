@@ -2,7 +2,7 @@ import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 
-/** What every editor of the pool is given. */
+/** The props shared by the vdev builder's editors. */
 export interface EditorProps {
   readonly lang: Lang;
   readonly linked: LinkedSettings<Design>;

@@ -1,4 +1,4 @@
-/** Why something is refused, in the reader's language. */
+/** Localised explanations of why a vdev, a pool change or a typed command is rejected. */
 
 import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { LineIssue } from '../../../../course/models/pool-design/line-issue.ts';

@@ -1,4 +1,4 @@
-/** The builder's part of the link. */
+/** Encodes the vdev builder's design in the URL. */
 
 import { isPoolName } from '../../../../course/models/pool-design/command-line.ts';
 import {
@@ -37,7 +37,10 @@ const FIELDS: LinkFields<Design> = {
   isForced: ['force', flag('yes', 'no')],
 };
 
-/** The codec of one builder on a page. The vdevs name places in the rack, so these two are read together. */
+/**
+ * Returns the URL codec for the builder with this id. The vdevs refer to rack slots, so vdevs and rack are decoded
+ * together.
+ */
 export function builderCodec(id: string, initial: Design): SettingsCodec<Design> {
   const others = linkCodec(id, initial, FIELDS);
   return {

@@ -1,4 +1,4 @@
-/** The steps from the disks as sold to what data sets can use, with the calculation beside each. */
+/** The steps from the disks' nominal size to the space that datasets can use, each with its calculation. */
 
 import type { Capacity, MeasuredVdev } from '../../../../course/models/pool-design/capacity.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
@@ -20,16 +20,16 @@ type StepKey =
 export interface WayStep {
   readonly key: StepKey;
   readonly label: string;
-  /** How the number comes about; empty where the label says it all. */
+  /** The calculation; empty if the label is explanation enough. */
   readonly how: string;
   readonly bytes: number;
   readonly isResult: boolean;
 }
 
-/** Factors that are written out at most; more of them end in an ellipsis. */
+/** The maximum number of terms shown. Further ones are replaced by an ellipsis. */
 const shownFactors = 3;
 
-/** `6 × 4.001 TB`, `2 × 3 + 4`: equal ones together. */
+/** Writes a sum with equal terms grouped: `6 × 4.001 TB`, `2 × 3 + 4`. */
 function product(values: readonly string[]): string {
   const counted = new Map<string, number>();
   for (const value of values) counted.set(value, (counted.get(value) ?? 0) + 1);
@@ -41,7 +41,7 @@ function total(vdevs: readonly MeasuredVdev[], bytes: (vdev: MeasuredVdev) => nu
   return vdevs.reduce((sum, vdev) => sum + bytes(vdev), 0);
 }
 
-/** Labels and formulas of all steps; those that change nothing are left out. */
+/** Returns the labels and formulas of the steps, omitting those that change nothing. */
 export function wayOf(
   lang: Lang,
   { vdevs, space }: Capacity,
@@ -82,7 +82,7 @@ export function wayOf(
   }));
 }
 
-/** Rounding to sectors is no step of its own. */
+/** Rounding to whole sectors does not get a step of its own. */
 function isNegligible(bytes: number, vdevs: number): boolean {
   return bytes < vdevs * 2 ** 20;
 }

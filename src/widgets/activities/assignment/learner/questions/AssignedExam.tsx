@@ -1,4 +1,4 @@
-/** The exam draw of an assignment: the written part without a clock. Feedback comes after it is submitted. */
+/** The exam of an assignment: the written part without a time limit. Feedback is shown after submission. */
 import { Written } from '../../../exam/Written.tsx';
 import { assignmentTexts } from '../../texts.ts';
 import { Outcome } from './Outcome.tsx';

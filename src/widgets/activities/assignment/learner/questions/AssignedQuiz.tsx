@@ -1,4 +1,4 @@
-/** The quiz of an assignment: each question once, with feedback at once. */
+/** The quiz of an assignment: one attempt per question, with immediate feedback. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { fits } from '../../../../../course/quiz/grade.ts';
 import { withFirstAnswer } from '../../../../../course/quiz/question-work.ts';

@@ -1,4 +1,4 @@
-/** The score of a finished quiz or exam draw, and its questions with their explanations. */
+/** The score of a finished quiz or exam, and its questions with their explanations. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { scoreWritten } from '../../../../../course/exam/blueprint.ts';
 import { isRightAnswer } from '../../../../../course/quiz/grade.ts';

@@ -1,4 +1,4 @@
-/** Connects a quiz or an exam draw to its questions and to the learner record. */
+/** Connects an assigned quiz or exam to its questions and to the learner record. */
 import type { TaskOf } from '../../../../../course/assignment/assignment.ts';
 import { workKey } from '../../../../../course/assignment/kept.ts';
 import { readQuestionWork, writeQuestionWork } from '../../../../../course/quiz/question-work.ts';

@@ -4,7 +4,7 @@ import type { Questions } from '../../../../../course/quiz/round.ts';
 import type { Lang } from '../../../../../i18n/texts.ts';
 import type { ModuleTitles } from '../../../exam/module-names.ts';
 
-/** What a quiz and an exam draw work on. */
+/** The props shared by an assigned quiz and an assigned exam: the questions and the learner's answers. */
 export interface Sheet {
   readonly lang: Lang;
   /** The assigned questions that this version of the course has. */
@@ -12,14 +12,14 @@ export interface Sheet {
   readonly questions: Questions;
   readonly seed: number;
   readonly work: QuestionWork;
-  /** The function gets the latest work, including that of other tabs. */
+  /** Updates the work. The callback receives the latest state, including changes from other tabs. */
   readonly change: (change: (work: QuestionWork) => QuestionWork) => void;
   readonly modules: ModuleTitles;
   /** Leads back to the assignment. */
   readonly backHref: string;
 }
 
-/** The work in the form that the exam's components show. It is never stored as an attempt. */
+/** Converts the work to the `Attempt` that the exam components expect. The result is never stored. */
 export function attemptOf({ keys, seed }: Sheet, { answers, at, flagged }: QuestionWork): Attempt {
   return { version: 2, startedAt: 0, questions: keys, seed, answers, at, flagged };
 }
