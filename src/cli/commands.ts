@@ -7,7 +7,7 @@ export interface Command {
   readonly usage: string;
   readonly summary: string;
   readonly options: string;
-  /** Throws an error whose message is shown to the user. */
+  /** Imports the command's function. If that throws, the error's message is shown to the user. */
   load(): Promise<(args: readonly string[]) => void | Promise<void>>;
 }
 

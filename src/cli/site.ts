@@ -18,7 +18,7 @@ export function settingsFrom(values: Partial<Record<keyof typeof SITE_OPTIONS, s
   };
 }
 
-/** The archive lies beside the bundled command. */
+/** Unpacks the site from `site.zip`, which is stored next to the bundled command. */
 export function packagedSite(settings: HostingSettings): SiteFiles {
   return siteFor(unzipSite(readFileSync(new URL('site.zip', import.meta.url))), settings);
 }

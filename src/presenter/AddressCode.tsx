@@ -1,4 +1,4 @@
-/** An address as a code that a phone in the audience can read. */
+/** Shows a URL as a QR code for the audience. */
 
 import type { Lang } from '../i18n/texts.ts';
 import { reachOf } from '../widgets/ui/frame/public-address.ts';
@@ -8,12 +8,12 @@ import { presenterTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
-  /** The audience's window leaves out the warning of a local address. */
+  /** Whether to warn that the address is only local. The audience's window does not. */
   readonly warns: boolean;
   readonly address: string;
 }
 
-/** The most that a QR code holds. */
+/** The approximate capacity of a QR code, in characters. */
 const ENCODABLE_LENGTH = 2900;
 
 export function AddressCode({ lang, address, warns }: Props) {

@@ -1,4 +1,4 @@
-/** What stands around the slides: the speaker's bar, dialogs, the dark screen, the pointer. */
+/** The interface around the slides: the speaker's bar, dialogs, the blackout screen and the laser pointer. */
 import { useLayoutEffect } from 'preact/hooks';
 import type { Lang } from '../i18n/texts.ts';
 import { planOnPage } from '../widgets/activities/demo/page-plan.ts';
@@ -70,7 +70,7 @@ export function Controls({ lang, talk, demos, dialog, command, onClose }: Props)
   );
 }
 
-/** A spot of light on the sheet, at the same place in each window. */
+/** The laser pointer, at the same position on the slide in every window. */
 function Pointer({ spot }: { readonly spot: Spot }) {
   const sheet = document.querySelector('.slide[data-place="current"] .slide-sheet')?.getBoundingClientRect();
   if (!sheet) return null;

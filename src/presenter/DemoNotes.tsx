@@ -26,7 +26,7 @@ export function DemoNotes({ lang, performer, notes }: Props) {
   const index = shownIndex(play);
   const { steps } = performer;
   const step = steps[index];
-  // Until a step has started, it is itself what the next press brings.
+  // Until the current step has started, it is also the next one.
   const nextIndex = play.phase === 'ready' ? index : performer.chosen.find((one) => one > index);
   const next = nextIndex === undefined ? undefined : steps[nextIndex];
   const hasBegun = index !== performer.from || play.phase !== 'ready' || isOffScript(play);

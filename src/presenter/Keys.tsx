@@ -1,4 +1,4 @@
-/** The list of keys. */
+/** The help dialog that lists the presenter's keyboard shortcuts. */
 
 import type { Texts } from '../i18n/texts.ts';
 import { Dialog } from '../widgets/ui/frame/Dialog.tsx';

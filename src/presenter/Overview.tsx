@@ -1,4 +1,4 @@
-/** All slides of the talk, to jump to one. */
+/** A dialog with all slides of the talk, for jumping to one. */
 import { useId } from 'preact/hooks';
 import type { Texts } from '../i18n/texts.ts';
 import { Dialog } from '../widgets/ui/frame/Dialog.tsx';
@@ -10,7 +10,7 @@ import type { PresenterText } from './texts.ts';
 interface Props {
   readonly text: Texts<PresenterText>;
   readonly show: Show;
-  /** Begin in the field for the number? */
+  /** Whether to focus the slide number field initially. */
   readonly wantsNumber: boolean;
   readonly onClose: () => void;
 }

@@ -1,4 +1,7 @@
-/** Where a talk begins: choose the slides, say who speaks, check what can go wrong, open the windows. */
+/**
+ * The setup page of a talk: choose the deck, enter the presenter's details, run the pre-flight checks and open the
+ * windows.
+ */
 
 import { useId, useLayoutEffect, useState } from 'preact/hooks';
 import { planOfDeck } from '../course/demo/plan.ts';
@@ -28,7 +31,7 @@ import { type PresenterText, presenterTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
-  /** Addresses of the webinar, of the talk's deck and of that with the slides of all modules. */
+  /** The URLs of the webinar, the talk's deck and the deck with the slides of all modules. */
   readonly pages: { readonly webinar: string; readonly talk: string; readonly modules: string };
   readonly modules: readonly { readonly id: string; readonly title: string }[];
   /** The planned seconds of each built-in deck. */
@@ -127,7 +130,7 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
   const [root, setRoot] = useState<string>();
   const [isSaved, setSaved] = useState(true);
   const [can, setCan] = useState({ connect: true, stayAwake: true });
-  // Before anything can be entered: it would be written over.
+  // Load the saved values before the user can type, or they would overwrite the input.
   useLayoutEffect(() => {
     setPresenter(storedPresenter());
     setRoot(ownRoot());

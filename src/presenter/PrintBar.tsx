@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Lang } from '../i18n/texts.ts';
 import { useModule } from '../widgets/ui/frame/useModule.ts';
-// As text: an imported style sheet would be sent with every deck, before its first slide.
+// Imported as a string, because a normal style sheet import would load with every deck before its first slide.
 import styles from './print-view.css?inline';
 import type { SlideInfo } from './slides.ts';
 import { presenterTexts } from './texts.ts';

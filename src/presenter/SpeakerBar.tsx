@@ -19,7 +19,7 @@ interface Props {
   readonly link: () => string;
 }
 
-/** The system's clock, a little more often than each second. */
+/** The wall-clock time, updated twice a second. */
 function useNowMs(): number {
   const [nowMs, setNowMs] = useState(Date.now());
   useEffect(() => {
@@ -29,7 +29,7 @@ function useNowMs(): number {
   return nowMs;
 }
 
-/** Less than this is in time. */
+/** A smaller deviation from the plan counts as on time. */
 const TOLERANCE_MS = 20_000;
 
 function Clocks({ text, show }: Pick<Props, 'text' | 'show'>) {
@@ -57,7 +57,7 @@ function Clocks({ text, show }: Pick<Props, 'text' | 'show'>) {
   );
 }
 
-/** The slides leave room for the bar, however many rows its labels need. */
+/** Publishes the bar's height as a CSS variable, so that the slides leave space for it even when it wraps. */
 function useReservedHeight(): RefObject<HTMLElement> {
   const bar = useRef<HTMLElement>(null);
   useLayoutEffect(() => {

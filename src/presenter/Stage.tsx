@@ -1,4 +1,4 @@
-/** Opens the talk and takes its keys. The visible controls load after the first slide. */
+/** Opens the talk and handles its keyboard, mouse and touch input. The visible controls load after the first slide. */
 
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Lang } from '../i18n/texts.ts';
@@ -17,7 +17,7 @@ import './demo-slide.css';
 
 const NOTES_SIZES = [1, 1.15, 1.35, 1.6, 1.9, 2.3];
 
-/** Does the focus stand where keys mean text? */
+/** Whether the focused element handles keys itself, such as a text field or the terminal. */
 function isTyping(target: EventTarget | null): boolean {
   return (
     target instanceof HTMLElement &&
@@ -28,13 +28,13 @@ function isTyping(target: EventTarget | null): boolean {
   );
 }
 
-/** Does the key press the button or link that has the focus? */
+/** Whether the key activates the focused button or link. */
 const isPressing = (event: KeyboardEvent) =>
   event.target instanceof Element &&
   [' ', 'Enter'].includes(event.key) &&
   event.target.closest('button, a, summary') !== null;
 
-/** Where the mouse is on the sheet that is shown, from 0 to 1. */
+/** Returns the mouse position on the current slide, from 0 to 1. */
 function spotOf(event: MouseEvent): Spot | undefined {
   const sheet = document.querySelector('.slide[data-place="current"] .slide-sheet')?.getBoundingClientRect();
   if (!sheet) return undefined;
@@ -43,7 +43,7 @@ function spotOf(event: MouseEvent): Spot | undefined {
   return x >= 0 && x <= 1 && y >= 0 && y <= 1 ? { x, y } : undefined;
 }
 
-/** Carries out commands, also those of the keys. */
+/** Returns a function that executes commands, and binds it to keys and swipes. */
 function useCommands(lang: Lang, talk: Talk | undefined, demos: Demos, open: (dialog: Dialog) => void) {
   const spot = useRef<Spot>({ x: 0.5, y: 0.5 });
   const size = useRef(1);
@@ -65,10 +65,10 @@ function useCommands(lang: Lang, talk: Talk | undefined, demos: Demos, open: (di
       },
     });
   };
-  // The keys do what the latest drawing would do.
+  // The listeners must call the function from the latest render.
   const latest = useRef(command);
   latest.current = command;
-  // A layout effect, so that a key pressed as soon as the stage appears is not lost.
+  // A layout effect, so that a key pressed as soon as the slide appears is not lost.
   useLayoutEffect(() => {
     if (!talk || talk.view === 'print') return undefined;
     const onKey = (event: KeyboardEvent) => {
@@ -76,7 +76,7 @@ function useCommands(lang: Lang, talk: Talk | undefined, demos: Demos, open: (di
         isTyping(event.target) || isPressing(event) || document.querySelector('dialog[open]') !== null;
       const wanted = commandOf(event, isBusy);
       if (!wanted) return;
-      // Or the terminal takes the key for the presenter's hands, and the demo stops.
+      // Otherwise the terminal would treat the key as user input and stop the demo.
       event.preventDefault();
       event.stopPropagation();
       latest.current(wanted);
@@ -87,7 +87,7 @@ function useCommands(lang: Lang, talk: Talk | undefined, demos: Demos, open: (di
       spot.current = here;
       if (talk.show.pointer.peek()) talk.show.pointer.value = here;
     };
-    // Before the terminal sees them: the keys of a clicker belong to the talk.
+    // Listen in the capture phase, so that a clicker's keys reach the talk before the terminal.
     addEventListener('keydown', onKey, { capture: true });
     addEventListener('pointermove', onMove);
     const stopSwipes = onSwipe((wanted) => latest.current(wanted));

@@ -10,7 +10,7 @@ let copies = 0;
 function copyOfSheet(slideId: string): Element | undefined {
   const sheet = document.getElementById(slideId)?.querySelector('.slide-sheet');
   if (!sheet) return undefined;
-  // Custom elements do not come to life in a document without a window.
+  // Custom elements are not upgraded in a document without a window.
   const copy = document.implementation.createHTMLDocument().importNode(sheet, true);
   const prefix = `copy${++copies}-`;
   for (const island of copy.querySelectorAll('astro-island')) {
@@ -31,7 +31,7 @@ function copyOfSheet(slideId: string): Element | undefined {
 }
 
 interface Props {
-  /** The slide on this page to copy. Without it, `children` is the sheet. */
+  /** The id of the slide on this page to copy. Without it, `children` is shown instead. */
   readonly slideId?: string;
   readonly children?: ComponentChildren;
 }

@@ -1,4 +1,4 @@
-/** The page on which somebody in the audience finds what a slide shows. */
+/** The URL at which the audience can open a slide's content. */
 
 import type { Lang } from '../i18n/texts.ts';
 import type { Performer } from '../widgets/activities/demo/performer.ts';

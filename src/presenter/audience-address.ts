@@ -1,4 +1,4 @@
-/** What can be said about the audience's address from its text alone. No request is sent. */
+/** Checks whether the audience can reach the course's address, from its text alone. No request is sent. */
 import de from '../../content/i18n/address-check.de.json' with { type: 'json' };
 import en from '../../content/i18n/address-check.en.json' with { type: 'json' };
 import { type Lang, textsFor } from '../i18n/texts.ts';
@@ -7,7 +7,7 @@ import type { Mark } from './Check.tsx';
 
 export const addressTexts = (lang: Lang) => textsFor(lang, { de, en });
 
-/** What a person would type: without the scheme, the fragment and the final slash. */
+/** Shortens an address for typing by removing the scheme, the fragment and the trailing slash. */
 export function readableAddress(address: string): string {
   return address.replace(/^https?:\/\//, '').replace(/\/?(?:#.*)?$/, '');
 }

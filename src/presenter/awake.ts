@@ -1,11 +1,11 @@
-/** Keeps the screen on while a talk is open. Browsers that cannot do it do not miss anything else. */
+/** Keeps the screen on while a talk is open. Does nothing in browsers without the Wake Lock API. */
 export function stayAwake(): void {
   const ask = async () => {
     if (document.visibilityState !== 'visible' || !('wakeLock' in navigator)) return;
-    // Refused on low battery: the talk goes on.
+    // The request is refused on low battery, which must not stop the talk.
     await navigator.wakeLock.request('screen').catch(() => undefined);
   };
-  // The browser lets go whenever the window is hidden.
+  // The browser releases the lock whenever the window is hidden.
   document.addEventListener('visibilitychange', ask);
   void ask();
 }

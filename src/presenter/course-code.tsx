@@ -1,11 +1,11 @@
-/** The course's address on a closing slide. Only the presenter's browser knows it. */
+/** The QR code with the course's address on a closing slide. Only the presenter's browser knows that address. */
 import { render } from 'preact';
 import type { Lang } from '../i18n/texts.ts';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
 import { publicAddress } from '../widgets/ui/frame/public-address.ts';
 import { AddressCode } from './AddressCode.tsx';
 
-/** Fills the places for it, and again when another window changes the public address. */
+/** Renders the code into each placeholder, and again when another window changes the public address. */
 export function showCourseCodes(lang: Lang): void {
   const show = () => {
     const address = publicAddress(pagePath(lang, ''));

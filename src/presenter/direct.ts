@@ -1,21 +1,21 @@
-/** Carries out what the presenter's keys and buttons ask for. */
+/** Executes the commands of the presenter's keys and buttons. */
 import type { Performer } from '../widgets/activities/demo/performer.ts';
 import type { Command } from './keys.ts';
 import type { Show, Spot } from './show.ts';
 
-/** What a command needs besides the show. */
+/** The dependencies of a command besides the slide show. */
 export interface Surroundings {
   /** The demo on the slide that is shown. */
   readonly demo: () => Performer | 'loading' | undefined;
-  /** Where the mouse is on the sheet. */
+  /** Returns the mouse position on the slide. */
   readonly spot: () => Spot;
   readonly open: (dialog: 'overview' | 'help' | 'go-to') => void;
   readonly resizeNotes: (steps: number) => void;
-  /** Leads to what the slide shows, on a page for the audience. */
+  /** Returns the URL at which the audience can open the slide's content. */
   readonly address: () => Promise<string>;
 }
 
-/** One key plays the demo step by step; behind its last step the talk goes on. */
+/** Advances the demo by one step or, after its last step, advances the talk. */
 function next(show: Show, demo: Performer | undefined): void {
   const kind = demo?.play.peek().state.kind;
   if (demo && kind !== 'finished') demo.next();
@@ -35,11 +35,10 @@ async function toggleFullScreen(): Promise<void> {
   else await document.documentElement.requestFullscreen();
 }
 
-/** Does it. */
 export function carryOut(command: Command, show: Show, surroundings: Surroundings): void {
   const { spot, open, resizeNotes, address } = surroundings;
   const found = surroundings.demo();
-  // Whoever presses twice while the demo is on its way must not lose it.
+  // A second key press while the demo is loading must not skip it.
   if (found === 'loading' && command === 'next') return;
   const demo = found === 'loading' ? undefined : found;
   const acts: Readonly<Record<Command, () => void>> = {

@@ -1,4 +1,4 @@
-/** The keys of a presenter, as presentation programs and clickers have them. */
+/** The presenter's key bindings, which follow those of presentation programs and clickers. */
 
 export type Command =
   | 'next'
@@ -53,10 +53,13 @@ const KEYS: Readonly<Record<string, Command>> = {
   q: 'address',
 };
 
-/** What a clicker sends: it works also while somebody types into a slide. */
+/** The keys that a clicker sends. They work even while the user is typing in a slide. */
 const CLICKER: Readonly<Record<string, Command>> = { PageDown: 'next', PageUp: 'back' };
 
-/** The command of a key; undefined when the key belongs to the browser or, with `isTyping`, to what has the focus. */
+/**
+ * Returns the command for a key; undefined if the key is left to the browser or, with `isTyping`, to the focused
+ * element.
+ */
 export function commandOf(pressed: Pressed, isTyping: boolean): Command | undefined {
   const { key, ctrlKey, altKey, metaKey, shiftKey } = pressed;
   if (ctrlKey || altKey || metaKey) return undefined;

@@ -1,19 +1,19 @@
-/** Puts the slides of the page where this window shows them, as large as there is room. */
+/** Lays out the page's slides for this window's view and scales them to fit. */
 import { computed, effect } from '@preact/signals';
 import { fitNotes } from './fit-text.ts';
 import { revealCount, showRevealed } from './reveals.ts';
 import type { Show } from './show.ts';
 import type { SlideInfo } from './slides.ts';
 
-/** What a window is for: the audience, the speaker, both on one screen, or paper. */
+/** A window's role: the audience's screen, the speaker's, both on one screen, or print. */
 export type View = 'audience' | 'speaker' | 'solo' | 'print';
 
-/** Reads a view from outside; anything else is the audience's. */
+/** Parses the `view` URL parameter. Defaults to the audience's view. */
 export function toView(text: string | null): View {
   return text === 'speaker' || text === 'solo' || text === 'print' ? text : 'audience';
 }
 
-/** This talk in another view. */
+/** Returns the URL of this talk in another view. */
 export function viewAddress(view: View): string {
   const url = new URL(location.href);
   url.searchParams.set('view', view);
@@ -22,7 +22,7 @@ export function viewAddress(view: View): string {
 
 const sheetOf = (slide: HTMLElement) => slide.querySelector<HTMLElement>('.slide-sheet');
 
-/** The slides as they stand on the page. */
+/** Reads the slides from the DOM, in page order. */
 export function slidesOnPage(): readonly SlideInfo[] {
   return [...document.querySelectorAll<HTMLElement>('.slide')].map((slide) => {
     const { id, dataset } = slide;
@@ -39,7 +39,7 @@ export function slidesOnPage(): readonly SlideInfo[] {
   });
 }
 
-/** The foot line shows the same number as the overview. */
+/** Numbers the slides' footers to match the overview. */
 function numberSlides({ slides }: Show): void {
   for (const [index, { id }] of slides.entries()) {
     const number = document.querySelector(`#${id} .slide-foot > span`);
@@ -72,7 +72,7 @@ function placeForPrint({ slides, state }: Show): void {
   }
 }
 
-/** Makes the sheet as large as its frame allows. */
+/** Scales a slide's fixed-size content (`.slide-sheet`) to fit its frame. */
 function fitSheet(frame: Element): void {
   const sheet = frame.querySelector<HTMLElement>('.slide-sheet');
   if (!sheet || frame.clientWidth === 0) return;
@@ -85,7 +85,7 @@ function fitSheet(frame: Element): void {
   );
 }
 
-/** Fits each sheet now, when its frame changes, and when the sheets get another format. */
+/** Scales each slide now, and again when its frame or the aspect ratio changes. */
 function fitSheets(show: Show): void {
   const frames = [...document.querySelectorAll('.slide-frame')];
   const observer = new ResizeObserver((entries) => {
@@ -99,7 +99,7 @@ function fitSheets(show: Show): void {
   });
 }
 
-/** Shows the slides of the talk in this view from now on. */
+/** Displays the talk's slides in this view and keeps them in sync with its state. */
 export function placeSlides(show: Show, view: View): void {
   numberSlides(show);
   if (view === 'print') {

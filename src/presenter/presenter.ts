@@ -1,18 +1,18 @@
-/** Who gives the talk: kept in this browser, written on the slides, sent nowhere. */
+/** The presenter's details. They are saved in this browser and shown on the slides, but never sent anywhere. */
 import { remembered } from '../widgets/ui/browser/browser-memory.ts';
 import { storeOrReport } from '../widgets/ui/frame/unsaved.ts';
 
 export interface Presenter {
   readonly name: string;
   readonly contact: string;
-  /** Where the audience can reach the course, as typed. */
+  /** The course's public address, as typed. */
   readonly address: string;
 }
 
 const KEY = 'quorate.presenter';
 const PARTS = ['name', 'contact', 'address'] as const;
 
-/** Empty texts where nothing has been entered. */
+/** Reads the saved details. Missing ones are empty strings. */
 export function storedPresenter(): Presenter {
   const read = (part: keyof Presenter) => remembered(`${KEY}.${part}`) ?? '';
   return { name: read('name'), contact: read('contact'), address: read('address') };
@@ -23,7 +23,7 @@ export function storePresenter(presenter: Presenter): boolean {
   return PARTS.every((part) => storeOrReport(`${KEY}.${part}`, presenter[part]));
 }
 
-/** Writes name, contact and address where the slides have a place for them; what stands there stays when nothing was entered. */
+/** Fills the slides' placeholders with the name, contact and address. An empty value leaves the default text. */
 export function introducePresenter(): void {
   const presenter = storedPresenter();
   for (const part of PARTS) {

@@ -1,4 +1,4 @@
-/** Plays the demo on a cluster of its own, so that the presenter knows that it runs on this machine. */
+/** A dry run of the demo on a separate cluster, so that the presenter knows that it works on this machine. */
 
 import { chosenIndexes, type DemoPlan, stepsToPlay } from '../course/demo/plan.ts';
 import { type ClickedForm, DemoPlayer } from '../course/demo/player.ts';
@@ -43,7 +43,7 @@ async function loadClickedForm(stage: Stage, lang: Lang): Promise<ClickedForm> {
   return (step) => clickedInstructions(step, clickStage);
 }
 
-/** Tells after each step how far it is; the page may draw in between. */
+/** Reports progress at each step, and yields between steps so that the page can render. */
 export async function rehearseDemo(
   lang: Lang,
   form: InputMode,

@@ -1,44 +1,44 @@
-/** Where a talk is: slide, darkness, pointer, zoom, time. */
+/** The state of a running talk: current slide, blackout, pointer, zoom and timers. */
 import { computed, type Signal, signal } from '@preact/signals';
 import type { SlideInfo } from './slides.ts';
 
-/** A spot on the sheet, from 0 to 1 in both directions. */
+/** A point on the slide, from 0 to 1 on both axes. */
 export interface Spot {
   readonly x: number;
   readonly y: number;
 }
 
-/** Width to height of a sheet: wide, or for an older projector. */
+/** The slides' aspect ratio: widescreen, or 4:3 for an older projector. */
 export type Format = '16:9' | '4:3';
 
-/** Reads a format from outside; anything else is wide. */
+/** Parses the `format` URL parameter. Defaults to 16:9. */
 export function toFormat(text: string | null): Format {
   return text === '4:3' ? '4:3' : '16:9';
 }
 
-/** Everything about a talk that its windows share; plain data. Times are milliseconds of the system's clock. */
+/** The state that a talk's windows share, as plain data. Times are wall-clock milliseconds. */
 export interface ShowState {
   readonly format: Format;
   /** Id of the slide that is shown. */
   readonly slide: string;
-  /** How many of its reveal steps are shown. */
+  /** The number of the slide's reveal steps that are shown. */
   readonly revealed?: number;
-  /** The step of its widget that the clicker chose last. */
+  /** The step of the slide's widget that the clicker chose last. */
   readonly step?: number;
   readonly isDark: boolean;
   /** Undefined until the talk has begun. */
   readonly startedAtMs?: number;
   readonly slideSinceMs?: number;
-  /** The spot of the sheet that is enlarged. */
+  /** The centre of the zoom, if the slide is zoomed. */
   readonly zoomedTo?: Spot;
-  /** Address that the audience is shown as a code. */
+  /** The URL that is shown to the audience as a QR code. */
   readonly address?: string;
 }
 
 /** The states that the clicker leads a slide's widget through. */
 export interface WidgetSteps {
   readonly count: number;
-  /** The steps that match the widget's settings: none after changes by hand. */
+  /** The steps that match the widget's settings; empty after manual changes. */
   readonly marked: readonly number[];
   readonly show: (step: number) => void;
 }
@@ -74,7 +74,7 @@ export class Show {
     this.state = signal({ format, slide: first?.id ?? '', isDark: false });
   }
 
-  /** Shows the slide with that index, or the nearest there is. The clock starts with the first move. */
+  /** Shows the slide with that index, clamped to the deck. The clock starts with the first move. */
   goTo(index: number): void {
     const slide = this.slides[Math.min(Math.max(0, index), this.slides.length - 1)];
     if (!slide) return;
@@ -147,19 +147,19 @@ export class Show {
     this.state.value = { ...this.state.peek(), isDark: !this.state.peek().isDark };
   }
 
-  /** Enlarges the sheet around a spot, or shows it whole again. */
+  /** Zooms in on a point, or back out. */
   toggleZoom(spot: Spot): void {
     const { zoomedTo, ...rest } = this.state.peek();
     this.state.value = zoomedTo ? rest : { ...rest, zoomedTo: spot };
   }
 
-  /** Shows an address as a code over the slide, or takes it away again. */
+  /** Shows or hides a URL as a QR code over the slide. */
   toggleAddress(address: string): void {
     const { address: shown, ...rest } = this.state.peek();
     this.state.value = shown ? rest : { ...rest, address };
   }
 
-  /** The clock begins anew with the slide that is shown. */
+  /** Restarts the timers of the talk and the current slide. */
   restartClock(): void {
     const nowMs = this.#nowMs();
     this.state.value = { ...this.state.peek(), startedAtMs: nowMs, slideSinceMs: nowMs };

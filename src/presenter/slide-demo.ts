@@ -5,14 +5,14 @@ import type { Show } from './show.ts';
 
 export type Demos = ReadonlyMap<string, Performer>;
 
-/** The demo, if it stands on the slide that is shown; it may still be on its way. */
+/** Returns the demo on the current slide, `loading` until it is ready, or undefined if the slide has none. */
 export function demoOn(show: Show, demos: Demos): Performer | 'loading' | undefined {
   const slide = document.getElementById(show.state.peek().slide);
   if (!slide?.matches('[data-demo], :has(.demo)')) return undefined;
   return demos.get(slide.querySelector('[data-workbench]')?.id ?? '') ?? 'loading';
 }
 
-/** The performers that have loaded, by the name of their scene. */
+/** The demos that have loaded, by the name of their scene. */
 export function useDemos(): Demos {
   const [demos, setDemos] = useState<Demos>(new Map());
   useEffect(

@@ -4,21 +4,21 @@ export interface SlideInfo {
   /** Id of its element: `slide-6`. */
   readonly id: string;
   readonly title: string;
-  /** How long it is shown. */
+  /** The planned duration. */
   readonly seconds: number;
-  /** How long in the short talk; undefined when it is not part of it. */
+  /** The duration in the short talk; undefined if the slide is not part of it. */
   readonly shortSeconds: number | undefined;
-  /** How long in the webinar, where that differs. */
+  /** The duration in the webinar, if it differs. */
   readonly webinarSeconds?: number | undefined;
   /** `M2`, or `webinar` for a slide that only the webinar has. */
   readonly module: string;
-  /** Is it one of the talk's own slides? */
+  /** Whether the slide belongs to the main talk. */
   readonly isOfTalk: boolean;
-  /** How many presses reveal the rest of it. */
+  /** The number of key presses needed to reveal the whole slide. */
   readonly reveals: number;
 }
 
-/** The webinar's slides in order. Those that no lesson has stand in `presenter/webinar.mdx`. */
+/** The webinar's slides in order. Those that belong to no lesson are defined in `presenter/webinar.mdx`. */
 export const WEBINAR_SLIDES = [
   '1',
   '3',
@@ -46,7 +46,7 @@ export const WEBINAR_SLIDES = [
 /** The webinar, the whole talk, the short one, the workshop, the presenter's own deck, or one module by its id. */
 export type Choice = 'webinar' | 'talk' | 'short' | 'workshop' | 'own' | `M${number}`;
 
-/** Reads a choice from outside; anything else is the whole talk. */
+/** Parses the `deck` URL parameter. Defaults to the whole talk. */
 export function toChoice(text: string | null): Choice {
   const module = /^M(\d{1,2})$/.exec(text ?? '')?.[1];
   if (module !== undefined) return `M${Number(module)}`;
@@ -60,7 +60,10 @@ export function webinarTimed(slides: readonly SlideInfo[], ids: readonly string[
     .map((slide) => ({ ...slide, seconds: slide.webinarSeconds ?? slide.seconds }));
 }
 
-/** The slides of a choice in the order of the page or of the webinar; the whole talk where a choice has none. */
+/**
+ * Returns the chosen deck's slides in page order, or in the webinar's order. An empty deck falls back to the whole
+ * talk.
+ */
 export function chosenSlides(slides: readonly SlideInfo[], choice: Choice): readonly SlideInfo[] {
   const talk = slides.filter(({ isOfTalk }) => isOfTalk);
   if (choice === 'talk') return talk;

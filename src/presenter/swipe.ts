@@ -1,4 +1,4 @@
-/** A finger that wipes over the slide turns it, as on a phone. */
+/** Changes slides with a horizontal swipe on a touch screen. */
 import type { Command } from './keys.ts';
 
 export interface Touched {
@@ -6,17 +6,20 @@ export interface Touched {
   readonly y: number;
 }
 
-/** In CSS pixels; less is a tap. */
+/** In CSS pixels. A shorter movement is a tap. */
 const SHORTEST = 60;
 
-/** What a finger meant that went from one place to the other; undefined for a tap or a scroll. */
+/** Returns the command for a touch movement; undefined for a tap or a scroll. */
 export function swipeOf(from: Touched, to: Touched): Command | undefined {
   const across = to.x - from.x;
   if (Math.abs(across) < SHORTEST || Math.abs(across) < 2 * Math.abs(to.y - from.y)) return undefined;
   return across < 0 ? 'next' : 'back';
 }
 
-/** Calls back with each swipe over a slide; what lives on it keeps its own touches. Gives the way to stop. */
+/**
+ * Calls `act` for each swipe over a slide, except on its interactive widgets. Returns a function that removes the
+ * listeners.
+ */
 export function onSwipe(act: (command: Command) => void): () => void {
   let from: Touched | undefined;
   const touchOf = (event: TouchEvent): Touched | undefined => {

@@ -1,4 +1,4 @@
-/** One talk in this window: what is shown, what the keys do, and the way to the other windows. */
+/** Opens a talk in this window: selects its slides, creates its state and synchronises it with the other windows. */
 import { effect } from '@preact/signals';
 import type { Lang } from '../i18n/texts.ts';
 import { talkBet } from '../widgets/study/bet/talk-bet.ts';
@@ -14,7 +14,7 @@ import { Lead } from './sync/lead.ts';
 import { mirror } from './sync/mirror.ts';
 import { hideUnusedPresets, widgetStepsOn } from './widget-steps.ts';
 
-/** A slide that has not been shown has not asked for its fonts yet; when it is, there may be no network. */
+/** Preloads the formula fonts. A hidden slide does not request them, and the network may be gone when it is shown. */
 function loadFonts(): void {
   const texts = document.querySelectorAll('.slide-body .katex-html span');
   const fonts = new Set([...texts].map((text) => getComputedStyle(text).font));
@@ -45,7 +45,7 @@ async function deckOf(choice: Choice, lang: Lang, view: View): Promise<[readonly
   return [ids.flatMap((id) => slides.find((slide) => slide.id === id) ?? []), ownTalkName()];
 }
 
-/** The address names the slide that is shown, and editing it shows another. */
+/** Keeps the URL's anchor and the current slide in sync, in both directions. */
 function linkToAddress(show: Show, lead: Lead): void {
   let written = '';
   effect(() => {
@@ -102,7 +102,7 @@ export async function openTalk(lang: Lang): Promise<Talk | undefined> {
       showCourseCodes(lang),
     );
   if (view === 'print') return { show, view };
-  // Windows with other slides give another talk.
+  // Only windows with the same deck are synchronised.
   const name = `quorate-talk/${deck}`;
   const lead = new Lead(name);
   for (const touch of ['pointerdown', 'keydown', 'input'] as const) {
@@ -128,7 +128,7 @@ export async function openTalk(lang: Lang): Promise<Talk | undefined> {
     },
   });
   linkToAddress(show, lead);
-  // This brings the rooms of terminal and demo.
+  // Loaded later, because it pulls in the terminal and demo code.
   void afterFirstSlide(() => import('./sync/mirror-page.ts')).then(({ mirrorPage }) => {
     mirrorPage(name, lead);
     loadFonts();

@@ -1,4 +1,4 @@
-/** xterm.js takes pixels of the window for its own, so on a scaled sheet it would select the wrong cells. */
+/** xterm.js ignores CSS scaling when it reads mouse positions, so on a scaled slide it would select the wrong cells. */
 
 /** Converts the position of mouse events for the terminal until `signal` aborts. */
 export function scaleTerminalMouse(signal: AbortSignal): void {

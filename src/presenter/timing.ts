@@ -1,4 +1,4 @@
-/** How a talk is in time. */
+/** Compares a talk's elapsed time with its plan. */
 import type { ShowState } from './show.ts';
 import { type SlideInfo, totalSeconds } from './slides.ts';
 
@@ -6,10 +6,10 @@ export interface Timing {
   /** Since the talk began, in milliseconds. */
   readonly talkMs: number;
   readonly slideMs: number;
-  /** What the slide may take. */
+  /** The planned duration of the current slide. */
   readonly slideTargetMs: number;
   readonly talkTargetMs: number;
-  /** Ahead of the plan when negative: compared with where the talk should be by now. */
+  /** The delay against the plan; negative if the talk is ahead. */
   readonly behindMs: number;
 }
 

@@ -4,7 +4,7 @@
 declare module 'virtual:quorate-slides' {
   export const slides: readonly {
     readonly lang: import('../i18n/language.ts').Lang;
-    /** Does the talk show one of them? */
+    /** Whether the main talk shows any of the lesson's slides. */
     readonly isOfTalk: boolean;
     readonly Content: import('astro').MDXInstance<Record<string, unknown>>['Content'];
   }[];

@@ -1,4 +1,6 @@
-/** An assignment of five exercises, and the different hand-ins of a class. */
+/**
+ * Generates the grading benchmark's input: an assignment of five exercises, and a different hand-in for each learner.
+ */
 import sentences from '../../content/i18n/checks.en.json' with { type: 'json' };
 import { type AssignedTask, assignmentId } from '../../src/course/assignment/assignment.ts';
 import { collectMaterial } from '../../src/course/assignment/grade/collect.ts';
@@ -24,7 +26,7 @@ import { loadTickets } from '../../src/site/exercises/tickets.ts';
 const LABS = ['LAB-08', 'LAB-11'];
 const DRILLS = ['replication-1', 'red-node-1'];
 const READING = ['pvecm status', 'zpool status', 'qm list', 'ha-manager status', 'journalctl -n 20', 'df -h'];
-/** Every so many learners leave out an exercise's last step. */
+/** Every nth learner skips an exercise's last step. */
 const GIVES_UP_EVERY = 5;
 
 const OWN_DRILL = JSON.stringify({
@@ -75,7 +77,7 @@ async function exerciseOf(task: TaskMaterial): Promise<Exercise> {
   return incidentOf(ticket, task.cause, task.seed).exercise;
 }
 
-/** Before each step the learner looks around and thinks, for longer in a drill. */
+/** Simulates a learner, who runs status commands and pauses before each step, more so in a drill. */
 async function workOn({ id, kind, start, steps }: Exercise, learner: number): Promise<TaskWork> {
   if (!start) throw new RangeError(`'${id}' has no cluster.`);
   const run = await loadSimulation(start, loadSetup);

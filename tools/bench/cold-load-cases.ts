@@ -1,4 +1,7 @@
-/** What a first visitor does. It uses only the terminal and the web interface, so that it also drives older builds. */
+/**
+ * A first-time visitor's actions for `cold-load.ts`. They use only the terminal and the web interface, so that they
+ * also work on older builds.
+ */
 
 interface Move {
   readonly selector: string;
@@ -9,7 +12,7 @@ interface Move {
 
 export interface ColdLoadCase {
   readonly path: string;
-  /** Where the build beside it shows the same, if that is too old to have `path`. */
+  /** The equivalent page in the comparison build (`--beside`), if that is too old to have `path`. */
   readonly olderPath?: string;
   readonly name: string;
   /** The moves begin once all of these elements exist. */
@@ -74,7 +77,7 @@ export const COLD_LOAD_CASES: readonly ColdLoadCase[] = [
   demoAtFailover('/demo/#live-demo?live-demo=step:arm'),
 ];
 
-/** Runs in the page: makes each move as soon as its element listens, and logs when the answer has been painted. */
+/** Runs in the page: makes each move as soon as its element is hydrated, and logs when the answer has been painted. */
 export function playCase({ awaits = [], moves, answer }: ColdLoadCase): void {
   const open = [...moves];
   const make = (element: HTMLElement, { value, pressesEnter }: Move): void => {

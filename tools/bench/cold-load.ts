@@ -1,4 +1,7 @@
-/** From opening a page with an empty cache to its first answer, on a slow computer and network. */
+/**
+ * Measures the time from opening a page with an empty cache to its first response to input, on a throttled CPU and
+ * network.
+ */
 import type { Browser, Response } from '@playwright/test';
 import { CPU_SLOWDOWN, LAPTOP, withBrowser } from './browser.ts';
 import { COLD_LOAD_CASES, type ColdLoadCase, playCase } from './cold-load-cases.ts';

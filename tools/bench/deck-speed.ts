@@ -1,4 +1,7 @@
-/** The presenter's deck: what it costs before the first slide, and how soon the audience sees what the speaker does. */
+/**
+ * Measures the deck's download size before the first slide, and the lag between the speaker's and the audience's
+ * window.
+ */
 import { type Browser, type BrowserContext, chromium, type Page, type Response } from '@playwright/test';
 import { CHROMIUM_FLAGS, ensureChromium } from '../browser/chromium.ts';
 import { quantile } from './measure.ts';
@@ -8,22 +11,22 @@ const DECK = '/presenter/deck/?deck=talk';
 const WEBINAR = '/presenter/webinar/?deck=webinar';
 const MODULES = '/presenter/modules/?deck=M7';
 const MOVES = 60;
-/** Between two moves: a hurried hand. */
+/** Pause between two key presses, as for a fast presenter. */
 const REST_MS = 150;
 
 export interface DeckSpeed {
-  /** All that had arrived when the first slide was shown. */
+  /** Everything that had been downloaded when the first slide appeared. */
   readonly beforeFirstSlide: PageWeight;
   readonly webinarBeforeFirstSlide: PageWeight;
-  /** This page holds every slide of the course, because an own deck may use any of them. */
+  /** This page holds every slide of the course, because a custom deck may use any of them. */
   readonly modulesBeforeFirstSlide: PageWeight;
-  /** From the speaker's key to the audience's next picture, in milliseconds. */
+  /** From the speaker's key press to the next frame in the audience's window, in milliseconds. */
   readonly lag: { readonly moves: number; readonly medianMs: number; readonly p95Ms: number };
 }
 
 declare global {
   interface Window {
-    /** Moments at which something happened, in milliseconds of the system's clock. */
+    /** Recorded timestamps, in milliseconds since the epoch. */
     quorateMoments?: number[];
   }
 }
@@ -35,7 +38,7 @@ async function openWindow(context: BrowserContext, base: string, view: string): 
   return page;
 }
 
-/** Runs in the speaker's window: notes each key. */
+/** Runs in the speaker's window: records the time of each key press. */
 function noteKeys(): void {
   const moments: number[] = [];
   window.quorateMoments = moments;
@@ -44,7 +47,7 @@ function noteKeys(): void {
   });
 }
 
-/** Runs in the audience's window: notes the picture after each change of the slide. */
+/** Runs in the audience's window: records the time of the frame after each slide change. */
 function noteSlides(): void {
   const moments: number[] = [];
   window.quorateMoments = moments;
@@ -55,7 +58,7 @@ function noteSlides(): void {
   ).observe(deck, { subtree: true, attributeFilter: ['data-place'] });
 }
 
-/** Runs in the page before all else: notes when the first slide is there. */
+/** Runs in the page before any other script: records when the first slide appears. */
 function noteFirstSlide(): void {
   const moments: number[] = [];
   window.quorateMoments = moments;
@@ -80,7 +83,7 @@ async function measureLag(browser: Browser, base: string): Promise<DeckSpeed['la
   await speaker.evaluate(noteKeys);
   await audience.evaluate(noteSlides);
   for (let move = 0; move < MOVES; move++) {
-    // To the agenda and back: the demo would take the keys for itself.
+    // Go only to the agenda and back, because the demo's slide would consume the keys.
     await speaker.keyboard.press(move % 6 < 3 ? 'ArrowRight' : 'ArrowLeft');
     await speaker.waitForTimeout(REST_MS);
   }
@@ -99,7 +102,8 @@ async function weighStart(browser: Browser, base: string, deck: string): Promise
   await page.addInitScript(noteFirstSlide);
   await page.goto(base + deck, { waitUntil: 'commit' });
   await page.locator('.slide[data-place="current"]').waitFor();
-  // On a busy machine this hears of the slide late, when what loads after it has begun to arrive.
+  // Use the page's timestamp: on a busy machine, Playwright sees the slide only after later downloads have begun to
+  // arrive.
   const [shownAt = Number.POSITIVE_INFINITY] = await momentsOf(page);
   const arrived = responses.filter((response) => {
     const { startTime, responseStart } = response.request().timing();
@@ -110,7 +114,7 @@ async function weighStart(browser: Browser, base: string, deck: string): Promise
   return weight;
 }
 
-/** Served at `base`. */
+/** Measures the site served at `base`. */
 export async function measureDeck(base: string): Promise<DeckSpeed> {
   const browser = await chromium.launch({ executablePath: ensureChromium(), args: CHROMIUM_FLAGS });
   try {

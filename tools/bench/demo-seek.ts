@@ -1,4 +1,4 @@
-/** From releasing the demo's seek bar to the paint of the step, without slow-down. */
+/** Measures the time from releasing the demo's seek bar until the step is painted, without CPU throttling. */
 import type { Browser } from '@playwright/test';
 import { LAPTOP, withBrowser } from './browser.ts';
 import { quantile } from './measure.ts';
@@ -26,7 +26,7 @@ function timeNextSeek(step: string): { readonly ms: Promise<number> } {
     );
     while (!document.querySelector(`.demo[data-step="${step}"][data-phase=ready]`))
       await new Promise(requestAnimationFrame);
-    // The picture follows in a task of its own.
+    // The cluster picture is drawn in a separate task.
     await new Promise((resolve) => setTimeout(resolve));
     await new Promise(requestAnimationFrame);
     await new Promise((resolve) => setTimeout(resolve));

@@ -88,7 +88,7 @@ export async function measureGrading(base: string, only?: string) {
     oneClass,
   };
   if (only === 'one-class') return figures;
-  // The grader remembers no journal, so the same work under ten names costs as much as ten classes.
+  // The grader does not cache journals, so the same work under ten names costs as much as ten classes.
   const classes = Array.from({ length: 10 }, (_, index) =>
     handIns.map((handIn) => ({ ...handIn, name: `${handIn.name} of class ${index + 1}` })),
   );

@@ -1,4 +1,4 @@
-/** How fast HA is in Node: the recorded cases of its manager, failovers, and whole clusters with guests. */
+/** Benchmarks HA in Node.js: the manager's recorded cases, failovers, and whole clusters with guests. */
 import { clusterRooms, type World } from '../../src/simulator/cluster.ts';
 import { type FailoverRun, measureFailover, type Victim } from '../../src/simulator/experiments/failover.ts';
 import { createEngine } from '../../src/simulator/kernel/engine.ts';
@@ -13,7 +13,7 @@ const CASES = 'tests/recordings/ha-generated';
 const HOUR_MS = 3_600_000;
 const SETTLED_MS = 240_000;
 const FAILOVERS = 200;
-/** Nodes and guests. */
+/** Cluster sizes as [nodes, guests]. */
 const CLUSTERS = [
   [2, 60],
   [4, 125],
@@ -29,11 +29,11 @@ interface Spread {
 }
 
 export interface HaSpeed {
-  /** Recorded cases of the manager per second of computing. */
+  /** Recorded cases of the manager per second of CPU time. */
   readonly casesPerSecond: number;
-  /** Times of one guest's failover in a trio, in virtual milliseconds from the loss of its node's power. */
+  /** One guest's failover in a three-node cluster, in simulated milliseconds from its node's power loss. */
   readonly failoverMs: Readonly<Record<Victim, Record<'startedMs' | 'answeredMs', Spread>>>;
-  /** Nodes → seconds of computing for one calm hour with guests on all of them, and for the boot before it. */
+  /** By node count: CPU seconds for one fault-free hour with guests on every node, and for the boot before it. */
   readonly clusters: Readonly<Record<number, { guests: number; hourSeconds: number; bootSeconds: number }>>;
 }
 
@@ -90,7 +90,7 @@ function clusterSeconds(nodes: number, guests: number) {
   return { guests, hourSeconds: hourMs / 1000, bootSeconds: bootMs / 1000 };
 }
 
-/** Runs all of it; takes a minute or two. */
+/** Runs all HA benchmarks, which takes a minute or two. */
 export function measureHa(): HaSpeed {
   return {
     casesPerSecond: casesPerSecond(),

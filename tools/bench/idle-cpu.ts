@@ -1,4 +1,4 @@
-/** How busy a page that nobody touches keeps the main thread of a slowed processor. */
+/** Measures the main-thread load of an idle page on a throttled CPU. */
 import type { Browser, ViewportSize } from '@playwright/test';
 import { CPU_SLOWDOWN, LAPTOP, withBrowser } from './browser.ts';
 

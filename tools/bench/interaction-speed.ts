@@ -1,31 +1,31 @@
-/** How soon the sandbox answers a hand: while its cluster runs at 60×, on a processor a quarter as fast. */
+/** Measures the sandbox's input latency while its cluster runs at 60×, with the CPU throttled to a quarter. */
 import type { Browser, Locator, Page } from '@playwright/test';
 import { CPU_SLOWDOWN, LAPTOP, withBrowser } from './browser.ts';
 import { quantile } from './measure.ts';
 
 const ROUNDS = 8;
-/** Between two keys or clicks: no hand is faster, and a picture must have time to come. */
+/** Pause between two inputs. No user is faster, and the page needs time to paint a frame. */
 const HAND_MS = 100;
 export const PATIENT = { timeout: 120_000 };
 
 export interface InteractionSpeed {
   readonly interactions: number;
-  /** From a key or click to the next picture that the screen shows, in milliseconds. */
+  /** From a key press or click to the next painted frame, in milliseconds. */
   readonly medianMs: number;
   readonly p95Ms: number;
   readonly worstMs: number;
-  /** How many seconds the cluster lived through in each second meanwhile: 60 where the computer keeps up. */
+  /** Simulated seconds per real second during the measurement: 60 if the computer keeps up. */
   readonly pace: number;
 }
 
 declare global {
   interface Window {
-    /** Longest event of each interaction, by its number. */
+    /** Duration of the longest event of each interaction, by interaction id. */
     quorateInteractions?: Map<number, number>;
   }
 }
 
-/** Has the page note how long each interaction takes; what stays below a frame is not noted. */
+/** Runs in the page: records the duration of each interaction that takes at least one frame. */
 function watchInteractions(): void {
   const seen = new Map<number, number>();
   const everyFrame = { type: 'event', durationThreshold: 16 };
@@ -49,7 +49,7 @@ async function openSandbox(browser: Browser, base: string): Promise<Page> {
   return page;
 }
 
-/** As a hand does it: without the looks that the tool takes around each click of its own. */
+/** Clicks with the mouse directly, to avoid the checks that Playwright runs around its own clicks. */
 export async function clickOn(page: Page, target: Locator): Promise<void> {
   await target.scrollIntoViewIfNeeded();
   const box = await target.boundingBox();
@@ -62,7 +62,7 @@ async function press(page: Page, key: string): Promise<void> {
   await page.waitForTimeout(HAND_MS);
 }
 
-/** What the cluster's clock shows, in seconds; 0 on a page without one. */
+/** The time on the cluster's clock, in seconds; 0 on a page without one. */
 async function clockSeconds(page: Page): Promise<number> {
   const shown = (await page.locator('#sandbox .wb-clock').allInnerTexts()).join('');
   return (shown.match(/\d+/g) ?? []).reduce((seconds, part) => 60 * seconds + Number(part), 0);
@@ -82,7 +82,7 @@ async function useSandbox(page: Page): Promise<void> {
   await clickOn(page, page.locator('[aria-label="Cut power: PMX1"], [aria-label="Turn on: PMX1"]'));
 }
 
-/** Repeats a round of so many interactions on a slowed processor. */
+/** Calls `use` repeatedly on a throttled CPU and returns the latencies. Each call makes `perRound` interactions. */
 export async function timeRounds(
   page: Page,
   perRound: number,
@@ -106,7 +106,7 @@ export async function timeRounds(
   };
 }
 
-/** Served at `base`. */
+/** Measures the site served at `base`. */
 export function measureInteractions(base: string): Promise<InteractionSpeed> {
   return withBrowser(async (browser) =>
     timeRounds(await openSandbox(browser, base), INTERACTIONS_PER_ROUND, useSandbox),

@@ -1,4 +1,7 @@
-/** What the collecting command prints for the largest cluster: two links, ZFS, and replication and HA for every guest. */
+/**
+ * Generates the pasted input of "My cluster" for the largest supported cluster: two links, ZFS, and replication and
+ * HA for every guest.
+ */
 import { LIMITS } from '../../src/my-cluster/limits.ts';
 
 const NODES = Array.from({ length: LIMITS.nodes }, (_, at) => ({ name: `pve${at + 1}`, id: at + 1 }));

@@ -1,4 +1,7 @@
-/** How soon the shell refuses what is past its limits, and how cost grows with files and journal entries. */
+/**
+ * Measures how quickly the shell refuses commands that exceed its limits, and how cost grows with files and journal
+ * entries.
+ */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { startSimulation } from '../../src/shell/simulation.ts';

@@ -12,9 +12,9 @@ import { type Fields, fragmentTo } from '../../src/widgets/ui/frame/fragment.ts'
 
 export interface LinkCase {
   readonly path: string;
-  /** Is left to finish, however long it takes. */
+  /** Wait for the link to finish loading instead of cancelling it. */
   readonly isAwaited?: true;
-  /** What `sessionStorage` holds beforehand. */
+  /** The initial content of `sessionStorage`. */
   readonly stored?: Readonly<Record<string, string>>;
 }
 
@@ -98,7 +98,7 @@ function myCluster(inventory: Inventory): LinkCase {
   return link('my-cluster', 'my-cluster', fields);
 }
 
-/** Each is made on demand, because packing two megabytes takes seconds. */
+/** Cases are built on demand, because packing two megabytes takes seconds. */
 export const LINK_CASES: Readonly<Record<string, () => LinkCase>> = {
   'run: ordinary': () => sandbox(commands(20)),
   'run: format 1': () => link('sandbox', 'sandbox', { run: FORMAT_1_RUN }),

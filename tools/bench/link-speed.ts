@@ -12,7 +12,7 @@ interface TraceEvent {
   readonly name: string;
   readonly pid: number;
   readonly tid: number;
-  /** Microseconds by the clock, and of the thread's CPU time. */
+  /** Wall-clock duration (`dur`) and thread CPU time (`tdur`), in microseconds. */
   readonly dur?: number;
   readonly tdur?: number;
   readonly args?: { readonly name?: string };
@@ -38,7 +38,7 @@ async function finishOrCancel(page: Page, cancelAfterMs: number): Promise<boolea
     if (!(await cancel.isVisible())) continue;
     quietMs = 0;
     if (Date.now() - started < cancelAfterMs) continue;
-    // The button may go by itself at any moment.
+    // The button may disappear at any moment.
     await cancel.evaluateAll((buttons: HTMLElement[]) => buttons[0]?.click());
     isCancelled = true;
   }

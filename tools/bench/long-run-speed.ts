@@ -1,4 +1,7 @@
-/** What one more command costs in the sandbox after a short and after a long run, including drawing and saving. */
+/**
+ * Measures the CPU time of one more command in the sandbox after a short and after a long run, including drawing and
+ * saving.
+ */
 import type { Browser } from '@playwright/test';
 import { formatRecord } from '../../src/course/record/format.ts';
 import { EMPTY_RECORD, withEntry } from '../../src/course/record/record.ts';

@@ -1,13 +1,13 @@
-/** How long things take. */
+/** Timing and statistics helpers for the benchmarks. */
 
-/** Milliseconds that it took. */
+/** Runs `action` and returns the elapsed time. */
 export function timed(act: () => void): number {
   const started = process.hrtime.bigint();
   act();
   return Number(process.hrtime.bigint() - started) / 1e6;
 }
 
-/** Milliseconds of computing that it took, whatever else the machine did meanwhile. */
+/** Runs `action` and returns its CPU time, which excludes other load on the machine. */
 export function computed(act: () => void): number {
   const before = process.cpuUsage();
   act();
@@ -15,7 +15,7 @@ export function computed(act: () => void): number {
   return (user + system) / 1000;
 }
 
-/** The value below which this share of them lies. */
+/** Returns the quantile at `share` (0 to 1), without interpolation. */
 export function quantile(values: readonly number[], share: number): number {
   const sorted = [...values].sort((a, b) => a - b);
   return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0;

@@ -1,4 +1,4 @@
-/** What a page costs before anybody touches it: bytes of HTML, CSS and JavaScript, each file gzipped. */
+/** Measures a page's download size before any interaction: bytes of HTML, CSS and JavaScript, each file gzipped. */
 import { gzipSync } from 'node:zlib';
 import { type Browser, chromium, type Response } from '@playwright/test';
 import { CHROMIUM_FLAGS, ensureChromium } from '../browser/chromium.ts';
@@ -8,7 +8,7 @@ export interface PageWeight {
   readonly htmlBytes: number;
   readonly cssBytes: number;
   readonly jsBytes: number;
-  /** Not part of the budget: listed so that nobody forgets them. */
+  /** Fonts and images are reported, but are not part of the budget. */
   readonly fontBytes: number;
   readonly imageBytes: number;
   readonly files: number;
@@ -24,7 +24,7 @@ const KINDS: Record<string, Kind> = {
   image: 'imageBytes',
 };
 
-/** What a page had fetched with these responses. */
+/** Sums the sizes of a page's responses by resource type. */
 export async function weightOf(page: string, responses: readonly Response[]): Promise<PageWeight> {
   const weight = { page, htmlBytes: 0, cssBytes: 0, jsBytes: 0, fontBytes: 0, imageBytes: 0, files: 0 };
   for (const response of responses) {

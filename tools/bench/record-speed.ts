@@ -1,4 +1,7 @@
-/** How long saving blocks the page when the record holds a completed course, and how large that record is. */
+/**
+ * Measures how long saving blocks the page when the learner record holds a completed course, and how large that
+ * record is.
+ */
 
 import { withGrade } from '../../src/course/cards/schedule.ts';
 import { startAttempt, submitWritten, withAttempt } from '../../src/course/exam/attempt.ts';

@@ -1,4 +1,4 @@
-/** How the time to replay a saved run grows with its length. */
+/** Measures how the time to replay a saved run grows with its length. */
 
 import { runSync } from '../../src/course/base/task.ts';
 import { replayRun } from '../../src/course/run/replay.ts';

@@ -1,4 +1,4 @@
-/** How fast the simulator and its shell are in Node. */
+/** Benchmarks the simulator and its shell in Node.js. */
 import { Bench } from 'tinybench';
 import { startSimulation } from '../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../src/shell/types.ts';
@@ -13,12 +13,12 @@ const REWIND_PASSES = 3;
 export interface SimulatorSpeed {
   readonly commandToOutputMs: { readonly p50: number; readonly p95: number };
   readonly commandsPerSecond: number;
-  /** Virtual seconds per second of computing: five nodes of which one fails and returns every minute. */
+  /** Measured with five nodes, one of which fails and returns every minute. */
   readonly simulatedSecondsPerSecond: number;
   readonly snapshotMs: number;
-  /** To a random moment of a busy hour: one input every 18 seconds, a fault every third minute. */
+  /** Time to rewind to a random moment of a busy hour: one input every 18 seconds, a fault every third minute. */
   readonly rewindMs: { readonly p50: number; readonly p95: number; readonly max: number };
-  /** The same while programs run in the foreground for the whole hour, by what was typed to start them. */
+  /** Time to rewind while programs run in the foreground for the whole hour, by command line. */
   readonly rewindDuringProgramMs: Readonly<Record<string, { readonly p50: number; readonly max: number }>>;
   readonly worldBytes: number;
 }
@@ -76,7 +76,7 @@ function busyHour(): Simulation<ShellWorld> {
   return simulation;
 }
 
-/** What is typed into which terminal, and then runs for an hour. */
+/** Commands that run for the whole hour, keyed by the host they are typed on. */
 const PROGRAMS: readonly Readonly<Record<string, string>>[] = [
   { PMX1: 'watch -n1 pvecm status' },
   { PMX1: 'ping PMX2' },
@@ -122,7 +122,7 @@ function rewindsDuring(programs: Readonly<Record<string, string>>): { p50: numbe
   return { p50: quantile(times, 0.5), max: Math.max(...times) };
 }
 
-/** Rewinds to moments all over the hour; of several passes over them the best, since other work disturbs single ones. */
+/** Times rewinds to moments across the hour. Keeps the best of several passes, to filter out other load. */
 function rewindTimes(simulation: Simulation<ShellWorld>, moments: number): number[] {
   const best = Array.from({ length: moments }, () => Number.POSITIVE_INFINITY);
   for (let pass = 0; pass < REWIND_PASSES; pass++) {
@@ -137,7 +137,7 @@ function rewindTimes(simulation: Simulation<ShellWorld>, moments: number): numbe
   return best;
 }
 
-/** Runs all of it; takes about a minute. */
+/** Runs all simulator benchmarks, which takes about a minute. */
 export async function measureSimulator(): Promise<SimulatorSpeed> {
   const times = lineTimes();
   const hour = busyHour();

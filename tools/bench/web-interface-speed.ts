@@ -1,4 +1,4 @@
-/** What the web interface downloads, and how soon it answers a click while the sandbox's clock runs. */
+/** Measures the web interface's download size, and its click latency while the sandbox's clock runs. */
 import type { Page, Response } from '@playwright/test';
 import { openBarePage } from './bare-page.ts';
 import { LAPTOP, withBrowser } from './browser.ts';
@@ -49,7 +49,7 @@ export async function weighWebInterface(page: Page, base: string, hasPrograms: b
   return jsBytes + cssBytes;
 }
 
-/** They are started, because a running guest has figures that change with the clock. */
+/** Creates guests and starts them, because a running guest has figures that change with the clock. */
 async function addGuests(page: Page, count: number): Promise<void> {
   const ids = `$(seq ${FIRST_ID} ${FIRST_ID + count - 1})`;
   const loop = `for id in ${ids}; do qm create $id --memory 16 && qm start $id; done`;
@@ -76,7 +76,7 @@ async function timeBarePage(page: Page): Promise<InteractionSpeed> {
   });
 }
 
-/** `only` selects `few` or `many` guests. Served at `base`. */
+/** Measures the site served at `base`. `only` selects `few` or `many` guests. */
 export function measureWebInterface(base: string, only = '') {
   return withBrowser(async (browser) => {
     const inNewPage = async <T>(measure: (page: Page) => Promise<T>): Promise<T> => {

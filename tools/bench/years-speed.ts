@@ -1,11 +1,11 @@
-/** How long the worker of lesson 3.2 computes for a thousand years of the dual node. */
+/** Measures how long the worker of lesson 3.2 takes to simulate a thousand years of the dual node. */
 import { simulateYears } from '../../src/course/worlds/years.ts';
 import { requestOf, yearsCodec } from '../../src/widgets/explorables/availability/thousand-years/settings.ts';
 import { computed } from './measure.ts';
 
 export interface YearsSpeed {
   readonly years: number;
-  /** Seconds of computing; the worker has a core of its own. */
+  /** CPU time; the worker has a core of its own. */
   readonly dualNodeSeconds: number;
 }
 

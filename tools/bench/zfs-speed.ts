@@ -1,4 +1,4 @@
-/** How fast pools are shown, planned and computed in Node. */
+/** Benchmarks `zpool status`, the pool planner and the capacity calculation in Node.js. */
 import fc from 'fast-check';
 import { puzzleNames, puzzles } from '../../src/course/models/pool-planner/journey.ts';
 import { taskOf } from '../../src/course/models/pool-planner/model.ts';
@@ -17,11 +17,11 @@ const RUNS = 100;
 export interface ZfsSpeed {
   /** `zpool status` of ten raidz3 with ten disks each. */
   readonly statusOf100DisksMs: { readonly p50: number; readonly p95: number };
-  /** The curriculum's puzzles. */
+  /** Planning time for each of the course's pool puzzles. */
   readonly puzzleMs: Readonly<Record<string, number>>;
-  /** From one pool of eight disks to another. */
+  /** Time to plan the conversion between two random pools of up to eight disks. */
   readonly eightDisksMs: { readonly p50: number; readonly p95: number; readonly max: number };
-  /** Microseconds for the space of one layout. */
+  /** Microseconds to compute the capacity of one layout. */
   readonly capacityUs: number;
 }
 
@@ -43,7 +43,7 @@ function statusTimes(): number[] {
   return Array.from({ length: RUNS }, () => timed(() => type('zpool status')));
 }
 
-/** Vdevs of eight disks together, as they come. */
+/** Generates random vdevs with at most eight disks in total. */
 const eightDisks = fc
   .array(
     fc.constantFrom<readonly [Layout, number]>(
@@ -84,7 +84,7 @@ function capacityUs(): number {
   return (ms * 1000) / shapes.length;
 }
 
-/** Runs all of it; takes some seconds. */
+/** Runs all ZFS benchmarks, which takes a few seconds. */
 export function measureZfs(): ZfsSpeed {
   const status = statusTimes();
   const pairs = fc.sample(fc.tuple(eightDisks, eightDisks), { numRuns: 200, seed: 8 });

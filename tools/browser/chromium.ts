@@ -1,10 +1,10 @@
-/** Finds a Chromium for the browser tests, or gets one. */
+/** Finds a Chromium for the browser tests, or installs one. */
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync } from 'node:fs';
 import path from 'node:path';
 import { chromium } from '@playwright/test';
 
-/** The one without windows first: it needs a quarter less time for the same pages. */
+/** Executable names. The headless shell comes first, because it needs a quarter less time for the same pages. */
 const NAMES = [
   'chromium-headless-shell',
   'chromium',
@@ -14,7 +14,7 @@ const NAMES = [
   'microsoft-edge',
 ];
 
-/** Flags without which Chromium does not start as root, or talks to its maker. */
+/** Flags that let Chromium start as root and keep it from contacting Google. */
 export const CHROMIUM_FLAGS = [
   '--no-sandbox',
   '--disable-gpu',
@@ -61,7 +61,7 @@ function run(command: string, args: readonly string[]): boolean {
 function installWithApt(): boolean {
   const isRootOnDebian = process.getuid?.() === 0 && existsSync('/etc/debian_version');
   const install = (name: string) =>
-    // What a desktop needs (printers, notifications) is recommended with it, and takes longer than Chromium itself.
+    // The recommended desktop packages (printing, notifications) take longer to install than Chromium itself.
     run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', name, 'fonts-liberation']);
   return (
     isRootOnDebian &&
@@ -71,8 +71,8 @@ function installWithApt(): boolean {
 }
 
 /**
- * Path of a Chromium; gets one when there is none: apt as root on Debian, else Playwright's download.
- * Throws with a sentence that says what to do when neither works.
+ * Returns the path of a Chromium. If there is none, installs one: with apt as root on Debian, else with Playwright.
+ * @throws Error with instructions when neither works.
  */
 export function ensureChromium(): string {
   const found = findChromium();

@@ -17,7 +17,7 @@ export const findNginx = () => find('NGINX_PATH', ['nginx']);
 
 export const findFirefox = () => find('FIREFOX_PATH', ['firefox-esr', 'firefox']);
 
-/** Debian has them in `webkit2gtk-driver` and `xvfb`. */
+/** Debian ships these programs in `webkit2gtk-driver` and `xvfb`. */
 export const findWebKit = () => ({
   driver: find('WEBKIT_DRIVER_PATH', ['WebKitWebDriver']),
   xvfb: find('XVFB_PATH', ['Xvfb']),

@@ -1,8 +1,11 @@
-/** Words per lesson and language: no lesson may be a stub, a wall, or written in one language only. */
+/**
+ * Checks the word count per lesson and language: no lesson may be too short, too long, or written in one language
+ * only.
+ */
 import { lengthProblems, lengthTable, lessonLengths } from '../content/lesson-words.ts';
 import type { CheckResult } from './sizes.ts';
 
-/** The table of lengths; fails with a sentence for each lesson outside the limits. */
+/** Returns the table of lengths, and an error line for each lesson outside the limits. */
 export function checkLessonWords(): CheckResult {
   const lengths = lessonLengths();
   const problems = lengths.flatMap(lengthProblems);

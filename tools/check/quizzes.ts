@@ -1,10 +1,10 @@
-/** The question bank: its shape, its size, and that its answers cannot be guessed from their form. */
+/** Checks the question bank's structure and size, and that answers cannot be guessed from the form of the options. */
 import { LANGUAGES } from '../../src/i18n/language.ts';
 import { localBank } from '../../src/site/quizzes/bank.ts';
 import { bankProblems, lengthShares, percent, templatesIn } from '../content/quiz-rules.ts';
 import type { CheckResult } from './sizes.ts';
 
-/** The counts and shares; fails with a sentence for each problem. */
+/** Returns a summary per language, and an error line for each problem. */
 export function checkQuizzes(): CheckResult {
   const results = LANGUAGES.map((lang) => {
     const bank = localBank(lang);

@@ -1,11 +1,11 @@
-/** `npm run check`: everything that can be said about the code without running it. */
+/** `npm run check`: runs all static checks. */
 import { spawn } from 'node:child_process';
 import { checkLessonWords } from './lesson-words.ts';
 import { checkQuizzes } from './quizzes.ts';
 import { type CheckResult, checkSizes } from './sizes.ts';
 import { checkSpelling } from './spelling.ts';
 
-/** A tool that says everything itself. */
+/** Makes a check from an `npx` command. Reports its full output on failure, and its last line on success. */
 function tool(command: string, ...args: string[]): () => Promise<CheckResult> {
   return () =>
     new Promise((resolve) => {
@@ -44,7 +44,7 @@ const CHECKS: readonly { name: string; run: () => CheckResult | Promise<CheckRes
   { name: 'spelling', run: checkSpelling },
 ];
 
-/** All at once: most of them are programs that use one core each. */
+/** The checks run in parallel, because most are separate single-threaded programs. */
 const results = await Promise.all(CHECKS.map(async ({ name, run }) => ({ name, ...(await run()) })));
 
 for (const { name, ok, lines } of results) {

@@ -1,9 +1,9 @@
-/** Are the files small enough to have one reason to change each? */
+/** Checks that no source file exceeds the line limit, to keep each file focused on one responsibility. */
 import { readFileSync } from 'node:fs';
 import { filesBelow } from './files.ts';
 
 const FILE_MAX = 400;
-/** Lists of facts, not code: they may be as long as the facts are. */
+/** Data tables, type declarations and configuration files may have any length. */
 const TABLES = /(\.d\.ts|\/tables?\/|-table\.ts|\.config\.(ts|mjs))$/;
 
 export interface CheckResult {

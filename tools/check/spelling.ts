@@ -1,4 +1,7 @@
-/** Spelling of everything readers see, by CSpell: its own dictionaries and the course's word lists, per language. */
+/**
+ * Spell-checks all reader-facing text with CSpell, using its dictionaries and the course's word list for each
+ * language.
+ */
 
 import { spawn } from 'node:child_process';
 import { LANGUAGES } from '../../src/i18n/language.ts';
@@ -27,7 +30,7 @@ function lint(lang: Lang): Promise<{ found: readonly string[]; summary: string }
     });
     child.on('close', (code) => {
       const found = output.found.split('\n').filter((line) => line !== '');
-      // A crash of the checker is no clean bill.
+      // A crash of CSpell must not count as a pass.
       const isSilent = code !== 0 && found.length === 0;
       resolve({
         found: isSilent ? output.summary.split('\n') : found,
@@ -37,7 +40,7 @@ function lint(lang: Lang): Promise<{ found: readonly string[]; summary: string }
   });
 }
 
-/** German and English at the same time; fails with file, line and word for each that neither dictionary nor list has. */
+/** Checks German and English in parallel. Reports each unknown word with its file and line. */
 export async function checkSpelling(): Promise<CheckResult> {
   const results = await Promise.all(
     LANGUAGES.map(async (lang) => {

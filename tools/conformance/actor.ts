@@ -1,4 +1,4 @@
-/** Runs a World and lets a function act on it as a program would, without a shell between. */
+/** Runs a World and lets the replay call simulator functions on it directly, without a shell. */
 import * as z from 'zod/mini';
 import { clusterRooms, type World } from '../../src/simulator/cluster.ts';
 import { createEngine } from '../../src/simulator/kernel/engine.ts';
@@ -6,7 +6,7 @@ import type { Context, Room } from '../../src/simulator/kernel/types.ts';
 
 declare module '../../src/simulator/kernel/types.ts' {
   interface InputMap {
-    /** The next function in the actor's hands is called. */
+    /** Calls the next function that `act` has queued. */
     'lab.act': Record<never, never>;
   }
 }
@@ -16,7 +16,7 @@ type Act = (ctx: Context<World>) => void;
 export interface Actor {
   readonly world: World;
   act(act: Act): void;
-  /** Lets virtual time run to this moment; earlier ones are ignored. */
+  /** Advances simulated time to `atMs`. A time in the past is ignored. */
   runUntil(atMs: number): void;
 }
 

@@ -1,4 +1,4 @@
-/** One recorded step against what the simulator showed. */
+/** Compares a step of a quorum recording with the simulator's output. */
 import { RelativeCounters } from './counters.ts';
 import { normaliseOutput } from './normalise-quorum.ts';
 import type { ObservedNode } from './recording.ts';
@@ -18,16 +18,22 @@ interface Shown {
   readonly exit: number;
 }
 
-/** The seconds a measured write hung: both have to be in the range of a lost token. */
+/**
+ * Matches the measured duration of a blocked write. The recorded and the simulated value must both be within the
+ * range for token loss.
+ */
 const HUNG_SECONDS = /^(\d+\.\d\d) s$/m;
 
-/** Compares the steps of one scenario in their order; remembers what numbers stood for. */
+/** Compares the steps of one scenario in order, and tracks ring ids and counters across them. */
 export class QuorumComparator {
   readonly #rings = new RingPairs();
   readonly #expectedCounters = new RelativeCounters();
   readonly #actualCounters = new RelativeCounters();
 
-  /** Output of a command, both streams and exit status. `process` names the host and the start of its pmxcfs. */
+  /**
+   * Compares a command's stdout, stderr and exit status. `process` identifies the pmxcfs process by host and start
+   * time.
+   */
   output(
     command: string,
     process: string,
@@ -53,7 +59,7 @@ export class QuorumComparator {
     return isWithin(range, Number(recordedS)) && isWithin(range, Number(shownS));
   }
 
-  /** The parsed status of every node that runs corosync. */
+  /** Compares the parsed status of every node that runs corosync. */
   observed(recorded: Record<string, ObservedNode>, shown: Record<string, ObservedNode>): Comparison {
     const aligned = Object.fromEntries(
       Object.entries(shown).map(([node, status]) => [node, this.#alignRing(recorded[node], status)]),

@@ -1,3 +1,4 @@
+/** Compares the recorded and simulated times of memberships and quorum changes. */
 import type { Comparison } from './compare-quorum.ts';
 import type { Times } from './event-times.ts';
 import {
@@ -11,7 +12,10 @@ import {
   type TokenSettings,
 } from './timing.ts';
 
-/** How a membership comes about: by the event, or because the one before could not last; undefined: by no rule. */
+/**
+ * The cause of a membership: the event itself, or a repeat after an unstable membership. Undefined if no rule
+ * explains it.
+ */
 type Cause = 'event' | 'repeat' | undefined;
 
 function causesOf({ memberships }: Times, range: Range | undefined, token: TokenSettings): Cause[] {
@@ -27,9 +31,9 @@ function count(causes: readonly Cause[], wanted: Cause): number {
 }
 
 /**
- * Did as many memberships form? Nodes that start "join in one membership or in two" and there "can be one membership
- * more" (README), so there their number is free. Where memberships form again and again, the recorder stopped looking
- * at any moment between two of them: one more or less.
+ * Whether the recording and the simulation formed a compatible number of memberships. Starting nodes "join in one
+ * membership or in two" and there "can be one membership more" (the recordings' README), so their number may vary.
+ * Repeated memberships may differ by one, because the recording ends at an arbitrary moment.
  */
 function isNumberFine(recorded: readonly Cause[], shown: readonly Cause[], kind: EventKind): boolean {
   const [repeats, shownRepeats] = [count(recorded, 'repeat'), count(shown, 'repeat')];
@@ -48,9 +52,9 @@ function rangeLine(what: string, range: Range | undefined): string[] {
 }
 
 /**
- * Did the same things happen, and when they may? The first membership and the change of quorum have to lie in the range
- * the README gives for the event; so has every later membership, unless it follows the one before after the wait for
- * consensus, as where rings form again and again.
+ * Checks that the same changes happened, at permitted times. Memberships and quorum changes must fall within the
+ * range that the recordings' README gives for the event. A later membership may instead follow the previous one by
+ * the consensus timeout, as happens when rings form repeatedly.
  */
 export function compareTimes(
   recorded: Times,

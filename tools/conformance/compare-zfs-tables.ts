@@ -1,6 +1,6 @@
 /**
- * Replays the two tables of the zfs recordings: each row is a pool that is computed anew and compared. Columns that need
- * what a running pool writes by and by stand in `left-out.ts`.
+ * Replays the two CSV tables of the ZFS recordings: each row describes a pool whose figures are recomputed and
+ * compared. Columns that depend on what a running pool writes over time are listed in `exclusions.ts`.
  */
 
 import { occupiedSpace } from '../../src/simulator/zfs/space/occupied.ts';
@@ -15,7 +15,7 @@ import { parseBytes, parseLayout } from './zfs-layout.ts';
 
 /** Share by which the space that written data occupies may differ. */
 const OCCUPIED_TOLERANCE = 0.01;
-/** A pool's own notes change its `avail` from run to run; the recordings' README calls so much of it enough. */
+/** Pool metadata changes `avail` from run to run. The recordings' README gives this tolerance. */
 const NOTES_BYTES = 2 * 2 ** 20;
 
 interface Row {
@@ -36,7 +36,7 @@ interface Replay {
   readonly checks: (row: Row, layout: Layout) => readonly Check[];
 }
 
-/** All members of a vdev count as the smallest does; the disks of a stripe are vdevs of their own. */
+/** Every member of a vdev counts with the size of the smallest. Each disk of a stripe is a vdev of its own. */
 function vdevsOf(row: Row, layout: Layout): TopLevelVdev[] {
   const sectorBytes = 2 ** row.number('ashift');
   const groups = row.text('all_disk_sizes').split(layout.type === 'disk' ? /[+|]/ : '|');
@@ -47,7 +47,7 @@ function vdevsOf(row: Row, layout: Layout): TopLevelVdev[] {
   });
 }
 
-/** What was not in the pool yet: nothing but the new file system of its root. */
+/** The content of a new pool: only its empty root file system. */
 const NO_DATA = { kind: 'filesystem', blocks: 0, blockBytes: 0 } as const;
 
 function capacityChecks(row: Row, layout: Layout): Check[] {
@@ -66,7 +66,7 @@ function capacityChecks(row: Row, layout: Layout): Check[] {
   ];
 }
 
-/** Space that written data occupies. */
+/** A check with the tolerance for space that written data occupies. */
 function about(what: string, recorded: number, shown: number): Check {
   return { what, recorded, shown, tolerance: recorded * OCCUPIED_TOLERANCE };
 }
@@ -104,7 +104,7 @@ const zvolSpace: Replay = {
   checks: spaceChecks,
 };
 
-/** What is computed from which column: a table is known by them. */
+/** Identifies a table by its columns and returns the checks for it. */
 function replayOf(header: readonly string[]): Replay | undefined {
   if (header.includes('all_disk_sizes') && header.includes('avail')) return capacities;
   return header.includes('refreservation') && header.includes('pool_alloc_after_write')
@@ -137,7 +137,7 @@ function compareRow(step: number, row: Row, { command, checks }: Replay): StepRe
   };
 }
 
-/** Each row of a table as a step of the scenario that bears the table's name. */
+/** Replays a table as a scenario of the same name, with one step per row. */
 export function replayTable(recording: TableRecording): ScenarioResult {
   const { name, header, rows } = recording;
   const replay = replayOf(header);

@@ -1,6 +1,7 @@
 /**
- * Counters of pmxcfs: each process counts what it saw since its start, and at a start that depends on which node was
- * a few milliseconds faster. So a counter is compared with the first value the same process showed.
+ * Normalises the version counters of pmxcfs. Each process counts changes since its start, and the initial count
+ * depends on which node was a few milliseconds faster. Counters are therefore compared relative to the first value
+ * that the same process showed.
  */
 
 const COUNTERS = [
@@ -8,11 +9,14 @@ const COUNTERS = [
   { name: 'members', pattern: /(?<=^"clinfo": )\d+/gm },
 ] as const;
 
-/** First value of each counter, by host and start of its pmxcfs; one object for each side of a comparison. */
+/** Tracks the first value of each counter per pmxcfs process. Use one instance for each side of a comparison. */
 export class RelativeCounters {
   readonly #first = new Map<string, number>();
 
-  /** The text with counters as difference to the first value seen. `process` names host and start of pmxcfs. */
+  /**
+   * Replaces the counters in `text` with their offset from the first value seen. `process` is the host and start time
+   * of pmxcfs.
+   */
   relate(process: string, text: string): string {
     return COUNTERS.reduce(
       (result, { name, pattern }) =>

@@ -1,4 +1,4 @@
-/** Splits one line of CSV; quotes hold commas, two quotes stand for one. */
+/** Splits one line of CSV. A quoted cell may contain commas, and `""` is an escaped quote. */
 function splitLine(line: string): string[] {
   const cells: string[] = [];
   const pattern = /(?:"((?:[^"]|"")*)"|([^,]*))(,|$)/gy;
@@ -9,7 +9,7 @@ function splitLine(line: string): string[] {
   return cells;
 }
 
-/** A table with a header line. Undefined when a row has another number of cells than the header. */
+/** Parses a table with a header line. Returns undefined when a row's cell count differs from the header's. */
 export function parseCsv(text: string): { header: string[]; rows: string[][] } | undefined {
   const [header, ...rows] = text
     .split(/\r?\n/)

@@ -1,4 +1,7 @@
-/** When memberships formed and quorum changed in one event, on one node: as recorded and as simulated. */
+/**
+ * Extracts the recorded and simulated times at which one node formed memberships and lost or gained quorum after an
+ * event.
+ */
 import { QUORUM_OFFSETS } from './left-out.ts';
 import type { QuorumStep } from './recording.ts';
 import type { ShellLab } from './shell-lab.ts';
@@ -16,14 +19,14 @@ export interface Times {
 const MEMBERSHIP_LINE = /\[TOTEM \] A new membership \(/;
 const EVENT_OF_OFFSET = { quorum_lost: 'quorum.lost', quorum_gained: 'quorum.gained' } as const;
 
-/** Does the log tell of neither a membership nor quorum? */
+/** Whether there was neither a new membership nor a quorum change. */
 export function isSilent({ memberships, quorum }: Times): boolean {
   return memberships.length === 0 && Object.keys(quorum).length === 0;
 }
 
 /**
- * What a `log` step recorded. A membership is told twice, by its line and, the first and the last, in
- * `seconds_after_event`: where the two differ, both count, so neither can be wrong unnoticed.
+ * Reads the times from a recorded `log` step. The first and last membership appear both as log lines and in
+ * `seconds_after_event`. If the two sources differ, both values count, so that an error in either is noticed.
  */
 export function recordedTimes({ stdout, line_offsets, seconds_after_event }: QuorumStep): Times {
   const { new_membership: first, new_membership_last: last, ...others } = seconds_after_event ?? {};
@@ -38,7 +41,7 @@ export function recordedTimes({ stdout, line_offsets, seconds_after_event }: Quo
   };
 }
 
-/** What the simulated node would have logged since the start of the event. */
+/** Reads the times from a simulated node's events since `fromMs`, the start of the recorded event. */
 export function timesSince(lab: ShellLab, node: string, fromMs: number): Times {
   const own = lab.world.events.filter((event) => event.host === node && event.atMs >= fromMs);
   const secondsOf = (type: string): number[] =>

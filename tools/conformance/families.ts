@@ -1,4 +1,4 @@
-/** All recordings of a folder, replayed and compared. */
+/** Replays and compares all recordings in a folder, grouped by family (the recorded software). */
 import { existsSync } from 'node:fs';
 import { replayCeph } from './ceph/replay.ts';
 import { replayTable } from './compare-zfs-tables.ts';
@@ -10,7 +10,7 @@ import type { ScenarioResult } from './result.ts';
 import { HA_RECORDINGS, UPSTREAM_FAMILY } from './upstream-suite.ts';
 import { compareScenario, replayScenario } from './zfs/replay.ts';
 
-/** What `--family` takes. */
+/** The valid values of `--family`. */
 export const FAMILIES: readonly string[] = ['quorum', 'zfs', 'ceph', 'ha', UPSTREAM_FAMILY];
 
 export interface Results {
@@ -24,9 +24,9 @@ export interface Selection {
   readonly folder: string;
   /** Only this family; all when absent. */
   readonly family?: string;
-  /** Only files whose path has this in it. */
+  /** Only files whose path contains this text. */
   readonly only?: string;
-  /** Add the upstream HA suite, when it is there. */
+  /** Include the upstream HA test suite, if it is available. */
   readonly withUpstream: boolean;
 }
 
@@ -67,7 +67,10 @@ function upstream({ family, withUpstream }: Selection): Pick<Results, 'families'
   return { families: { [UPSTREAM_FAMILY]: results }, notPresent: [] };
 }
 
-/** Replays everything a selection names. @throws when its folder cannot be read */
+/**
+ * Replays the selected recordings.
+ * @throws when the folder cannot be read
+ */
 export function replayAll(selection: Selection): Results {
   const recordings = loadRecordings(selection.folder);
   const families: Record<string, ScenarioResult[]> = {};

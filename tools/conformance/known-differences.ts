@@ -1,4 +1,4 @@
-/** Why recorded steps differ. A reason covers only the steps that it lists. */
+/** Documented reasons why the simulator differs from recorded steps. A reason covers only the steps that it lists. */
 import { readFileSync } from 'node:fs';
 import * as z from 'zod/mini';
 import { DIFFERENCE_KINDS } from '../../src/site/conformance/schema.ts';
@@ -32,7 +32,7 @@ function reasonsFor(known: KnownDifferences[string], { scenario, steps }: Scenar
   return new Set(reasons);
 }
 
-/** Lines for the scenarios that differ: their names, by reason. */
+/** Formats the names of the differing scenarios, grouped by reason. */
 export function renderReasons(
   known: KnownDifferences,
   families: Readonly<Record<string, readonly ScenarioResult[]>>,

@@ -1,4 +1,4 @@
-/** Everything the replay does not compare, and why: these lists are the only place that leaves anything out. */
+/** Lists everything that the replay does not compare, with reasons. Nothing is excluded anywhere else. */
 
 interface LeftOut {
   readonly pattern: RegExp;
@@ -29,19 +29,19 @@ const LEFT_OUT_COMMANDS: readonly LeftOut[] = [
 ];
 
 /**
- * Of a log step the text is left out (free wording, order and number of lines vary); compared are the times of all
- * memberships and of these changes.
+ * The quorum changes whose times are compared in a `log` step, along with those of all memberships. The log text is
+ * not compared, because its wording, order and number of lines vary.
  */
 export const QUORUM_OFFSETS = ['quorum_lost', 'quorum_gained'] as const;
 
-/** A daemon that the recorder ran in the foreground wrote the log of its event; it is left out with the daemon. */
+/** Matches corosync run in the foreground. That command is excluded, and so is the log that it wrote for its event. */
 export const FOREGROUND_DAEMON = /^timeout \d+ corosync -f$/;
 
 export function isLeftOut(command: string): boolean {
   return LEFT_OUT_COMMANDS.some(({ pattern }) => pattern.test(command));
 }
 
-/** Columns of the two tables of the zfs recordings that are neither computed nor computed from. */
+/** Columns of the two ZFS tables that are neither inputs nor results of the replay, with reasons. */
 export const LEFT_OUT_COLUMNS: Readonly<Record<string, string>> = {
   disks_per_vdev: 'counted in all_disk_sizes',
   vdevs: 'counted in all_disk_sizes',
@@ -52,7 +52,7 @@ export const LEFT_OUT_COLUMNS: Readonly<Record<string, string>> = {
   alloc_synced: 'what the pool noted by and by; the recording has no FREE of that moment to add it to',
 };
 
-/** Steps of the zfs scenarios that are done, but whose output is not compared. */
+/** Steps of the ZFS scenarios that are executed, but whose output is not compared. */
 const UNCOMPARED_ZFS_STEPS: readonly LeftOut[] = [
   { pattern: /^sleep \S+(?:; zpool sync)?$/, why: 'lets time pass; its output was not kept' },
   { pattern: /^udevadm settle$/, why: 'lets time pass; its output was not kept' },

@@ -1,7 +1,7 @@
 /**
- * What may differ between two runs of the quorum recordings, and nothing else: the list follows the section "What
- * varies between runs and must be normalised" of the recordings' README. Counters and ring numbers are not dropped:
- * they are compared as differences (`counters.ts`) and pairs (`ring-pairs.ts`).
+ * Masks exactly the output that may differ between two runs of the quorum recordings. The rules follow the section
+ * "What varies between runs and must be normalised" of the recordings' README. Counters and ring ids are not masked:
+ * they are compared as offsets (`counters.ts`) and as pairs (`ring-pairs.ts`).
  */
 
 interface Rule {
@@ -92,8 +92,8 @@ const RULES: readonly Rule[] = [
 const GUEST_VERSION = /(?<=^"\d+": \{ "node": "[^"]+", "type": "\w+", "version": )\d+/gm;
 
 /**
- * After a synchronisation pmxcfs numbers the guests again, in an order that differs from run to run: which numbers
- * there are is compared, not which guest has which.
+ * After a synchronisation, pmxcfs renumbers the guests' versions in an order that varies between runs. Only the
+ * sorted list of versions is compared.
  */
 function sortGuestVersions(text: string): string {
   const versions = [...text.matchAll(GUEST_VERSION)].map(([digits]) => Number(digits)).sort((a, b) => a - b);
@@ -109,7 +109,7 @@ function sortListing(text: string): string {
     .join('\n\n');
 }
 
-/** The text a command printed with everything replaced that may differ between two runs. */
+/** Replaces everything in a command's output that may differ between two runs. */
 export function normaliseOutput(command: string, text: string): string {
   const replaced = RULES.reduce(
     (result, { pattern, replacement }) => result.replace(pattern, replacement),

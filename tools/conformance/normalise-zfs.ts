@@ -1,14 +1,14 @@
 /**
- * What may differ between two runs of the zfs recordings, and nothing else: the list follows the section "Must be
- * normalised when comparing" of the recordings' README. Outputs are compared word by word; this file says which words
- * of which outputs may differ and how (the kinds are in `zfs/kinds.ts`). Every word it does not name has to be equal,
- * and so has the white space between the words (`zfs/table-shape.ts`).
+ * Defines exactly the output that may differ between two runs of the ZFS recordings, following the section "Must be
+ * normalised when comparing" of the recordings' README. Outputs are compared word by word, and this file assigns
+ * comparison kinds (see `zfs/kinds.ts`) to the words that may differ. All other words must be equal, and so must the
+ * white space between them (`zfs/table-shape.ts`).
  */
 import type { Kind } from './zfs/kinds.ts';
 
 /**
- * Properties, and columns of `list` by their heading or their name after `-o`. `pool-size` is what a pool's own notes
- * count into; `data-size` is what written data takes.
+ * Comparison kinds of properties, and of `list` columns by heading or by their name after `-o`. A `pool-size`
+ * includes pool metadata; a `data-size` is the space of written data.
  */
 export const PROPERTY_KINDS: Readonly<Record<string, Kind>> = {
   alloc: 'pool-size',
@@ -53,7 +53,7 @@ export const PROPERTY_KINDS: Readonly<Record<string, Kind>> = {
   receive_resume_token: 'token',
 };
 
-/** Keys of `-j` that are no properties. */
+/** Keys in the JSON output (`-j`) that are not properties. */
 export const JSON_KINDS: Readonly<Record<string, Kind>> = {
   txg: 'number',
   createtxg: 'number',
@@ -72,7 +72,7 @@ export const STATUS_COLUMNS: Readonly<Record<string, Kind>> = {
   SLOW: 'errors',
 };
 
-/** Columns of `zpool iostat`: how full each vdev is, then what it did so far. */
+/** Columns of `zpool iostat`: each vdev's capacity, then its I/O statistics. */
 export const IOSTAT_COLUMNS: Readonly<Record<string, Kind>> = {
   alloc: 'pool-size',
   free: 'pool-size',
@@ -81,15 +81,15 @@ export const IOSTAT_COLUMNS: Readonly<Record<string, Kind>> = {
 };
 
 export interface ProseRule {
-  /** Only outputs of commands that begin so. */
+  /** The rule applies only to commands that match this pattern. */
   readonly command: RegExp;
-  /** Only outputs that hold this. */
+  /** If set, the rule applies only to outputs that match this pattern. */
   readonly beside?: RegExp;
-  /** The line; `{kind}` stands for a word of that kind. */
+  /** Line templates, in which `{kind}` is a placeholder for a word of that kind. */
   readonly lines: readonly string[];
 }
 
-/** Lines that are no rows of a table. */
+/** Rules for lines that are not table rows. */
 export const PROSE_RULES: readonly ProseRule[] = [
   {
     command: /^zpool status\b/,
@@ -137,7 +137,7 @@ interface Mask {
   readonly pattern: RegExp;
 }
 
-/** Moments: they become a word of the same width. */
+/** Timestamp formats. Each match is masked with a single word of the same width. */
 export const MOMENTS: readonly Mask[] = [
   {
     what: 'date and time as ctime() prints them',
@@ -147,10 +147,13 @@ export const MOMENTS: readonly Mask[] = [
   { what: 'time of a file in a listing', pattern: /\b[A-Z][a-z]{2} [ \d]\d \d\d:\d\d (?=\S)/g },
 ];
 
-/** Random numbers of pools, vdevs and snapshots: one recorded number has to be one shown number, everywhere. */
+/**
+ * Matches the random GUIDs of pools, vdevs and snapshots. Recorded and simulated GUIDs must map one to one
+ * throughout.
+ */
 export const GUID = /(?<![0-9a-fx.])(?:\d{16,20}|0x[0-9a-f]{13,16})(?![0-9a-f.])/g;
 
-/** Steps between which scans run freely: nothing freezes them and no disk is slow. */
+/** Matches commands that suspend scans or slow a disk. `FREES_SCANS` matches those that undo this. */
 export const HOLDS_SCANS =
   /^(?:echo [1-9]\d* > \S*_(?:suspend_progress|max_reflow_bytes)|zinject -d \S+ -D )/;
 export const FREES_SCANS = /^(?:echo 0 > \S*_(?:suspend_progress|max_reflow_bytes)|zinject -c all)$/;
@@ -160,8 +163,8 @@ const SCRUB_RUNS =
 const SCRUB_IS_DONE = /^ {2}scan: scrub repaired 0B in \S+ with 0 errors on .+\n/m;
 
 /**
- * A scrub of little data may be over already, or run still, at the moment of a `zpool status`: what is shown becomes what
- * was recorded. A scrub that found something is compared as it is, and so is one that something holds up.
+ * A scrub of little data may or may not have finished when `zpool status` runs, so this replaces the simulated scan
+ * lines with the recorded ones. A scrub that found errors, or that is being held up, is compared unchanged.
  */
 export function withScrubAsRecorded(recorded: string, shown: string): string {
   const [running, done] = [SCRUB_RUNS.exec(recorded), SCRUB_IS_DONE.exec(recorded)];

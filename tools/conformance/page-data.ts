@@ -52,7 +52,7 @@ function differencesOf(
   });
 }
 
-/** The upstream HA cases are outside data: a run without them keeps their figures from `previous`. */
+/** The upstream HA cases are not in this repository. A run without them keeps their figures from `previous`. */
 export function pageData(
   results: Results['families'],
   known: KnownDifferences,

@@ -1,4 +1,4 @@
-/** `corosync-quorumtool -s` read back into facts, the way the recorder made its summaries. */
+/** Parses the output of `corosync-quorumtool -s` into the same summary that the recorder made. */
 import type { ObservedNode } from './recording.ts';
 
 type Member = NonNullable<ObservedNode['members']>[number];
@@ -20,7 +20,6 @@ function memberOf(line: string, hasDevice: boolean): Member | undefined {
   };
 }
 
-/** The facts of one node's status. */
 export function parseStatus(text: string, exit: number): ObservedNode {
   const [, quorum, blocked] = /^Quorum: +(\d+) (Activity blocked)?/m.exec(text) ?? [];
   const hasDevice = / Qdevice Name$/m.test(text);

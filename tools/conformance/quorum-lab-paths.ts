@@ -1,7 +1,7 @@
 /**
- * Links that stayed unused in a recording although nothing was cut any more. knet 1.25 of the lab now and then misses that
- * a link came up: `corosync-cfgtool -s` says "connected", `-n` leaves the node out, and no data passes. That is an
- * accident and no rule of the cluster, so a replay takes it over from `corosync-cfgtool -n`.
+ * Finds links that stayed unused in a recording after they were restored. The lab's knet 1.25 occasionally misses
+ * that a link came up: `corosync-cfgtool -s` reports "connected", `-n` omits the node, and no data passes. This is a
+ * random glitch that the simulator cannot predict, so the replay copies it from the recorded `corosync-cfgtool -n`.
  */
 import type { QuorumRecording } from './recording.ts';
 
@@ -29,7 +29,7 @@ function reachable(recording: QuorumRecording, event: number): Map<string, Set<n
   return found;
 }
 
-/** Every pair of which one node reached the other at the end of an event, and the other did not reach it. */
+/** Returns the node pairs that were reachable in only one direction at the end of an event. */
 export function overlookedLinks(recording: QuorumRecording, event: number): Overlooked[] {
   const seen = reachable(recording, event);
   return [...seen.keys()].flatMap((from) =>

@@ -1,12 +1,12 @@
-/** The hosts of a quorum recording as a description the simulator can build. */
+/** Builds the simulator's `ClusterSpec` for the hosts of a quorum recording. */
 import type { ClusterSpec, HostSpec } from '../../src/simulator/scenario.ts';
 import type { QuorumRecording } from './recording.ts';
 
-/** Nothing starts by itself: the recording says what is started when. */
+/** These units do not start at boot, because the recording's steps start them. */
 const DISABLED = ['corosync', 'corosync-qdevice', 'corosync-qnetd', 'pve-cluster'];
 const WITNESS = 'qnetd';
 const START_EPOCH_MS = 1_795_330_800_000;
-/** Boot of the hosts; all times of the recording count from its end. */
+/** Time allowed for the hosts to boot. All times in the recording count from its end. */
 const BOOTED_AFTER_MS = 120_000;
 
 function hostSpec(name: string, addresses: Readonly<Record<string, string>>): HostSpec {
@@ -22,7 +22,7 @@ function hostSpec(name: string, addresses: Readonly<Record<string, string>>): Ho
   };
 }
 
-/** How single hosts differ: the note of the recording says it in words. */
+/** Each node's corosync.conf and authkey. Deviations of single nodes are parsed from the recording's prose note. */
 function differences(recording: QuorumRecording): NonNullable<ClusterSpec['clusterFiles']> {
   const config = recording.config['corosync.conf'];
   const note = recording.note ?? '';

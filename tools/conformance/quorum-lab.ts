@@ -1,4 +1,4 @@
-/** The lab of the quorum recordings, built from the simulator: what was done to it, done to a World. */
+/** Rebuilds the lab of a quorum recording in the simulator and applies the recorded actions to it. */
 
 import { nodesOf, withoutNode } from '../../src/shell/programs/pvecm/cluster-config.ts';
 import type { Fault } from '../../src/simulator/hardware/types.ts';
@@ -18,14 +18,14 @@ import type { ObservedNode, QuorumRecording, QuorumStep } from './recording.ts';
 export interface QuorumLab {
   readonly actor: Actor;
   readonly recording: QuorumRecording;
-  /** Links of which knet misses in this event that they come up. */
+  /** Links whose return knet misses during the current event. */
   overlooked: readonly Overlooked[];
   event: number;
-  /** Nodes that were taken out of the cluster: the recording does not look at them any more. */
+  /** Nodes that were removed from the cluster, which the recording no longer observes. */
   removed?: readonly string[];
 }
 
-/** Builds the hosts of a recording: up, and with nothing of corosync started. */
+/** Builds the hosts of a recording, booted but with no corosync service started. */
 export function createQuorumLab(recording: QuorumRecording, seed: number): QuorumLab {
   const spec: ClusterSpec = labSpec(recording);
   return { actor: createActor(createWorld(spec, seed)), recording, overlooked: [], event: 0 };
@@ -50,7 +50,7 @@ function carryOutUnits(lab: QuorumLab, step: QuorumStep): void {
     for (const unit of units) {
       if (verb === 'start') startUnit(ctx, step.node, unit);
       if (verb === 'stop') stopUnit(ctx, step.node, unit);
-      // the lab had no systemd: nothing came back by itself
+      // The recorded lab had no systemd, so a killed daemon was not restarted.
       if (verb === 'kill') failUnit(ctx, step.node, unit, 'signal', 9, 'stays-down');
     }
   });
@@ -81,7 +81,7 @@ function healFaults(lab: QuorumLab): Fault[] {
   return [{ kind: 'heal' }, ...plugs];
 }
 
-/** A new configuration: for one host, for all, or (a node was removed) for those it still names. */
+/** Writes a new corosync.conf to one host, to all, or, after a node's removal, to the remaining nodes. */
 function writeConfig(lab: QuorumLab, step: QuorumStep): void {
   const isRest = step.detail?.includes('remaining') ?? false;
   const isNamed = (name: string) => step.stdout.includes(`name: ${name}\n`);
@@ -109,7 +109,7 @@ function writeUnrecordedConfig(lab: QuorumLab, step: QuorumStep): void {
   writeConfig(lab, { ...step, node: 'cluster', detail: 'remaining', stdout: withoutNode(text, name) });
 }
 
-/** Commands that change the cluster; all others only look. */
+/** Applies the commands that change the cluster. All others are read-only and are ignored here. */
 function carryOutCommand(lab: QuorumLab, { node, cmd = '' }: QuorumStep): void {
   const expected = /^corosync-quorumtool -e (\d+)$/.exec(cmd)?.[1];
   const killed = /^corosync-cfgtool -k (\d+)$/.exec(cmd)?.[1];
@@ -120,7 +120,7 @@ function carryOutCommand(lab: QuorumLab, { node, cmd = '' }: QuorumStep): void {
   });
 }
 
-/** As long as a link is down it can be missed that it comes up; this finds it down before it does. */
+/** A link can only be marked as missed while it is down, so poll often enough to catch it before it comes up. */
 const LOOK_EVERY_MS = 100;
 
 function overlookLinks(lab: QuorumLab): void {
@@ -141,7 +141,7 @@ function runUntil(lab: QuorumLab, atMs: number): void {
   lab.actor.runUntil(atMs);
 }
 
-/** Lets time run to a step of the recording and does what was done there. */
+/** Advances time to a recorded step and executes it. */
 export function carryOut(lab: QuorumLab, step: QuorumStep): void {
   if (step.event > lab.event) lab.overlooked = overlookedLinks(lab.recording, step.event);
   lab.event = Math.max(lab.event, step.event);
@@ -157,7 +157,10 @@ export function carryOut(lab: QuorumLab, step: QuorumStep): void {
   else if (step.action !== undefined && step.action in UNIT_ACTIONS) carryOutUnits(lab, step);
 }
 
-/** What the recording compares, of every node that runs corosync. Ring ids are left out: their numbers vary. */
+/**
+ * Returns the quorum status of every node that runs corosync, in the recording's format. Ring ids are omitted,
+ * because they vary.
+ */
 export function observe(lab: QuorumLab): Record<string, Partial<ObservedNode>> {
   const nodes = lab.recording.nodes.filter((node) => !lab.removed?.includes(node));
   const seen = nodes.flatMap((node) => {

@@ -1,4 +1,7 @@
-/** What passes once must not be lost: a list that only grows. */
+/**
+ * The ratchet guards against regressions: it stores how many steps of each scenario have passed, and these counts may
+ * only grow.
+ */
 import * as z from 'zod/mini';
 import type { ScenarioResult } from './result.ts';
 
@@ -7,7 +10,10 @@ const families = z.record(z.string(), z.record(z.string(), z.int()));
 /** Family → scenario → number of its steps that passed. */
 export type Ratchet = z.infer<typeof families>;
 
-/** Reads the list. @throws when it is damaged: it is written by `--accept` alone. */
+/**
+ * Parses the ratchet file, which only `--accept` writes.
+ * @throws when it is damaged
+ */
 export function parseRatchet(text: string): Ratchet {
   return z.parse(families, JSON.parse(text));
 }
@@ -25,7 +31,7 @@ export interface Loss {
 
 type Results = Readonly<Record<string, readonly ScenarioResult[]>>;
 
-/** What the list promises and these results no longer hold. Families without results here are neither. */
+/** Returns the scenarios that pass fewer steps than the ratchet requires. Families without results are skipped. */
 export function lossesAgainst(ratchet: Ratchet, results: Results): Loss[] {
   return Object.entries(ratchet).flatMap(([family, scenarios]) => {
     const own = results[family];
@@ -42,7 +48,7 @@ export function lossesAgainst(ratchet: Ratchet, results: Results): Loss[] {
   });
 }
 
-/** The list with everything that passes now added; no number gets smaller and no entry is lost. */
+/** Returns the ratchet raised to the current results. No count decreases and no entry is dropped. */
 export function grownRatchet(ratchet: Ratchet, results: Results): Ratchet {
   const grown: Ratchet = structuredClone(ratchet);
   for (const [family, scenarios] of Object.entries(results)) {
@@ -56,7 +62,7 @@ export function grownRatchet(ratchet: Ratchet, results: Results): Ratchet {
   return grown;
 }
 
-/** The list as text: sorted, so that a change is easy to read. */
+/** Formats the ratchet as JSON with sorted keys, so that diffs are easy to read. */
 export function formatRatchet(ratchet: Ratchet): string {
   const sorted = (record: Record<string, unknown>) =>
     Object.fromEntries(Object.entries(record).sort(([a], [b]) => (a < b ? -1 : 1)));

@@ -1,6 +1,6 @@
 /**
- * Tools that only the recordings use; they exist in the replay and nowhere else. `python3`, `sh` and `/usr/bin/time`
- * were the recorder's way to see error numbers and durations.
+ * Stub programs that exist only in the replay. The recorder used `python3`, `sh` and `/usr/bin/time` to capture error
+ * numbers and durations.
  */
 
 import { strerror } from '../../src/shell/strerror.ts';
@@ -41,7 +41,7 @@ function* runPython(process: Process): Run {
   return 0;
 }
 
-/** `/usr/bin/time -f "%e s" COMMAND`: runs it and says how long it took. */
+/** `/usr/bin/time -f "%e s" COMMAND`: runs the command and prints its duration. */
 function* runTime(process: Process): Run {
   const [, , ...words] = process.args;
   const startedAtMs = process.ctx.nowMs;

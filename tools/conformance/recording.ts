@@ -1,4 +1,4 @@
-/** The shapes of recordings. A file's family follows from its shape, never from its name or folder. */
+/** Schemas of the recordings. A file's family is detected from its structure, never from its name or folder. */
 import * as z from 'zod/mini';
 import type { CephRecording } from './ceph/recording.ts';
 
@@ -75,7 +75,7 @@ const haRecording = z.object({
   difficulty: z.string(),
 });
 
-/** Facts about the machine the zfs scenarios ran on: belongs to them, holds nothing to replay. */
+/** Metadata about the machine that the ZFS scenarios ran on. It has nothing to replay. */
 const zfsMachine = z.looseObject({ zfs_version: z.array(z.string()), disks: z.array(z.unknown()) });
 
 export type QuorumRecording = z.infer<typeof quorumRecording>;
@@ -84,7 +84,7 @@ export type ObservedNode = z.infer<typeof observedNode>;
 export type ZfsStep = z.infer<typeof zfsStep>;
 export type ZfsRecording = z.infer<typeof zfsRecording>;
 export type HaRecording = z.infer<typeof haRecording>;
-/** A CSV table: each row is a step of the scenario that bears the table's name. */
+/** A CSV table. It counts as a scenario of the same name, with one step per row. */
 export interface TableRecording {
   readonly name: string;
   readonly header: readonly string[];
@@ -100,7 +100,7 @@ export type Recording =
   | { readonly family: 'facts'; readonly file: string }
   | { readonly family: 'unknown'; readonly file: string; readonly reason: string };
 
-/** Tells what a parsed JSON file is. */
+/** Determines the family of a parsed JSON file. */
 export function classify(file: string, data: unknown): Recording {
   const quorum = quorumRecording.safeParse(data);
   if (quorum.success) return { family: 'quorum', file, recording: quorum.data };

@@ -1,4 +1,4 @@
-/** Replays a quorum recording: does what was done, types what was typed, compares what is shown. */
+/** Replays the actions and commands of a quorum recording in the simulator and compares the results. */
 import { type Comparison, QuorumComparator } from './compare-quorum.ts';
 import { compareTimes } from './compare-times.ts';
 import { isSilent, recordedTimes, type Times, timesSince } from './event-times.ts';
@@ -12,10 +12,10 @@ import { type EventKind, rangeOf, tokenSettings } from './timing.ts';
 
 const SEED = 1;
 
-/** What the simulator showed at a step; absent where there is nothing to compare. */
+/** The simulator's result for one step. Empty if the step has nothing to compare. */
 export interface Shown {
   readonly typed?: Typed;
-  /** Host and start of its pmxcfs. */
+  /** Identifies the pmxcfs process by host and start time. */
   readonly process?: string;
   readonly observed?: Record<string, ObservedNode>;
   readonly times?: Times;
@@ -45,7 +45,7 @@ function lookAt(lab: ShellLab, recording: QuorumRecording, step: QuorumStep, eve
   return step.action === 'log' ? { times: timesSince(lab, step.node, eventStartMs) } : {};
 }
 
-/** A step the lab cannot carry out fails with the reason; the others go on. */
+/** Turns an exception into a failed step, so that the remaining steps still run. */
 function lookOrFail(
   lab: ShellLab,
   recording: QuorumRecording,
@@ -61,7 +61,7 @@ function lookOrFail(
   }
 }
 
-/** Runs a recording through the simulator; one entry a step. */
+/** Runs a recording through the simulator and returns one entry per step. */
 export function replayQuorum(recording: QuorumRecording): Shown[] {
   const lab = createShellLab(recording, SEED);
   const starts = new Map<number, number>();
@@ -98,7 +98,7 @@ function eventKinds(recording: QuorumRecording): Map<number, EventKind> {
   return kinds;
 }
 
-/** Compares a recording with what its replay showed. */
+/** Compares a recording with the result of `replayQuorum`. */
 export function compareQuorum(recording: QuorumRecording, shown: readonly Shown[]): ScenarioResult {
   const comparator = new QuorumComparator();
   const kinds = eventKinds(recording);

@@ -1,11 +1,11 @@
-/** What `npm run conformance` prints. */
+/** Formats the report of `npm run conformance`. */
 import type { Failure, FamilyReport } from './result.ts';
 
 const number = new Intl.NumberFormat('en-US');
 
 export interface Report {
   readonly families: Readonly<Record<string, FamilyReport>>;
-  /** A part that has no recordings here: not counted, and said so. */
+  /** Families whose recordings are unavailable. They are listed, but not counted. */
   readonly notPresent: readonly { readonly family: string; readonly folder: string }[];
   readonly unknown: readonly { readonly file: string; readonly reason: string }[];
 }
@@ -29,7 +29,7 @@ function failureText({ scenario, step, command, expected, actual, difference }: 
   return `${head}    expected\n${indent(expected)}\n    actual\n${indent(actual)}\n`;
 }
 
-/** The report as text. `show` failures of each family are written out. */
+/** Formats the report, with details of the first `show` failures of each family. */
 export function renderReport(report: Report, show: number): string {
   const families = Object.entries(report.families).flatMap(([name, family]) => [
     familyLine(name, family),
@@ -43,7 +43,7 @@ export function renderReport(report: Report, show: number): string {
   return [...families, ...absent, ...unknown].map((line) => `${line}\n`).join('');
 }
 
-/** Did everything that was replayed come out equal, and was everything understood? */
+/** Whether every replayed step matched and every file was recognised. */
 export function isClean(report: Report): boolean {
   const allPassed = Object.values(report.families).every((family) => family.failures.length === 0);
   return allPassed && report.unknown.length === 0;

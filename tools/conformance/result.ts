@@ -1,17 +1,17 @@
-/** What a replay gives, and the sums the report is made of. */
+/** Result types of a conformance replay, and the totals for the report. */
 
-/** How an output differs that was compared line by line. */
+/** The result of comparing an output line by line. */
 export interface OutputResult {
   readonly equalLines: number;
-  /** Of both streams, and one for the exit status. */
+  /** The line count of stdout and stderr, plus one for the exit status. */
   readonly lines: number;
-  /** Are exit status and messages (standard error) equal, whatever else is not? */
+  /** Whether exit status and stderr are equal, regardless of stdout. */
   readonly isMessageEqual: boolean;
-  /** The lines that differ, with those around them. */
+  /** The lines that differ, with context. */
   readonly difference: string;
 }
 
-/** One step that was compared. `actual` is absent when nothing in the simulator could carry it out. */
+/** One compared step. `actual` is a placeholder when the simulator cannot execute the step. */
 export interface StepResult {
   readonly step: number;
   readonly command: string;
@@ -23,7 +23,7 @@ export interface StepResult {
 
 export interface ScenarioResult {
   readonly scenario: string;
-  /** What kind of scenario it is, where the family has kinds. */
+  /** The scenario's category, if its family has categories. */
   readonly group?: string;
   readonly steps: readonly StepResult[];
 }

@@ -1,4 +1,4 @@
-/** Ring ids: the numbers differ between runs, but what is equal or different among them must not. */
+/** Ring ids differ between runs, so recorded and simulated ids only have to map one to one. */
 
 const RING_ID = /(?<=Ring ID:\s+)(\d+)\.([0-9a-f]+)$/gm;
 
@@ -7,7 +7,7 @@ export class RingPairs {
   readonly #actualOf = new Map<string, string>();
   readonly #expectedOf = new Map<string, string>();
 
-  /** Do these belong together: same lowest node, and each number always stands for the same other one? */
+  /** Pairs two ids. Returns false if their lowest node differs, or if either is already paired with another id. */
   accept(expected: string, actual: string): boolean {
     if (expected.split('.')[0] !== actual.split('.')[0]) return false;
     const known = this.#actualOf.get(expected) ?? this.#expectedOf.get(actual);
@@ -19,7 +19,7 @@ export class RingPairs {
     return this.#actualOf.get(expected) === actual && this.#expectedOf.get(actual) === expected;
   }
 
-  /** The actual text with every ring id that fits its recorded partner written as the recorded one. */
+  /** Replaces each ring id in `actual` with its recorded counterpart, if the two can be paired. */
   align(expected: string, actual: string): string {
     const wanted = [...expected.matchAll(RING_ID)].map(([id]) => id);
     let index = 0;

@@ -1,4 +1,4 @@
-/** The lab with a shell on every host: recorded commands are typed into it. */
+/** Extends the quorum lab with a shell on every host, which runs the recorded commands. */
 
 import * as z from 'zod/mini';
 import { programs } from '../../src/shell/programs/index.ts';
@@ -16,7 +16,7 @@ import { labSpec } from './quorum-lab-spec.ts';
 import type { QuorumRecording } from './recording.ts';
 import { recordingTools } from './recording-tools.ts';
 
-/** What a typed command printed, and its exit status. */
+/** A command's output and exit status. */
 export interface Typed {
   readonly stdout: string;
   readonly stderr: string;
@@ -26,11 +26,11 @@ export interface Typed {
 export interface ShellLab extends QuorumLab {
   readonly world: ShellWorld;
   type(host: string, command: string): Typed;
-  /** Takes what the recorder noted about the files of a node from here on. */
+  /** Applies a recorder's note about a node's files, such as a missing authkey. */
   note(node: string, text: string): void;
 }
 
-/** A command that takes longer hangs. */
+/** A command that takes longer counts as hanging. */
 const PATIENCE_MS = 120_000;
 const COLUMNS = 200;
 
@@ -49,7 +49,7 @@ function strip(world: ShellWorld, recording: QuorumRecording): void {
   }
 }
 
-/** From this note on the file is there: the data base of pmxcfs exists by then and does not import it. */
+/** Matches the note at which corosync.conf appears. The pmxcfs database exists by then and does not import the file. */
 const FILE_APPEARS = /^the data base already exists/;
 
 function supplyConfig(world: ShellWorld, recording: QuorumRecording): void {
@@ -60,7 +60,7 @@ function supplyConfig(world: ShellWorld, recording: QuorumRecording): void {
   }
 }
 
-/** The recorder had no terminal, so `ls` wrote one name a line. */
+/** The recorder had no terminal, so `ls` printed one name per line. */
 function withoutTerminal(command: string): string {
   return /^ls\b/.test(command) ? `{ ${command}; } | cat` : command;
 }

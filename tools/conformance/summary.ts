@@ -1,9 +1,9 @@
-/** Sums over the steps of families whose outputs are compared line by line. */
+/** Summary statistics for the recording families whose outputs are compared line by line. */
 import type { ScenarioResult, StepResult } from './result.ts';
 
 type Families = Readonly<Record<string, readonly ScenarioResult[]>>;
 
-/** Scenarios of this group are about rules: refusals have to be right in all of them. */
+/** This group covers the rules for growing and shrinking pools. Refusals must be right in all of its scenarios. */
 const RULES_GROUP = 'expansion';
 
 function sum(values: readonly number[]): number {
@@ -29,7 +29,10 @@ function groupLine(name: string, scenarios: readonly ScenarioResult[]): string {
   );
 }
 
-/** Lines for the kinds of scenarios: those about the rules of growing and shrinking, and all others. */
+/**
+ * Formats one summary line for the expansion group and one for the rest, or one per group if there is no expansion
+ * group.
+ */
 export function renderGroups(families: Families): string {
   const all = Object.values(families)
     .flat()
@@ -41,12 +44,12 @@ export function renderGroups(families: Families): string {
   return groupLine(RULES_GROUP, rules) + groupLine('all others', others);
 }
 
-/** `zpool status`, `zfs list`, … of a line's first command; other commands by their first word. */
+/** The name under which a command line is counted: `zpool status`, `zfs list`, or the first word of other commands. */
 function commandName(command: string): string {
   return /^(?:(?:zpool|zfs) [^\s;]+|\S+)/.exec(command)?.[0] ?? '';
 }
 
-/** A line for every kind of scenario. */
+/** Formats one summary line per scenario group. */
 function eachGroup(families: Families): string {
   const all = Object.values(families).flat();
   const names = [...new Set(all.flatMap(({ group }) => group ?? []))].sort();
@@ -60,7 +63,7 @@ function eachGroup(families: Families): string {
     .join('');
 }
 
-/** How many steps of each command differ, most first; then the same by kind of scenario. */
+/** Formats the number of differing steps per command, highest first, followed by the summary of each group. */
 export function renderByCommand(families: Families): string {
   const counts = new Map<string, { steps: number; differing: number }>();
   const outputs = Object.values(families)

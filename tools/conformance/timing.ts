@@ -1,9 +1,10 @@
 /**
- * When things happen after an event. Recorded and simulated times both have to lie in the range that the recordings'
- * README gives for that kind of event ("Measured times (seconds after the event …)"), so a wrong recorded value is found
- * as well as a wrong rule. The ranges are those of the first membership: "New membership comes 2.2 x token after the last
- * token", and "membership (= quorum change)"; `seconds_after_event` holds "the offsets of the important first lines
- * (… `new_membership` …; `new_membership_last` when several formed)".
+ * Permitted delays of memberships and quorum changes after an event. Recorded and simulated times must both fall
+ * within the range that the recordings' README gives for that kind of event ("Measured times (seconds after the event
+ * …)"), which catches a wrong recorded value as well as a wrong simulation rule. The ranges apply to the first
+ * membership: "New membership comes 2.2 x token after the last token", and "membership (= quorum change)".
+ * `seconds_after_event` holds "the offsets of the important first lines (… `new_membership` …; `new_membership_last`
+ * when several formed)".
  */
 import type { QuorumRecording } from './recording.ts';
 
@@ -15,7 +16,10 @@ export interface Range {
 /** Single values can be some tenths of a second too high: the machine was shared and busy (README). */
 const TOLERANCE_S = 0.4;
 
-/** Kill and cut: seconds until the new membership, by nodes and token coefficient; lowest and highest of all runs. */
+/**
+ * Seconds from a kill or a cut link to the new membership, by node count and token coefficient; the extremes of all
+ * runs.
+ */
 const TOKEN_LOSS: readonly (Range & { readonly nodes: number; readonly coefficientMs: number })[] = [
   { nodes: 2, coefficientMs: 125, from: 6.17, to: 7.43 },
   { nodes: 2, coefficientMs: 650, from: 6.25, to: 6.7 },
@@ -27,7 +31,7 @@ const TOKEN_LOSS: readonly (Range & { readonly nodes: number; readonly coefficie
   { nodes: 5, coefficientMs: 650, from: 10.09, to: 11.02 },
 ];
 
-/** A clean stop is told to the others at once. */
+/** A node that stops cleanly notifies the others immediately. */
 const CLEAN_STOP: Range = { from: 0, to: 0.09 };
 /** A link, or a whole network, comes back. */
 const RETURN: Range = { from: 0.9, to: 5.9 };
@@ -37,21 +41,22 @@ const RETURN: Range = { from: 0.9, to: 5.9 };
  */
 const START: Range = { from: 0.35, to: 5.9 };
 const START_TOGETHER: Range = { from: 0.35, to: 8.5 };
-/** So many starts in one event are a cluster that boots. */
+/** This many starts in one event count as a boot of the whole cluster. */
 const TOGETHER_MIN = 3;
 /** Peer and qnetd lost together: both sides wait for the device before they decide. */
 const DEVICE_LOST_TOO: Range = { from: 6.1, to: 15.5 };
 /** "quorum kept or lost 0.0 to 0.6 s after the membership": answer of qnetd. */
 const DEVICE_ANSWER_S = 0.6;
 /**
- * lms lets a node wait while others still report an older ring, and looks again after a quarter of the heartbeat interval
- * of 8 s (qnetd-algo-lms.c, qnetd-client-algo-timer.c of corosync-qdevice). `q3-lms` measured 2.01 to 2.42 s from the
- * membership to the end of the device's poll after a kill, a start and a partition, and 0.0 to 0.5 s after the others.
+ * The last man standing (lms) algorithm makes a node wait while others still report an older ring, and retries after
+ * a quarter of the 8 s heartbeat interval (qnetd-algo-lms.c, qnetd-client-algo-timer.c of corosync-qdevice). `q3-lms`
+ * measured 2.01 to 2.42 s from the membership to the end of the device's poll after a kill, a start and a partition,
+ * and 0.0 to 0.5 s after other events.
  */
 const LMS_RETRY_S = 2;
 /**
- * Rings that cannot last form again and again, each after the wait for consensus: where that is 3.75 s, the gaps were
- * 3.72 to 3.86 s (`q3-lms`, `l3-crossed-links`).
+ * Unstable rings re-form after each consensus timeout. With a timeout of 3.75 s, the recorded gaps were 3.72 to 3.86
+ * s (`q3-lms`, `l3-crossed-links`).
  */
 const REPEAT_BEYOND_CONSENSUS: Range = { from: -0.03, to: 0.11 };
 
@@ -60,7 +65,7 @@ export interface TokenSettings {
   readonly coefficientMs: number;
 }
 
-/** Nodes and coefficient a recording's corosync.conf sets the token timeout with. */
+/** Reads the node count and token coefficient, which determine the token timeout, from a recording's corosync.conf. */
 export function tokenSettings(recording: QuorumRecording): TokenSettings {
   const text = recording.config['corosync.conf'];
   const nodes = text.match(/^\s*nodeid:/gm)?.length ?? 0;
@@ -72,7 +77,7 @@ function consensusS({ nodes, coefficientMs }: TokenSettings): number {
   return ((3000 + Math.max(0, nodes - 2) * coefficientMs) * 1.2) / 1000;
 }
 
-/** Is this the time from a membership that could not last to the next? */
+/** Whether the gap between two memberships matches the consensus timeout, as when an unstable ring re-forms. */
 export function isRepeat(gapS: number, token: TokenSettings): boolean {
   return isWithin(REPEAT_BEYOND_CONSENSUS, gapS - consensusS(token));
 }
@@ -81,20 +86,20 @@ function widen({ from, to }: Range, byS: number): Range {
   return { from: Math.max(0, from - TOLERANCE_S), to: to + TOLERANCE_S + byS };
 }
 
-/** What was done to the lab in one event, as far as the range depends on it. */
+/** The properties of a recorded event that determine its time range. */
 export interface EventKind {
   readonly actions: readonly string[];
-  /** Does a QDevice take part? */
+  /** Whether the cluster has a QDevice. */
   readonly hasDevice: boolean;
-  /** Does the device decide by lms? */
+  /** Whether the QDevice uses the lms algorithm. */
   readonly isLastMan: boolean;
-  /** Was qnetd lost for a node in the same moment? */
+  /** Whether a node also loses qnetd in this event. */
   readonly losesQnetd: boolean;
-  /** Did somebody set the expected votes in the same event? Quorum then comes when that is done. */
+  /** Whether the event also sets the expected votes. Quorum is then gained when that command runs. */
   readonly setsExpected: boolean;
 }
 
-/** Does corosync start on a node? */
+/** Whether the event starts corosync on any node. */
 export function startsNodes({ actions }: EventKind): boolean {
   return actions.includes('start');
 }

@@ -1,4 +1,4 @@
-/** Scenarios no room of the simulator can carry out yet: every step counts as failed, nothing is left out. */
+/** Results for scenarios that the simulator cannot replay yet. Every step counts as failed rather than skipped. */
 import type { TableRecording } from './recording.ts';
 import type { ScenarioResult, StepResult } from './result.ts';
 
@@ -21,7 +21,10 @@ export function recordedText({
   return `${stdout}${stderr === '' ? '' : `[stderr]\n${stderr}`}[exit ${exit}]`;
 }
 
-/** Each row of a table is a step: the layout it was made with, and the numbers that came out. */
+/**
+ * Reports each row of a table as a failed step, with its layout as the command and its figures as the expected
+ * output.
+ */
 export function unreplayedTable({ name, header, rows }: TableRecording): ScenarioResult {
   const steps = rows.map((row, index) => {
     const cells = header.map((column, at) => `${column}=${row[at] ?? ''}`);

@@ -1,10 +1,12 @@
-/** Vdevs as the two tables of the zfs recordings name them. */
+/** Parses the vdev layouts and sizes in the two CSV tables of the ZFS recordings. */
 import type { Layout } from '../../src/simulator/zfs/vdev/layout.ts';
 
 const DRAID = /^draid([123]?):(\d+)d:\d+c:(\d+)s$/;
 const RAIDZ = /^raidz([123]?)$/;
 
-/** `mirror`, `raidz2`, `draid1:4d:11c:1s`; undefined for anything else. A `stripe` is of single disks. */
+/**
+ * Parses `stripe` (single disks), `mirror`, `raidz2` or `draid1:4d:11c:1s`. Returns undefined for an unknown layout.
+ */
 export function parseLayout(text: string): Layout | undefined {
   if (text === 'stripe') return { type: 'disk' };
   if (text === 'mirror') return { type: 'mirror' };

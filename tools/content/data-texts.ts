@@ -1,4 +1,4 @@
-/** Everything readers see that is not in a lesson: interface texts, questions, glossary, diagrams. */
+/** Collects the reader-facing text outside the lessons: interface texts, questions, glossary and diagrams. */
 
 import { globSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -10,7 +10,7 @@ import { stringsIn } from './lesson-page.ts';
 const CONTENT = fileURLToPath(new URL('../../content/', import.meta.url));
 
 interface DataText {
-  /** Below `content/`. */
+  /** The path relative to `content/`. */
   readonly file: string;
   readonly lang: Lang;
   readonly words: string;
@@ -33,10 +33,10 @@ function read(file: string): string {
   return readFileSync(`${CONTENT}${file}`, 'utf8');
 }
 
-/** Labels that are quoted from Proxmox VE are written as there. */
+/** Files with labels quoted verbatim from Proxmox VE, which are skipped. */
 const QUOTED = 'i18n/proxmox-ve';
 
-/** Every data file's words, by language; without what is quoted. */
+/** Returns the text of every data file per language, except the labels quoted from Proxmox VE. */
 export function dataTexts(): readonly DataText[] {
   const found = (pattern: string) => globSync(pattern, { cwd: CONTENT }).sort();
   return LANGUAGES.flatMap((lang) => [

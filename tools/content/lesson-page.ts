@@ -1,4 +1,4 @@
-/** The lessons as the checks read them: front matter, tree, and the words a reader sees. */
+/** Parses lessons for the content checks: front matter, syntax tree and visible text. */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { parseFrontmatter } from 'astro/markdown';
@@ -102,7 +102,7 @@ export function proseOf(page: Page): string {
   return textOf(page.lang, page.tree, isNoProse);
 }
 
-/** Words: runs between blanks that hold a letter or a digit. */
+/** Counts the whitespace-separated tokens that contain a letter or a digit. */
 export function wordCount(text: string): number {
   return text.split(/\s+/u).filter((word) => /[\p{L}\p{N}]/u.test(word)).length;
 }
@@ -110,24 +110,24 @@ export function wordCount(text: string): number {
 /** Attributes of components that hold sentences. */
 const SENTENCES = ['why', 'question', 'caption', 'title', 'alt', 'label'];
 
-/** Everything in words on the page: text, tables, questions, answers, front matter. For checks of notation. */
+/** All text on the page, for the typography checks: prose, tables, questions, answers and front matter. */
 export function wordsOnPage(page: Page): string {
   const attributes = elementsOf(page.tree).flatMap(({ attributes: given }) => [
     ...SENTENCES.flatMap((name) => given[name] ?? []),
     ...literalsIn(given.options ?? ''),
   ]);
-  // A guide quotes the messages of programs to the letter.
+  // A guide's program messages are verbatim quotes, so they are not checked.
   const { guide } = page.frontMatter as { guide?: object };
   const frontMatter = { ...page.frontMatter, guide: { ...guide, messages: [] } };
   return [textOf(page.lang, page.tree, isTyped), ...attributes, ...stringsIn(frontMatter)].join('\n');
 }
 
-/** What is typed at a prompt keeps its own notation. */
+/** Whether a node is inline code or a command, which the typography rules do not apply to. */
 export function isTyped(node: MdastNode): boolean {
   return node.type === 'inlineCode' || isComponent(node, 'Command');
 }
 
-/** Is the node a use of that component? */
+/** Whether a node is the MDX component with this name. */
 export function isComponent(node: MdastNode, name: string): boolean {
   return (node.type === 'mdxJsxFlowElement' || node.type === 'mdxJsxTextElement') && node.name === name;
 }
@@ -140,7 +140,7 @@ export function literalsIn(code: string): readonly string[] {
   );
 }
 
-/** Every sentence or word in a piece of data; addresses are none. */
+/** All strings in a nested value, except URLs. */
 export function stringsIn(value: unknown): readonly string[] {
   if (typeof value === 'string') return value.startsWith('http') ? [] : [value];
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(stringsIn) : [];

@@ -1,4 +1,4 @@
-/** How long the lessons are, in both languages, against the limits of the house. */
+/** Counts the words of each lesson in both languages and checks them against the course's limits. */
 import { LANGUAGES } from '../../src/i18n/language.ts';
 import type { Lang } from '../../src/i18n/texts.ts';
 import { findLesson, LESSONS } from '../../src/site/course/course-map.ts';
@@ -7,7 +7,7 @@ import { lessonSlugs, proseOf, readPage, slugsOf, wordCount } from './lesson-pag
 const WORDS_MAX = 1200;
 const WORDS_MIN = 450;
 
-/** English may be shorter or longer than German by this much: the same lesson, written anew. */
+/** The permitted ratio of English to German words. The English lesson is rewritten, not translated word for word. */
 const ENGLISH_PER_GERMAN = { min: 0.75, max: 1.3 } as const;
 
 export interface LessonLength {
@@ -29,7 +29,7 @@ export function lessonLengths(): readonly LessonLength[] {
   });
 }
 
-/** What is wrong with the lengths of one lesson, as sentences; empty when nothing is. */
+/** Returns an error message for each length limit that the lesson violates. */
 export function lengthProblems({ slug, words }: LessonLength): readonly string[] {
   const each = LANGUAGES.flatMap((lang) => {
     const count = words[lang];
@@ -43,7 +43,7 @@ export function lengthProblems({ slug, words }: LessonLength): readonly string[]
   return isOff ? [`${slug}: English has ${Math.round(100 * ratio)} % of the German words`] : each;
 }
 
-/** One line a lesson, then the sum. */
+/** Formats a summary line, followed by a table with one row per lesson. */
 export function lengthTable(lengths: readonly LessonLength[]): readonly string[] {
   const lines = lengths.map(({ id, slug, words: { de = 0, en = 0 } }) => {
     const share = Math.round((100 * en) / Math.max(1, de));

@@ -1,4 +1,6 @@
-/** How long the presenter speaks on each slide of the deck, against the time the slide is meant to take. */
+/**
+ * Estimates each slide's speaking time from its notes and compares it with the planned time, for `npm run rehearsal`.
+ */
 
 import { textsIn } from '../../src/course/exercise/compile.ts';
 import type { Lang } from '../../src/i18n/texts.ts';
@@ -16,7 +18,7 @@ import {
   wordCount,
 } from './lesson-page.ts';
 
-/** The spoken time may differ from the slide's own by this share. */
+/** The estimated time may differ from the planned time by this share. */
 const TOLERANCE = 0.25;
 
 export interface RehearsedSlide {
@@ -25,15 +27,15 @@ export interface RehearsedSlide {
   readonly title: string;
   readonly lesson: string;
   readonly module: string;
-  /** How long the presenter is meant to speak. */
+  /** The planned speaking time. */
   readonly targetS: number;
-  /** How long something is played on the slide, on top of the words. */
+  /** Time for live demonstrations on the slide, in addition to the speaking time. */
   readonly liveS: number;
-  /** The same in the short talk; undefined when the slide is not part of it. */
+  /** `liveS` in the short talk; undefined when the slide is not part of it. */
   readonly shortLiveS: number | undefined;
-  /** How long the notes take to say. */
+  /** The estimated speaking time of the notes. */
   readonly spokenS: number;
-  /** What is shown meanwhile, in order. */
+  /** The texts of the slide's `<Cue>` elements, in order. */
   readonly cues: readonly string[];
 }
 
@@ -70,7 +72,7 @@ export function rehearsedSlides(lang: Lang): readonly RehearsedSlide[] {
   });
 }
 
-/** The slides of the webinar in its order, with what is played on them there. */
+/** The slides of the webinar in order, with their webinar-specific live times. */
 export function rehearsedWebinar(lang: Lang): readonly RehearsedSlide[] {
   return elementsOf(parsePage(lang, 'presenter/webinar', webinarSources(lang).join('\n\n')).tree)
     .filter(({ name }) => name === 'Slide')
@@ -91,12 +93,12 @@ export function rehearsedModuleSlides(lang: Lang): readonly RehearsedSlide[] {
     });
 }
 
-/** Does the script fit the time of its slide? */
+/** Whether the estimated speaking time is within the tolerance of the planned time. */
 export function isOnTime({ targetS, spokenS }: RehearsedSlide): boolean {
   return Math.abs(spokenS - targetS) <= TOLERANCE * targetS;
 }
 
-/** How long a talk of these slides takes, in seconds: `all` of it, of which `spoken`. */
+/** The duration of these slides in seconds: the total (`all`) and the speaking time alone. */
 export function talkTime(slides: readonly RehearsedSlide[]): {
   readonly all: number;
   readonly spoken: number;
@@ -105,7 +107,7 @@ export function talkTime(slides: readonly RehearsedSlide[]): {
   return { all: slides.reduce((sum, { liveS }) => sum + liveS, spoken), spoken };
 }
 
-/** The short talk: the slides it shows, with what is played in it. */
+/** The slides of the short talk, with its live times. */
 export function shortTalk(slides: readonly RehearsedSlide[]): readonly RehearsedSlide[] {
   return slides.flatMap((slide) =>
     slide.shortLiveS === undefined ? [] : { ...slide, liveS: slide.shortLiveS },

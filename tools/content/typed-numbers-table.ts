@@ -1,7 +1,7 @@
-/** Numbers that look computed and are yet rightly typed, each with the reason. */
+/** The allow list of hard-coded numbers in lessons that look like computed results, each with its reason. */
 
 interface AllowedNumber {
-  /** Lesson, in whichever language the number stands. */
+  /** The lesson's slug. The entry applies to every language. */
   readonly slug: string;
   /** As written, with its no-break spaces. */
   readonly number: string;

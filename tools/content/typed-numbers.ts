@@ -1,8 +1,11 @@
-/** Finds numbers in prose that look computed but were typed. What a slide says is not computed here. */
+/**
+ * Finds hard-coded numbers in a lesson's prose that look like results and should be computed instead. Quotes from the
+ * talk's slides are exempt.
+ */
 import { isComponent, isTyped, type Page, textOf } from './lesson-page.ts';
 import { typedNumbersAllowed } from './typed-numbers-table.ts';
 
-/** `99,9696 %`: nobody measures that. Goals made of nines (99,999 %, 99,995 %) are set, not computed. */
+/** A percentage as precise as `99,9696 %` must be computed. Targets made of nines (99,999 %, 99,995 %) are exempt. */
 const FINE_PERCENT = /(?<![\d.,])\d{1,3}[.,]\d{3,}(?=\s?%)/gu;
 const GOAL = /^9+[.,]9+5?$/u;
 /** `= 52,56 min`, `≈ 99,97 %`: a result with its unit. */

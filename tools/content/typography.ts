@@ -1,4 +1,7 @@
-/** Rules of notation for what readers see. Each gives the offending spots, so that a failure shows where to look. */
+/**
+ * Typography rules for reader-facing text. Each returns its matches with context, so that a failure shows where to
+ * look.
+ */
 import type { Lang } from '../../src/i18n/texts.ts';
 
 const around = (text: string, at: number): string => text.slice(Math.max(0, at - 25), at + 25).trim();
@@ -7,17 +10,20 @@ function spots(text: string, pattern: RegExp): readonly string[] {
   return [...text.matchAll(pattern)].map((match) => `${match[0]} in „${around(text, match.index)}“`);
 }
 
-/** `PVE 9.2`, `OpenZFS 2.3`, `Lektion 2.4`, `(9.0)`: points that are not decimal ones. Addresses of hosts too. */
+/**
+ * Numbers whose dots are not decimal points: `PVE 9.2`, `OpenZFS 2.3`, `Lektion 2.4`, `(9.0)`. IP addresses are
+ * exempt too.
+ */
 const VERSION =
   /(?:\b(?:VE|PVE|BY|OpenZFS|ZFS|Debian|Corosync|pve-[a-z-]+|Version|version|Stand|Lektion|lesson|seit|since|ist|is|L)\s?|\()\d+(?:\.\d+)+(?:-\d+)?/gu;
 const ADDRESS = /\b\d{1,3}(?:\.\d{1,3}){3}(?:\/\d+)?\b/gu;
 
-/** A field that reads both notations says so. */
+/** Matches the hint of an input field that accepts both decimal notations. */
 const EITHER_NOTATION = /\d,\d+ (?:oder|or) \d\.\d+|\d\.\d+ (?:oder|or) \d,\d+/gu;
 
 const withoutVersions = (text: string): string => text.replace(ADDRESS, '').replace(VERSION, '');
 
-/** What both languages forbid. */
+/** Rules that apply to both languages. */
 function commonSlips(text: string): readonly string[] {
   return [
     ...spots(text, /\d %|\d%/gu),
@@ -32,7 +38,7 @@ function commonSlips(text: string): readonly string[] {
   ];
 }
 
-/** Do opening and closing marks take turns? */
+/** Whether opening and closing quotation marks alternate. */
 function arePaired(marks: readonly string[], opening: string, closing: string): boolean {
   return marks.length % 2 === 0 && marks.every((mark, at) => mark === (at % 2 === 0 ? opening : closing));
 }
@@ -57,13 +63,13 @@ function englishSlips(text: string): readonly string[] {
   ];
 }
 
-/** Every spot of a text that breaks a rule of its language; empty when there is none. */
+/** Returns every violation of the language's typography rules in a text. */
 export function typographySlips(lang: Lang, written: string): readonly string[] {
   const text = written.replace(EITHER_NOTATION, '');
   return [...commonSlips(text), ...(lang === 'de' ? germanSlips(text) : englishSlips(text))];
 }
 
-/** Announcements that say nothing. */
+/** Finds filler phrases such as "in this lesson". */
 export function fillerIn(text: string): readonly string[] {
   return spots(
     text,

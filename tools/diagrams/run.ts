@@ -1,6 +1,6 @@
 /**
- * `npm run diagrams`: draws what changed below content/diagrams and removes drawings that belong to no source any more.
- * The drawings are committed; the site's build only reads them.
+ * `npm run diagrams`: renders the changed sources in content/diagrams and removes SVGs that no longer have a source.
+ * The SVGs are committed; the site's build only reads them.
  */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { type DiagramSource, drawingOf, readDiagram, rendererOf } from '../../src/site/diagrams/source.ts';

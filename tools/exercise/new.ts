@@ -1,4 +1,4 @@
-/** Creates the folder of a new lab from a small one that passes the check. */
+/** Creates the folder of a new lab from a small template that passes `exercise check`. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LESSONS } from '../../src/site/course/course-map.ts';

@@ -26,7 +26,10 @@ import {
 
 const COMMAND = "'npm run exercise -- release'";
 
-/** As their files have them. Nobody is graded on the demo. */
+/**
+ * The built-in exercises, with the revision numbers written in their files. The demo is omitted, because it is not
+ * graded.
+ */
 export function writtenSources(): readonly ExerciseSource[] {
   return readCatalog()
     .filter(({ kind, source }) => source && kind !== 'demo')
@@ -55,7 +58,7 @@ const copyOf = (
 ): ReleasedExercise | undefined =>
   released.find((copy) => copy.file.id === file.id && revisionOf(copy.file) === revisionOf(file));
 
-/** Why a released exercise cannot be published as it stands, if so. */
+/** Returns the reason why a released exercise cannot be published in its current state, if there is one. */
 export async function revisionProblem(
   source: ExerciseSource,
   released: readonly ReleasedExercise[],

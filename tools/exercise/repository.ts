@@ -1,11 +1,11 @@
-/** What a built-in exercise must fit: the other exercises and the course. */
+/** Checks that the built-in exercises are consistent with each other and with the course. */
 
 import { FALLBACK_LANGUAGE, LANGUAGES } from '../../src/i18n/language.ts';
 import { LESSONS } from '../../src/site/course/course-map.ts';
 import { readCatalog } from '../../src/site/exercises/catalog.ts';
 import { collectTickets } from '../../src/site/exercises/tickets.ts';
 
-/** The catalogue itself refuses an id that is used twice. */
+/** Returns one line per problem. `readCatalog` itself throws for a duplicate id. */
 export async function repositoryProblems(): Promise<readonly string[]> {
   const catalog = readCatalog();
   const problems = catalog.flatMap(({ source }) => {

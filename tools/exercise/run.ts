@@ -1,4 +1,4 @@
-/** `npm run exercise`: the `check` of the installed command, and what needs the repository. */
+/** `npm run exercise`: `quorate exercise check`, plus the subcommands that need the repository. */
 
 import { writeFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';

@@ -1,8 +1,8 @@
-/** Runs in the browser: makes one document of many pages. */
+/** Runs in the browser: merges the handout's pages into one document. */
 
 /**
- * Headings follow the order of the course, links lead within the document or out of the site.
- * A link to a page that is not in the document is only text.
+ * Adjusts heading levels to the course's structure and points internal links at anchors in the document. Links to
+ * site pages outside the document become plain text.
  */
 export function arrange(): void {
   const articles = [...document.querySelectorAll('article')];
@@ -27,7 +27,7 @@ export function arrange(): void {
       const target = new URL(link.getAttribute('href') ?? '', `https://site${address}`);
       if (target.host !== 'site') continue;
       if (known.has(target.pathname)) {
-        // On paper a widget has no settings: the link leads to it as it is.
+        // Drop widget settings from the fragment, because they mean nothing in print.
         const anchor = decodeURIComponent(target.hash.slice(1).replace(/\?.*$/, ''));
         link.setAttribute('href', `#${idOf(target.pathname, anchor)}`);
       } else link.removeAttribute('href');
@@ -38,7 +38,7 @@ export function arrange(): void {
     for (const fold of article.querySelectorAll('details:not(.widget *)')) fold.setAttribute('open', '');
   }
 
-  // The screenplay is the same wherever it goes on.
+  // Every lesson with the live demo lists the same steps, so keep only the first list.
   const [, ...repeated] = document.querySelectorAll('.demo-steps');
   for (const steps of repeated) steps.remove();
 }

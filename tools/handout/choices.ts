@@ -1,4 +1,6 @@
-/** Runs in the browser: what is chosen from a closed list there is written by hand on paper, with the choices below. */
+/**
+ * Runs in the browser: replaces each question's drop-downs with lines to write on, and lists the options below them.
+ */
 export function openChoices(): void {
   for (const question of document.querySelectorAll('.check:has(select)')) {
     const lists = [...question.querySelectorAll('select')];

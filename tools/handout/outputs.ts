@@ -1,8 +1,8 @@
-/** Runs in the browser: fits what terminals print to the paper; nobody can scroll there. */
+/** Runs in the browser: scales terminal output to the page width, because paper cannot scroll. */
 export function fitOutputs(): void {
-  /** About half a page: a longer session may go on overleaf, between two commands. */
+  /** About half a page. A longer transcript may break across pages between two commands. */
   const LINES_MAX = 30;
-  /** In the smallest letters. What is longer is broken, and need not make the others small. */
+  /** The columns that fit at the smallest font size. Longer lines wrap, and do not shrink the others. */
   const COLUMNS_MAX = 120;
   for (const output of document.querySelectorAll<HTMLElement>('.session-output')) {
     const lengths = (output.textContent ?? '').split('\n').map(({ length }) => length);

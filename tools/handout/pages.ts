@@ -14,7 +14,7 @@ const STYLE = /<link[^>]*rel="stylesheet"[^>]*>|<style\b[\s\S]*?<\/style>/gi;
 interface Page {
   readonly address: string;
   readonly styles: readonly string[];
-  /** What stands in `main`. */
+  /** The HTML inside `<main>`. */
   readonly content: string;
 }
 
@@ -36,7 +36,7 @@ function documentOf(lang: Lang, title: string, pages: readonly Page[], body: str
   return `<!doctype html><html lang="${lang}" data-theme="light"><head>${head}</head><body>${body}</body></html>`;
 }
 
-/** Every lesson with the overview of its module, in reading order; each page in an `article` that knows its address. */
+/** Every module overview and lesson in reading order, each in an `<article>` with its URL in `data-address`. */
 export function courseDocument(lang: Lang): string {
   const chapters = COURSE.map((module) => ({
     overview: readPage(lang, module.slug),
@@ -49,7 +49,7 @@ export function courseDocument(lang: Lang): string {
   return documentOf(lang, 'Quorate', pages, body.join('\n'));
 }
 
-/** The slides of the deck with what the presenter says. */
+/** The slides of the deck with their speaker notes. */
 export function deckDocument(lang: Lang): string {
   const page = readPage(lang, 'presenter/modules');
   return documentOf(lang, 'Quorate', [page], article(page, 1));

@@ -1,6 +1,6 @@
 /**
- * `npm run handout`: the course and the talk with its notes as PDF, in both languages, in `handout/`.
- * `-- --without-solutions` leaves the solutions out; else they stand at the end.
+ * `npm run handout`: writes the course and the talk with its notes as PDF files to `handout/`, in both languages.
+ * Solutions are printed at the end, unless `-- --without-solutions` is given.
  */
 
 import { existsSync, mkdirSync, statSync } from 'node:fs';
@@ -15,7 +15,7 @@ const FOLDER = new URL('../../handout/', import.meta.url);
 const SOLUTIONS = { de: 'Lösungen', en: 'Solutions' } as const;
 const MEGABYTE = 1_000_000;
 
-/** Prints a document into a file. */
+/** Prints an HTML document to a PDF file. */
 async function print(browser: Browser, html: string, file: URL, wishes: Wishes = {}): Promise<void> {
   const page = await browser.newPage();
   await showDocument(page, html, wishes);

@@ -1,4 +1,4 @@
-/** Opens a document in a browser's page, with the styles and pictures of the built site. */
+/** Loads a handout document in a browser page, with the styles and images of the built site. */
 import { existsSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { arrange } from './arrange.ts';
@@ -8,7 +8,7 @@ import { SITE } from './pages.ts';
 import { moveSolutions } from './solutions.ts';
 
 export interface Wishes {
-  /** Heading of the solutions at the end; without one they are left out. */
+  /** The heading of the solutions section at the end. If absent, solutions are omitted. */
   readonly solutions?: string;
 }
 
@@ -18,7 +18,7 @@ const TYPES: Readonly<Record<string, string>> = {
   woff2: 'font/woff2',
 };
 
-/** Shows it arranged, ready to print. */
+/** Loads the document and prepares it for printing. */
 export async function showDocument(page: Page, html: string, wishes: Wishes): Promise<void> {
   await page.route('**/*', async (route) => {
     const { pathname } = new URL(route.request().url());

@@ -1,8 +1,8 @@
-/** Runs in the browser, after `arrange`. */
+/** Runs in the browser, after the handout's pages have been merged. */
 
 /**
- * Takes every solution out of its lesson: of the labs and of the questions, which get numbers. They stand below `heading` at
- * the end; without one they are left out.
+ * Numbers the questions, and moves the solutions of all labs and questions to a final section titled `heading`.
+ * Without a heading, the solutions are removed.
  */
 export function moveSolutions(heading: string | undefined): void {
   const make = (tag: string, ...content: (Node | string)[]) => {
@@ -10,7 +10,7 @@ export function moveSolutions(heading: string | undefined): void {
     element.append(...content);
     return element;
   };
-  /** What is left of an answer without its fold. */
+  /** Returns an answer's content without its `<details>` wrapper. */
   const unfolded = (answer: Element): readonly Node[] => {
     if (!(answer instanceof HTMLDetailsElement)) return [answer];
     answer.querySelector('summary')?.remove();

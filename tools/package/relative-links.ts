@@ -12,7 +12,10 @@ function relativeAddresses(text: string, path: string): string {
   );
 }
 
-/** A script is shared by pages at any depth, so it asks for the root. The minifier writes strings as templates. */
+/**
+ * A script is shared by pages at any depth, so it reads the root at run time. The minifier writes strings as template
+ * literals.
+ */
 function withRuntimeRoot(code: string): string {
   return (
     code

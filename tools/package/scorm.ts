@@ -64,7 +64,7 @@ export function namedModules(names: readonly string[]): readonly CourseModule[] 
 
 interface Package extends ScormOptions {
   readonly lang: Lang;
-  /** Without one, the package is for the whole course. */
+  /** If absent, the package covers the whole course. */
   readonly module?: CourseModule | undefined;
 }
 
@@ -82,7 +82,7 @@ function courseOf({ completion, module }: Package): Course {
   return { completion, lessonIds, module: module && moduleOutline(module) };
 }
 
-/** Every package holds the whole site, so a module's package says what it counts. */
+/** A banner that explains how a module's package is scored, because every package contains the whole site. */
 function scoringRule({ lang, module }: Package): string {
   if (!module) return '';
   const hasLabs = moduleOutline(module).lessons.some(({ labs }) => labs.length > 0);

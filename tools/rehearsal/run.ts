@@ -1,4 +1,4 @@
-/** `npm run rehearsal`: how long the presenter's notes take to say, slide by slide; `-- en` for the English ones. */
+/** `npm run rehearsal`: prints the estimated speaking time of each slide's notes. Add `-- en` for the English notes. */
 import { isLang, ROOT_LANGUAGE } from '../../src/i18n/language.ts';
 import { rehearsalReport } from '../content/rehearsal.ts';
 

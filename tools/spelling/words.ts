@@ -1,4 +1,4 @@
-/** The course's own words: one list per language, one word a line, in the order of their code points. */
+/** The spell checker's custom word lists: one per language, one word per line, sorted by code point. */
 import { readFileSync } from 'node:fs';
 import type { Lang } from '../../src/i18n/texts.ts';
 
@@ -7,13 +7,13 @@ export function wordListPath(lang: Lang): string {
   return `content/words.${lang}.txt`;
 }
 
-/** Lines of a list that stand too late or twice; empty when the list is in order. */
+/** Returns the words that are out of order or duplicated. */
 export function outOfOrder(text: string): readonly string[] {
   const words = text.trimEnd().split('\n');
   return words.filter((word, at) => at > 0 && (words[at - 1] ?? '') >= word);
 }
 
-/** The same for the list in the tree, as sentences. */
+/** Returns an error message for each misplaced or duplicate word in a language's list. */
 export function wordListProblems(lang: Lang): readonly string[] {
   const path = wordListPath(lang);
   return outOfOrder(readFileSync(path, 'utf8')).map(

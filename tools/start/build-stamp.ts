@@ -1,4 +1,4 @@
-/** Tells whether `dist/` is the complete build of the present sources and settings. Compares contents, not dates. */
+/** Determines whether `dist/` is a complete build of the current sources and settings. Compares contents, not dates. */
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

@@ -1,4 +1,7 @@
-/** Clusters of two to five nodes with guests that HA looks after, their disks on replicated ZFS or on Ceph. */
+/**
+ * The clusters for storms (randomised fault tests): two to five nodes with HA guests, whose disks are on replicated
+ * ZFS or on Ceph.
+ */
 
 import { shellRooms, shellWorld } from '../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../src/shell/types.ts';
@@ -20,17 +23,19 @@ import { typeLine } from './typing.ts';
 
 export type Draw = (min: number, max: number) => number;
 
-/** So many clusters are set up; each storm begins with a copy of one. */
+/** The number of prepared clusters. Each storm begins with a copy of one. */
 const CLUSTERS = 24;
-/** How many nodes they have in turn: most have two, where a node may work alone and each vote counts. */
+/**
+ * Node counts, used in rotation. Two is the most frequent, because there a node may run alone and every vote counts.
+ */
 const NODES = [2, 3, 2, 4, 2, 3, 2, 5] as const;
-/** These clusters use Ceph: three with three nodes and one with five. */
+/** The indexes of the clusters that use Ceph: three with three nodes and one with five. */
 const WITH_CEPH = [5, 13, 21, 23];
 export const CEPH_POOL = 'vm_nvme';
 const COMMAND_MS = 3000;
-/** Until guests run and their disks were copied for the first time. */
+/** Time for the guests to start and for their first replication to finish. */
 const SETTLED_MS = 300_000;
-/** The guests of a storm as HA names them. The first has a disk, which is copied to other nodes. */
+/** The HA service ids of the guests. The first has a disk, which is replicated to other nodes. */
 export const GUESTS = ['vm:100', 'vm:101', 'ct:102'] as const;
 export const WITH_DISK = '100';
 
@@ -41,19 +46,19 @@ const WITH_DEVICE = {
 
 export interface StormCluster {
   readonly name: string;
-  /** Names of the nodes; the QDevice's host is none. */
+  /** Names of the nodes, without the QDevice host. */
   readonly nodes: readonly string[];
   readonly hasDevice: boolean;
   readonly hasCeph: boolean;
 }
 
-/** Numbers by chance: the same for the same text. */
+/** Creates a random integer generator that is seeded by `text`. */
 export function drawFor(text: string): Draw {
   const streams: Pick<KernelState, 'seed' | 'streams'> = { seed: textSeed(text), streams: {} };
   return (min, max) => drawInt(streams, 'storm', min, max);
 }
 
-/** Which cluster the storm of a seed comes over. Two of three with an even number of nodes have a QDevice. */
+/** The cluster for a seed's storm. Two thirds of those with an even number of nodes have a QDevice. */
 export function clusterOf(seed: number): StormCluster {
   const at = seed % CLUSTERS;
   const count = NODES[at % NODES.length] ?? 2;
@@ -80,7 +85,7 @@ function specOf({ name, nodes, hasDevice, hasCeph }: StormCluster): ClusterSpec 
   };
 }
 
-/** What an administrator types to set up a guest: disk, configuration, copies on up to two other nodes, HA. */
+/** The commands that set up a guest: disk, configuration, replication to at most two other nodes, and HA. */
 function guestLines(sid: string, home: string, others: readonly string[]): readonly string[] {
   const [type, vmid] = sid.split(':');
   const file = `/etc/pve/nodes/${home}/${type === 'vm' ? 'qemu-server' : 'lxc'}/${vmid}.conf`;
@@ -109,7 +114,7 @@ function setUp(engine: Engine<ShellWorld>, { nodes, hasCeph }: StormCluster, dra
   for (const sid of GUESTS) {
     const home = nodes[draw(0, nodes.length - 1)] ?? 'PMX1';
     const others = nodes.filter((node) => node !== home);
-    // The Ceph scenario brings the guest with the disk.
+    // The Ceph scenario already includes the guest with the disk.
     const exists = hasCeph && sid === `vm:${WITH_DISK}`;
     for (const line of exists ? [`ha-manager add ${sid}`] : guestLines(sid, home, others)) type(home, line);
   }

@@ -1,14 +1,14 @@
-/** What administrators type in a storm. */
+/** The random administrator commands of a storm (a randomised fault test). */
 import { CEPH_POOL, type Draw, GUESTS, type StormCluster, WITH_DISK } from './cluster.ts';
 import { loweredVotes, movedConfig, type Override } from './excuses.ts';
 import { pick, pickNode, UNITS } from './faults.ts';
 
 export interface Command {
-  /** Its kind, for the histogram. */
+  /** The command's label in the histogram. */
   readonly name: string;
   readonly host: string;
   readonly line: string;
-  /** It removes a safeguard if it takes effect. */
+  /** Set if the command removes a safeguard when it takes effect. */
   readonly override?: Override;
 }
 
@@ -55,7 +55,7 @@ const OVERRIDES: readonly [Maker, ...Maker[]] = [
   },
 ];
 
-/** A volume that reserves all there is, as long as there is so much; and what makes room again. */
+/** Fills a pool with a volume that reserves nearly all of it, if that much is free. The repair destroys the volume. */
 export function fillPool(
   draw: Draw,
   cluster: StormCluster,
@@ -76,13 +76,13 @@ export function stopOsd(draw: Draw, cluster: StormCluster): ReturnType<typeof fi
   };
 }
 
-/** A command, by chance. */
+/** Picks a random command. */
 export function drawCommand(draw: Draw, cluster: StormCluster): Command {
   const storage = cluster.hasCeph ? [setMinSize, setMinSize, setMinSize] : [replicate];
   return pick(draw, [...MAKERS, ...storage])(draw, cluster);
 }
 
-/** A command that takes a safeguard away. */
+/** Picks a random command that removes a safeguard. */
 export function drawOverride(draw: Draw, cluster: StormCluster): Command {
   return pick(draw, OVERRIDES)(draw, cluster);
 }

@@ -10,14 +10,17 @@ export interface Excuse {
   /** The node that lost a safeguard. */
   readonly node: string;
   readonly covers: (breach: Breach) => boolean;
-  /** The cause is gone; the judge ends the excuse after a grace period. */
+  /** Whether the cause has gone. `Judge` then ends the excuse after a grace period. */
   readonly isResolved: (world: ShellWorld) => boolean;
 }
 
-/** Called before a command; the result gives its excuse once the command has taken effect. */
+/**
+ * Called before a command that may remove a safeguard. The returned function yields the excuse once the command has
+ * taken effect.
+ */
 export type Override = (world: ShellWorld, node: string) => () => Excuse | undefined;
 
-/** A node works with other files than `others` until it has met them. */
+/** Excuses a node whose `/etc/pve` has diverged from that of `others`, until it rejoins them. */
 function diverged(name: string, node: string, others: readonly string[]): Excuse {
   return {
     name,
@@ -28,8 +31,9 @@ function diverged(name: string, node: string, others: readonly string[]): Excuse
 }
 
 /**
- * For a node that has just written to `/etc/pve`: it missed changes and is quorate without the nodes that have them, which
- * a QDevice allows. pmxcfs does not ask whose files are newer (dcdb.c). When the nodes meet, one side's changes are lost.
+ * Excuses a node that has just written to an outdated `/etc/pve`: it missed changes and is quorate without the nodes
+ * that have them, which a QDevice allows. pmxcfs does not check whose files are newer (dcdb.c). When the nodes
+ * rejoin, one side's changes are lost.
  */
 export function oldFiles(world: ShellWorld, node: string): Excuse | undefined {
   const { hosts } = world.pmxcfs;

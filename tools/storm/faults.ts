@@ -1,10 +1,10 @@
-/** What can break in a storm, each with what repairs it. */
+/** The random faults of a storm (a randomised fault test), each with its repair. */
 import type { Fault } from '../../src/simulator/hardware/types.ts';
 import type { Draw, StormCluster } from './cluster.ts';
 
 interface Breakage {
   readonly fault: Fault;
-  /** Absent where there is nothing to repair: a process that was killed is started again by its unit. */
+  /** Absent if no repair is needed, such as for a killed process that its unit restarts. */
   readonly repair?: Fault;
 }
 
@@ -48,7 +48,7 @@ function failDisk(draw: Draw, cluster: StormCluster): Breakage {
   return { fault: errors(draw(1, 100)), repair: errors(0) };
 }
 
-/** A disk that answers some reads with an error. It can happen to any at any time. */
+/** Picks a disk and makes some of its reads fail. This fault applies to any disk at any time. */
 export function drawReadErrors(draw: Draw, cluster: StormCluster): Breakage {
   const at = { host: pickNode(draw, cluster), disk: pick(draw, DISKS) };
   const repair = { kind: 'disk-errors', ...at, readPercent: 0, writePercent: 0 } as const;
@@ -80,7 +80,7 @@ const MAKERS: readonly [Maker, ...Maker[]] = [
   failDisk,
 ];
 
-/** What can happen to a QDevice, beside all else. */
+/** Additional faults for clusters with a QDevice. */
 const DEVICE_MAKERS: readonly [Maker, ...Maker[]] = [
   () => powerLoss(WITNESS),
   () => ({ fault: { kind: 'kill-unit', host: WITNESS, unit: 'corosync-qnetd' } }),
@@ -88,10 +88,10 @@ const DEVICE_MAKERS: readonly [Maker, ...Maker[]] = [
     fault: { kind: 'kill-unit', host: pickNode(draw, cluster), unit: 'corosync-qdevice' },
   }),
 ];
-/** One in so many faults is one of the QDevice. */
+/** One in this many faults affects the QDevice. */
 const DEVICE_SHARE = 6;
 
-/** Something that breaks, by chance. */
+/** Picks a random fault with its repair. */
 export function drawBreakage(draw: Draw, cluster: StormCluster): Breakage {
   const isOfDevice = cluster.hasDevice && draw(1, DEVICE_SHARE) === 1;
   return pick(draw, isOfDevice ? DEVICE_MAKERS : MAKERS)(draw, cluster);

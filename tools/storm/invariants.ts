@@ -1,4 +1,4 @@
-/** What holds in a cluster whatever happens to it. */
+/** Invariants that a simulated cluster must satisfy under any sequence of faults. */
 
 import type { ShellWorld } from '../../src/shell/types.ts';
 import type { SimEvent } from '../../src/simulator/kernel/types.ts';
@@ -8,16 +8,16 @@ import { GUESTS } from './cluster.ts';
 
 const VMIDS = GUESTS.map((sid) => sid.slice(3));
 
-/** Something that may never be, and was. */
+/** A violation of an invariant. */
 export interface Breach {
   readonly what: string;
   /**
-   * `quorum`, `power` and `time` hold by the laws of the machine. `once`: there is one of it at a time, as long as
-   * everybody sees the same `/etc/pve`; so it is with `data`, which was copied and told to be safe. `progress`:
-   * something that must happen does not.
+   * The kind of invariant. `quorum`, `power` and `time` hold unconditionally. `once` (a single master, lock holder or
+   * guest instance) and `data` (replicated, acknowledged writes survive) hold as long as all nodes see the same
+   * `/etc/pve`. `progress` is violated when something that must happen does not.
    */
   readonly law: 'time' | 'power' | 'quorum' | 'once' | 'data' | 'progress';
-  /** The guest it is about, if it is about one. */
+  /** The affected guest, if any. */
   readonly vmid?: string;
   /** The nodes involved. */
   readonly nodes?: readonly string[];
@@ -27,7 +27,10 @@ export function isEvent<K extends SimEvent['type']>(event: SimEvent, type: K): e
   return event.type === type;
 }
 
-/** What is looked at on one node. The objects change with time, so they are looked up with every event. */
+/**
+ * The state of one node that the checks read. It is refreshed for every event, because the objects are replaced over
+ * time.
+ */
 interface Sight {
   readonly node: string;
   isOn: boolean;
@@ -36,7 +39,7 @@ interface Sight {
   lrm: ShellWorld['ha']['hosts'][string]['lrm'];
 }
 
-// These are asked with every event: they make nothing before they find something.
+// These checks run on every event, so they allocate nothing unless they find a breach.
 function addGuestsRunningTwice(found: Breach[], sights: readonly Sight[]): void {
   for (const vmid of VMIDS) {
     let first: string | undefined;
@@ -66,13 +69,13 @@ function addMasters(found: Breach[], sights: readonly Sight[]): void {
 
 type Locks = NonNullable<Sight['crm']>['locks'] | undefined;
 
-/** Has a daemon with these locks this one, so that others have to respect it? */
+/** Whether `locks` contains `lock` and it has not expired. */
 function holds(locks: Locks, lock: string, nowMs: number): boolean {
   const held = locks?.[lock];
   return held !== undefined && nowMs - held.heldAtMs < LOCK_LIFETIME_MS;
 }
 
-/** Looks whether a later node has one of these locks too. */
+/** Adds a breach for each of these locks that a node after index `at` also holds. */
 function addShared(found: Breach[], sights: readonly Sight[], at: number, locks: Locks, nowMs: number): void {
   for (const lock in locks) {
     if (!holds(locks, lock, nowMs)) continue;
@@ -102,7 +105,7 @@ function addDeedsWithoutQuorum(found: Breach[], world: ShellWorld, { type, host 
   found.push({ law: 'quorum', what: `${host} ${what} without quorum` });
 }
 
-/** A node without power on which a guest runs. */
+/** Returns a powered-off node that has a running guest, if there is one. */
 function deadWithGuest(sights: readonly Sight[]): string | undefined {
   for (const { node, isOn, running } of sights) {
     if (isOn || running === undefined) continue;
@@ -111,13 +114,16 @@ function deadWithGuest(sights: readonly Sight[]): string | undefined {
   return undefined;
 }
 
-/** What an inspector remembers from one event to the next. */
+/** State that the checker keeps between events. */
 interface InspectorMemory {
-  /** In the instant of a power loss one room after the other hears of it: only what lasts longer counts. */
+  /**
+   * Subsystems handle a power loss one after another at the same instant, so only a guest that outlasts that instant
+   * is a breach.
+   */
   dead?: { readonly node: string; readonly atMs: number };
 }
 
-/** Looks at a cluster of these nodes: gives all that is wrong with it in the moment of an event. */
+/** Creates a function that returns all breaches on these nodes at the time of an event. */
 export function inspector(
   nodes: readonly string[],
   memory: InspectorMemory,

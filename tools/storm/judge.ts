@@ -1,4 +1,7 @@
-/** Checks the invariants of a storm and decides whether a breach is excused. */
+/**
+ * Checks the invariants during a storm (a randomised fault test). A breach is excused if a real cluster would show it
+ * too.
+ */
 import type { ShellWorld } from '../../src/shell/types.ts';
 import type { Room, SimEvent } from '../../src/simulator/kernel/types.ts';
 import { LOCK_LIFETIME_MS } from '../../src/simulator/pmxcfs/locks.ts';
@@ -8,18 +11,18 @@ import { type Breach, inspector, isEvent } from './invariants.ts';
 import { copyWatcher } from './lost-writes.ts';
 import { WatchdogObserver } from './unguarded.ts';
 
-/** After the nodes agree again, locks that were taken meanwhile stay valid for so long. */
+/** After the nodes agree again, locks that were taken meanwhile stay valid for this long. */
 const GRACE_MS = LOCK_LIFETIME_MS;
 
 export interface Verdict {
   /** The first breach that nothing excuses. */
   readonly violation?: { readonly atMs: number; readonly what: string };
-  /** Names of the excuses that a breach needed. */
+  /** Names of the excuses that were applied to a breach. */
   readonly excuses: readonly string[];
 }
 
 export class Judge {
-  /** Add this room to the engine; it changes nothing. */
+  /** Add this subsystem to the engine. It only observes events. */
   readonly room: Room<ShellWorld> = { name: 'judge', onEvent: (_, event) => this.#observe(event) };
   readonly #world: ShellWorld;
   readonly #nodes: readonly string[];

@@ -1,9 +1,9 @@
-/** What a guest had written and been told is safe, and has lost: at most what came after its disk was copied last. */
+/** Checks that a guest loses at most the acknowledged writes made since its disk was last replicated. */
 import type { ShellWorld } from '../../src/shell/types.ts';
 import type { SimEvent } from '../../src/simulator/kernel/types.ts';
 import { type Breach, isEvent } from './invariants.ts';
 
-/** The client notes a time every second, and the snapshot has the notes up to its own second. */
+/** The client writes a heartbeat every second, and a snapshot contains the heartbeats up to its own second. */
 const NOTES_MS = 2000;
 const NEVER = Number.NEGATIVE_INFINITY;
 
@@ -11,27 +11,27 @@ type Told<K extends SimEvent['type']> = SimEvent<K>['data'];
 
 interface Copy {
   readonly arrivedMs: number;
-  /** Until when it has everything that the guest wrote. */
+  /** The replica contains all of the guest's writes up to this time. */
   readonly keptMs: number;
 }
 
-/** What is known of the copies so far. */
+/** The replication state observed so far. */
 interface CopyMemory {
-  /** Job → what the disk had that it began to send. */
+  /** By job: the time up to which the source disk had all writes when the transfer began. */
   readonly sent: Map<string, number>;
-  /** Guest and node → the last copy that took the place of the disk there. */
+  /** By guest and node: the last replica that replaced the disk on that node. */
   readonly copies: Map<string, Copy>;
 }
 
 /**
- * Takes note of copies that begin and arrive, and says what a guest has lost that it should have. What was copied
- * before the first event is not judged.
+ * Creates a function that tracks replication events and returns a breach when a guest loses replicated data.
+ * Replications before the first event are not checked.
  */
 export function copyWatcher({
   sent,
   copies,
 }: CopyMemory): (world: ShellWorld, event: SimEvent) => Breach | undefined {
-  /** Until when the disk on a node should have everything: it was written there, or copied. */
+  /** The time up to which the disk on a node should contain all writes, whether made there or replicated. */
   const keptOn = ({ guests }: ShellWorld, vmid: string, node: string, nowMs: number): number => {
     const { arrivedMs = NEVER, keptMs = NEVER } = copies.get(`${vmid} ${node}`) ?? {};
     const own = guests.answering[vmid]?.findLast(
@@ -40,7 +40,7 @@ export function copyWatcher({
     );
     return own === undefined ? keptMs : (own.untilAtMs ?? nowMs);
   };
-  /** Before anything arrives, the target goes back to the latest snapshot that both have. */
+  /** Before it receives data, the target rolls back to the latest common snapshot. */
   const goBack = (
     world: ShellWorld,
     { guest, target }: Told<'replication.started'>,

@@ -1,11 +1,11 @@
-/** Plays many storms at once. */
+/** Runs storms (randomised fault tests) in parallel on worker threads. */
 import { Worker } from 'node:worker_threads';
 import type { StormReport } from './report.ts';
 
 export interface Seeds {
   readonly from: number;
   readonly count: number;
-  /** How many storms are played at the same time. */
+  /** The number of worker threads. */
   readonly workers: number;
 }
 
@@ -15,13 +15,13 @@ function playShare(workerData: object, hear: (report: StormReport) => void): Pro
   return new Promise((resolve, reject) => worker.on('error', reject).on('exit', () => resolve()));
 }
 
-/** Plays the storms of these seeds and tells what came of each. Gives how long it took, in seconds. */
+/** Runs one storm per seed and passes each result to `onReport`. Returns the elapsed seconds. */
 export async function playStorms(
   { from, count, workers }: Seeds,
   hear: (report: StormReport) => void,
 ): Promise<number> {
   const started = process.hrtime.bigint();
-  // Some clusters take longer than others: each worker gets its next seed when it is through with one.
+  // Some clusters take longer than others, so workers take their next seed from a shared counter.
   const next = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)).fill(from);
   const share = { until: from + count, next };
   await Promise.all(Array.from({ length: workers }, () => playShare(share, hear)));

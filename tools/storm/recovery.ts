@@ -1,4 +1,7 @@
-/** The end of a storm: what an administrator does once the hardware is repaired, and what must hold afterwards. */
+/**
+ * The recovery phase of a storm (a randomised fault test): the administrator's commands after the hardware is
+ * repaired, and the final health check.
+ */
 import type { ShellWorld } from '../../src/shell/types.ts';
 import { healthChecks } from '../../src/simulator/ceph/health.ts';
 import { answeredSpans } from '../../src/simulator/guests/client-reach.ts';
@@ -87,7 +90,7 @@ function guestProblems(world: ShellWorld, nodes: readonly string[], sid: string)
   return span?.host === node && span.untilAtMs === undefined ? [] : [`${sid} does not respond`];
 }
 
-/** What is still wrong; empty once the cluster has recovered. */
+/** Lists the remaining problems; empty once the cluster has recovered. */
 export function remainingProblems(world: ShellWorld, { nodes }: StormCluster): readonly string[] {
   const apart = nodes.filter(
     (node) => !isWritable(world, node) || groupOf(world, node).length < nodes.length,

@@ -1,4 +1,4 @@
-/** What came of many storms. */
+/** Runs one storm (a randomised fault test) and summarises its result. */
 import { clusterOf } from './cluster.ts';
 import type { Verdict } from './judge.ts';
 import { stepText } from './steps.ts';
@@ -6,13 +6,13 @@ import { makeStorm, playStorm, shortened } from './storm.ts';
 
 export interface StormReport extends Pick<Verdict, 'excuses'> {
   readonly hasCeph: boolean;
-  /** Kind of fault or command → how many had an effect. */
+  /** The number of faults and commands that had an effect, by kind. */
   readonly kinds: Readonly<Record<string, number>>;
-  /** What was violated, and the shortest list of steps found that leads to it; absent when all held. */
+  /** The violated invariant and the shortest reproduction found. Absent if all invariants held. */
   readonly violation?: string;
 }
 
-/** Plays the storm of a seed. One with a violation is played again and again, to find the steps that it takes. */
+/** Runs the storm of a seed. After a violation, replays it repeatedly to minimise its steps. */
 export function reportStorm(seed: number): StormReport {
   const storm = makeStorm(seed);
   const { kinds, excuses, violation } = playStorm(storm);

@@ -1,25 +1,24 @@
 /**
  * `npm run storm -- [--seeds N] [--from SEED] [--workers N]`
- *
- * Plays storms on all cores and looks at the invariants with every event. Prints how often what happened, and of each
- * violation its seed and the shortest list of steps found that leads to it. Exit status 0: none; 1: at least one; 2:
- * wrong call.
+ * Runs storms (randomised fault tests) on all cores and checks the invariants after every event. Prints a histogram
+ * of faults and commands, and each violation's seed and shortest reproduction.
+ * Exit status: 0 without violations, 1 with at least one, 2 for a usage error.
  */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { playStorms } from './play.ts';
 import type { StormReport } from './report.ts';
 
-/** What a storm must bring at least. */
+/** The minimum number of effective faults and commands per storm. */
 const FAULTS_MIN = 15;
 
 interface Sum {
   readonly kinds: Record<string, number>;
-  /** What took a safeguard away → in how many storms. */
+  /** The number of storms that needed each excuse. */
   readonly excuses: Record<string, number>;
   violations: number;
   withCeph: number;
-  /** Faults of the storm that had the fewest. */
+  /** The lowest fault count of any storm without a violation. */
   fewest: number;
 }
 

@@ -1,23 +1,23 @@
-/** What happens in a storm, and when. */
+/** Generates the random schedule of faults, repairs and commands of a storm (a randomised fault test). */
 import type { Fault } from '../../src/simulator/hardware/types.ts';
 import { clusterOf, type Draw, drawFor, type StormCluster } from './cluster.ts';
 import { type Command, drawCommand, drawOverride, fillPool, stopOsd } from './commands.ts';
 import { drawBreakage, drawReadErrors } from './faults.ts';
 
 export const HOUR_MS = 3_600_000;
-/** The last ten minutes are left to the cluster to come to rest. */
+/** The last ten minutes have no steps, so that the cluster can settle. */
 const BUSY_MS = HOUR_MS - 600_000;
 
-/** So many things break and so many commands are typed. Repairs come on top. */
+/** The number of faults and of commands per storm, not counting repairs. */
 const FAULTS = 12;
 const COMMANDS = 6;
-/** What is broken at a time, at most; after that something is repaired first. */
+/** The maximum number of simultaneous faults. At this limit, a repair comes next. */
 const BROKEN_MAX = 4;
-/** One fault in so many is a pool that is full. */
+/** One in this many faults is a full pool. */
 const FULL_POOL_SHARE = 12;
-/** With Ceph, one in so many is a stopped OSD instead. */
+/** With Ceph, one in this many faults is a stopped OSD instead. */
 const STOPPED_OSD_SHARE = 3;
-/** One storm in so many has a command that takes a safeguard away. */
+/** One in this many storms has a command that removes a safeguard. */
 const OVERRIDE_SHARE = 4;
 
 export type Action =
@@ -25,14 +25,14 @@ export type Action =
   | ({ readonly kind: 'command'; readonly isRepair?: true } & Command);
 
 export interface Step {
-  /** After the storm's beginning. */
+  /** Time since the start of the storm. */
   readonly atMs: number;
   readonly action: Action;
-  /** What happens when nothing comes of the action: somebody is to type on a host that boots, say. */
+  /** The fallback if `action` has no effect, such as a command for a host that is booting. */
   readonly instead?: Action;
 }
 
-/** Something that breaks, and what repairs it. */
+/** A fault and its repair. */
 interface Trouble {
   readonly action: Action;
   readonly repair?: Action;
@@ -58,7 +58,7 @@ function hostOf(action: Action): string | undefined {
   return 'host' in action.fault ? action.fault.host : undefined;
 }
 
-/** Would nothing come of it? The same is broken already, or its host has no power. */
+/** Whether the fault would have no effect, because it is already active or its host has no power. */
 function isPointless({ action }: Trouble, broken: readonly Pick<Trouble, 'action'>[]): boolean {
   const same = JSON.stringify(action);
   return broken.some(({ action: other }) => {
@@ -67,7 +67,7 @@ function isPointless({ action }: Trouble, broken: readonly Pick<Trouble, 'action
   });
 }
 
-/** Breaks so many things, and repairs some between, by chance. */
+/** Picks `FAULTS` random faults, interleaved with repairs of some of them. */
 function drawFaults(draw: Draw, cluster: StormCluster): Action[] {
   const broken: Required<Trouble>[] = [];
   const actions: Action[] = [];

@@ -1,4 +1,7 @@
-/** One storm: an hour of faults and commands over a cluster with HA guests, and what must hold all the time. */
+/**
+ * Runs one storm: a simulated hour of random faults and commands on a cluster with HA guests, with continuous
+ * invariant checks.
+ */
 import { shellRooms } from '../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../src/shell/types.ts';
 import { RefusedFault } from '../../src/simulator/hardware/faults.ts';
@@ -11,7 +14,7 @@ import { type Action, drawSteps, HOUR_MS, type Step } from './steps.ts';
 import { hasPrompt, typeLine } from './typing.ts';
 
 const SAMPLE_MS = 5000;
-/** After the hour, the administrator looks at the cluster this often and gives up after so many looks. */
+/** After the hour, the simulated administrator checks the cluster at this interval, at most `REPAIR_ROUNDS` times. */
 const REPAIR_ROUND_MS = 120_000;
 const REPAIR_ROUNDS = 15;
 
@@ -21,20 +24,19 @@ export interface Storm {
 }
 
 export interface Outcome extends Verdict {
-  /** Kind of fault or command → how many had an effect. Repairs are not counted. */
+  /** The number of faults and commands that had an effect, by kind. Repairs are not counted. */
   readonly kinds: Readonly<Record<string, number>>;
-  /** What was carried out, in order. */
+  /** The steps that were executed, in order. */
   readonly deeds: readonly Step[];
-  /** As it is at the end. */
+  /** The final state. */
   readonly world: Readonly<ShellWorld>;
 }
 
-/** The storm of a seed. */
 export function makeStorm(seed: number): Storm {
   return { seed, steps: drawSteps(seed) };
 }
 
-/** What does not run cannot be killed: such a fault is refused, and nothing happens. */
+/** Returns false if the simulator refuses the fault, such as killing a process that is not running. */
 function applyFault(engine: Engine<ShellWorld>, fault: Fault): boolean {
   try {
     engine.apply({ kind: 'hardware.fault', fault });
@@ -45,7 +47,7 @@ function applyFault(engine: Engine<ShellWorld>, fault: Fault): boolean {
   }
 }
 
-/** Carries out a step. False when it has no effect: nothing tells of it, or nobody can type there. */
+/** Executes an action. Returns false if it caused no event, or if its host has no prompt. */
 function carryOut(engine: Engine<ShellWorld>, action: Action): boolean {
   const { nextEventSeq } = engine.world.kernel;
   const isDone =
@@ -53,7 +55,7 @@ function carryOut(engine: Engine<ShellWorld>, action: Action): boolean {
   return isDone && engine.world.kernel.nextEventSeq > nextEventSeq;
 }
 
-/** A storm under way. */
+/** The state of a running storm. */
 interface Run {
   readonly engine: Engine<ShellWorld>;
   readonly judge: Judge;
@@ -71,7 +73,7 @@ function carryOutStep({ engine, judge, kinds, deeds }: Run, { atMs, action, inst
   if (!done.isRepair) kinds[kind] = (kinds[kind] ?? 0) + 1;
 }
 
-/** Lets time pass. False at the first violation. */
+/** Advances simulated time. Stops and returns false at the first violation. */
 function runUntil({ engine, judge }: Run, untilMs: number): boolean {
   const { kernel } = engine.world;
   while (kernel.nowMs < untilMs && judge.verdict.violation === undefined) {
@@ -95,7 +97,7 @@ function administer({ engine, judge, kinds }: Run, cluster: StormCluster): void 
   }
 }
 
-/** Repairs everything that the storm broke. The cluster must then be healthy at two looks in a row. */
+/** Repairs everything that the storm broke. The cluster must then be healthy in two consecutive checks. */
 function recover(run: Run, cluster: StormCluster): void {
   const { engine, judge, deeds } = run;
   for (const { action } of deeds)
@@ -126,8 +128,8 @@ export function playStorm({ seed, steps }: Storm): Outcome {
 }
 
 /**
- * The shortest list of steps found that still leads to a violation: stretches of them are left out, halves first, then
- * ever shorter ones, until no single step can be spared.
+ * Minimises a failing storm. Removes ranges of steps, halves first and then ever shorter ones, until every remaining
+ * step is needed for a violation.
  */
 export function shortened(storm: Storm): Storm {
   let { steps } = storm;

@@ -1,8 +1,11 @@
-/** An administrator at the terminal of a host. */
+/** Types commands into a simulated host's terminal. */
 import type { ShellWorld } from '../../src/shell/types.ts';
 import type { Engine } from '../../src/simulator/kernel/engine.ts';
 
-/** Is there a prompt? Logs in first. There is none when the host is off, or the last command still runs. */
+/**
+ * Logs in if necessary, and returns whether the host shows a prompt. It does not while it is off or a command is
+ * running.
+ */
 export function hasPrompt(engine: Engine<ShellWorld>, host: string): boolean {
   const { sessions } = engine.world.shell;
   if ((sessions[host]?.mode ?? 'closed') === 'closed')
@@ -10,7 +13,7 @@ export function hasPrompt(engine: Engine<ShellWorld>, host: string): boolean {
   return sessions[host]?.mode === 'prompt';
 }
 
-/** Types a line where there is a prompt. False when there is none. */
+/** Types a line at the host's prompt. Returns false if there is no prompt. */
 export function typeLine(engine: Engine<ShellWorld>, host: string, text: string): boolean {
   if (!hasPrompt(engine, host)) return false;
   engine.apply({ kind: 'shell.line', session: host, text });

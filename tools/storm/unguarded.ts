@@ -1,4 +1,7 @@
-/** Watches for nodes that run HA guests without a watchdog: nothing resets them before the guests start elsewhere. */
+/**
+ * Detects nodes that run HA guests without a watchdog, and so would not be fenced before their guests start
+ * elsewhere.
+ */
 import type { ShellWorld } from '../../src/shell/types.ts';
 import { readManagerStatus } from '../../src/simulator/ha/live/files.ts';
 import type { SimEvent } from '../../src/simulator/kernel/types.ts';
@@ -40,7 +43,10 @@ export class WatchdogObserver {
     }
   }
 
-  /** A guest runs twice because a node lost quorum before its interrupted LRM could open the watchdog (LRM.pm). */
+  /**
+   * Whether a guest runs twice because a node lost quorum before its interrupted LRM could open the watchdog
+   * (LRM.pm).
+   */
   explains(world: ShellWorld, { law, vmid, nodes = [] }: Breach): boolean {
     const isUnguarded = (node: string) =>
       this.#interrupted.has(node) &&
@@ -49,7 +55,7 @@ export class WatchdogObserver {
     return law === 'once' && vmid !== undefined && nodes.some(isUnguarded);
   }
 
-  /** An LRM that waits for too long is a breach of its own, so it cannot excuse itself. */
+  /** Reports an LRM that takes too long to open its watchdog, so that `explains` cannot hide a stuck LRM. */
   check(world: ShellWorld, node: string): Breach | undefined {
     const { nowMs } = world.kernel;
     if (world.ha.hosts[node]?.watchdogs.lrm !== undefined || !shouldHaveWatchdog(world, node)) {

@@ -1,4 +1,4 @@
-/** Plays one storm after the other, beside other workers, and sends each report. */
+/** Worker thread: runs storms (randomised fault tests) until no seeds are left, and posts each report. */
 import { parentPort, workerData } from 'node:worker_threads';
 import * as z from 'zod/mini';
 import { reportStorm } from './report.ts';

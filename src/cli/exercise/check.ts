@@ -36,7 +36,10 @@ async function play(source: ExerciseSource): Promise<readonly Problem[]> {
   }
 }
 
-/** One line for each problem. A warning is no problem, and is reported before the exercise is played. */
+/**
+ * Returns one line per problem. Warnings do not count as problems, and go to `onWarning` before the exercise is
+ * played.
+ */
 export async function checkExercise(
   path: string,
   onWarning?: (line: string) => void,

@@ -20,7 +20,7 @@ import { withAssumedStorage } from '../../my-cluster/twin/guests.ts';
 import { simulateRows } from './simulate.ts';
 import { inspectTexts, sitePath } from './texts.ts';
 
-/** For lists about the input. Risks and failures are never cut. */
+/** Caps the lists that describe the input. Risks and failures are never truncated. */
 const ENTRIES_MAX = 200;
 
 function section(text: ClusterTexts, title: string, entries: readonly string[]): string[] {

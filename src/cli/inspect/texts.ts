@@ -5,7 +5,7 @@ import { type Lang, textsFor } from '../../i18n/texts.ts';
 
 export const inspectTexts = (lang: Lang) => textsFor(lang, { de, en });
 
-/** `/en/how-to/grow-pool/` */
+/** A page's path on the site, such as `/en/how-to/grow-pool/`. */
 export function sitePath(lang: Lang, page: string): string {
   return `/${languageFolder(lang)}${page}/`;
 }

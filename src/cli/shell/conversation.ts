@@ -1,4 +1,7 @@
-/** The interactive terminal: real time drives virtual time, lines go to the session of the node in hand. */
+/**
+ * The interactive mode of `quorate shell`. Simulated time follows real time, and input goes to the current node's
+ * session.
+ */
 import { createInterface } from 'node:readline';
 import { PassThrough } from 'node:stream';
 import { carryOut, ensureSession, parseDirective } from '../../course/script/directives.ts';
@@ -18,7 +21,7 @@ const HELP = `:node NAME            go on at another node
 :help, :quit
 `;
 
-/** The keyboard as readline is to see it: without the keys that `take` takes for itself. */
+/** Returns stdin for readline, without the input that `intercept` consumes by returning true. */
 function keyboardWithout(take: (data: string) => boolean): NodeJS.ReadableStream {
   const { stdin } = process;
   if (!stdin.isTTY) return stdin;
@@ -30,7 +33,7 @@ function keyboardWithout(take: (data: string) => boolean): NodeJS.ReadableStream
   return rest;
 }
 
-/** Talks until `:quit` or the end of the input. */
+/** Runs the terminal until `:quit` or the end of the input. */
 export async function converse(simulation: Simulation<ShellWorld>, firstHost: string): Promise<void> {
   let session = firstHost;
   let shown = 0;
@@ -63,7 +66,7 @@ export async function converse(simulation: Simulation<ShellWorld>, firstHost: st
     reader.setPrompt(simulation.world.shell.sessions[session]?.promptText ?? '');
   }
 
-  /** The session learns how large the terminal is. */
+  /** Passes the terminal's current size to the session. */
   function measure(): void {
     const { columns, rows } = process.stdout;
     const state = simulation.world.shell.sessions[session];
@@ -71,7 +74,7 @@ export async function converse(simulation: Simulation<ShellWorld>, firstHost: st
     simulation.apply({ kind: 'shell.resize', session, columns, rows });
   }
 
-  /** What was printed, and the prompt below it where no program has the whole screen. */
+  /** Prints new output, followed by the prompt unless a full-screen program is running. */
   function showNews(keepsCursor = false): void {
     flush();
     if (!isWholeScreen()) reader.prompt(keepsCursor);

@@ -4,7 +4,7 @@ import { parseScriptLine, playLine } from '../../course/script/play.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
 
-/** The transcript of a whole script: each line of it, and below it what was shown. */
+/** Runs a script and returns its transcript: each line, followed by its output. */
 export function playScript(simulation: Simulation<ShellWorld>, script: string, firstHost: string): string {
   const view = { session: firstHost };
   return script

@@ -20,7 +20,7 @@ export interface TicketModule {
   readonly position?: number;
 }
 
-/** Used where the module exports none. */
+/** The fallback for a module that exports no title or teaser. */
 export interface Heading {
   readonly id: string;
   readonly title: string;

@@ -8,7 +8,7 @@ import type { BothLanguages } from '../labs/screenplay.ts';
 
 export type { BothLanguages, Layout, NodeRole };
 
-/** What goals and harms are judged on. */
+/** The data from which goals and harms are evaluated. */
 export interface Evidence {
   readonly world: Readonly<ShellWorld>;
   readonly names: Names;

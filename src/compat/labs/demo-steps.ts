@@ -28,7 +28,7 @@ const on = (host: string, ...lines: string[]): TypedCommand[] =>
 const areGuestsOn = (world: World, node: string) =>
   ['100', '101'].every((vmid) => facts.answersOn(world, node, vmid));
 
-/** A step that only looks at the cluster. */
+/** A read-only step. */
 function look(id: string, commands: readonly TypedCommand[], isMet?: Check['isMet']): DemoStep {
   const name = { de: id, en: id };
   const checks = isMet ? [{ id, isMet, reason: name }] : [];

@@ -1,4 +1,4 @@
-/** How long a failover took, asked in the same words in each lab. */
+/** The standard lab question about a failover's downtime. */
 
 import { outageMs } from '../../course/exercise/facts/outages.ts';
 import type { ShellWorld } from '../../shell/types.ts';
@@ -7,7 +7,7 @@ import type { BothLanguages } from './screenplay.ts';
 
 type Slips = Extract<AnswerKey, { type: 'numeric' }>['errors'];
 
-/** Asks for the last outage of a VM; `slips` are wrong answers, in seconds. */
+/** Asks for the length of a VM's last outage. `mistakes` returns typical wrong answers, in seconds. */
 export function downtimeQuestion(
   vmid: string,
   why: BothLanguages,

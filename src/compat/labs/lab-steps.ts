@@ -1,14 +1,16 @@
-/** What the steps of labs have in common. */
+/** Helpers for the steps of labs written in TypeScript. */
 
 import type { LabCheck } from './lab.ts';
 import type { BothLanguages, DemoStep } from './screenplay.ts';
 
-/** A step that changes the cluster; its programs and checks may take so much virtual time. */
+/**
+ * Defaults for a step that changes the cluster. The timeout is the virtual time allowed for its commands and checks.
+ */
 export const STEP = { isMilestone: true, timeoutMs: 300_000 } as const satisfies Partial<DemoStep>;
 
 export const MIB = 1024 * 1024;
 
-/** What the learner finds on a host, and the lines that made it. */
+/** Creates a setup step that runs `lines` on the host `on`. `what` describes the state that the learner then finds. */
 export function found(on: string, what: BothLanguages, ...lines: readonly string[]): DemoStep {
   const commands = lines.map((line) => ({ on, line }));
   return { ...STEP, id: 'found', title: what, caption: what, say: what, commands, checks: [] };

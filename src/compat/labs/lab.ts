@@ -1,9 +1,9 @@
-/** The vocabulary of labs: what is to be brought about, how it is recognised, and what helps on the way. */
+/** The types of labs written in TypeScript: their tasks, checks and hints. */
 import type { Fault } from '../../simulator/hardware/types.ts';
 import type { LabQuestion, PaperQuestion } from './question.ts';
 import type { BothLanguages, DemoStep } from './screenplay.ts';
 
-/** Something in the rack that the learner may break or mend by a button. */
+/** A hardware fault or repair that the learner can trigger with a button. */
 export interface LabFault {
   readonly label: BothLanguages;
   readonly fault: Fault;
@@ -19,8 +19,8 @@ export interface LabCheck extends Check {
 }
 
 /**
- * One thing to bring about. `commands` (and `faults`) are one way there, `checks` look at the state alone: any way counts.
- * `caption` is the task, `say` what there is to know once it is done.
+ * One task of a lab. `commands` and `faults` are a sample solution; `checks` inspect only the state, so any solution
+ * counts. `caption` is the task, and `say` the explanation shown once it is done.
  */
 export interface LabStep extends DemoStep {
   readonly checks: readonly LabCheck[];
@@ -33,32 +33,32 @@ export interface LabStep extends DemoStep {
    * learner watches until the goals are reached and a question is open. `'guests'` also hides which guest is on which node.
    */
   readonly conceal?: boolean | 'while-asking' | 'guests';
-  /** From a nudge to nearly the answer. */
+  /** Ordered from a gentle nudge to nearly the full answer. */
   readonly hints: readonly BothLanguages[];
   readonly buttons?: readonly LabFault[];
   /** Asked once the checks are met. */
   readonly questions?: readonly LabQuestion[];
 }
 
-/** The mistake that people really make here, and the way back. */
+/** A common real-world mistake in this lab, and the recovery from it. */
 export interface WrongTurn {
-  /** Step at whose beginning it is made. */
+  /** The id of the step at whose start the mistake is made. */
   readonly at: string;
-  /** `caption` tells what is done, `say` what it has led to; its checks are the harm. */
+  /** The mistake: `caption` describes the action and `say` its consequences. Its checks detect the harm. */
   readonly step: DemoStep;
-  /** Its checks say that the harm is mended, or that nothing more is lost. */
+  /** The recovery. Its checks confirm that the harm is repaired, or that nothing more is lost. */
   readonly wayBack: DemoStep;
 }
 
-/** What labs with and without a cluster have in common. */
+/** The fields shared by labs with and without a cluster. */
 interface LabSheet {
-  /** `LAB-01`; that of a short lab is its lesson's: `L1.2`. */
+  /** Such as `LAB-01`. A short lab uses its lesson's id, such as `L1.2`. */
   readonly id: string;
   readonly title: BothLanguages;
   readonly goal: BothLanguages;
   /** Overrides the estimate of `labMinutes`. */
   readonly minutes?: number;
-  /** What is the same and what differs on real machines. */
+  /** A note on how the lab compares with real hardware. */
   readonly onHardware: BothLanguages;
 }
 
@@ -66,12 +66,12 @@ export interface Lab extends LabSheet {
   readonly scenario: string;
   /** The view that the workbench opens with. Defaults to the cluster. */
   readonly view?: 'cluster' | 'pool';
-  /** It is about something that older releases of Proxmox VE do not have. */
+  /** Set if the lab needs a feature that older releases of Proxmox VE lack. */
   readonly needsNewest?: true;
-  /** Played before the learner begins. */
+  /** Setup steps that run before the learner begins. */
   readonly before: readonly DemoStep[];
   readonly steps: readonly LabStep[];
-  /** Absent where people take none. */
+  /** Omitted if the lab has no common mistake. */
   readonly wrongTurn?: WrongTurn;
 }
 

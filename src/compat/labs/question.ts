@@ -1,4 +1,7 @@
-/** Questions of labs: shaped and graded like those of the question bank, but what is right is computed, never typed. */
+/**
+ * Lab questions. They are structured and graded like those of the question bank, but the correct answer is computed
+ * instead of hard-coded.
+ */
 
 import type { QuestionBody } from '../../course/quiz/local-question.ts';
 import type { ShellWorld } from '../../shell/types.ts';
@@ -6,10 +9,10 @@ import type { BothLanguages } from './screenplay.ts';
 
 type KeyOf<Body> = Body extends QuestionBody ? Omit<Body, 'id' | 'lesson' | 'read' | 'question'> : never;
 
-/** What kind of answer is wanted, what is right, and what is said to each answer. */
+/** A question's answer type, its correct answer and the feedback for each answer. */
 export type AnswerKey = KeyOf<QuestionBody>;
 
-/** Something to work out, or to read off the cluster. */
+/** A question whose answer is calculated or read from the cluster. */
 export interface LabQuestion {
   readonly id: string;
   readonly question: BothLanguages;

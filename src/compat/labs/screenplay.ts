@@ -7,13 +7,13 @@ export interface BothLanguages {
   readonly en: string;
 }
 
-/** An answer to a question a program asks: to the first question not answered yet that contains `to`. */
+/** A reply to a program's prompt. It is sent to the first unanswered prompt that contains `to`. */
 interface PreparedAnswer {
   readonly to: string;
   readonly line: string;
 }
 
-/** One command line on one host, and the answers to what its program may ask. */
+/** One command line on one host, with replies to its prompts. */
 export interface TypedCommand {
   /** Host; its terminal session has the same name. */
   readonly on: string;
@@ -23,7 +23,7 @@ export interface TypedCommand {
   readonly until?: (world: Readonly<ShellWorld>) => boolean;
 }
 
-/** Something that must be true of the World; the sentence says what is wrong when it is not. */
+/** A condition on the World. `reason` describes the problem when it is not met. */
 interface DemoCheck {
   readonly id: string;
   readonly isMet: (world: Readonly<ShellWorld>) => boolean;
@@ -34,16 +34,16 @@ export interface DemoStep {
   readonly id: string;
   /** A few words for the list of steps. */
   readonly title: BothLanguages;
-  /** What happens in the rack before anything is typed. */
+  /** Hardware faults that are applied before the commands. */
   readonly faults?: readonly Fault[];
   readonly commands: readonly TypedCommand[];
-  /** What happens, for the line below the terminal. */
+  /** The description shown below the terminal. */
   readonly caption: BothLanguages;
-  /** What the presenter says. */
+  /** The presenter's notes. */
   readonly say: BothLanguages;
   readonly checks: readonly DemoCheck[];
-  /** Does it change the cluster, so that its checks tell whether it has been played? */
+  /** Whether the step changes the cluster, so that its checks reveal whether it has run. */
   readonly isMilestone: boolean;
-  /** Virtual milliseconds a command may run, and again the checks may take to come true. */
+  /** The virtual milliseconds allowed for a command, and separately for the checks to become true. */
   readonly timeoutMs: number;
 }

@@ -1,4 +1,4 @@
-/** What a "now you" slide leads to: its link, a drill's case number, an own exercise's file. */
+/** The fields for an exercise slide's target: its link, a drill's case number or a custom exercise's file. */
 import { useId, useState } from 'preact/hooks';
 import { parseCase } from '../../course/drill/case-number.ts';
 import { fileNameOf } from '../../course/files/file-name.ts';

@@ -1,4 +1,4 @@
-/** Labs, drills and own exercises, to add as "now you" slides. */
+/** Lists labs, drills and custom exercises to add as exercise slides. */
 import { useMemo } from 'preact/hooks';
 import { caseNumberOf } from '../../course/drill/case-number.ts';
 import type { TicketSummary } from '../../course/drill/tickets.ts';

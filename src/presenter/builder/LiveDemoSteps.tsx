@@ -1,4 +1,4 @@
-/** Chooses which steps of the course's live demo an own deck shows, and their layout. */
+/** Chooses which steps of the course's live demo a custom deck shows, and their layout. */
 import { chosenIndexes, type DemoLayout } from '../../course/demo/plan.ts';
 import { Checkbox } from '../../widgets/ui/controls/Checkbox.tsx';
 import { LayoutSelect } from '../demo/LayoutSelect.tsx';
@@ -17,7 +17,7 @@ export function LiveDemoSteps({ editing, slide }: Props & { readonly slide: Slid
   const chosen = chosenIndexes(steps, slide.demo?.steps);
   const choose = (isChosen: (index: number) => boolean) => {
     const ids = steps.filter((_, index) => isChosen(index)).map(({ id }) => id);
-    // Each step keeps the time that the presenter has allowed for one.
+    // Scale the slide's duration so that the time per step stays the same.
     const seconds = Math.min(LIMITS.seconds, Math.round((slide.seconds / chosen.length) * ids.length));
     const demo = { ...slide.demo, steps: ids.length < steps.length ? ids : undefined };
     change((deck) => withSlide(deck, { ...slide, seconds, demo }));

@@ -18,7 +18,7 @@ export interface ExerciseOffer {
   readonly minutes: number;
 }
 
-/** What the course offers for a deck. */
+/** The course material that can be added to a deck. */
 export interface Course {
   readonly lang: Lang;
   readonly modules: readonly CourseModule[];
@@ -27,7 +27,7 @@ export interface Course {
   readonly tickets: readonly TicketSummary[];
 }
 
-/** What every part of the builder needs. */
+/** The state and actions shared by all parts of the deck builder. */
 export interface Editing extends DeckState, Course {
   readonly text: DeckTexts;
   readonly courseSlides: readonly SlideInfo[];
@@ -35,7 +35,7 @@ export interface Editing extends DeckState, Course {
   select(id: string): void;
   /** The slide that the next new one will follow. Undefined at the end of the deck. */
   readonly insertAfter: string | undefined;
-  /** Adds a slide at that place. False if the deck has no room for it. */
+  /** Adds a slide after `insertAfter`. Returns false if that would exceed the deck's limits. */
   insert(slide: DeckSlide): boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Reads an own exercise for the picker. It brings the YAML reader and the schema, so it is loaded on demand. */
+/** Reads a custom exercise for the picker. It needs the YAML reader and the schema, so it is loaded on demand. */
 import { labMinutes } from '../../course/exercise/minutes.ts';
 import { bindPassed, readPassedExercise } from '../../course/maker/shared-file.ts';
 import type { Lang } from '../../i18n/texts.ts';

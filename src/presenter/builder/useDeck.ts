@@ -17,7 +17,7 @@ interface OpenDeck {
   readonly deck: OwnDeck;
   /** Why the saved deck cannot be opened. It is left as it is. */
   readonly unreadable?: FileProblem | undefined;
-  /** What went wrong with the last change. */
+  /** The reason why the last change failed. */
   readonly failure?: 'unsaved' | 'full' | undefined;
 }
 

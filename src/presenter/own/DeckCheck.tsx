@@ -1,4 +1,4 @@
-/** The pre-flight check of an own deck: replays each recorded demo. */
+/** The pre-flight check of a custom deck: replays each recorded demo. */
 import { useMemo, useState } from 'preact/hooks';
 import type { Lang } from '../../i18n/texts.ts';
 import { Check } from '../Check.tsx';

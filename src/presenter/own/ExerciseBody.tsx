@@ -1,4 +1,4 @@
-/** A "now you" slide: the task, its time, and the way to the exercise. */
+/** The body of an exercise slide: the task, its duration, and a QR code and link to the exercise. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Lang } from '../../i18n/texts.ts';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
@@ -15,7 +15,7 @@ const SCANNABLE_LENGTH = 1000;
 
 export const isScannable = (address: string) => address.length <= SCANNABLE_LENGTH;
 
-/** The page that people can type. A drill's case number and an own exercise's file are entered there. */
+/** The page whose URL is short enough to type. A drill's case number or a custom exercise's file is entered there. */
 function typedPage({ exercise }: SlideOf<'exercise'>): string {
   if (exercise.kind === 'lab') return exercise.page;
   return exercise.kind === 'drill' ? 'drills' : 'exercise';

@@ -1,4 +1,4 @@
-/** The body of an own slide. It puts long lists in columns, and shrinks its type only if that is not enough. */
+/** The body of a custom slide. It puts long lists in columns, and shrinks the font only if that is not enough. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 

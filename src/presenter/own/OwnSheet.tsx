@@ -1,4 +1,4 @@
-/** The sheet of a slide that the presenter has made. */
+/** Renders the content of a slide that the presenter has created. */
 import type { ComponentChildren } from 'preact';
 import type { Lang } from '../../i18n/texts.ts';
 import type { DeckSlide, SlideOf } from './deck.ts';

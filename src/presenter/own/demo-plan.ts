@@ -1,4 +1,4 @@
-/** The demos of an own deck, for the parts of the page that play, check or print them. */
+/** The demos of a custom deck, for the parts of the page that play, check or print them. */
 import { signal } from '@preact/signals';
 import type { DemoPlan } from '../../course/demo/plan.ts';
 import { ownDemoPlan } from '../../widgets/activities/demo/page-plan.ts';
@@ -7,10 +7,10 @@ import type { DeckSlide, SlideOf } from './deck.ts';
 /** The course's slide with the live demo. */
 export const DEMO_SLIDE = 'slide-12';
 
-/** Those of the deck in this window. */
+/** The recorded demos of the deck in this window. */
 export const recordedDemos = signal<readonly SlideOf<'demo'>[]>([]);
 
-/** How an own deck shows the course's live demo; undefined if it does not have that slide. */
+/** Returns a custom deck's plan for the live demo; undefined if it does not have that slide. */
 function demoPlanOf(slides: readonly DeckSlide[]): DemoPlan | undefined {
   const slide = slides.find(({ id }) => id === DEMO_SLIDE);
   return slide?.kind === 'course' ? (slide.demo ?? {}) : undefined;

@@ -9,11 +9,11 @@ const parserWithoutTables = new MarkdownIt({ html: false, breaks: true }).disabl
 parser.validateLink = () => true;
 parserWithoutTables.validateLink = parser.validateLink;
 
-/** The parser fills in missing cells, so a short text can make more than the browser lays out in seconds. */
+/** The parser fills in missing cells, so a short text can produce a table that takes the browser seconds to lay out. */
 const CELLS_MAX = 1000;
 
 const WEB_ADDRESS = /^https?:\/\/./i;
-/** More than a file name. */
+/** Matches a path or URL, as opposed to a bare file name. */
 const ADDRESS = /[:/\\]/;
 
 export interface MarkdownIssue {
@@ -23,7 +23,7 @@ export interface MarkdownIssue {
 
 export interface SlideContent {
   readonly blocks: readonly ComponentChild[];
-  /** The images that stand beside the blocks. Without a list, table or code, they stay among them. */
+  /** The images shown beside the blocks. Without a list, table or code, they stay among the blocks. */
   readonly aside: readonly ComponentChild[];
   readonly issues: readonly MarkdownIssue[];
 }

@@ -1,4 +1,4 @@
-/** Loads, saves and exports one own deck. */
+/** Loads, saves and exports one custom deck. */
 import { fileNameOf } from '../../course/files/file-name.ts';
 import type { FileProblem } from '../../course/files/problem.ts';
 import { saveJsonFile } from '../../widgets/ui/browser/save-file.ts';

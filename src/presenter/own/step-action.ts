@@ -3,7 +3,7 @@ import type { Lang } from '../../i18n/texts.ts';
 import { faultSentence } from '../../widgets/workbench/fault-sentence.ts';
 import { deckTexts } from './texts.ts';
 
-/** What a recorded step does: its command, or its fault in words. */
+/** Describes a recorded step's action: its command line, or a sentence about its fault. */
 export function actionText(step: RecordedStep, lang: Lang): string {
   const input = step.actions[0]?.input;
   if (input?.kind === 'hardware.fault') return faultSentence(lang, input.fault).replace(/\.$/, '');

@@ -1,4 +1,7 @@
-/** The own decks in this browser, as texts. This module loads no schema, so any page can list them. */
+/**
+ * The presenter's custom decks in this browser, as unparsed text. This module loads no schema, so any page can list
+ * them.
+ */
 import { parseJson } from '../../course/base/json.ts';
 import { isObject } from '../../course/record/sections.ts';
 import { Shelf } from '../../widgets/ui/files/shelf.ts';

@@ -1,4 +1,4 @@
-/** The own decks as options of the deck chooser. */
+/** The presenter's custom decks as options of the deck chooser. */
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { deckInAddress, deckQuery, type ListedDeck, listDecks, SINGLE_DECK } from './storage.ts';
 
@@ -22,7 +22,7 @@ export function useOwnDecks(unnamed: string) {
     query: deckQuery(id),
     value: optionOf(id),
     options: decks.map((deck) => ({ value: optionOf(deck.id), label: deck.name })),
-    /** False if the option is not an own deck. */
+    /** Selects a deck. Returns false if the option is not a custom deck. */
     choose(value: string): boolean {
       const chosen = decks.find((deck) => optionOf(deck.id) === value);
       if (chosen) setWanted(chosen.id);

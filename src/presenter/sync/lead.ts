@@ -1,20 +1,23 @@
-/** Several windows show one talk. The one that somebody touched last leads; the others show what it shows. */
+/**
+ * Leader election among the windows of one talk. The window that the user interacted with last leads, and the others
+ * mirror it.
+ */
 import { type Signal, signal } from '@preact/signals';
 
-/** How long a new window waits for one that leads already. */
+/** The time that a new window waits for an existing leader to answer. */
 const ANSWER_MS = 250;
 
 interface Claim {
-  /** When somebody last touched that window, in milliseconds of the system's clock. */
+  /** The wall-clock time of the last user interaction with that window, in milliseconds. */
   readonly atMs: number;
   readonly window: string;
 }
 
 type Message =
-  /** A window has opened and wants to know what is shown. */
+  /** A window requests the current state. */
   | { readonly kind: 'hello' }
   | { readonly kind: 'claim'; readonly claim: Claim }
-  /** The window that led has closed. */
+  /** The leading window has closed. */
   | { readonly kind: 'bye' };
 
 const isStronger = (one: Claim, other: Claim) =>
@@ -22,7 +25,7 @@ const isStronger = (one: Claim, other: Claim) =>
 
 export class Lead {
   readonly isLeading: Signal<boolean> = signal(false);
-  /** Rises when another window wants to hear everything once more. */
+  /** Incremented when another window needs the full state again. */
   readonly requests = signal(0);
   readonly #channel: BroadcastChannel;
   #claim: Claim;
@@ -42,12 +45,12 @@ export class Lead {
     });
   }
 
-  /** Something new on this page wants to look as it does in the window that leads. */
+  /** Asks the leading window to send its full state again. */
   ask(): void {
     if (!this.isLeading.peek()) this.#post({ kind: 'hello' });
   }
 
-  /** Somebody touches this window. */
+  /** Takes the lead. Call it when the user interacts with this window. */
   claim(): void {
     this.#claim = { ...this.#claim, atMs: Date.now() };
     if (!this.isLeading.peek()) this.#take();
@@ -71,7 +74,7 @@ export class Lead {
     this.#isAnswered = true;
     if (this.isLeading.peek() && isStronger(this.#claim, claim)) {
       this.#take();
-      // The other window ignored what was sent while it thought that it led.
+      // Resend the state, which the other window ignored while it considered itself the leader.
       this.requests.value++;
     } else this.isLeading.value = false;
   }

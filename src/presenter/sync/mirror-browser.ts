@@ -6,7 +6,7 @@ import type { ClusterScene } from '../../widgets/workbench/scene/page-scenes.ts'
 import type { Lead } from './lead.ts';
 import { mirror } from './mirror.ts';
 
-/** Told by name, because the definitions of the dialogs load later. */
+/** Password fields are recognised by name, because the dialogs' definitions load later. */
 const SECRET_FIELD = /password|confirm/i;
 
 /** Replaces each character of a password in an open dialog. */

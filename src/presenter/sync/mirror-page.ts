@@ -1,4 +1,7 @@
-/** Everything on the page that lives: widgets' settings, clusters, terminals, the demo. */
+/**
+ * Synchronises the page's interactive state between a talk's windows: widget settings, clusters, terminals and the
+ * demo.
+ */
 import { effect } from '@preact/signals';
 import { pagePerformers } from '../../widgets/activities/demo/page-performers.ts';
 import { adoptParts, followAddress, partsInAddress } from '../../widgets/ui/frame/address.ts';
@@ -10,18 +13,18 @@ import type { Lead } from './lead.ts';
 import { mirror } from './mirror.ts';
 import { mirrorBrowser } from './mirror-browser.ts';
 
-/** Calls back once the cluster is there. */
+/** Calls `act` once the scene's cluster is ready. */
 function whenReady(scene: ClusterScene, act: () => void): void {
   let isDone = false;
   scene.status.subscribe((status) => {
     if (status !== 'ready' || isDone) return;
     isDone = true;
-    // Not within the change that made it ready.
+    // Deferred, so that it does not run inside the update that made the scene ready.
     queueMicrotask(act);
   });
 }
 
-/** Keeps the living parts of this page as they are in the window that leads. */
+/** Mirrors the interactive parts of this page from the leading window. */
 export function mirrorPage(talk: string, lead: Lead): void {
   const names = new Map<ClusterScene, string>();
 

@@ -1,20 +1,20 @@
-/** Keeps one thing alike in all windows of a talk, and brings it back after a reload. */
+/** Keeps one value in sync across all windows of a talk, and restores it after a reload. */
 import { effect, untracked } from '@preact/signals';
 import type { Lead } from './lead.ts';
 
 interface Mirrored<Value> {
-  /** Reads the signals that make up the thing; plain data. */
+  /** Reads the value from its signals, as plain data. */
   readonly read: () => Value | undefined;
-  /** Makes it look as it does in the window that leads. */
+  /** Applies a value from the leading window or from before a reload. */
   readonly write: (value: Value) => void;
-  /** Should what this window showed before a reload come back? Defaults to yes. */
+  /** Whether to restore this value after a reload. Defaults to true. */
   readonly restores?: (value: Value) => boolean;
 }
 
-/** Another address asks for another talk. */
+/** The key includes the query string, because a different query means a different talk. */
 const placeOf = (name: string) => `${name}${location.search}`;
 
-/** What this window showed before it was loaded anew; undefined when there is nothing that can be read. */
+/** Returns the value saved before the reload; undefined if there is none or it is unreadable. */
 function remembered<Value>(name: string): Value | undefined {
   try {
     const text = sessionStorage.getItem(placeOf(name));
@@ -28,11 +28,11 @@ function remember(name: string, value: unknown): void {
   try {
     sessionStorage.setItem(placeOf(name), JSON.stringify(value));
   } catch {
-    // A browser that refuses storage begins anew after a reload, if no other window is open.
+    // Without storage, the state is lost on reload unless another window is open.
   }
 }
 
-/** From now on the thing follows the window that leads, and the others follow when this one does. */
+/** Starts synchronising: broadcasts the value while this window leads, and receives it otherwise. */
 export function mirror<Value>(name: string, lead: Lead, { read, write, restores }: Mirrored<Value>): void {
   const channel = new BroadcastChannel(name);
   let before = remembered<Value>(name);

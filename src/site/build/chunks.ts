@@ -14,7 +14,7 @@ interface ModuleGraph {
   getModuleInfo(id: string): ModuleInfo | null;
 }
 
-/** What a workbench imports lazily, but always needs. */
+/** Modules that a workbench imports lazily but always needs. */
 export const WORKBENCH_RUNTIME = [
   'src/widgets/workbench/scene/cluster-scene.ts',
   'src/shell/lineeditor/completion.ts',
@@ -22,7 +22,7 @@ export const WORKBENCH_RUNTIME = [
   'src/widgets/workbench/timeline/story-view.ts',
 ];
 
-/** What a lab imports lazily, but always needs, besides its own exercise. */
+/** Modules that a lab imports lazily but always needs, besides its own exercise. */
 export const LAB_RUNTIME = ['src/widgets/activities/lab/guide-parts.ts'];
 
 /** The same for the live demo. */
@@ -33,14 +33,14 @@ export const DEMO_RUNTIME = [
 ];
 
 const BROWSER_VIEW = 'src/widgets/workbench/browser-view/index.ts';
-/** What a lab also needs in Click mode. */
+/** Further modules that a lab needs in Click mode. */
 export const CLICK_RUNTIME = [BROWSER_VIEW, 'src/widgets/activities/lab/click/ClickMode.tsx'];
 
 const PAGE = 'src/site/client/page.ts';
 const WORKBENCH = 'src/widgets/workbench/Workbench.tsx';
 const SCENES = 'src/widgets/workbench/scene/page-scenes.ts';
 const PICTURE = 'src/widgets/workbench/picture/ClusterPicture.tsx';
-/** What the landing page needs after a click. */
+/** Modules that the landing page needs after a click. */
 const SIMULATOR = [
   'src/simulator/experiments/dual-node.ts',
   'src/simulator/scenario.ts',
@@ -80,7 +80,7 @@ const WIDGET_FRAME = [
   'text/Words.tsx',
 ].map((path) => `src/widgets/ui/${path}`);
 const NUMBER_FORMAT = 'src/availability/notation/format-number.ts';
-/** What labs, drills, the demo and the exam share. */
+/** Modules shared by labs, drills, the demo and the exam. */
 const EXERCISES = [
   'src/course/exercise/facts/power-cut.ts',
   'src/course/exercise/progress.ts',
@@ -88,18 +88,21 @@ const EXERCISES = [
   'src/widgets/workbench/exercises.ts',
   'src/widgets/workbench/scene/scene-stage.ts',
 ];
-/** What the demo shares with a deck's controls. */
+/** Modules shared by the demo and a deck's controls. */
 const DEMO_BASICS = ['model', 'texts', 'demo-form', 'page-plan', 'page-performers'].map(
   (name) => `src/widgets/activities/demo/${name}.ts`,
 );
-/** Those of the workbench and the labs. Imports do not tell, because they all go through the package's index. */
+/**
+ * The icons of the workbench and the labs. The import graph cannot show them, because all icons go through the
+ * package's index.
+ */
 const ICONS =
   `arrow-down-to-line arrow-left arrow-up-to-line check chevron-down circle clock ellipsis hard-drive hourglass
   chevron-up maximize-2 minimize-2
   network pause play power rotate-ccw skip-forward square square-check trash triangle-exclamation-point undo-2 unplug x`
     .split(/\s+/)
     .map((name) => `node_modules/lucide-preact/dist/esm/icons/${name}.mjs`);
-/** What widgets need to hand a cluster to a workbench, or to run a task. */
+/** Modules that widgets need to hand a cluster to a workbench, or to run a task. */
 const STARTS = [
   'src/course/start/start.ts',
   'src/course/base/task.ts',
@@ -154,11 +157,14 @@ interface Layer {
   readonly name: string;
   /** The layer may take what these modules import statically. */
   readonly roots: readonly string[];
-  /** It takes a module only if each island or script using it also imports one of these: no small widget grows. */
+  /**
+   * The layer takes a module only if every island or script that uses it also imports one of these, so that no small
+   * widget grows.
+   */
   readonly onlyWith?: readonly string[] | undefined;
-  /** It takes only what at least two of its roots import. */
+  /** The layer takes only modules that at least two of its roots import. */
   readonly isShared?: boolean;
-  /** It takes only modules whose path matches. */
+  /** The layer takes only modules whose path matches. */
   readonly within?: RegExp;
 }
 

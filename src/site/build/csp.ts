@@ -33,7 +33,10 @@ export function policyFor(html: string): string {
   ].join('; ');
 }
 
-/** The page with its policy right after the charset, so that it governs everything below. Throws where there is none. */
+/**
+ * Inserts the policy right after the charset, so that it governs everything below. Throws if the page has no charset
+ * tag.
+ */
 export function withPolicy(html: string): string {
   if (!CHARSET.test(html)) throw new Error('The page has no <meta charset>: the policy would have no place.');
   const tag = `<meta http-equiv="Content-Security-Policy" content="${policyFor(html)}">`;

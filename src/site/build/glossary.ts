@@ -37,7 +37,9 @@ function element(name: string, attributes: Readonly<Record<string, string>>, chi
   };
 }
 
-/** Without JavaScript a link; with the style sheet a tooltip, described to screen readers in any case. */
+/**
+ * Builds a term's link. It needs no JavaScript: CSS shows the tooltip, and screen readers get it as the description.
+ */
 function mark(base: string, lang: Lang, text: string, { id, [lang]: { full, definition } }: GlossaryEntry) {
   const tip = `term-${id}`;
   const words = full ? `${full}: ${definition}` : definition;

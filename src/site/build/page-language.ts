@@ -27,12 +27,15 @@ export interface TextFile {
 /** The imported files by their placeholder. */
 type TextFiles = ReadonlyMap<string, TextFile>;
 
-/** It depends on the texts, so that the bundler's hashes do too. */
+/** The placeholder includes a hash of the texts, so that the bundler's file hashes change with them. */
 export function placeholderOf(file: TextFile): string {
   return `__texts_${createHash('sha256').update(JSON.stringify(file)).digest('hex').slice(0, 16)}`;
 }
 
-/** What a page needs of a file: all of its own language, and of the fallback language what its own lacks. */
+/**
+ * Returns the texts of a file that a page needs: all in its own language, and from the fallback language only those
+ * that its own lacks.
+ */
 function neededTexts(file: TextFile, lang: Lang, files: TextFiles): TextFile['texts'] {
   if (file.lang === lang) return file.texts;
   if (file.lang !== FALLBACK_LANGUAGE) return {};

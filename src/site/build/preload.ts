@@ -54,7 +54,7 @@ interface LazyModules {
   readonly isClickDefault: boolean;
 }
 
-/** The modules that the page at `path` imports lazily, but needs for its first answer. */
+/** The modules that the page at `path` imports lazily, but needs before it can respond to input. */
 function lazyModules(path: string, html: string, catalog: readonly CatalogEntry[]): LazyModules {
   const { lang, rest } = splitLanguage(path.replaceAll('\\', '/'));
   const lab = catalog.find(({ id, kind }) => kind === 'lab' && rest === `${labSlug(id)}/index.html`);
@@ -93,7 +93,7 @@ function withPreloads(
   const files = [...late.slice(0, LARGE_FILES), ...withImports(islands), ...late];
   const preloaded = new Set([...files, ...withImports(html.match(PAGE_SCRIPT) ?? [])]);
   const links = [...preloaded].map(linkTo);
-  // `client:reached` adds them to the page when it starts the island.
+  // `client:reached` adds the links to the page when it starts the island.
   if (!isPage)
     return html.replace(
       '</head>',

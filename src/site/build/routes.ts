@@ -1,7 +1,9 @@
-/** Pages that are no lessons and have no file in `content`: with the root as source folder, Astro finds none by itself. */
+/**
+ * Routes for pages that have no file in `content`. The source folder is the project root, so Astro does not find them
+ * by itself.
+ */
 import type { AstroIntegration } from 'astro';
 
-/** Registers each of them. */
 export function siteRoutes(): AstroIntegration {
   return {
     name: 'quorate-routes',

@@ -34,7 +34,10 @@ function isFor(lang: Lang, path: string): boolean {
   return splitLanguage(path).lang === lang;
 }
 
-/** The demo's prepared steps would double the size of a copy. A page that does not name their folder seeks by replay. */
+/**
+ * The demo's prepared steps would double the size of a downloadable copy. Without their folder's path, a page seeks
+ * by replaying the demo.
+ */
 const DEMO_STEPS = /demo-steps\/[0-9a-f]{16}/g;
 
 function withoutDemoSteps([path, content]: readonly [string, Buffer]): readonly [string, Buffer][] {

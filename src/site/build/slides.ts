@@ -1,8 +1,9 @@
 /**
- * The slides of the deck stand in the lessons, between `<Slide …>` and `</Slide>`. For the presenter's pages each
- * lesson with slides has a twin, `table.slides.mdx`, that holds nothing else; it exists only in the bundler. The
- * webinar's page has a twin with its own slides, and a second one that adds those it takes from lessons.
- * Each module's overview has two twins, with the slides that open and close the module's deck.
+ * Extracts the slides, which are written in the lessons between `<Slide …>` and `</Slide>`, for the presenter's
+ * pages.
+ * Each lesson with slides gets a virtual slide file, such as `table.slides.mdx`, which exists only in the bundler.
+ * The webinar's page gets one with its own slides, and a second that also includes those it takes from lessons. Each
+ * module's overview gets two, with the slides that open and close the module's deck.
  */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -31,17 +32,21 @@ const part = (file: string) => fileURLToPath(new URL(`../presenter/${file}.astro
 const PICTURES = readdirSync(new URL('../presenter/pictures/', import.meta.url))
   .filter((file) => file.endsWith('.astro'))
   .map((file) => file.slice(0, -'.astro'.length));
+/** Paths of the components that slides may use without importing them, by name. */
 export const PARTS = new Map([
   ...['Slide', 'Notes', 'Cue'].map((name) => [name, part(name)] as const),
   ...PICTURES.map((name) => [name, part(`pictures/${name}`)] as const),
 ]);
 
-/** A lesson as it is read: without its slides. */
+/** Removes the slides from a lesson's MDX. */
 export function withoutSlides(lesson: string): string {
   return lesson.replace(/\r\n/g, '\n').replace(SLIDE, '');
 }
 
-/** What a lesson gives to the deck: its own imports and its slides, which say where they come from; else undefined. */
+/**
+ * Returns a lesson's slides as MDX, tagged with their origin and preceded by the imports they use. Undefined if it
+ * has none.
+ */
 export function slidesIn(lesson: string, slug: string): string | undefined {
   const text = lesson.replace(/\r\n/g, '\n');
   const slides = text.match(SLIDE);
@@ -66,13 +71,13 @@ export function slidesIn(lesson: string, slug: string): string | undefined {
 interface Twin {
   readonly lang: Lang;
   readonly slug: string;
-  /** The lesson that it is made from. */
+  /** Path of the source page. */
   readonly lesson: string;
-  /** Makes its slides, where they are not written in a page. */
+  /** Generates the slides, if they are not written in a page. */
   readonly generate?: () => string;
 }
 
-/** The bundler writes paths with slashes everywhere. */
+/** A page's path without its extension. The bundler uses forward slashes on every platform. */
 const placeOf = (lang: Lang, slug: string) =>
   fileURLToPath(new URL(`${languageFolder(lang)}${slug}`, DOCS)).replaceAll('\\', '/');
 
@@ -91,7 +96,7 @@ function moduleTwins(lang: Lang, module: CourseModule): [string, Twin][] {
   ];
 }
 
-/** The twins of every module by their file, in the order of the course, and then the webinar's. */
+/** All slide files by virtual path, in course order, followed by the webinar's. */
 const readTwins = (): ReadonlyMap<string, Twin> =>
   new Map(
     LANGUAGES.flatMap((lang) => [
@@ -100,7 +105,7 @@ const readTwins = (): ReadonlyMap<string, Twin> =>
     ]),
   );
 
-/** The slides of a twin as MDX; undefined when its lesson has none or is not written yet. */
+/** A slide file's content as MDX; undefined when its lesson has no slides or is not written yet. */
 const slidesOf = ({ lesson, slug, generate }: Twin) =>
   existsSync(lesson) ? (generate?.() ?? slidesIn(readFileSync(lesson, 'utf8'), slug)) : undefined;
 
@@ -130,10 +135,10 @@ export function deckLengths(): Readonly<Record<string, number>> {
 
 const wholeWebinar = (lang: Lang) => `${placeOf(lang, WEBINAR)}.whole.slides.mdx`;
 
-/** Does a slide's tag name its number in the talk? */
+/** Whether any of the slides has an `n` attribute, its number in the talk. */
 const isOfTalk = (slides: string) => /^<Slide\b[^>]*\sn=/m.test(slides);
 
-/** The twins that a list holds: all, those with a slide of the talk, or the whole webinar. */
+/** The slide files of a list: all, those with a slide of the talk, or the whole webinar. */
 function twinsOf(list: string) {
   if (list === WEBINAR_LIST)
     return LANGUAGES.map((lang) => ({ file: wholeWebinar(lang), lang, isOfTalk: false }));
@@ -144,7 +149,7 @@ function twinsOf(list: string) {
   });
 }
 
-/** The code of a virtual module: `slides` with one entry per twin, or `lengths`. */
+/** The code of a virtual module: `slides` with one entry per slide file, or `lengths`. */
 function listModule(list: string): string {
   if (list === LENGTHS) return `export const lengths = ${JSON.stringify(deckLengths())};\n`;
   const twins = twinsOf(list);
@@ -157,7 +162,7 @@ function listModule(list: string): string {
   return `${imports.join('\n')}\nexport const slides = [${entries.join(',\n')}];\n`;
 }
 
-/** The bundler's step. */
+/** Vite plugin that serves the virtual slide files and lists, and strips the slides from the lessons. */
 export function slidesPlugin() {
   return {
     name: 'quorate-slides',

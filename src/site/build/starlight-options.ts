@@ -1,4 +1,4 @@
-/** Starlight's settings: languages, sidebar, our own pieces of the page, styles. */
+/** Starlight's settings: languages, sidebar, component overrides and styles. */
 
 import type { StarlightUserConfig } from '@astrojs/starlight/types';
 import { keepEarlyLines } from '../client/early-lines.ts';

@@ -1,10 +1,10 @@
-/** Tables of the text get a frame of their own that scrolls, so that a wide one never pushes the page. */
+/** Puts each table in a scrolling frame, so that a wide table never widens the page. */
 
 import { defineHastPlugin } from 'satteri';
 import { splitLanguage } from '../../i18n/language.ts';
 import { siteTexts } from '../lang.ts';
 
-/** Wraps every Markdown table; the frame can be focused and names itself, so that the keyboard can scroll it. */
+/** Wraps every Markdown table. The frame is focusable and labelled, so that keyboard users can scroll it. */
 export const tablePlugin = defineHastPlugin({
   name: 'table-frame',
   element: {

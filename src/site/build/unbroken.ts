@@ -1,4 +1,4 @@
-/** Keeps together what reads badly when a line ends inside it: one word of code, and a product with its version. */
+/** Prevents line breaks inside a single word of code, and between a product name and its version. */
 import { defineHastPlugin } from 'satteri';
 
 /** Longer words of code have to break on a phone. */
@@ -6,7 +6,7 @@ const LONGEST = 24;
 const NUMBERED =
   /\b(VE|PVE|OpenZFS|ZFS|Corosync|Debian|Lektion|lesson|Folie|slide|Modul|module|Port|port) (?=\d)/gu;
 
-/** One word of code that is short enough for every screen? */
+/** Whether the code is a single word that is short enough to stay on one line on every screen. */
 export function isHeldTogether(code: string): boolean {
   return code.length <= LONGEST && !/\s/.test(code);
 }
@@ -16,7 +16,7 @@ export function heldTogether(text: string): string {
   return text.replace(NUMBERED, '$1\u00a0');
 }
 
-/** The words of a command, its options held together. */
+/** Splits a command into nodes, with each option in a span that does not wrap. */
 function wordsOf(code: string) {
   return code.split(/( +)/).map((piece) => {
     const text = { type: 'text' as const, value: piece };

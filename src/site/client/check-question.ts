@@ -1,4 +1,4 @@
-/** Gives check questions their feedback at once; without this script the button leads to the solution. */
+/** Gives immediate feedback on a lesson's check questions. Without this script, the button leads to the solution. */
 
 import { type Answer, type Grade, grade, type Note } from '../../course/quiz/grade.ts';
 import { isTooHigh } from '../../course/quiz/grade-number.ts';
@@ -64,7 +64,7 @@ function restore(form: HTMLFormElement, key: string, stored: unknown): boolean {
   return true;
 }
 
-/** What the form holds now. */
+/** Reads the current answer from the form. */
 function answerOf(question: LocalQuestion, form: HTMLFormElement): Answer {
   const chosen = (selector: string) =>
     [...form.querySelectorAll<HTMLInputElement | HTMLSelectElement>(selector)].map(({ value }) =>
@@ -83,8 +83,8 @@ function answerOf(question: LocalQuestion, form: HTMLFormElement): Answer {
 }
 
 /**
- * A sentence and what is right about each part. A wrong choice does not give the right one away; of an order or a match
- * it says which places are right, not what belongs there.
+ * Builds the verdict sentence and the feedback on each part. A wrong answer does not reveal the right one: for order
+ * and match questions, it only shows which positions are correct.
  */
 function feedbackOf(graded: Grade, form: HTMLFormElement, messages: DOMStringMap): readonly HTMLElement[] {
   const unclear: Record<string, string> = JSON.parse(messages.unclear ?? '{}');

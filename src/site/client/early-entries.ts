@@ -1,6 +1,6 @@
-/** What somebody enters in a widget, or presses there, before its script has arrived counts as soon as it has. */
+/** Records input and clicks in a widget that has not hydrated yet, and replays them once it has. */
 
-/** A widget that the server has drawn and that does not listen yet. */
+/** Matches a server-rendered widget that has no event listeners yet. */
 const ASLEEP = 'astro-island[ssr]';
 
 const isAsleep = (element: Element) => element.closest(ASLEEP) !== null;
@@ -10,7 +10,10 @@ type Field = HTMLInputElement | HTMLSelectElement;
 const isField = (target: unknown): target is Field =>
   target instanceof HTMLInputElement || target instanceof HTMLSelectElement;
 
-/** Enters again what the field says now: a widget that wakes sets it back to what the server drew. */
+/**
+ * Returns a function that re-enters the field's current value, because hydration resets it to the server-rendered
+ * one.
+ */
 function entryOf(field: Field): () => void {
   const { value } = field;
   const { checked: isChecked, selectionEnd: cursor } =
@@ -25,11 +28,11 @@ function entryOf(field: Field): () => void {
   };
 }
 
-/** Keeps what is done in sleeping widgets, and does it again in each when it wakes. */
+/** Installs the listeners that record and replay early input. */
 export function keepEarlyEntries(): void {
   const entries = new Map<Element, () => void>();
   const keep = (element: Element, entry: () => void) => {
-    // The last time counts, also for the order.
+    // Only an element's latest input counts, and it moves to the end of the queue.
     entries.delete(element);
     entries.set(element, entry);
   };
@@ -39,7 +42,7 @@ export function keepEarlyEntries(): void {
   const onClick = (event: Event) => {
     const button = event.target instanceof Element && event.target.closest('button');
     if (!button || !isAsleep(button)) return;
-    // A form that nobody answers for would leave the page.
+    // Submitting a form without a handler would navigate away.
     event.preventDefault();
     keep(button, () => button.click());
   };
@@ -52,7 +55,7 @@ export function keepEarlyEntries(): void {
       if (!(target instanceof Element && target.contains(element)) || isAsleep(element)) continue;
       entries.delete(element);
       enter();
-      // The next one is entered into what this one has led to.
+      // Let the widget update before replaying the next input.
       await undefined;
     }
   };

@@ -1,4 +1,7 @@
-/** Gives islands, page scripts and style sheets the same message and retry as `download`. */
+/**
+ * Handles failed downloads of islands, page scripts and style sheets with the same message and retry as dynamic
+ * imports.
+ */
 import { download, isDownloadError } from '../../widgets/ui/frame/download.ts';
 import { RETRY_EVENT } from '../../widgets/ui/frame/download-notice.ts';
 
@@ -27,7 +30,7 @@ function onResourceError({ target }: Event): void {
 export function recoverFailedScripts(): void {
   addEventListener('astro:hydration-error', onHydrationError);
   addEventListener('error', onResourceError, { capture: true });
-  // Their error events may have fired already. Importing a script that has run does nothing.
+  // The scripts' error events may have fired already. Importing a script that has run does nothing.
   for (const script of document.querySelectorAll<HTMLScriptElement>('script[type=module][src]')) {
     void downloadScript(script.src);
   }

@@ -1,8 +1,11 @@
-/** What the style sheet cannot do for a glossary term: Escape, a place inside the window, and the first tap. */
+/**
+ * Glossary tooltip behaviour that CSS cannot provide: closing on Escape, staying inside the viewport and opening on
+ * the first tap.
+ */
 
 const MARGIN = 8;
 
-/** Moves the definition sideways until it stands in the window. */
+/** Shifts the tooltip horizontally so that it fits in the viewport. */
 function place(term: HTMLElement): void {
   const tip = term.querySelector<HTMLElement>('.gloss-tip');
   if (!tip) return;
@@ -36,7 +39,7 @@ function follow(term: HTMLElement): void {
   });
 }
 
-/** Follows every marked term of the page. */
+/** Adds the listeners to every glossary term on the page. */
 export function followTerms(): void {
   const terms = document.querySelectorAll<HTMLElement>('.gloss');
   for (const term of terms) follow(term);

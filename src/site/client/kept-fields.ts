@@ -6,7 +6,7 @@ type Field = HTMLInputElement | HTMLSelectElement;
 const isToggle = (field: Field) => field.type === 'checkbox' || field.type === 'radio';
 const stateOf = (field: Field) => (isToggle(field) ? String(field.matches(':checked')) : field.value);
 
-/** By position in their island, which a reload does not change. */
+/** The fields of the matching islands, keyed by island and field index, which a reload does not change. */
 function fieldsIn(selector: string): [string, Field][] {
   return [...document.querySelectorAll('astro-island')].flatMap((island, islandIndex) => {
     const fields = island.matches(selector) ? island.querySelectorAll<Field>('input, select') : [];

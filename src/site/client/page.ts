@@ -1,4 +1,4 @@
-/** What every page does in the browser: keep the fragment's parts, remember what was read. */
+/** The script that every page runs: input recovery, URL fragment handling, reading progress, sidebar and search. */
 
 import { followAddress } from '../../widgets/ui/frame/address.ts';
 import { keepEarlyEntries } from './early-entries.ts';
@@ -20,7 +20,7 @@ followCompletion();
 revealCurrentPage();
 awaitSearch();
 
-// The other language's page shows the same widgets: their settings go along.
+// The page in the other language has the same widgets, so pass their settings on in the fragment.
 for (const link of document.querySelectorAll<HTMLAnchorElement>('a[data-keep-fragment]')) {
   link.addEventListener('click', () => {
     link.hash = location.hash;

@@ -1,4 +1,4 @@
-/** Shows how much is done: of the course in the header, and of each module in the course map. */
+/** Shows the completion percentage of the course in the header, and of each module in the course map. */
 import { completionOf, coursePercent, type ModuleOutline } from '../../course/record/progress.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';
 

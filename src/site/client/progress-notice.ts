@@ -1,4 +1,7 @@
-/** Reports what cannot be stored or read, exports unsaved work, and asks before it is lost. On every kind of page. */
+/**
+ * The notice, shown on any page, that progress cannot be saved or read. Offers an export, and warns before unsaved
+ * work is lost.
+ */
 import { rememberByTab, rememberedByTab } from '../../widgets/ui/browser/browser-memory.ts';
 import { saveJsonFile } from '../../widgets/ui/browser/save-file.ts';
 import {
@@ -27,7 +30,7 @@ function saveNow(): void {
   recordStore.update((record) => record);
 }
 
-/** A repeated export holds everything that the first one did. */
+/** Stays true once set, so that a repeated export contains everything that the first one did. */
 let includesRecord = false;
 
 function exportWork(): void {
@@ -38,7 +41,7 @@ function exportWork(): void {
   for (const { name, text } of files) saveJsonFile(name, text);
 }
 
-/** Starlight stores the theme itself, and says nothing when that fails. */
+/** Starlight stores the theme itself and fails silently, so store it again to detect a failure. */
 function checkTheme({ target }: Event): void {
   if (target instanceof HTMLSelectElement && target.closest('starlight-theme-select'))
     storeOrReport('starlight-theme', target.value === 'auto' ? '' : target.value);
@@ -54,7 +57,7 @@ export function reportRecordProblems(): void {
   let dismissed = rememberedByTab(DISMISSED_KEY) ?? undefined;
   let hasHadWork = false;
   const draw = () => {
-    // A notice that was dismissed earlier returns with the first thing that this page could lose.
+    // Show a dismissed notice again as soon as this page has unsaved data.
     if (!hasHadWork && (hasUnsavedWork() || refusedEntries.size > 0)) {
       hasHadWork = true;
       dismissed = undefined;
@@ -62,7 +65,7 @@ export function reportRecordProblems(): void {
     const problem = currentProblem();
     const isDismissed = problem === dismissed;
     const canExport = problem === 'unsaved' || (hasHadWork && problem === 'newer');
-    // With work to lose, the export button stays. Not every browser asks before leaving.
+    // Keep the export button while there is work to lose, because not every browser asks before leaving.
     const text =
       problem && ((hasHadWork && canExport) || !isDismissed) ? (notice.dataset[problem] ?? '') : '';
     notice.toggleAttribute('data-folded', isDismissed);
@@ -81,7 +84,7 @@ export function reportRecordProblems(): void {
     saveNow();
     if (!hasUnsavedWork()) return;
     event.preventDefault();
-    // Whoever stays needs the reason.
+    // Show the notice, so that a user who stays sees the reason for the prompt.
     dismissed = undefined;
     draw();
   });

@@ -1,15 +1,18 @@
-/** Remembers which lessons were read: by hand, by going on from the end, or when the end was in view after some reading. */
+/**
+ * Marks a lesson as read when the learner presses the button, follows the link to the next step, or reaches its end
+ * after some reading time.
+ */
 import { withEntry } from '../../course/record/record.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';
 import { drawProgress } from './progress-marks.ts';
 import { reportRecordProblems } from './progress-notice.ts';
 
-/** A page opened and scrolled to its end within this time was not read. */
+/** The minimum time on the page before reaching the end counts as reading it. */
 const LEAST_READING_MS = 20_000;
-/** How long the end must stay in view. */
+/** Time for which the end of the lesson must stay in view. */
 const END_IN_VIEW_MS = 2_000;
 
-/** Starts it all; called once per page. */
+/** Starts tracking and keeps the read marks up to date. Call once per page. */
 export function followReading(): void {
   const end = document.querySelector<HTMLElement>('[data-mark-read]');
   if (end) followLesson(end);
@@ -51,7 +54,7 @@ function followLesson(end: HTMLElement): void {
   markWhenSeen(end, mark);
   const next = end.parentElement?.querySelector<HTMLElement>('[data-next-step]');
   next?.addEventListener('click', () => {
-    // Someone who returns to the first hour has only looked something up.
+    // A learner who returns to the guided first hour has only looked something up.
     if (next.dataset.kind !== 'first-hour') mark();
   });
 }

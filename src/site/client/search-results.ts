@@ -1,8 +1,8 @@
-/** Answers what is typed into the search dialog. It is loaded with the first letter. */
+/** Runs the queries of the search dialog and renders the results. Loaded when the first letter is typed. */
 import { createSearch, type Hit } from '../search/engine.ts';
 import type { PageKind, SearchIndex } from '../search/index-file.ts';
 
-/** So many pages are listed: more words find better than more scrolling. */
+/** The list is capped, because refining the query works better than scrolling. */
 const MOST_HITS = 12;
 
 /** Keeps a screen reader from announcing a count for every letter. */

@@ -1,4 +1,4 @@
-/** Fetches the search when its first letter is typed. */
+/** Loads the search module when the user types the first letter. */
 import { download } from '../../widgets/ui/frame/download.ts';
 
 export function awaitSearch(): void {

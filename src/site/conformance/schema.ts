@@ -3,12 +3,12 @@ import * as z from 'zod/mini';
 
 export const FAMILY_NAMES = ['quorum', 'zfs', 'ceph', 'ha', 'ha-upstream'] as const;
 
-/** What differs: a state or result, only an amount, or only timing, order or format. */
+/** The kinds of difference: a state or result, only an amount, or only timing, order or format. */
 export const DIFFERENCE_KINDS = ['result', 'amount', 'timing'] as const;
 
 const family = z.object({
   name: z.enum(FAMILY_NAMES),
-  /** Of the recorded program. */
+  /** The version of the recorded program. */
   version: z.string(),
   scenarios: z.int(),
   scenariosPassed: z.int(),

@@ -30,9 +30,9 @@ const module = z.strictObject(
     /** Slides of the talk that it follows. */
     slides: z.union([text, z.int()], 'expected slides of the talk, such as 6 or 1–4').transform(String),
     title: bothLanguages,
-    /** What the learner does there, as one sentence. */
+    /** One sentence on what the learner does in the module. */
     deed: bothLanguages,
-    /** What the presenter asks the audience on the title slide of its deck. */
+    /** The question that the presenter asks the audience on the title slide of the module's deck. */
     question: bothLanguages.optional(),
     /** The points of its summary slide. Without them, the slide shows the summaries of its lessons. */
     takeaways: z

@@ -1,11 +1,11 @@
-/** What the front matter of a lesson must say; pages that are no lessons have none of these fields. */
+/** The schema of a lesson's front matter. Other pages have none of these fields. */
 import { z } from 'astro/zod';
 
 const sentence = (what: string) => z.string(`${what} is missing`).min(1, `${what} must not be empty`);
 
 const source = z.strictObject({
   title: sentence('The title of a source'),
-  /** Where it can be read; a source without an address (a man page, a recording) has none. */
+  /** Omitted for a source without a URL, such as a man page or a recording. */
   url: z.url('The url of a source must be a full address with https://').optional(),
 });
 
@@ -21,28 +21,28 @@ const lesson = z.object({
   slide: z.union([z.number(), z.string()], SLIDE).refine((slide) => SLIDES.test(String(slide)), SLIDE),
   /** Accepted for older lessons. The page shows the estimate of `readingMinutes`. */
   minutes: z.int(MINUTES).min(3, MINUTES).max(40, MINUTES).optional(),
-  /** What the learner can do afterwards, as verb phrases. */
+  /** The learning objectives, as verb phrases. */
   objectives: z
     .array(sentence('An objective'), 'A lesson lists its objectives')
     .min(1, 'A lesson has at least one objective'),
   /** The whole lesson in one sentence. */
   summary: sentence('The summary'),
-  /** What the talk says on the subject, where the lesson does not work with it. Shown with the sources. */
+  /** A remark on the talk's claims about the subject, if the lesson does not cover them. Shown with the sources. */
   talk: sentence('The remark on the talk').optional(),
   sources: z.array(source, 'A lesson lists its sources').min(1, 'A lesson names at least one source'),
 });
 
 export type LessonFrontMatter = z.infer<typeof lesson>;
 
-/** For the docs collection: each field may be absent, since pages that are no lessons share it. */
+/** The schema for the docs collection. Every field is optional, because other pages share the collection. */
 export const lessonFields = lesson.partial();
 
-/** The lesson's fields, or undefined on a page that is no lesson. */
+/** Returns the lesson's fields, or undefined if the page is not a lesson. */
 export function lessonOf(frontMatter: object): LessonFrontMatter | undefined {
   return lesson.safeParse(frontMatter).data;
 }
 
-/** A page with some of a lesson's fields must have all: names each that is missing, so that the build says which. */
+/** A page with any lesson field must have all required ones. Reports each missing field as a build error. */
 export function requireWholeLesson(frontMatter: object, context: z.core.$RefinementCtx): void {
   const given = new Map(Object.entries(frontMatter));
   const isLesson = Object.keys(lesson.shape).some((field) => given.get(field) !== undefined);

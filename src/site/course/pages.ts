@@ -1,26 +1,26 @@
-/** Which pages of the course exist yet. */
+/** Checks which pages of the course exist. */
 import { getCollection } from 'astro:content';
 import type { CourseLesson, CourseModule } from './course-map.ts';
 import { lessonSlug } from './course-map.ts';
 
 const slugs = new Set((await getCollection('docs')).map((entry) => entry.id));
 
-/** Can the lesson be read? A page in German is enough: English falls back to it, and says so. */
+/** Whether the lesson's page exists. The German page is enough: English falls back to it with a notice. */
 export function isWritten(module: CourseModule, lesson: CourseLesson): boolean {
   return slugs.has(lessonSlug(module, lesson));
 }
 
-/** Lessons of the module that can be read. */
+/** The module's lessons whose pages exist. */
 export function writtenLessons(module: CourseModule): readonly CourseLesson[] {
   return module.lessons.filter((lesson) => isWritten(module, lesson));
 }
 
-/** Does the module have a page of its own that introduces it? */
+/** Whether the module has its own introduction page. */
 export function hasOverview(module: CourseModule): boolean {
   return hasPage(module.slug);
 }
 
-/** Is there a page at this address below the language root? */
+/** Whether a page exists at this slug below the language root. */
 export function hasPage(slug: string): boolean {
   return slugs.has(slug);
 }

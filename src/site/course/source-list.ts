@@ -1,4 +1,4 @@
-/** The sources of all lessons, each once, with the lessons that rest on it. Pure. */
+/** Builds the deduplicated list of all lessons' sources, each with the lessons that cite it. */
 import type { CourseLesson } from './course-map.ts';
 import type { LessonFrontMatter } from './lesson-schema.ts';
 
@@ -15,10 +15,10 @@ export interface SourceUse {
   readonly lessons: readonly { readonly slug: string; readonly lesson: CourseLesson }[];
 }
 
-/** The talk has its own place on the page. */
+/** The title of the talk, which the page lists separately. */
 const TALK = 'Grundlagen des Clusterings';
 
-/** `https://a.example/x/` and `http://a.example/x` are the same place; a fragment is a place of its own. */
+/** `https://a.example/x/` and `http://a.example/x` get the same key; a different fragment gets a different one. */
 function keyOf({ title, url }: { title: string; url?: string | undefined }): string {
   return url ? url.replace(/^https?:\/\//, '').replace(/\/(?=#|$)/, '') : title;
 }

@@ -1,4 +1,4 @@
-/** The demo's output, for its text form. */
+/** Extracts the demo's output for its written transcript. */
 import { typedCommands } from '../../course/demo/typed-commands.ts';
 import type { Exercise } from '../../course/exercise/exercise.ts';
 import type { Lang } from '../../i18n/texts.ts';
@@ -6,7 +6,7 @@ import { isHighlighted } from '../../widgets/workbench/terminal/line-style.ts';
 import { screenOf } from '../../widgets/workbench/terminal/screen.ts';
 import { typedDemoAt } from '../worlds/demo-steps.ts';
 
-/** For each step, the lines that the terminal marks. */
+/** Returns the lines that the terminal highlights in each step. */
 export async function decidingLines(
   { steps }: Exercise,
   lang: Lang,

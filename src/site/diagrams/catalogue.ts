@@ -1,10 +1,10 @@
-/** The diagrams of content/diagrams with their committed drawings, as the build reads them. No browser is needed. */
+/** Gives the build the diagrams in `content/diagrams` with their committed SVGs, so that it needs no browser. */
 import type { Lang } from '../../i18n/texts.ts';
 import { type DiagramSource, drawingOf, readDiagram, rendererOf } from './source.ts';
 
 type Files = Readonly<Record<string, string>>;
 
-// Vite reads these calls as they stand: the options cannot be shared.
+// Vite analyses these calls statically, so the options cannot be shared.
 const SOURCES: Files = import.meta.glob<string>('../../../content/diagrams/*.mmd', {
   eager: true,
   query: '?raw',
@@ -40,15 +40,15 @@ export function allDiagrams(): readonly DiagramSource[] {
   return [...sources].map(([file, text]) => readDiagram(file, text));
 }
 
-/** File names of drawings that belong to no source as it is now. */
+/** Returns the file names of SVGs that match no current source. */
 export function staleDrawings(): readonly string[] {
   const wanted = new Set(allDiagrams().map((source) => drawingOf(source, renderer)));
   return [...drawings.keys()].filter((file) => !wanted.has(file));
 }
 
 /**
- * A diagram in one language with its SVG.
- * @throws with a sentence when there is no such source or no drawing that fits it
+ * Returns a diagram in one language with its SVG.
+ * @throws if the source does not exist, or its SVG is missing or stale
  */
 export function diagramFor(name: string, lang: Lang): DiagramSource & { readonly svg: string } {
   const file = `${name}.${lang}.mmd`;

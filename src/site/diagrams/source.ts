@@ -1,4 +1,4 @@
-/** What a diagram's source says about itself, and which drawing belongs to it. */
+/** Parses the metadata of a Mermaid diagram, and derives the file name of its rendered SVG. */
 import { createHash } from 'node:crypto';
 import { isLang, type Lang } from '../../i18n/language.ts';
 
@@ -8,14 +8,17 @@ export interface DiagramSource {
   readonly lang: Lang;
   /** From the first line, `%% caption: …`. */
   readonly caption: string;
-  /** A lost picture of the slides, drawn again from what is known of it: a line `%% reconstruction`. */
+  /**
+   * Set by the line `%% reconstruction`: the diagram recreates a lost picture of the slides from what is known about
+   * it.
+   */
   readonly isReconstruction: boolean;
   /** Short name of the picture, `accTitle: …`. */
   readonly title: string;
-  /** The picture in words, `accDescr: …` or `accDescr { … }`. */
+  /** The text alternative, `accDescr: …` or `accDescr { … }`. */
   readonly desc: string;
   readonly text: string;
-  /** The text without title and description, which not every kind of diagram understands. */
+  /** The source without title and description, which some diagram types do not support. */
   readonly drawable: string;
 }
 
@@ -23,8 +26,8 @@ const TITLE = /^\s*accTitle:\s*(\S.*)$/m;
 const DESC = /^\s*accDescr(?::\s*(\S.*)$|\s*\{([^}]*)\})/m;
 
 /**
- * Reads a source by its file name.
- * @throws with a sentence when name, caption, title or description are not as they should be
+ * Parses a diagram's source file.
+ * @throws if the file name, caption, title or description is missing or malformed
  */
 export function readDiagram(file: string, text: string): DiagramSource {
   const [, name, lang] = /^([a-z0-9-]+)\.([a-z]+)\.mmd$/.exec(file) ?? [];
@@ -50,15 +53,16 @@ export function readDiagram(file: string, text: string): DiagramSource {
   };
 }
 
-/** Name of the drawing of a source; another source or another renderer is another name. */
+/** Returns the SVG's file name, which includes a hash of the source and the renderer. */
 export function drawingOf({ name, lang, text }: DiagramSource, renderer: string): string {
   const hash = createHash('sha256').update(renderer).update('\0').update(text).digest('hex');
   return `${name}.${lang}.${hash.slice(0, 12)}.svg`;
 }
 
 /**
- * What the drawings depend on besides their sources: the version of Mermaid in package.json and our own drawing code.
- * @param code path and text of each file; only the order of the paths matters, not where they begin
+ * Returns the inputs that the SVGs depend on besides their sources: the Mermaid version in `package.json` and our
+ * drawing code.
+ * @param code path and text of each file; the paths are used only for sorting
  */
 export function rendererOf(packageJson: string, code: readonly (readonly [string, string])[]): string {
   const version = /"mermaid": "([^"]+)"/.exec(packageJson)?.[1] ?? '';

@@ -1,4 +1,7 @@
-/** Cuts each widget that offers embed code out of a built page, so that no widget has to be registered. */
+/**
+ * Builds a standalone page for each embeddable widget by extracting it from a built page, so that widgets need no
+ * registration.
+ */
 
 import { type HTMLElement, parse } from 'node-html-parser';
 import { languageFolder, splitLanguage } from '../../i18n/language.ts';
@@ -28,7 +31,7 @@ function barePage(
 ): string {
   const markup = (elements: readonly (HTMLElement | null)[]) =>
     elements.map((element) => (element ? html.slice(...element.range) : '')).join('');
-  // Without the mark of a lesson, a widget shows its result at once.
+  // Drop the script that marks a lesson page, so that the widget shows its result at once.
   const head = page
     .querySelectorAll(
       'head > :is(meta[charset], meta[name=viewport], link[rel=stylesheet], link[rel*=icon], style, script:not([src]))',

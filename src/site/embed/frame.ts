@@ -1,4 +1,4 @@
-/** Runs in the head of a bare widget page. It tells the embedding page its height, and nothing else. */
+/** Runs in the head of an embedded widget's page. It sends the embedding page its height, and nothing else. */
 import { keepEarlyEntries } from '../client/early-entries.ts';
 
 const theme = new URLSearchParams(location.search).get('theme');

@@ -1,15 +1,15 @@
-/** Failovers of a two-node cluster with QDevice, simulated while the site is built: what lesson 2.4 measures. */
+/** Failovers of a two-node cluster with a QDevice, simulated at build time for the measurements in lesson 2.4. */
 import { measureFailover, type Victim } from '../../simulator/experiments/failover.ts';
 import { presets } from '../../simulator/scenarios/presets.ts';
 
-/** Half of them take the master, as chance would have it with two nodes. */
+/** In half of the runs the failed node is the CRM master, as it would be by chance with two nodes. */
 const RUNS = 50;
 
-/** Whole seconds from the loss of power on. */
+/** Times in whole seconds since the power cut. */
 interface Moments {
-  /** The manager wants to fence the node. */
+  /** The HA manager starts fencing the node. */
   readonly fenceS: number;
-  /** It has the node's lock. */
+  /** The HA manager has acquired the node's lock. */
   readonly recoveryS: number;
   readonly startedS: number;
   readonly answeredS: number;
@@ -33,7 +33,7 @@ export const failoverRuns: readonly Run[] = Array.from({ length: RUNS }, (_, ind
   };
 });
 
-/** The middle of the sorted times until a moment, in seconds. */
+/** Returns the median time until a milestone, in seconds. */
 export function medianS(victim: Victim, moment: keyof Moments): number {
   const times = failoverRuns
     .filter((run) => run.victim === victim)

@@ -6,7 +6,7 @@ import { COURSE, lessonSlug } from '../course/course-map.ts';
 import { pagePath, siteTexts } from '../lang.ts';
 import type { GlossaryEntry } from './entry.ts';
 
-/** Does an explanation use the term itself? In one language is enough: both have the same cards. */
+/** Whether the definition contains the term in either language, since both languages have the same cards. */
 function namesItself({ de, en }: GlossaryEntry): boolean {
   return [de, en].some(({ forms, definition }) => forms.some((form) => definition.includes(form)));
 }

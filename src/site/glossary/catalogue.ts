@@ -1,4 +1,4 @@
-/** The glossary as the pages read it. */
+/** Loads the glossary for the site's pages. */
 import type { Lang } from '../../i18n/texts.ts';
 import { type GlossaryEntry, parseGlossary } from './entry.ts';
 
@@ -16,12 +16,12 @@ export interface Letter {
   readonly entries: readonly GlossaryEntry[];
 }
 
-/** The letter a term is sorted under: Ä stands with A. */
+/** Returns the letter that a term is listed under. Ä is listed under A. */
 function letterOf(term: string): string {
   return term.normalize('NFD').charAt(0).toUpperCase();
 }
 
-/** Every term in the alphabet of a language, by first letter. */
+/** Returns all terms sorted for the language and grouped by first letter. */
 export function glossaryByLetter(lang: Lang): readonly Letter[] {
   const order = new Intl.Collator(lang);
   const entries = GLOSSARY.toSorted((a, b) => order.compare(a[lang].term, b[lang].term));

@@ -1,4 +1,4 @@
-/** What content/glossary.yaml must say of a term, with sentences for the author where it does not. */
+/** The schema and parser of `content/glossary.yaml`, with error messages for authors. */
 
 import { parseFrontmatter } from 'astro/markdown';
 import { z } from 'astro/zod';
@@ -9,7 +9,7 @@ import { findLesson, readCourse } from '../course/course-map.ts';
 const word = (what: string) => z.string(`${what} is missing`).min(1, `${what} must not be empty`);
 
 const half = z.strictObject({
-  /** As the glossary lists it. */
+  /** The headword in the glossary. */
   term: word('The term'),
   /** An abbreviation spelt out, or the field the term belongs to. */
   full: word('The full form').optional(),
@@ -36,7 +36,7 @@ const entry = z.strictObject({
 
 export type GlossaryEntry = z.infer<typeof entry>;
 
-/** The same key for two terms, as a sentence; undefined when there is none. */
+/** Describes the first id or spelling that two terms share; undefined if there is none. */
 function twice(entries: readonly GlossaryEntry[]): string | undefined {
   const seen = new Map<string, string>();
   for (const { id, de, en } of entries) {

@@ -1,26 +1,26 @@
-/** Finds the first use of each term in a lesson's text. Pure: it knows words, not trees. */
+/** Finds the first use of each glossary term in a lesson. It works on plain text, independently of the syntax tree. */
 import type { Lang } from '../../i18n/texts.ts';
 import type { GlossaryEntry } from './entry.ts';
 
-/** More marks than these would turn reading into hopping. */
+/** More glossary links than this would distract from reading. */
 const MARKS_PER_SECTION = 8;
 const MARKS_PER_PARAGRAPH = 3;
 
-/** A stretch of text, and the term that it is the first use of. */
+/** A run of text. `entry` is set if it is the first use of that term. */
 export interface Piece {
   readonly text: string;
   readonly entry?: GlossaryEntry;
 }
 
 export interface FirstUses {
-  /** A heading begins a section. */
+  /** Call at each heading. */
   startSection(): void;
   startParagraph(): void;
-  /** The text in pieces, in order; terms that were found before are plain. */
+  /** Splits a text at the first uses of terms. Terms that were already marked stay plain text. */
   split(text: string): readonly Piece[];
 }
 
-/** A spelling at the beginning of a sentence. German nouns are capital anyway. */
+/** Adds the capitalised spelling for the start of a sentence. German nouns are capitalised anyway. */
 function spellings(lang: Lang, form: string): readonly string[] {
   return lang === 'de' ? [form] : [form, form.charAt(0).toUpperCase() + form.slice(1)];
 }
@@ -35,7 +35,7 @@ function termsFor(entries: readonly GlossaryEntry[], slug: string): readonly Glo
   return entries.filter(({ lesson, notIn }) => lesson !== slug && !notIn?.includes(module));
 }
 
-/** Follows one lesson (`availability/formula`) from its first word to its last. */
+/** Creates a tracker for one lesson, such as `availability/formula`. Feed it the lesson's text in reading order. */
 export function firstUses(entries: readonly GlossaryEntry[], lang: Lang, slug: string): FirstUses {
   const byForm = new Map(
     termsFor(entries, slug).flatMap((entry) =>

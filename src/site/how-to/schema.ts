@@ -5,9 +5,9 @@ export const GUIDE_GROUPS = ['storage', 'nodes', 'guests'] as const;
 
 const guide = z.strictObject({
   group: z.enum(GUIDE_GROUPS),
-  /** The place within its group. */
+  /** The sort position within its group. */
   order: z.int(),
-  /** What Proxmox VE prints in this situation. Search finds the guide by them. */
+  /** The messages that Proxmox VE prints in this situation. Search finds the guide by them. */
   messages: z.array(z.string()).default([]),
   /** Other ways to say the task or its symptom, for search. */
   terms: z.array(z.string()).min(3, 'A guide lists at least three search terms'),

@@ -1,4 +1,4 @@
-/** Which lab belongs to which lesson, and where both are found. */
+/** Maps labs to their lessons and builds the links between them. */
 
 import type { Exercise } from '../../course/exercise/exercise.ts';
 import { labMinutes } from '../../course/exercise/minutes.ts';
@@ -11,7 +11,7 @@ import { COURSE, lessonSlug } from '../course/course-map.ts';
 import { DUAL_NODE_ID, FIRST_HOUR_ID, guideOf, isLessonLab, labSlug } from '../exercises/catalog.ts';
 import { CATALOG, labName, loadExercise } from '../exercises/index.ts';
 
-/** In the order of the course. */
+/** The labs that belong to a lesson, in course order. */
 export const LESSON_LABS = COURSE.flatMap((module) =>
   module.lessons.flatMap((lesson) =>
     CATALOG.filter((entry) => isLessonLab(entry) && entry.lesson === lesson.id).map(({ id }) => ({
@@ -26,7 +26,10 @@ export function labPath(lang: Lang, id: string): string {
   return pagePath(lang, labSlug(id));
 }
 
-/** Leads to its guide for a guide's exercise, and to the index for a lab that no lesson claims. */
+/**
+ * The link from a lab back to its lesson. A guide's exercise links to the guide, and a lab without a lesson to the
+ * lab index.
+ */
 export function lessonLink(lang: Lang, id: string): LessonLink {
   const text = labTexts(lang);
   if (CATALOG.some((entry) => guideOf(entry) === id)) {
@@ -65,7 +68,7 @@ export function stepLessons({ id, lang, steps }: Exercise): StepLessons {
   return Object.fromEntries(links);
 }
 
-/** The same in every language. */
+/** A lab's duration, which is the same in every language. */
 export async function minutesOf(id: string): Promise<number> {
   return labMinutes(await loadExercise(id, FALLBACK_LANGUAGE));
 }

@@ -1,4 +1,4 @@
-/** Labs used to run inside their lessons. Their old anchors, links and kept work lead on to the lab's page. */
+/** Labs used to run inside their lessons. Redirects their old anchors, links and saved work to the lab's own page. */
 
 import { moveLessonWork, resumeAddress } from '../../widgets/activities/lab/kept-work.ts';
 import { formatFragment, parseFragment } from '../../widgets/ui/frame/fragment.ts';

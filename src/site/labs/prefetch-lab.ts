@@ -9,7 +9,7 @@ const fetchText = async (url: URL) => (await fetch(url, { priority: 'low' })).te
 async function prefetch(address: string): Promise<void> {
   const url = new URL(address);
   const page = new DOMParser().parseFromString(await fetchText(url), 'text/html');
-  // One after the other, so that what the reader asks for meanwhile finds a free connection.
+  // Fetch sequentially, to leave connections free for the reader's own requests.
   for (const link of page.querySelectorAll(FILES))
     await fetchText(new URL(link.getAttribute('href') ?? '', url));
 }

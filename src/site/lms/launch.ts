@@ -41,7 +41,7 @@ installStorage(window.quorateLearnerStorage);
 const store = new RecordStore(localBackend);
 store.update((stored) => withSummary(stored, suspendData));
 let { record } = store;
-/** What outlasts this page, in the browser or in an exported file. */
+/** The last record that was saved to browser storage or to an exported file. */
 let kept = record;
 let isInLms = false;
 const dismissed = new Set<string>();

@@ -1,4 +1,4 @@
-/** Keeps learners who share a browser apart: in an LMS, pages get these in place of the browser's own storage. */
+/** Per-learner storage for shared browsers. In an LMS, it replaces the pages' `localStorage` and `sessionStorage`. */
 import { PROBE_KEY } from '../../widgets/ui/record/room.ts';
 
 export type SimpleStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
@@ -38,12 +38,15 @@ export function scopedKey({ prefix, root, packageId }: KeyScope, key: string): s
 export const PRESENTER_KEYS = 'quorate.presenter.';
 
 interface ScopedStorage extends SimpleStorage {
-  /** Is a key that begins like this held only in memory? */
+  /** Whether any key with this prefix is held only in memory. */
   hasUnsaved(start: string): boolean;
   onWrite?: () => void;
 }
 
-/** What the browser refuses to store lasts until the launch page closes, and still reaches the LMS. */
+/**
+ * Wraps a storage with scoped keys. Values that the browser refuses to store stay in memory until the launch page
+ * closes, and still reach the LMS.
+ */
 export function scopedStorage(storage: SimpleStorage | undefined, scope: KeyScope): ScopedStorage {
   const unsaved = new Map<string, string | null>();
   const read = (key: string) => {
@@ -59,7 +62,8 @@ export function scopedStorage(storage: SimpleStorage | undefined, scope: KeyScop
     else storage.setItem(scopedKey(scope, key), value);
   };
   const write = (key: string, value: string | null) => {
-    // Memory is of no use to these: one tests the browser, and the others are read in another tab.
+    // These keys skip the memory fallback: the probe tests the browser's storage, and presenter keys are read in
+    // another tab.
     if (key === PROBE_KEY || key.startsWith(PRESENTER_KEYS)) return store(key, value);
     unsaved.set(key, value);
     for (const entry of unsaved) {

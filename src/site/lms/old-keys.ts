@@ -1,4 +1,4 @@
-/** Takes over what earlier packages stored under their path, which changes with each upload. */
+/** Migrates data that earlier SCORM packages stored under their path, which changes with each upload. */
 import { formatRecord, parseRecord } from '../../course/record/format.ts';
 import { EMPTY_RECORD, withImported } from '../../course/record/record.ts';
 import { summarize } from '../../course/record/summary.ts';
@@ -17,7 +17,7 @@ const keysOf = (storage: Storage, prefix: string) =>
 interface OldRecord {
   readonly root: string;
   readonly text: string;
-  /** `unknown`: nothing tells which package wrote it. */
+  /** The package that wrote the record, if that can be determined. */
   readonly owner: 'this' | 'other' | 'unknown';
 }
 
@@ -79,14 +79,14 @@ export function migrateOldKeys(
     if (session) renameKeys(session, scope, root);
     if (owner === 'this') renameKeys(local, scope, root);
     else {
-      // Its own package may still come for it.
+      // Keep the old record, because the package that owns it may still migrate it.
       local.setItem(copiedKey, scope.packageId);
       local.setItem(oldKey, text);
     }
   }
 }
 
-/** The old key goes first, because storage may have no room for both. */
+/** Removes the old key first, because storage may have no space for both. */
 function moveRecord(local: Storage, oldKey: string, key: string, text: string): void {
   const oldText = local.getItem(oldKey) ?? '';
   local.removeItem(oldKey);

@@ -20,7 +20,7 @@ function launchPageStorage(): LearnerStorage | undefined {
   }
 }
 
-/** A page in a tab of its own does not know the learner. It keeps its data in that tab, and says so. */
+/** A page opened in its own tab has no learner id. It stores its data in that tab and shows a notice. */
 function tabStorage(): LearnerStorage {
   addEventListener('DOMContentLoaded', () => {
     const notice = Object.assign(document.createElement('p'), { className: 'lms-notice', role: 'status' });

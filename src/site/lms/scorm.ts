@@ -68,9 +68,9 @@ export class ScormSession {
   readonly #course: Course;
   readonly #now: () => number;
   readonly #startedMs: number;
-  /** What the API has accepted in this session, whether or not it reached the server. */
+  /** Values that the API has accepted in this session, whether or not they reached the server. */
   readonly #accepted = new Map<string, string>();
-  /** What was part of a refused commit and has not been sent since. */
+  /** Values that were part of a refused commit and have not been sent since. */
   readonly #refused: Map<string, unknown>;
   #isSaved = true;
   #isFinished = false;
@@ -120,7 +120,7 @@ export class ScormSession {
     return this.#isSaved;
   }
 
-  /** The last chance for whatever was refused. */
+  /** Ends the session, with a final attempt to send any refused values. */
   finish(record: LearnerRecord, page: string): void {
     if (this.#isFinished) return;
     this.#isFinished = true;

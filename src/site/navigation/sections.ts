@@ -114,7 +114,7 @@ export const SECTIONS: readonly Section[] = [
 const isEntryOf = (entry: Entry, slug: string): boolean =>
   (entry.tabs ?? [entry]).some((page) => page.slug === slug);
 
-/** A page that no section names belongs to its folder's. The landing page has none. */
+/** Returns a page's section. A page that no section lists inherits its folder's. The landing page has none. */
 export function sectionOf(slug: string): Section | undefined {
   const section = SECTIONS.find(
     ({ home, entries, unlisted }) =>

@@ -1,6 +1,5 @@
-/** The presenter's deck fills its window: the pieces of an ordinary page leave it alone. */
+/** Detects the presenter's deck pages, which fill the window and omit the usual page elements. */
 
-/** Is it the address of a deck? */
 export function isDeck(page: URL): boolean {
   return /\/presenter\/(?:deck|modules|webinar)\/?$/.test(page.pathname);
 }

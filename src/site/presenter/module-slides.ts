@@ -36,7 +36,7 @@ const withoutLinksAndTags = (mdx: string) =>
 
 const list = (items: readonly string[]) => items.map((item) => `- ${item}`).join('\n');
 
-/** The paragraphs before the first heading of a module's overview, and the items of its last list. */
+/** Returns the paragraphs before the first heading of a module's overview, and the items of its last list. */
 export function readOverview(mdx: string): { intro: readonly string[]; goals: readonly string[] } {
   const [lead = ''] = mdx.split(/^#/m);
   const intro = lead.split(/\n{2,}/).map((block) => block.trim());
@@ -101,7 +101,7 @@ const summarySlide: Drafter = (lang, module) => {
   };
 };
 
-/** How long the notes take to say, to the nearest five seconds. All languages plan the same time. */
+/** The speaking time of the notes, to the nearest five seconds. All languages plan the same time. */
 function plannedSeconds(draft: Drafter, module: CourseModule): number {
   const words = draft(ROOT_LANGUAGE, module).spoken.join(' ').split(/\s+/).length;
   return Math.max(1, Math.round((words * 60) / WORDS_PER_MINUTE[ROOT_LANGUAGE] / 5)) * 5;

@@ -1,4 +1,4 @@
-/** What the build knows about a slide before it is rendered. */
+/** Reads a slide's metadata from its MDX source at build time. */
 import type { SlideInfo } from '../../presenter/slides.ts';
 import { slideId } from './slide-id.ts';
 import { slideTimes } from './slide-times.ts';
@@ -6,7 +6,10 @@ import { slideTimes } from './slide-times.ts';
 const TAG = /^<Slide\b(?:"[^"]*"|[^">])*/;
 const ATTRIBUTE = /\s(\w+)(?:="([^"]*)"|=\{([^}]*)\})?/g;
 
-/** Reads the tag of a slide in a twin. Its reveals are only known on the page. */
+/**
+ * Parses the attributes of a `<Slide>` tag. `reveals` is always 0, because reveals are only known on the rendered
+ * page.
+ */
 export function plannedSlide(source: string): SlideInfo {
   const attributes = [...(TAG.exec(source)?.[0] ?? '').matchAll(ATTRIBUTE)];
   const tag = new Map(attributes.map(([, name, text, code]) => [name, text ?? code ?? '']));

@@ -9,7 +9,7 @@ import { TEMPLATES } from '../../course/quiz/templates/index.ts';
 import type { Lang } from '../../i18n/texts.ts';
 import { checkQuizFiles } from './quiz-files.ts';
 
-/** From the project's root, where every build and every test starts: this file is moved when the site is bundled. */
+/** Resolved from the project root, where every build and test starts, because bundling moves this file. */
 const CONTENT = `${process.cwd()}/content`;
 
 function readBank(folder: string): ReadonlyMap<string, readonly BankEntry[]> {
@@ -18,7 +18,7 @@ function readBank(folder: string): ReadonlyMap<string, readonly BankEntry[]> {
   return new Map(quizzes.map(({ module, questions }) => [module, questions]));
 }
 
-/** Module slug → its questions. The build stops with every problem of the bank when there is one. */
+/** Questions by module slug. If the bank has problems, the build fails and lists them all. */
 export const BANK = readBank('quizzes');
 
 const ENTRIES = [...BANK.values()].flat();

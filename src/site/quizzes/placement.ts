@@ -3,7 +3,7 @@ import { type PlacementModule, RIGHT_NEEDED } from '../../course/advice/placemen
 import type { BankQuestion } from '../../course/quiz/local-bank.ts';
 import { COURSE_FILE, type CourseModule } from '../course/course-schema.ts';
 
-/** A question with fewer would be too easy to guess. */
+/** A question with fewer options would be too easy to guess. */
 const OPTIONS_MIN = 4;
 
 function problemOf(question: BankQuestion | undefined): string | undefined {

@@ -13,8 +13,8 @@ const LESSONS = new Map(
 );
 
 /**
- * The question with its place.
- * @throws Error with a sentence for the author when the lesson has no such heading
+ * Adds `place` to a question: the slug of its lesson and the title of the section.
+ * @throws Error with a message for the author when the lesson has no such heading
  */
 export async function withPlace(question: LocalQuestion, lang: Lang): Promise<LocalQuestion> {
   const { id, anchor } = question;

@@ -7,7 +7,7 @@ import { COURSE, LESSONS } from '../course/course-map.ts';
 
 const ENDING = '.yaml';
 
-/** Every file of the folder, checked, in the order of the course. */
+/** Reads and validates every quiz file in the folder, in course order. */
 export function checkQuizFiles(folder: string): CheckedBank {
   const names = readdirSync(folder).filter((name) => name.endsWith(ENDING));
   const modules = names.map((name) => name.slice(0, -ENDING.length));
@@ -22,10 +22,12 @@ export function checkQuizFiles(folder: string): CheckedBank {
   return { quizzes, problems: [...broken, ...problems] };
 }
 
-/** What the reader of front matter throws; it counts lines from the mark before the text, so as people count them. */
+/**
+ * The error that the front matter parser throws. The opening `---` is line 0, so the text's line numbers are 1-based.
+ */
 const yamlError = z.object({ reason: z.string(), mark: z.object({ line: z.number() }) });
 
-/** YAML as plain data, by the reader of front matter; or what is wrong with it, and where. */
+/** Parses a quiz file with the front matter parser. Returns its data, or the syntax error with its line. */
 export function readQuiz(
   module: string,
   text: string,

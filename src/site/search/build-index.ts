@@ -1,4 +1,4 @@
-/** Collects what the search of one language covers. */
+/** Builds the search index of one language. */
 
 import { stopwords as english } from '@orama/stopwords/english';
 import { stopwords as german } from '@orama/stopwords/german';
@@ -27,7 +27,7 @@ const vocabulary = contentFile('content/search.yaml', (text) => vocabularySchema
 
 const LESSON_PATHS = COURSE.flatMap((module) => module.lessons.map((one) => `${lessonSlug(module, one)}/`));
 
-/** A guide stands for its exercise. */
+/** The exercises of how-to guides are not indexed, because the guides are. */
 const GUIDE_EXERCISES = CATALOG.filter(guideOf).map(({ id }) => `labs/${id}/`);
 
 function kindOf(path: string): PageKind {
@@ -37,7 +37,7 @@ function kindOf(path: string): PageKind {
   return LESSON_PATHS.includes(path) ? 'lesson' : 'page';
 }
 
-/** Only what the ticket itself says: its causes are for the learner to find. */
+/** Indexes only a ticket's title and teaser, so that the search does not reveal its causes. */
 async function ticketPages(lang: Lang): Promise<readonly SearchPage[]> {
   return (await loadTickets(lang)).map(({ summary: { id, title, teaser } }) => ({
     path: `drills/#${id}`,

@@ -23,7 +23,7 @@ const PREFIX_WEIGHT = 0.5;
 const PAIR_WEIGHT = 1.5;
 const QUOTE_WEIGHT = 2;
 const QUOTE_WORDS_MIN = 3;
-/** A page must match this share of the words that the course knows. */
+/** A page must match this share of the query words that occur in the index. */
 const COVERAGE_MIN = 0.5;
 /** Pages that score less than this share of the best one only mention the words. */
 const SCORE_SHARE_MIN = 0.1;
@@ -39,7 +39,7 @@ function pairsOf(words: readonly Word[]): readonly string[] {
   return meanings.slice(1).map((meaning, index) => [meanings[index], meaning].sort().join('+'));
 }
 
-/** Does one of the two repeat the other word for word, as a pasted message does? */
+/** Whether either phrase contains the other word for word, as with a pasted error message. */
 function isQuote(one: readonly Word[], other: readonly Word[]): boolean {
   const [a = '', b = ''] = [one, other].map((words) => ` ${words.map(({ plain }) => plain).join(' ')} `);
   return Math.min(one.length, other.length) >= QUOTE_WORDS_MIN && (a.includes(b) || b.includes(a));
@@ -77,7 +77,7 @@ export function createSearch(index: SearchIndex): (query: string) => readonly Hi
     engine.search(token, options).map((result) => ({ ...result, score: result.score * weight }));
   const isKnown = ({ meaning }: Word) => find(meaning).length > 0;
 
-  /** The known words that a typed one stands for: "Plattentausch" is "Platten Tausch", and "qourum" is "quorum". */
+  /** Maps a typed word to indexed words: "Plattentausch" becomes "Platten Tausch", and "qourum" becomes "quorum". */
   function knownWords(word: Word): readonly Word[] {
     if (matchesOf(word).length > 0) return [word];
     for (let end = word.plain.length - PART_LENGTH_MIN; end >= PART_LENGTH_MIN; end--) {
@@ -122,7 +122,7 @@ export function createSearch(index: SearchIndex): (query: string) => readonly Hi
   };
 }
 
-/** By page: a word counts once, in its best form. */
+/** The best score by page id, so that a word counts once, in its best form. */
 function bestScores(results: readonly SearchResult[]): ReadonlyMap<number, number> {
   return new Map(results.toSorted((a, b) => a.score - b.score).map(({ id, score }) => [id, score]));
 }

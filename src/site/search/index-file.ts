@@ -1,15 +1,15 @@
-/** What the build writes for the search, one file per language. */
+/** The format of the search index. The build writes one file per language. */
 import type { Lang } from '../../i18n/language.ts';
 
 export const INDEX_FILE = 'search.json';
 
-/** Between the terms in a page's `keywords`. */
+/** Separates the terms in a page's `keywords` meta tag. */
 export const TERMS_SEPARATOR = ' | ';
 
 export type PageKind = 'guide' | 'lesson' | 'lab' | 'drill' | 'term' | 'page';
 
 export interface Section {
-  /** Both are empty for the text before the first heading. */
+  /** `anchor` and `heading` are empty for the text before the first heading. */
   readonly anchor: string;
   readonly heading: string;
   readonly text: string;

@@ -1,4 +1,4 @@
-/** The part of a page that shows best why it was found. */
+/** Picks the excerpt of a page that best matches a search query. */
 import type { SearchPage, Section } from './index-file.ts';
 import { type Vocabulary, WORD } from './vocabulary.ts';
 
@@ -21,7 +21,7 @@ export function bestPassage(
   };
   const countIn = (queryWords: readonly number[]) => new Set(queryWords.filter((index) => index >= 0)).size;
 
-  // A guide is followed from its beginning.
+  // Guides are read from the start, so never link to one of their sections.
   const candidates = [{ anchor: '', heading: '', text: description }, ...(kind === 'guide' ? [] : sections)];
   const windows = candidates.flatMap((section) => {
     const words = [...section.text.matchAll(WORD)];

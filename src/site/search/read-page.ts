@@ -30,7 +30,10 @@ function glossaryTerms(body: HTMLElement, path: string): readonly SearchPage[] {
   }));
 }
 
-/** None for a page that is excluded from the search, and one for each term of the glossary. */
+/**
+ * Returns the page's index entries: usually one, none if it is excluded from the search, and one per term for the
+ * glossary.
+ */
 export function readPage(html: string, path: string, kind: PageKind): readonly SearchPage[] {
   const page = parse(html);
   const body = page.querySelector('[data-pagefind-body]');

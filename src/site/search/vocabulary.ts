@@ -21,7 +21,7 @@ const plain = (word: string): string =>
 export interface Word {
   readonly plain: string;
   readonly stem: string;
-  /** The same for all its synonyms. Without any, it is the stem. */
+  /** A key that all synonyms share. For a word without synonyms, it is the stem. */
   readonly meaning: string;
   readonly isStopWord: boolean;
 }

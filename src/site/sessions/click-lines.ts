@@ -8,11 +8,11 @@ import { describeMove } from '../../widgets/workbench/click-path/describe.ts';
 import { ARROW, type PathStep } from '../../widgets/workbench/click-path/step.ts';
 
 export interface ClickLine {
-  /** The browser tab, unless the path begins with that node. */
+  /** The node whose browser tab is used. Undefined if the path begins with that node. */
   readonly host: string | undefined;
   /** The entries of the tree and the menu, and the button. */
   readonly where: string;
-  /** The dialog's values and its button, or what the page does not show. */
+  /** The dialog's values and its button, or a note on what the page does not show. */
   readonly rest: string;
 }
 

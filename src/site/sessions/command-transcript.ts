@@ -16,7 +16,7 @@ export function commandTranscript(host: string, text: string, demo?: string): Tr
   };
 }
 
-/** By the step of the demo. */
+/** Cache of starting Worlds, by demo step. */
 const worlds = new Map<string | undefined, Promise<ShellWorld>>();
 
 /** The click path of a single command, on the cluster that its transcript starts from. */

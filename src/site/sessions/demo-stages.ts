@@ -1,7 +1,7 @@
-/** How far the live demo has come: a session of a lesson can begin at each of its stages. */
+/** The stages of the live demo at which a lesson's transcript can begin. */
 import { demoStep } from './demo-file.ts';
 
-/** Steps of the demo that lead from one stage to the next, and how long it takes until all is settled. */
+/** For each stage, the demo steps that lead to it from the previous one, and the time the cluster needs to settle. */
 const STAGES = {
   pools: { steps: ['pools'], settles: '0s' },
   storage: { steps: ['storage'], settles: '0s' },
@@ -20,7 +20,7 @@ export function isDemoStage(name: string): name is DemoStage {
 
 const linesOf = (id: string) => demoStep(id).solution?.trimEnd().split('\n') ?? [];
 
-/** Everything that is typed until the demo stands there. */
+/** The script lines that play the demo up to and including `stage`. */
 export function linesUntil(stage: DemoStage): readonly string[] {
   const all = Object.entries(STAGES);
   return all

@@ -1,4 +1,4 @@
-/** Plays what a lesson shows on the simulator, while the page is built. */
+/** Runs a lesson's transcript on the simulator at build time. */
 import { stripVTControlCharacters } from 'node:util';
 import { inputsSince, type TranscriptStep } from '../../course/run/transcript.ts';
 import { parseScriptLine, playLine, type ScriptLine } from '../../course/script/play.ts';
@@ -15,11 +15,13 @@ export interface SessionSpec extends SessionOrigin {
 
 export interface ShownStep extends TranscriptStep {
   readonly line: ScriptLine;
-  /** What the terminal showed: empty, or lines that end with a line feed. */
+  /** The terminal output: empty, or lines that end with a line feed. */
   readonly output: string;
-  /** Was it typed without echo? */
+  /** Whether the line was typed without echo. */
   readonly isSecret: boolean;
-  /** Empty if the command fails, or if an earlier line of the transcript has the same path. */
+  /**
+   * The equivalent click path. Empty if the command fails, or if an earlier line of the transcript has the same path.
+   */
   readonly path: readonly ClickLine[];
 }
 
@@ -32,8 +34,8 @@ function lastSetupHost({ stage, before = [] }: SessionOrigin): string | undefine
 const played = new Map<string, readonly ShownStep[]>();
 
 /**
- * Each shown line with its output. It logs in as the workbench does, so that both print the same.
- * @throws RangeError when a line is no script line, or names a scenario or a host that does not exist.
+ * Returns each shown line with its output. Logs in as the workbench does, so that both print the same.
+ * @throws RangeError when a line is not a valid script line, or names a scenario or a host that does not exist.
  */
 export function playSession(spec: SessionSpec, lang: Lang = 'en'): readonly ShownStep[] {
   const key = JSON.stringify([spec, lang]);

@@ -3,9 +3,9 @@ import type { Start } from '../../course/start/start.ts';
 import { type DemoStage, linesUntil } from './demo-stages.ts';
 
 export interface SessionOrigin {
-  /** Name of the scenario it starts from. */
+  /** Name of the scenario that the transcript starts from. */
   readonly start: string;
-  /** It goes on from there in the live demo. */
+  /** The stage of the live demo that the transcript continues from. */
   readonly stage?: DemoStage;
   /** Lines that are played first and not shown. */
   readonly before?: readonly string[];

@@ -1,4 +1,4 @@
-/** What a session in a lesson says besides commands and output, in the reader's language. */
+/** The translated captions of a lesson's transcript: everything except commands and output. */
 import de from '../../../content/i18n/session.de.json' with { type: 'json' };
 import en from '../../../content/i18n/session.en.json' with { type: 'json' };
 import { formatNumber, significant } from '../../availability/notation/format-number.ts';
@@ -11,7 +11,7 @@ export function sessionTexts(lang: Lang): Texts<keyof typeof de> {
   return textsFor(lang, { de, en });
 }
 
-/** What the scenario of that name begins with, its name where no sentence describes it; then what the demo has added. */
+/** Describes a transcript's starting point: the scenario (by name if it has no description), then the demo stage. */
 export function startText(lang: Lang, start: string, stage?: DemoStage): string {
   const keys = Object.keys(tableFor(lang, { de, en }));
   const key = keys.find((one): one is keyof typeof de => one === `start.${start}`);
@@ -28,7 +28,7 @@ function spanText(lang: Lang, ms: number): string {
   return text('advance.h', { value: number(ms / 3_600_000) });
 }
 
-/** The sentence for a step that is no command: a fault, time that passes, an answer, a key. */
+/** Describes a step that is not a command: a fault, a wait, an answer or a key press. */
 export function stepSentence(lang: Lang, line: ScriptLine, host: string, isSecret: boolean): string {
   const text = sessionTexts(lang);
   switch (line.kind) {

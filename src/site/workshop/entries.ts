@@ -8,7 +8,10 @@ interface Entry {
   readonly href?: string;
 }
 
-/** What the timetable and the sheets call a slot, and where it opens. Exercises open from the assignment. */
+/**
+ * A slot's title and link for the timetable and the sheets. Exercises have no link, because they open from the
+ * assignment.
+ */
 export function entryOf(slot: Slot, lang: Lang): Entry {
   const text = workshopTexts(lang);
   switch (slot.kind) {

@@ -1,4 +1,4 @@
-/** What a solution sheet prints for each step. The answers come from playing the solution, as they do in the lab. */
+/** Computes the answers for a solution sheet by playing each step's solution, as the lab does. */
 
 import type { Exercise, Step } from '../../course/exercise/exercise.ts';
 import { playStep } from '../../course/exercise/play.ts';

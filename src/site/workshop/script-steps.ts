@@ -3,7 +3,7 @@ import type { Lang } from '../../i18n/texts.ts';
 import { faultSentence } from '../../widgets/workbench/fault-sentence.ts';
 import { workshopTexts } from './texts.ts';
 
-/** What to type or, as a sentence, what else to do. */
+/** An instruction on a sheet: text to type, or a sentence that describes another action. */
 export type ScriptStep = { readonly typed: string } | { readonly sentence: string };
 
 function stepsOf(line: ScriptLine, lang: Lang): readonly ScriptStep[] {
@@ -31,7 +31,7 @@ function stepsOf(line: ScriptLine, lang: Lang): readonly ScriptStep[] {
   }
 }
 
-/** A script as a person carries it out. */
+/** Converts a script into instructions for a person. */
 export function scriptSteps(script: readonly ScriptLine[], lang: Lang): readonly ScriptStep[] {
   return script.flatMap((line) => stepsOf(line, lang));
 }

@@ -1,4 +1,6 @@
-/** What settles the bet on a slide when the demo was not shown: on paper, or after a jump. */
+/**
+ * Precomputed results for the bet's slide, used when the demo has not been played: in print, or after skipping ahead.
+ */
 
 import { DemoPlayer } from '../../course/demo/player.ts';
 import { measurePowerCut, type PowerCut } from '../../course/exercise/facts/power-cut.ts';

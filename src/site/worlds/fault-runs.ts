@@ -1,4 +1,7 @@
-/** The eleven faults of lesson 3.2 in three worlds, simulated while the site is built: what the page says without JavaScript. */
+/**
+ * Simulates the eleven faults of lesson 3.2 on all three architectures at build time, so that the page shows results
+ * without JavaScript.
+ */
 import { worstLossMs } from '../../course/exercise/facts/power-cut.ts';
 import type { Architecture } from '../../course/worlds/architectures.ts';
 import { presetRun } from '../../course/worlds/preset-runs.ts';
@@ -10,12 +13,12 @@ import {
   type WorldResult,
 } from '../../widgets/explorables/availability/three-worlds/result.ts';
 
-/** What this fault does to an architecture. */
+/** The effect of a fault on one architecture. */
 export function faultResult(preset: FaultPreset, architecture: Architecture, lang: Lang): WorldResult | null {
   return tellRun(presetRun(preset, architecture), lang);
 }
 
-/** What settles the bet. F4 is the demo's case: the node that loses power is the HA master. */
+/** The result that settles the bet. Fault F4 is the demo's case: the node that loses power is the HA master. */
 export function betAnswer(architecture: Architecture, lang: Lang) {
   const result = faultResult('F4', architecture, lang);
   if (!result) throw new Error(`The power cut F4 has no result for '${architecture}'.`);
@@ -29,7 +32,7 @@ export function betAnswer(architecture: Architecture, lang: Lang) {
   };
 }
 
-/** What this fault does to all three. */
+/** The effect of a fault on each of the three architectures. */
 export function faultResults(preset: FaultPreset, lang: Lang): ArenaResult {
   const result = (architecture: Architecture) => faultResult(preset, architecture, lang);
   return { 'single-node': result('single-node'), 'dual-node': result('dual-node'), ceph: result('ceph') };

@@ -1,11 +1,11 @@
-/** Carries out the `@` lines of a Ceph recording. */
+/** Executes the actions (`@` lines) of a Ceph recording. */
 import { recoveringOsds } from '../../../src/simulator/ceph/recovery.ts';
 import type { CephLab } from './lab.ts';
 
-/** `stop osd.1, then osd.2`: the recorder waited for the first to end. */
+/** The pause in `stop osd.1, then osd.2`, where the recorder waited for the first daemon to exit. */
 const THEN_MS = 8000;
 const RECOVERY_LIMIT_MS = 3_600_000;
-/** These only announce the commands that follow. */
+/** Action lines that only introduce the commands after them. */
 const HEADINGS = /^(?:start$|size \d|min_size \d|noout|unset|out by hand|grace is kept)/;
 
 function setService(lab: CephLab, verb: 'start' | 'stop', daemon: string): void {
@@ -18,7 +18,10 @@ function awaitRecovery({ world, cluster, wait }: CephLab): void {
   while (recoveringOsds(cluster).size > 0 && world.kernel.nowMs < endMs) wait(1000);
 }
 
-/** `frozen` keeps the daemons that a bare `thaw` means. @throws for an action that is not known */
+/**
+ * Executes one action. `frozen` tracks the frozen daemons, which `thaw` without arguments resumes.
+ * @throws for an unknown action
+ */
 export function act(lab: CephLab, frozen: Set<string>, text: string): void {
   if (HEADINGS.test(text)) return;
   const [verb, ...words] = text.split(/,? /);

@@ -1,4 +1,4 @@
-/** Reduces the output of `ceph` to what neither the Ceph version, nor placement, nor the speed of recovery changes. */
+/** Reduces the output of `ceph` to facts that do not depend on the Ceph version, placement or recovery speed. */
 
 export const CEPH_VERSION = '16.2.15';
 
@@ -44,7 +44,7 @@ function groupFacts(lines: readonly string[]): Fact[] {
         : { text: `${text}, %`, value: Number(percent), tolerance: CEPH_TOLERANCES.objectPoints },
     ];
   });
-  // How far a recovery has come depends on its speed.
+  // Do not compare shares during a recovery, because they depend on its speed.
   if (waiting) return [...objects, plain(`most waiting pgs: ${waiting[0]}`)];
   // One recorded PG has no objects, and so is never degraded.
   const states = byCount.filter(
@@ -68,7 +68,7 @@ function statusFacts(output: string): Fact[] {
   return [...lines.map(withoutAmounts).map(plain), ...groupFacts(part(/ pgs: +(.*?)(?:\n ?\n|$)/s))];
 }
 
-/** Of the lines about single PGs, only the wording is compared. */
+/** For lines about single PGs, only the wording is compared. */
 function healthFacts(output: string): Fact[] {
   const wording = (line: string) =>
     /^ +pg /.test(line) ? `pg ${/is stuck \w+/.exec(line)?.[0] ?? 'is in a state'}` : line;
@@ -100,7 +100,7 @@ function fillFacts(output: string): Fact[] {
   );
 }
 
-/** Which PGs an OSD has depends on placement. */
+/** Masks PG lists and counts, because they depend on placement. */
 function safetyFacts(output: string): Fact[] {
   const text = output.replace(/\["[^\]]*\]/g, '[…]').replace(/(?<=_pgs":)[1-9]\d*/g, 'some');
   return text.split('\n').map(withoutAmounts).map(plain);
@@ -114,7 +114,7 @@ const READERS: readonly (readonly [RegExp, (output: string) => Fact[]])[] = [
   [/^ceph osd (?:ok-to-stop|safe-to-destroy|stat)\b/, safetyFacts],
 ];
 
-/** Any other output is compared to the letter. */
+/** Extracts the facts from a command's output. Output of a command without a reader is compared verbatim. */
 export function factsOf(command: string, output: string): readonly Fact[] {
   const read = READERS.find(([pattern]) => pattern.test(command))?.[1];
   const text = output.trimEnd();

@@ -13,7 +13,7 @@ import { LAB, labCluster, labNode } from '../../../src/simulator/scenarios/lab-w
 export const CLIENT = 'PMX1';
 const POOL = 'vm_nvme';
 const MONITOR_PREFIX = 'mon-';
-/** The card in Ceph's network. */
+/** The network interface on Ceph's network. */
 const NIC = 'eno3';
 const NUMBERS = [1, 2, 3];
 
@@ -76,7 +76,7 @@ export function cephLab(layout: CephLayout) {
     return printed.map((chunk) => chunk.text.replaceAll(MONITOR_PREFIX, '')).join('');
   }
 
-  /** `mon.PMX1` or `osd.0` */
+  /** The host of a daemon such as `mon.PMX1` or `osd.0`. */
   function hostOf(daemon: string): string {
     const [kind, name] = daemon.split('.');
     if (kind === 'mon') return `${MONITOR_PREFIX}${name}`;
@@ -91,16 +91,16 @@ export function cephLab(layout: CephLayout) {
     wait,
     type,
     hostOf,
-    /** Makes a daemon silent, or lets it be heard again. */
+    /** Unplugs or reconnects the Ceph network cable of a daemon's host. */
     setCable: (daemon: string, kind: 'plug' | 'unplug') =>
       engine.apply({ kind: 'hardware.fault', fault: { kind, host: hostOf(daemon), nic: NIC } }),
-    /** The first disk of a host that is no OSD. */
+    /** The first disk of a host that no OSD uses. */
     freeDisk: (host: string) =>
       spec.hosts
         .find(({ name }) => name === host)
         ?.disks?.find(({ device }) => !cluster.osds.some((osd) => osd.host === host && osd.device === device))
         ?.device,
-    /** Does a client that connects now get through within this time? */
+    /** Whether a client that connects now is served within the timeout. */
     servesNewClient(patienceMs: number): boolean {
       const endMs = world.kernel.nowMs + patienceMs;
       const isServed = () =>

@@ -9,19 +9,19 @@ export type CephEntry =
 
 export interface CephRecording {
   readonly name: string;
-  /** Its first line. */
+  /** The recording's first line. */
   readonly title: string;
-  /** What happened on this cluster in the recording that it continues. */
+  /** The entries of the earlier recording that this one continues, if any. */
   readonly before: readonly CephEntry[];
   readonly entries: readonly CephEntry[];
 }
 
-/** `02:14:17` */
+/** Converts a time such as `02:14:17` to seconds since midnight. */
 export function secondsOf(clock: string): number {
   return clock.split(':').reduce((seconds, part) => seconds * 60 + Number(part), 0);
 }
 
-/** @throws when the text is not such a recording */
+/** @throws when the text is not a Ceph recording */
 export function parseCephEntries(text: string): readonly CephEntry[] {
   const [title = '', ...blocks] = text.split(/\n(?=@ |\[\+\d+ s\] |cluster log:)/);
   if (!title.startsWith('// ') || !blocks[0]?.startsWith('@ ')) throw new Error('it is no Ceph recording');

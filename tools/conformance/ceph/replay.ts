@@ -11,7 +11,7 @@ import { type Compared, compareClient, compareLog } from './timings.ts';
 const DEFAULT_OUT_S = 600;
 const DEFAULT_PATIENCE_S = 8;
 
-/** The title says how the cluster differs from the usual one. */
+/** Builds the cluster for a recording. Deviations from the default cluster are parsed from its title. */
 function labFor(title: string): CephLab {
   const hasSixOsds = title.includes('six OSDs, one down and out');
   // A throttled recovery is replayed with enough objects to last as long.

@@ -1,4 +1,4 @@
-/** What the nodes of a tester's cluster share, and what each is made of (specification 2.2 to 2.6). */
+/** Cluster and node state for replaying the cases of pve-ha-manager's regression tester (specification 2.2 to 2.6). */
 import { ClusterFileError } from '../../../src/simulator/ha/cluster-error.ts';
 import type { CrmState } from '../../../src/simulator/ha/crm.ts';
 import type { LrmState } from '../../../src/simulator/ha/lrm/state.ts';
@@ -22,17 +22,17 @@ export interface TesterNode {
   hasNetwork: boolean;
   crm?: CrmState;
   lrm?: LrmState;
-  /** The daemons' clocks, which stand still while they work. */
+  /** Each daemon's own clock, which does not advance during an iteration. */
   readonly clocksS: { crm: number; lrm: number };
   isLrmRestarting: boolean;
   shutdown?: 'reboot' | 'shutdown';
-  /** Can its daemons read and write the cluster file system? */
+  /** Whether the node's daemons can read and write the cluster file system. */
   canAccessFiles: boolean;
   canUpdateView: boolean;
   version: string;
   readonly max: { readonly cpu: number; readonly memBytes: number };
   readonly running: Set<Sid>;
-  /** Daemon → when it fed its watchdog last. */
+  /** The time at which each daemon last reset its watchdog, in seconds. */
   readonly watchdogs: Map<'crm' | 'lrm', number>;
 }
 
@@ -49,7 +49,7 @@ export interface TesterCluster {
   commands: string[];
   readonly locks: Map<string, { node: string; atS: number }>;
   readonly guestLocks: Map<Sid, string>;
-  /** Failed tries of the artificial services: `SID start` or `SID move`. */
+  /** Failed start and move attempts of the artificial `fa:` services, by service id and action. */
   readonly failures: Map<string, number>;
   readonly staticUsage: Map<Sid, { maxcpu: number; maxmem: number }>;
   readonly dynamicUsage: Map<Sid, { cpu: number; mem: number }>;
@@ -107,12 +107,12 @@ function hasQuorum({ nodes }: TesterCluster): boolean {
   return nodes.filter(isUp).length > Math.floor(nodes.length / 2);
 }
 
-/** Is a node in the partition with quorum? */
+/** Whether a node is in the quorate partition. */
 export function isQuorate(cluster: TesterCluster, node: TesterNode): boolean {
   return isUp(node) && hasQuorum(cluster);
 }
 
-/** Which nodes are online: none without quorum. */
+/** The online state and version of each node. Without quorum, no node is online. */
 export function members(
   cluster: TesterCluster,
 ): Record<string, { isOnline: boolean; managerVersion: string }> {
@@ -129,7 +129,7 @@ export function checkAccess(node: TesterNode): void {
   if (!node.canAccessFiles) throw new ClusterFileError('cfs connection refused - not mounted?');
 }
 
-/** What came of asking for a lock. */
+/** Tries to acquire or renew a cluster lock. */
 export function takeLock(
   cluster: TesterCluster,
   node: TesterNode,
@@ -144,7 +144,7 @@ export function takeLock(
   return isAlive ? 'renewed' : 'taken';
 }
 
-/** Gives a lock back, if it is this node's. */
+/** Releases a lock if this node holds it, and returns whether it did. */
 export function dropLock(cluster: TesterCluster, node: TesterNode, name: string, nowS: number): boolean {
   const held = cluster.locks.get(name);
   if (held?.node !== node.name || nowS - held.atS > LOCK_LIFETIME_S) return false;

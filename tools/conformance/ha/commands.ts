@@ -1,4 +1,4 @@
-/** The commands of a case's list (specification 2.3). */
+/** Executes the commands in the `cmdlist` of an HA test case (specification 2.3). */
 import { requestCrmShutdown, startCrm } from '../../../src/simulator/ha/crm.ts';
 import { startLrm } from '../../../src/simulator/ha/lrm/lrm.ts';
 import { requestLrmShutdown } from '../../../src/simulator/ha/lrm/shutdown.ts';
@@ -153,8 +153,8 @@ function cfsCommand(node: TesterNode, [what = '', how = '']: readonly string[]):
 }
 
 /**
- * Carries out a command and logs it under the name of who gave it. Gives how long the list waits, in seconds.
- * @throws for what is no command of the tester
+ * Executes a command and logs it under `source`. For `delay`, returns the seconds to wait.
+ * @throws for an unknown command
  */
 export function carryOut(cluster: TesterCluster, command: string, source = 'cmdlist'): number | undefined {
   cluster.log.note(cluster.nowS, source, `execute ${command}`);

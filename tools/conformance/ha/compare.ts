@@ -1,9 +1,9 @@
-/** Compares the log of a case with the recorded one. */
+/** Compares the simulated log of an HA test case with the recorded one. */
 import type { HaRecording } from '../recording.ts';
 import type { ScenarioResult } from '../result.ts';
 import { runCase } from './run.ts';
 
-/** How many equal lines are shown before the first that differs. */
+/** The number of context lines around the first difference. */
 const CONTEXT = 3;
 
 function firstDifference(expected: readonly string[], actual: readonly string[]): number {
@@ -27,7 +27,7 @@ function play(recording: HaRecording): readonly string[] {
   }
 }
 
-/** Plays a case and compares its log, line by line: it passes when no line is more, less or different. */
+/** Runs a case and compares its log line by line. It passes only if the logs are identical. */
 export function compareHa(recording: HaRecording): ScenarioResult {
   const actual = play(recording);
   const at = firstDifference(recording.log, actual);

@@ -1,4 +1,4 @@
-/** The environment of a daemon on a node of the tester's cluster. */
+/** Implements the environment interfaces of the HA daemons (CRM and LRM) on the simulated test cluster. */
 import type {
   CrmEnvironment,
   DaemonEnvironment,
@@ -20,7 +20,7 @@ import {
 import { optionsOf } from './inputs.ts';
 import { changeNode, moveService, startService, stopService } from './services.ts';
 
-/** What a service without figures of its own uses. */
+/** Default resource usage of a service for which the case has no statistics. */
 export const DEFAULT_STATIC = { maxcpu: 4, maxmem: 4096 * 2 ** 20 };
 export const DEFAULT_DYNAMIC = { cpu: 2, mem: 2048 * 2 ** 20 };
 
@@ -64,7 +64,7 @@ function serviceUsage(cluster: TesterCluster, sid: Sid, mode: 'static' | 'dynami
   return { cpu, memBytes: mem };
 }
 
-/** What the services that run on a node use now. */
+/** The current total usage of the services that run on a node. */
 function measuredUsage(cluster: TesterCluster, node: TesterNode): Usage {
   const running = [...node.running].filter((sid) => cluster.services[sid]?.node === node.name);
   return running
@@ -76,7 +76,7 @@ function measuredUsage(cluster: TesterCluster, node: TesterNode): Usage {
     });
 }
 
-/** What a cluster resource manager sees of the tester's cluster. */
+/** Creates the environment of a node's cluster resource manager. */
 export function crmEnvironment(cluster: TesterCluster, node: TesterNode): CrmEnvironment {
   return {
     ...daemonEnvironment(cluster, node, 'crm'),
@@ -123,7 +123,7 @@ export function crmEnvironment(cluster: TesterCluster, node: TesterNode): CrmEnv
   };
 }
 
-/** What a local resource manager sees of the tester's cluster. */
+/** Creates the environment of a node's local resource manager. */
 export function lrmEnvironment(cluster: TesterCluster, node: TesterNode): LrmEnvironment {
   const daemon = daemonEnvironment(cluster, node, 'lrm');
   return {

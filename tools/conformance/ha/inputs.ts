@@ -1,4 +1,6 @@
-/** The input files of a case of the HA manager's tester, read strictly: what is not known is an error. */
+/**
+ * Parses the input files of a case of pve-ha-manager's regression tester. Parsing is strict: unknown keys are errors.
+ */
 import * as z from 'zod/mini';
 import type { HaOptions } from '../../../src/simulator/ha/environment.ts';
 import { managerStatus } from '../../../src/simulator/ha/live/status-texts.ts';
@@ -88,7 +90,10 @@ const STATES = {
   ignored: 'ignored',
 } as const;
 
-/** The requested state a word stands for. @throws for any other word */
+/**
+ * Parses a service's requested state.
+ * @throws for an unknown state
+ */
 export function requestedState(word: string): ServiceConfig['state'] {
   for (const [name, state] of Object.entries(STATES)) {
     if (name === word) return state;
@@ -135,7 +140,10 @@ export function rulesOf(given: CaseFiles): {
   return { rules: readRules(given.rules_config), groups: readGroups(given.groups) };
 }
 
-/** The manager's status a case starts from; what it leaves out is empty. @throws when it is of another shape */
+/**
+ * The initial manager status of a case. Omitted fields are empty.
+ * @throws when the status is malformed
+ */
 export function managerStatusOf({ manager_status }: CaseFiles): ManagerStatus {
   return z.parse(managerStatus, { node_status: {}, service_status: {}, ...manager_status });
 }

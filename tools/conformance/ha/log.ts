@@ -1,4 +1,4 @@
-/** The log of the tester: one line a report, in the order of writing. */
+/** Writes a log in the format of pve-ha-manager's regression tester: one line per message, in order. */
 import type { HaLevel, HaMessages, HaMessageType } from '../../../src/simulator/ha/messages.ts';
 import { logLine } from '../../../src/simulator/ha/texts.ts';
 
@@ -17,13 +17,12 @@ function line(level: string, atS: number, source: string, text: string): string 
 
 export interface TesterLog {
   readonly lines: readonly string[];
-  /** A line of the tester itself. */
+  /** Logs a message of the tester itself. */
   note(atS: number, source: string, text: string): void;
-  /** A report of a daemon. */
+  /** Logs a message of a daemon. */
   report<K extends HaMessageType>(atS: number, source: string, type: K, data: HaMessages[K]): void;
 }
 
-/** An empty log. */
 export function createLog(): TesterLog {
   const lines: string[] = [];
   return {
@@ -33,7 +32,7 @@ export function createLog(): TesterLog {
     },
     report(atS, source, type, data) {
       const { level, text } = logLine(type, data);
-      // The original puts a line break and a tab where this report's level belongs.
+      // Upstream prints a line break and a tab in place of this message's level.
       if (type === 'restart-in-maintenance') lines.push('', line('\t   ', atS, source, text));
       else lines.push(line(LEVELS[level], atS, source, text));
     },

@@ -1,4 +1,4 @@
-/** Rounds and clocks of the HA manager's tester (specification 2.1 and 2.2). */
+/** The main loop for HA test cases, with the rounds and clocks of upstream's tester (specification 2.1 and 2.2). */
 import { iterateCrm } from '../../../src/simulator/ha/crm.ts';
 import { iterateLrm } from '../../../src/simulator/ha/lrm/lrm.ts';
 import type { HaRecording } from '../recording.ts';
@@ -9,12 +9,12 @@ import { readCase } from './inputs.ts';
 
 const ROUND_S = 20;
 const ROUNDS_PER_BATCH = 5;
-/** The run ends at the first slot that is later than this after the last command. Seconds. */
+/** The run ends at the first batch slot that comes more than this many seconds after the last command. */
 const LINGER_S = 500;
 const LONGEST_RUN_S = 10_000;
 const WATCHDOG_S = 60;
 
-/** One iteration of a daemon at the cluster's time. False when it has ended. */
+/** Runs one iteration of a daemon at the cluster's time. Returns false when the daemon has exited. */
 function iterate(
   cluster: TesterCluster,
   node: TesterNode,
@@ -86,7 +86,7 @@ function round(cluster: TesterCluster, watch: (cluster: TesterCluster) => void):
   for (const { clocksS } of cluster.nodes) Object.assign(clocksS, { crm: cluster.nowS, lrm: cluster.nowS });
 }
 
-/** Carries out a batch; gives when the list goes on. */
+/** Executes a batch of commands and returns the time at which the command list resumes. */
 function runBatch(cluster: TesterCluster, batch: readonly string[]): number {
   let waitS = 0;
   for (const command of batch) waitS = Math.max(waitS, carryOut(cluster, command) ?? 0);
@@ -94,9 +94,9 @@ function runBatch(cluster: TesterCluster, batch: readonly string[]): number {
 }
 
 /**
- * Plays a case in the tester's rounds and gives its log.
- * @param watch is shown the cluster after the turn of each node
- * @throws when a file or a command of the case is not of the known kinds
+ * Runs a test case and returns its log.
+ * @param watch called with the cluster after each node's turn
+ * @throws when the case has an unknown file or command
  */
 export function runCase(
   files: HaRecording['files'],

@@ -1,4 +1,7 @@
-/** The tester's services: simulated guests, and artificial ones that fail by their digits (specification 2.6). */
+/**
+ * The services of HA test cases: simulated guests, and artificial `fa:` services whose id digits encode how they fail
+ * (specification 2.6).
+ */
 import type { HaMessages, HaMessageType } from '../../../src/simulator/ha/messages.ts';
 import { type MoveKind, type Sid, serviceType } from '../../../src/simulator/ha/types.ts';
 import { nodeNamed, type TesterCluster, type TesterNode } from './cluster.ts';
@@ -10,7 +13,10 @@ function digit(sid: Sid, at: number): number {
   return serviceType(sid) === 'fa' ? Number(sid.slice(3)[at] ?? '0') : 0;
 }
 
-/** Counts a try of an artificial service. True when it has failed often enough to succeed now. */
+/**
+ * Counts a start (`at` = 1) or move (`at` = 2) attempt. Returns true once the service has failed as often as that
+ * digit of its id requires.
+ */
 function succeeds(cluster: TesterCluster, node: TesterNode, sid: Sid, at: 1 | 2): boolean {
   const only = digit(sid, 5);
   const needed = only !== 0 && node.name !== `node${only}` ? 0 : digit(sid, at);
@@ -54,7 +60,7 @@ export function stopService(
   return 'done';
 }
 
-/** A running container is stopped for a move; everything else can be moved running. */
+/** A running container cannot migrate live, so it is relocated instead. */
 function moveKind(node: TesterNode, sid: Sid, asked: MoveKind, report: Report): MoveKind {
   if (asked !== 'migrate' || serviceType(sid) !== 'ct' || !node.running.has(sid)) return asked;
   report('container-not-live', {});
@@ -81,7 +87,7 @@ export function moveService(
   return 'done';
 }
 
-/** Gives a service's configuration to another node. */
+/** Assigns a service to another node. */
 export function changeNode(cluster: TesterCluster, sid: Sid, target: string): void {
   const config = cluster.services[sid];
   nodeNamed(cluster, target);

@@ -1,12 +1,15 @@
-/** Which lines of two outputs belong together. */
+/** Aligns the lines of a recorded and a simulated output, as diff does. */
 
-/** A recorded line with its shown one; one side is absent where the other has a line more. */
+/**
+ * The indexes of a recorded line and its simulated (`shown`) match. One is absent for a line that only one output
+ * has.
+ */
 export interface Aligned {
   readonly recorded?: number;
   readonly shown?: number;
 }
 
-/** Lengths of the longest common subsequence of what begins at each pair of positions. */
+/** The length of the longest common subsequence for each pair of suffixes. */
 function lengths(rows: number, columns: number, isSame: (a: number, b: number) => boolean): Uint16Array {
   const width = columns + 1;
   const best = new Uint16Array((rows + 1) * width);
@@ -37,7 +40,10 @@ function alignMiddle(recorded: number, shown: number, isSame: (a: number, b: num
   return aligned;
 }
 
-/** The longest common subsequence, with what is left out of it on either side. */
+/**
+ * Aligns two outputs by their longest common subsequence, and includes the unmatched lines. `recorded` and `shown`
+ * are line counts.
+ */
 export function align(recorded: number, shown: number, isSame: (a: number, b: number) => boolean): Aligned[] {
   const shorter = Math.min(recorded, shown);
   let before = 0;

@@ -1,11 +1,11 @@
-/** One stream of a recorded step against what the simulator printed. */
+/** Compares one output stream of a recorded ZFS step with the simulator's. */
 import { align } from './align.ts';
 import type { GuidPairs } from './guid-pairs.ts';
 import { understand } from './meanings.ts';
 import { endsAlike, hasSameGaps, hasSameShape, type Pair } from './table-shape.ts';
 import { hasSameWords, type Line, maskMoments, wordsOf } from './words.ts';
 
-/** A line of the comparison: `=` in both, `-` recorded only, `+` shown only. */
+/** A line of the comparison: `=` in both, `-` recorded only, `+` simulated only. */
 export interface ComparedLine {
   readonly mark: '=' | '-' | '+';
   readonly text: string;
@@ -42,7 +42,7 @@ function hasSameSpace(pair: Pair): boolean {
   return endsAlike(pair.line, pair.shownText);
 }
 
-/** Compares line by line; remembers in `guids` which random number stood for which. */
+/** Compares line by line, and records the pairs of recorded and simulated GUIDs in `guids`. */
 export function compareOutput(
   command: string,
   recordedText: string,

@@ -1,4 +1,4 @@
-/** A recorded step against what the simulator did: exit status, and both streams line by line. */
+/** Compares a recorded ZFS step with the simulator's result: the exit status, and both streams line by line. */
 import { withScrubAsRecorded } from '../normalise-zfs.ts';
 import type { ZfsStep } from '../recording.ts';
 import type { OutputResult, StepResult } from '../result.ts';
@@ -11,10 +11,10 @@ import { AS_JSON, jsonLines } from './json-lines.ts';
 /** Equal lines shown before and after one that differs. */
 const AROUND = 2;
 
-/** What came before a step, as far as it decides how the step is compared. */
+/** State from earlier steps that affects the comparison. */
 export interface Circumstances {
   readonly guids: GuidPairs;
-  /** Nothing holds up scrubs: one of little data may be over sooner or later. */
+  /** Whether scans run unhindered. A short scrub may then be either running or finished. */
   readonly isScanFree: boolean;
 }
 
@@ -34,7 +34,7 @@ function excerpt(lines: readonly ComparedLine[]): string[] {
   return lines.flatMap(({ mark, text }, at) => (isNear(at) ? [`${mark === '=' ? ' ' : mark}|${text}`] : []));
 }
 
-/** Lines of the longer side; one that differs counts once. */
+/** Counts the equal lines and the lines of the longer output, so that a changed line counts once. */
 function count(lines: readonly ComparedLine[]): { equal: number; all: number } {
   const marked = (wanted: ComparedLine['mark']) => lines.filter(({ mark }) => mark === wanted).length;
   const equal = marked('=');

@@ -1,18 +1,18 @@
-/** Which recorded random number is which shown one. */
+/** Maps the random GUIDs in a ZFS recording to the simulator's. */
 import { GUID } from '../normalise-zfs.ts';
 
-/** Remembers pairs over the steps of a scenario: one recorded number is one shown number, both ways. */
+/** Enforces a one-to-one mapping across all steps of a scenario. */
 export class GuidPairs {
   readonly #shown = new Map<string, string>();
   readonly #recorded = new Map<string, string>();
 
-  /** Could these two be the same pool, vdev or snapshot? */
+  /** Whether the two GUIDs can denote the same pool, vdev or snapshot, given the pairs so far. */
   mayBe(recorded: string, shown: string): boolean {
     const [known, other] = [this.#shown.get(recorded), this.#recorded.get(shown)];
     return known === undefined && other === undefined ? true : known === shown && other === recorded;
   }
 
-  /** Keeps the pairs of two lines that are the same; false when they contradict an earlier pair. */
+  /** Pairs the GUIDs of two matching lines. Returns false if they contradict an earlier pair. */
   keep(recordedLine: string, shownLine: string): boolean {
     const [theirs, ours] = [recordedLine.match(GUID) ?? [], shownLine.match(GUID) ?? []];
     return theirs.every((recorded, at) => {

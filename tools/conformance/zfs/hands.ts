@@ -1,4 +1,7 @@
-/** What was done to the recorded machine behind the back of its programs, on the simulated one. */
+/**
+ * Injects the faults of the ZFS recordings into the simulated host: pulled disks, power cuts, I/O errors and
+ * corruption.
+ */
 import {
   plugDisk,
   pullDisk as pull,
@@ -34,13 +37,13 @@ export function pullDisk(lab: ZfsLab, disk: string): void {
   lab.act((ctx) => pull(ctx, HOST, disk));
 }
 
-/** All pulled disks are back, with their old names and contents. */
+/** Reinserts all pulled disks, with their old names and contents. */
 export function plugDisks(lab: ZfsLab): void {
   const pulled = (lab.world.hardware.hosts[HOST]?.disks ?? []).filter((disk) => disk.isPulled);
   for (const { device } of pulled) lab.act((ctx) => plugDisk(ctx, HOST, device));
 }
 
-/** Power is lost, pulled disks are put back, and power comes; the host has booted when this returns. */
+/** Cuts the power, reinserts pulled disks, powers on and waits until the host has booted. */
 export function powerCycle(lab: ZfsLab): void {
   lab.act((ctx) => injectFault(ctx, { kind: 'power-off', host: HOST }));
   plugDisks(lab);
@@ -57,7 +60,7 @@ export function slowDown(lab: ZfsLab, disk: string, ms: number): void {
   lab.act((ctx) => slowDisk(ctx, HOST, disk, ms));
 }
 
-/** Every disk answers as it should again. */
+/** Clears the injected I/O errors and delays of every disk. */
 export function endRequestFaults(lab: ZfsLab): void {
   for (const { device, readErrorPercent, writeErrorPercent, slowMs } of lab.world.hardware.hosts[HOST]
     ?.disks ?? []) {
@@ -69,7 +72,7 @@ export function endRequestFaults(lab: ZfsLab): void {
   }
 }
 
-/** Numbers of blocks spread evenly over a file. */
+/** Picks `count` block indexes, spread evenly over a file of `all` blocks. */
 function chosenBlocks(count: number, all: number): number[] {
   return Array.from({ length: count }, (_, at) => Math.floor(((at + 0.5) * all) / count));
 }
@@ -89,7 +92,7 @@ function runWith(runs: readonly BlockRun[], block: number): BlockRun | undefined
   return runs.find(({ first, count }) => block >= first && block < first + count);
 }
 
-/** Gives how many blocks the file has. */
+/** Corrupts blocks of a file on the given disks. Returns the file's total number of blocks. */
 export function damageBlocks(lab: ZfsLab, damage: BlockDamage): number {
   const { dataset, file, blocks, disks, isFirstCopyOnly } = damage;
   const pool = poolByName(lab.world, HOST, poolNameOf(dataset));

@@ -1,5 +1,5 @@
-/** Output of `-j`, one line for each value: its path, then the value. */
-/** Marks a command whose output was made into such lines. */
+/** Flattens the JSON output (`-j`) of `zfs` and `zpool` into one line per value: its path, then the value. */
+/** Suffix that marks a command whose output was flattened. */
 export const AS_JSON = ' as JSON';
 
 const LARGE = /(?<=:)\d{16,20}(?=[,}])/g;
@@ -12,7 +12,7 @@ function flatten(path: string, value: unknown): string[] {
     : entries.flatMap(([key, below]) => flatten(`${path}.${key.replaceAll(/\s/g, '_')}`, below));
 }
 
-/** Undefined when the text is no JSON, or not in one line without blanks as the tools print it. */
+/** Returns undefined unless the text is compact single-line JSON, as the tools print it. */
 export function jsonLines(text: string): string | undefined {
   if (!text.startsWith('{')) return undefined;
   const safe = text.replace(LARGE, '"$&"');

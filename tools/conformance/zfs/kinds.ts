@@ -1,4 +1,7 @@
-/** How two words of a kind are compared. Every kind is at least as narrow as the recordings' README allows. */
+/**
+ * Tolerances for comparing a recorded with a simulated word of ZFS output, by kind of value. None is looser than the
+ * recordings' README allows.
+ */
 
 export type Kind =
   | 'exact'
@@ -25,19 +28,22 @@ export type Kind =
   | 'dd-records'
   | 'dd-size';
 
-/** What the rest of the row says about a word. */
+/** Context from the table row that contains the word. */
 export interface Row {
-  /** First word: the vdev, pool or data set. */
+  /** The row's first word: the name of the vdev, pool or dataset. */
   readonly name: string;
-  /** Of the pool or vdev, where the row has it. */
+  /** The size of the pool or vdev, if the row shows it. */
   readonly sizeBytes?: number;
 }
 
-/** A pool's own notes differ from run to run; the recordings' README calls so much of it enough. */
+/** The size of pool metadata varies between runs. The recordings' README gives this tolerance. */
 export const NOTES_BYTES = 2 * 2 ** 20;
-/** Metadata of small data differs by blocks; more than this share of it would be another layout. */
+/**
+ * Relative tolerance for data sizes. Metadata of small data varies by some blocks; a larger difference would mean
+ * another layout.
+ */
 const DATA_SHARE = 1 / 8;
-/** Of what a resilver copied: it depends on the transaction groups that were written meanwhile. */
+/** Relative tolerance for the resilvered amount, which depends on the transaction groups written meanwhile. */
 export const RESILVERED_SHARE = 1 / 8;
 /** FRAG depends on where blocks were placed, which varies between real runs. */
 export const FRAGMENTATION_POINTS = 10;
@@ -46,11 +52,11 @@ const UNITS = 'KMGTPE';
 
 interface Size {
   readonly bytes: number;
-  /** One of the last digit shown. */
+  /** The rounding step: the value of one unit in the last printed digit. */
   readonly stepBytes: number;
 }
 
-/** A size as the tools print it (`96.6M`, `0B`, `101301552`), undefined when it is none. */
+/** Parses a size as the tools print it (`96.6M`, `0B`, `101301552`). Returns undefined for other text. */
 export function parseSize(text: string): Size | undefined {
   const [, digits, decimals = '', unit = ''] = /^(\d+)(?:\.(\d+))?([KMGTPE]?)B?$/.exec(text) ?? [];
   if (digits === undefined) return undefined;
@@ -84,7 +90,7 @@ function bothAre(pattern: RegExp): Comparer {
   return (recorded, shown) => pattern.test(recorded) && pattern.test(shown);
 }
 
-/** As `bothAre`; what is no such word, such as `-`, has to be equal. */
+/** Like `bothAre`, but also accepts equal words that do not match the pattern, such as `-`. */
 function bothAreOrEqual(pattern: RegExp): Comparer {
   return (recorded, shown) => recorded === shown || (pattern.test(recorded) && pattern.test(shown));
 }
@@ -99,7 +105,7 @@ function lastDigit(text: string): number {
   return 1 / 10 ** (/\.(\d+)/.exec(text)?.[1]?.length ?? 0);
 }
 
-/** Used share in percent: as much as the tolerance of ALLOC makes of it, and the last digit. */
+/** Compares used capacity in percent, allowing for the tolerance of ALLOC and for rounding. */
 const share: Comparer = (recorded, shown, { sizeBytes }) =>
   within(recorded, shown, lastDigit(recorded) + (sizeBytes ? (100 * NOTES_BYTES) / sizeBytes : 0));
 
@@ -109,7 +115,7 @@ const COMPARERS: Readonly<Record<Kind, Comparer>> = {
   exact: (a, b) => a === b,
   'pool-size': poolSize,
   'data-size': dataSize,
-  // everything below a pool's root counts its notes too
+  // USED of a pool's root dataset includes the pool's metadata.
   used: (a, b, row) => (/[/@#]/.test(row.name) ? dataSize : poolSize)(a, b, row),
   progress: bothAre(/^\d+(\.\d+)?[BKMGT]$/),
   repaired: (a, b) =>
@@ -135,7 +141,7 @@ const COMPARERS: Readonly<Record<Kind, Comparer>> = {
 
 const NO_ROW: Row = { name: '' };
 
-/** May a run show this word where another one showed the other? */
+/** Whether a recorded and a simulated word match within the tolerance of their kind. */
 export function isSameWord(kind: Kind, recorded: string, shown: string, row: Row): boolean {
   return COMPARERS[kind](recorded, shown, row);
 }

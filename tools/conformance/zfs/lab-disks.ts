@@ -40,13 +40,15 @@ const DISKS: readonly LabDisk[] = SHELVES.flatMap(({ kind, disks, sizeBytes, isR
 const VENDOR = '6001405';
 const WWN_DIGITS = 32;
 
-/** World wide name: the SCSI target of the lab takes the hexadecimal digits of the serial number, which begins with 3. */
+/**
+ * The disk's WWN. The lab's SCSI target derives it from the hexadecimal digits of the serial number, prefixed with 3.
+ */
 export function worldWideName(serial: string): string {
   const digits = `3${serial.toLowerCase()}`.replaceAll(/[^0-9a-f]/g, '');
   return `${VENDOR}${digits}`.padEnd(WWN_DIGITS, '0');
 }
 
-/** The disks of the lab; where a recording names another one under a device's name, that one. */
+/** The lab's disks. A recording's `needs` override the serial number and size of the devices that they name. */
 export function labDisks({ needs }: ZfsRecording): LabDisk[] {
   return DISKS.map((disk) => {
     const needed = needs.find(({ dev }) => dev === disk.device);

@@ -1,4 +1,4 @@
-/** The machine of the zfs scenarios, built from the simulator, with a shell into which recorded steps are typed. */
+/** Simulates the machine on which the ZFS scenarios were recorded, with a shell that runs the recorded steps. */
 import * as z from 'zod/mini';
 import { programs } from '../../../src/shell/programs/index.ts';
 import { emptyShellState, shellRoom } from '../../../src/shell/session/room.ts';
@@ -20,7 +20,7 @@ const SESSION = 'recorder';
 const MEMORY_BYTES = 2.5 * 2 ** 30;
 /** Sunday, 22 November 2026, 07:00 UTC. */
 const START_EPOCH_MS = 1_795_330_800_000;
-/** A step that takes longer hangs. */
+/** A step that takes longer counts as hanging. */
 const PATIENCE_MS = 900_000;
 const OUTPUT = '/run/recorder.out';
 const ERRORS = '/run/recorder.err';
@@ -42,11 +42,11 @@ const SPEC: ClusterSpec = {
 
 export interface ZfsLab {
   readonly world: ShellWorld;
-  /** Runs a step as `bash -c`: no terminal, no input, both streams apart. */
+  /** Runs a step with `bash -c`, without a terminal or stdin, and captures stdout and stderr separately. */
   type(command: string): Typed;
-  /** Does something to the machine that no command does. */
+  /** Calls a function on the simulation directly, for changes that no command can make. */
   act(act: (ctx: ShellContext) => void): void;
-  /** Lets virtual time run until this is so. */
+  /** Advances simulated time until the condition holds or the step timeout expires. */
   runUntil(isReached: () => boolean): void;
 }
 
@@ -56,11 +56,11 @@ function shellWord(text: string): string {
 
 let kept: ShellWorld | undefined;
 
-/** Booted once; every lab is a copy of it. */
+/** Returns a copy of a World that is booted only once. */
 function bootedWorld(): ShellWorld {
   kept ??= Object.assign(createWorld(SPEC, 1), emptyShellState());
   kept.zfs[HOST] ??= emptyZfsHost('2.4', HOST_ID);
-  // What was recorded on had no manual.
+  // The recorded machine had no man pages.
   delete kept.os[HOST]?.packages['man-db'];
   return structuredClone(kept);
 }
@@ -68,7 +68,7 @@ function bootedWorld(): ShellWorld {
 export function createZfsLab(recording: ZfsRecording): ZfsLab {
   const world = bootedWorld();
   const machine = world.hardware.hosts[HOST];
-  // The system of the machine that was recorded on was on none of the disks of the lab.
+  // The recorded machine's operating system was not on any of the lab disks.
   if (machine) machine.systemDisk = newSystemDisk({ name: HOST, role: 'pve', disks: [] }, '9.1');
   for (const { device, serial, sizeBytes, isRotational } of labDisks(recording)) {
     const byId = `wwn-0x${worldWideName(serial)}`;

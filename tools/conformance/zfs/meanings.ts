@@ -1,4 +1,7 @@
-/** What the words of a recorded output are: from the command, its headings and the tables of `normalise-zfs.ts`. */
+/**
+ * Assigns a comparison kind to each word of a recorded output, based on the command, the column headings and the
+ * tables in `normalise-zfs.ts`.
+ */
 import { IOSTAT_COLUMNS, JSON_KINDS, PROPERTY_KINDS, PROSE_RULES, STATUS_COLUMNS } from '../normalise-zfs.ts';
 import { AS_JSON } from './json-lines.ts';
 import { isSameWord, type Kind, parseSize, type Row } from './kinds.ts';
@@ -12,7 +15,10 @@ function isKind(text: string): text is Kind {
   return KINDS.has(text);
 }
 
-/** `{speed},` → a speed before a comma; a word without braces stands for itself. */
+/**
+ * Parses a word of a line template: `{speed},` is a speed followed by a comma, and a word without braces is a
+ * literal.
+ */
 function templateWord(text: string): Meaning | string {
   const [, before = '', kind = '', after = ''] = /^(.*?)\{([a-z-]+)\}(.*)$/.exec(text) ?? [];
   return isKind(kind) ? { kind, before, after } : text;
@@ -64,7 +70,7 @@ function kindOf(column: string, table: Readonly<Record<string, Kind>>): Kind {
 interface Columns {
   readonly names: readonly string[];
   readonly kinds: Readonly<Record<string, Kind>>;
-  /** Absent for tab-separated columns. */
+  /** The index of the table in the output. Absent for tab-separated columns. */
   readonly table?: number;
 }
 
@@ -89,7 +95,7 @@ const DEFAULT_COLUMNS: Readonly<Record<string, string>> = {
   'zpool get': 'name,property,value,source',
 };
 
-/** Columns of an output without headings: those of `-o`, or what the command shows by itself. */
+/** The columns of an output without headings: those given with `-o`, or the command's defaults. */
 function columnsWithoutHeadings(command: string): string[] {
   const [program = '', verb = '', ...words] = command.split(/\s+/);
   const after = words.findIndex((word) => /^-[a-zA-Z]*o$/.test(word));
@@ -157,7 +163,7 @@ function jsonValue(text: string): Line {
   return { text, words, meanings: [EXACT, { kind, before: quote, after: quote }], row: { name } };
 }
 
-/** A recorded output, line by line. */
+/** Splits a recorded output into lines and classifies their words. */
 export function understand(command: string, output: string): Line[] {
   if (command.endsWith(AS_JSON)) return output.split('\n').map(jsonValue);
   const lines = maskMoments(output).split('\n');

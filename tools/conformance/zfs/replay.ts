@@ -1,4 +1,4 @@
-/** Replays a zfs scenario: does what was done, types what was typed, compares what is shown. */
+/** Replays the steps of a recorded ZFS scenario in the simulator and compares the output. */
 import { isUncompared } from '../left-out.ts';
 import { FREES_SCANS, HOLDS_SCANS } from '../normalise-zfs.ts';
 import type { ZfsRecording } from '../recording.ts';
@@ -18,13 +18,13 @@ function carryOut(lab: ZfsLab, command: string): Typed {
   }
 }
 
-/** Runs a scenario through the simulator; one entry a step. */
+/** Runs a scenario through the simulator and returns one output per step. */
 export function replayScenario(recording: ZfsRecording): Typed[] {
   const lab = createZfsLab(recording);
   return recording.steps.map((step) => carryOut(lab, step.cmd));
 }
 
-/** For each step: does nothing hold up scans when it is done? */
+/** For each step, whether scans run unhindered after it. */
 function freedom(recording: ZfsRecording): boolean[] {
   let isFree = true;
   return recording.steps.map(({ cmd }) => {
@@ -34,7 +34,7 @@ function freedom(recording: ZfsRecording): boolean[] {
   });
 }
 
-/** Compares a scenario with what its replay showed. */
+/** Compares a scenario with the result of `replayScenario`. */
 export function compareScenario(recording: ZfsRecording, shown: readonly Typed[]): ScenarioResult {
   const guids = new GuidPairs();
   const free = freedom(recording);

@@ -1,4 +1,7 @@
-/** Steps that are no ordinary administration: carried out on the machine itself, not typed. */
+/**
+ * Recorded steps that inject or clear faults. They are applied to the simulated machine directly, not run in its
+ * shell.
+ */
 import type { Typed } from '../shell-lab.ts';
 import {
   damageBlocks,
@@ -13,7 +16,7 @@ import type { ZfsLab } from './lab.ts';
 
 interface SpecialStep {
   readonly pattern: RegExp;
-  /** Gives what is printed; `words` are the groups of the pattern. */
+  /** Executes the step and returns its stdout. `words` are the pattern's capture groups. */
   readonly carryOut: (lab: ZfsLab, words: readonly string[]) => string;
 }
 

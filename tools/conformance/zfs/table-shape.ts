@@ -1,7 +1,7 @@
 /**
- * The shape of a table whose words may differ in width: a column that is flush left or right in one output has to be so
- * in the other, and it may move only by what the columns before it became wider. Where no width differs this means that
- * the white space is equal.
+ * Compares the column alignment of a recorded and a simulated table whose values may differ in width. A column must
+ * have the same alignment in both, and may shift only by as much as the columns before it grew. If all widths are
+ * equal, the white space must be identical.
  */
 import type { Line, Word } from './words.ts';
 
@@ -37,7 +37,10 @@ function common(values: readonly number[]): number | undefined {
   return values.every((value) => value === values[0]) ? values[0] : undefined;
 }
 
-/** Where the next column may begin, given where this one may: none when its cells stand elsewhere. */
+/**
+ * Returns the permitted shifts of the next column, given this column's shift `base`. Empty if its cells do not fit
+ * that shift.
+ */
 function after(base: number, cells: readonly Cell[]): number[] {
   const grown =
     Math.max(...cells.map((cell) => cell.shownWidth)) - Math.max(...cells.map((cell) => cell.recordedWidth));
@@ -48,7 +51,7 @@ function after(base: number, cells: readonly Cell[]): number[] {
   return [...flushRight, ...flushLeft];
 }
 
-/** Do the columns of both tables stand in the same way? */
+/** Whether the columns of both tables are aligned in the same way. */
 export function hasSameShape(pairs: readonly Pair[]): boolean {
   const columns = Math.max(0, ...pairs.map(({ shown }) => shown.length));
   let bases = [0];
@@ -59,12 +62,12 @@ export function hasSameShape(pairs: readonly Pair[]): boolean {
   return bases.length > 0;
 }
 
-/** White space of prose: equal, between all words and around them. */
+/** Whether two lines have identical white space between and around their words. */
 export function hasSameGaps(line: Line, shownText: string): boolean {
   return line.text.replace(/\S+/g, '#') === shownText.replace(/\S+/g, '#');
 }
 
-/** White space after the last word. */
+/** Whether two lines have the same trailing white space. */
 export function endsAlike(line: Line, shownText: string): boolean {
   return /\s*$/.exec(line.text)?.[0] === /\s*$/.exec(shownText)?.[0];
 }

@@ -1,4 +1,4 @@
-/** A line of output as words, each with what it is; white space between them is kept as positions. */
+/** Splits output lines into words with their positions, and compares recorded with simulated words. */
 import { GUID, MOMENTS } from '../normalise-zfs.ts';
 import type { GuidPairs } from './guid-pairs.ts';
 import { isSameWord, type Kind, type Row } from './kinds.ts';
@@ -9,7 +9,7 @@ export interface Word {
   readonly end: number;
 }
 
-/** What a recorded word is; what stands before and after it in the same word has to be equal. */
+/** The rule for comparing a word: its kind, and a literal prefix and suffix that must match exactly. */
 export interface Meaning {
   readonly kind: Kind;
   readonly before: string;
@@ -18,18 +18,18 @@ export interface Meaning {
 
 export const EXACT: Meaning = { kind: 'exact', before: '', after: '' };
 
-/** A recorded line, understood. */
+/** A recorded line with its classified words. */
 export interface Line {
   readonly text: string;
   readonly words: readonly Word[];
-  /** By position; missing ones are exact. */
+  /** The rule for each word, by position. Words without one must match exactly. */
   readonly meanings: readonly Meaning[];
   readonly row: Row;
-  /** Which table of the output it is a row of; absent for prose, where white space has to be equal. */
+  /** The index of the table that the line belongs to. Absent for prose, whose white space must be identical. */
   readonly table?: number;
 }
 
-/** Makes every moment one word of the same width. */
+/** Replaces every timestamp with a single word of the same width. */
 export function maskMoments(text: string): string {
   return MOMENTS.reduce(
     (result, { pattern }) =>
@@ -48,7 +48,7 @@ export function wordsOf(text: string): Word[] {
   });
 }
 
-/** The word without what has to stand around it, undefined when that is missing. */
+/** Strips the rule's prefix and suffix from a word. Returns undefined if the word lacks them. */
 export function inner(text: string, { before, after }: Meaning): string | undefined {
   const fits = text.length > before.length + after.length && text.startsWith(before) && text.endsWith(after);
   return fits ? text.slice(before.length, text.length - after.length) : undefined;
@@ -69,7 +69,7 @@ function isWord(line: Line, at: number, shown: string, guids: GuidPairs): boolea
   return a !== undefined && b !== undefined && isSameWord(meaning.kind, a, b, line.row);
 }
 
-/** Are the words of both lines the same, up to what may differ? White space is looked at later. */
+/** Whether the words of both lines match within their tolerances. White space is compared separately. */
 export function hasSameWords(line: Line, shown: readonly Word[], guids: GuidPairs): boolean {
   return line.words.length === shown.length && shown.every((word, at) => isWord(line, at, word.text, guids));
 }

@@ -1,4 +1,4 @@
-/** Draws Mermaid sources in a headless Chromium that reaches no network. */
+/** Renders Mermaid sources in a headless Chromium without network access. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
@@ -12,7 +12,7 @@ import type { flattenDrawing } from './page/flatten.ts';
 import { MERMAID_CONFIG, PAINTS, STATES, withEdgeStates } from './theme.ts';
 
 const BUNDLE = path.join(path.dirname(createRequire(import.meta.url).resolve('mermaid')), 'mermaid.min.js');
-/** A host that exists nowhere: what the page loads from it is answered here. */
+/** A non-existent origin. Requests to it are intercepted and served by `serveRequest`. */
 const STUDIO = 'http://studio.invalid/';
 const EMPTY_PAGE =
   '<!doctype html><html lang="en"><body style="font-family: DejaVu Sans, Verdana, sans-serif"></body></html>';
@@ -25,7 +25,7 @@ declare global {
 }
 
 export interface Studio {
-  /** The finished SVG of a source. Rejects with Mermaid's own message when the source is wrong. */
+  /** Renders a source to SVG. Rejects with Mermaid's error message when the source is invalid. */
   readonly draw: (source: DiagramSource) => Promise<string>;
   readonly close: () => Promise<void>;
 }
@@ -72,7 +72,7 @@ async function drawOn(page: Page, source: DiagramSource): Promise<string> {
   );
 }
 
-/** A browser that is ready to draw; close it when done. */
+/** Launches a browser for rendering. The caller must close it. */
 export async function openStudio(): Promise<Studio> {
   const browser = await chromium.launch({ executablePath: ensureChromium(), args: CHROMIUM_FLAGS });
   const page = await prepare(browser);

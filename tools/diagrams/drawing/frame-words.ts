@@ -1,7 +1,7 @@
-/** What stands in the corner of a frame of a sequence diagram: Mermaid writes its own keyword there, in any language. */
+/** Translated labels for the frames of sequence diagrams, where Mermaid always prints its own keyword. */
 import type { Lang } from '../../../src/i18n/language.ts';
 
-/** Keyword → word, at most nine letters: they have to fit into the corner. */
+/** Labels by Mermaid keyword. At most nine letters fit in a frame's corner. */
 export const FRAME_WORDS: Readonly<Record<Lang, Readonly<Record<string, string>>>> = {
   de: {
     loop: 'Schleife',

@@ -1,6 +1,6 @@
 /**
- * How Mermaid is told to draw. Mermaid wants fixed colours, the page has tokens that change with its theme: each token
- * gets a stand-in colour that occurs nowhere else, and the finished drawing has every stand-in replaced by its token.
+ * The Mermaid configuration. Mermaid needs fixed colours, but the site uses CSS variables (tokens) that change with
+ * its theme. Each token therefore gets a unique stand-in colour, which is replaced by the token in the finished SVG.
  */
 import type { MermaidConfig } from 'mermaid';
 
@@ -34,7 +34,7 @@ const TOKENS = [
 
 type Token = (typeof TOKENS)[number];
 
-/** States of the picture language; each is a class of nodes and edges. */
+/** The status styles of the site's diagrams. Each is a class for nodes and edges. */
 export const STATES = ['healthy', 'degraded', 'failed', 'blocked', 'fenced', 'unknown', 'accent'] as const;
 
 /** `#0a0001`, `#0a0002` …: near black, so that nothing that Mermaid derives from them is mistaken for another one. */
@@ -42,12 +42,12 @@ function standIn(token: Token): string {
   return `#0a00${(TOKENS.indexOf(token) + 1).toString(16).padStart(2, '0')}`;
 }
 
-/** Computed style of a stand-in (`rgb(10, 0, 1)`) → what stands for it in the finished drawing. */
+/** Maps a stand-in's computed colour (`rgb(10, 0, 1)`) to its CSS variable. */
 export const PAINTS: Readonly<Record<string, string>> = Object.fromEntries(
   TOKENS.map((token, at) => [`rgb(10, 0, ${at + 1})`, `var(--${token})`]),
 );
 
-/** A second sign for each state beside its colour; the third is the mark at the node's corner. */
+/** A border style for each state, so that colour is not the only cue. The icon at the node's corner is a third. */
 const BORDERS: Readonly<Record<(typeof STATES)[number], string>> = {
   healthy: 'stroke-width:2px',
   degraded: 'stroke-width:2px;stroke-dasharray:9 4',
@@ -69,7 +69,10 @@ function stateRules(state: (typeof STATES)[number]): string {
   );
 }
 
-/** What makes an edge with a state's name look like it: Mermaid gives edges the styles of a class, not its name. */
+/**
+ * Appends a `classDef` for each state to a flowchart, because Mermaid copies a class's styles to an edge, but not its
+ * name.
+ */
 export function withEdgeStates(source: string): string {
   if (!/^\s*(flowchart|graph)\b/m.test(source)) return source;
   const classes = STATES.map(
@@ -101,10 +104,10 @@ const RULES = `
   ${STATES.map(stateRules).join('\n')}
 `;
 
-/** Slices are told apart by their label and their border; their tints stand for no state. */
+/** Colours of pie slices. They carry no status meaning; labels and borders distinguish the slices. */
 const SLICES = ['accent-ground', 'sunken', 'panel', 'line'] as const;
 
-/** Settings for every kind of diagram: SVG text instead of HTML in it, one layout engine, our stand-ins. */
+/** Settings for all diagram types: SVG text instead of HTML labels, one layout engine, and the stand-in colours. */
 export const MERMAID_CONFIG: MermaidConfig = {
   startOnLoad: false,
   securityLevel: 'strict',

@@ -15,7 +15,7 @@ const MTTF_HOURS = 3 * yearHours.common;
 const MTTR_HOURS = 8;
 const FAILOVER_HOURS = FAILOVER_SECONDS.master / 3600;
 
-/** Unavailabilities of the example's links. The values are assumptions of the course. */
+/** The unavailabilities of the components in the example chain. They are assumptions of the course. */
 export const chain = {
   ups: 0.0001,
   switch: 0.0005,

@@ -1,4 +1,7 @@
-/** Module 8: what the lines of a guest's heartbeat say about an outage. Each line carries the second it was written in. */
+/**
+ * Module 8: downtime and data loss derived from a guest's heartbeat lines. Each line holds the second in which it was
+ * written.
+ */
 import { minutes, seconds } from './worked-value.ts';
 
 /** The example of lesson 8.3. */

@@ -1,4 +1,4 @@
-/** Module 7: first copy, data at risk, and the clock of a recovery. */
+/** Module 7: the duration of the first replication, the data at risk and the timing of a recovery. */
 import { RETRY_MINUTES } from '../../../course/models/cluster/replication-timeline.ts';
 import { LOCK_SECONDS, ROUND_SECONDS, startSeconds, WATCHDOG_SECONDS } from './failover-plan.ts';
 import { minutes, seconds, type WorkedValue } from './worked-value.ts';
@@ -11,7 +11,7 @@ const threeRetries = RETRY_MINUTES[0] + RETRY_MINUTES[1] + RETRY_MINUTES[2];
 
 const { other, master } = startSeconds;
 
-/** Seconds a copy takes: gigabytes over a network of so many gigabits a second, without overhead. */
+/** Returns the seconds needed to copy the data over the network, ignoring overhead. */
 const copySeconds = (gigabytes: number, gigabitsPerSecond: number): number =>
   (gigabytes * 8) / gigabitsPerSecond;
 

@@ -1,4 +1,4 @@
-/** The HA manager's clock in seconds, as the simulated one has it, and how long the course's guests boot. */
+/** The HA manager's timeouts in seconds, taken from the simulator, and the boot time of the course's guests. */
 import { ACTIVE_ROUND_MS } from '../../../simulator/ha/live/rounds.ts';
 import { CLIENT_TIMEOUT_MS, DEVICE_TIMEOUT_MS } from '../../../simulator/ha/live/watchdog.ts';
 import { LOCK_LIFETIME_S, OFFLINE_DELAY_S } from '../../../simulator/ha/types.ts';

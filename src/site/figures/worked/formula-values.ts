@@ -1,4 +1,4 @@
-/** Lesson 2.1: one server, its MTTF and MTTR, both readings of MTBF. */
+/** Lesson 2.1: one server, its MTTF and MTTR, and both definitions of MTBF. */
 import { withInterruptions } from '../../../availability/budget.ts';
 import { downtimeIn, unavailabilityFromDowntime, yearHours } from '../../../availability/downtime.ts';
 import { availabilityFromRepair, type MtbfConvention } from '../../../availability/repair.ts';

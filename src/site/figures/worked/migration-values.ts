@@ -1,4 +1,4 @@
-/** Lesson 1.2: how long a live migration takes, and how long the guest stands still. */
+/** Lesson 1.2: the duration of a live migration and of the guest's pause. */
 import {
   copyLimitS,
   gibPerSecond,
@@ -20,7 +20,7 @@ const over = (bandwidthGiBPerS: number, dirtyGiBPerS: number): PreCopySpec => ({
 
 const quantity = (value: number, unit: string, decimals: number): WorkedValue => ({ value, unit, decimals });
 
-/** Limit of the series and number of rounds under one name. */
+/** Returns `<name>.limit`, the limit to which the copy time converges, and `<name>.rounds`. */
 function row(name: string, spec: PreCopySpec): Record<string, WorkedValue> {
   return {
     [`${name}.limit`]: quantity(copyLimitS(spec), 's', 0),

@@ -1,4 +1,7 @@
-/** Lesson 2.4: what a failover costs, what fits into a budget, and how sure one may be. */
+/**
+ * Lesson 2.4: the downtime of a failover, the number of failovers within a downtime budget, and confidence intervals
+ * for the MTTF.
+ */
 import { interruptionsInBudget, withInterruptions } from '../../../availability/budget.ts';
 import { mttfConfidence } from '../../../availability/confidence.ts';
 import { downtimeIn, yearHours } from '../../../availability/downtime.ts';

@@ -1,4 +1,4 @@
-/** Lesson 1.3: votes needed and votes that may be missing, and what the need for both nodes costs. */
+/** Lesson 1.3: the votes needed for quorum, the votes to spare, and the downtime if both nodes are required. */
 import { kOfNUnavailability, seriesUnavailability } from '../../../availability/combine.ts';
 import { downtimeIn } from '../../../availability/downtime.ts';
 import { majorityOf } from '../../../simulator/quorum/votequorum.ts';

@@ -1,4 +1,4 @@
-/** Lesson 4.3: read errors during a rebuild, how long it takes, and what a second failure would need. */
+/** Lesson 4.3: read errors during a rebuild, its duration, and the probability of a second disk failure. */
 import { failureWithin } from '../../../availability/budget.ts';
 import { yearHours } from '../../../availability/downtime.ts';
 import { expectedReadErrors, readErrorProbability, TERABYTE } from '../../../availability/read-errors.ts';
@@ -7,18 +7,18 @@ import { hours, percent, plain, terabytes, type WorkedValue } from './worked-val
 
 const DISK_BYTES = 8 * TERABYTE;
 const WIDTH = 4;
-/** Assumed by the lesson: share of the disks in use. */
+/** The used share of the disks' capacity, as assumed by the lesson. */
 const USED = 0.3;
 /** CERN 2007: about a third of the specified rate. */
 const CERN_PER_SPECIFIED = 1 / 3;
 /** Within the 2 to 4 % that Schroeder and Gibson found, FAST '07. */
 const REPLACED_PER_YEAR = 0.03;
 const TWELVE = 12 * TERABYTE;
-/** One error on average at 10^-14. */
+/** The bytes read per error, on average, at a bit error rate of 10^-14. */
 const WHOLE = 1e14 / 8;
 const RATES = { e14: 1e-14, e15: 1e-15, e16: 1e-16 } as const;
 
-/** Probabilities for an amount read, as many rates as asked: `<name>.e14` and so on. */
+/** Returns the read error probability for each given rate, as `<name>.e14` and so on. */
 function row(
   name: string,
   bytesRead: number,

@@ -1,7 +1,10 @@
-/** Lesson 4.1: rates of the studies, and what they would mean for a server of one's own. */
+/** Lesson 4.1: the silent corruption rates from published studies, applied to an example server. */
 import { percent, plain } from './worked-value.ts';
 
-/** CERN 2007: corrupt files found, files checked; test program: errors, nodes with errors, nodes at least. */
+/**
+ * CERN 2007: corrupt files found and files checked; for the test program, its errors, the nodes with errors and the
+ * minimum number of nodes tested.
+ */
 const CERN = { corrupt: 22, files: 33_700, errors: 500, nodesHit: 100, nodes: 3_000 } as const;
 /** Kinds of error that the test program found. */
 const SHARES = { singleBit: 0.1, regions: 0.8 } as const;
@@ -10,7 +13,7 @@ const NETAPP = { nearline: 0.0066, enterprise: 0.0006 } as const;
 /** Assumed by the lesson. */
 const [DISKS, FILES] = [24, 200_000];
 
-/** Probability that at least one of independent disks is hit. */
+/** The probability that at least one of the disks is affected, assuming independence. */
 const atLeastOne = (share: number): number => 1 - (1 - share) ** DISKS;
 
 export const silentValues = {

@@ -1,4 +1,7 @@
-/** Module 3: what remains of a dual node behind one switch, maintenance, what a fault costs, and what a stage needs. */
+/**
+ * Module 3: the availability of a dual node behind one switch, maintenance, downtime and data loss per fault, and the
+ * usable share of each cluster size.
+ */
 import { redundantUnavailability, seriesUnavailability } from '../../../availability/combine.ts';
 import { downtimeIn, yearHours } from '../../../availability/downtime.ts';
 import { FAILOVER_SECONDS } from '../../../course/models/cluster/failover-seconds.ts';

@@ -1,4 +1,4 @@
-/** Lesson 2.2: the rows of the slide, other periods and other lengths of a year. */
+/** Lesson 2.2: the availability table from the talk's slide, with other periods and year lengths. */
 import { slideClasses } from '../../../availability/classes.ts';
 import { downtimeIn, unavailabilityFromDowntime, yearHours } from '../../../availability/downtime.ts';
 import { fromAvailability } from '../../../availability/step.ts';
@@ -15,11 +15,11 @@ function monthly(availability: number): number {
   return downtimeIn('month', fromAvailability(availability).unavailability).downtimeHours;
 }
 
-/** As many decimals as a row needs to be told from the slide's. */
+/** The decimals needed for each computed value to be distinguishable from the slide's. */
 const DECIMALS = { simple: 1, raised: 2, cluster: 3, high: 4 } as const;
 const SLIDE_DECIMALS = { simple: 1, raised: 1, cluster: 2, high: 2 } as const;
 
-/** What the slide prints and what comes out, in hours a year: `<row>.slide` and `<row>.year`. */
+/** The slide's figure (`<row>.slide`) and the computed one (`<row>.year`), in hours per year. */
 const rows: Record<string, WorkedValue> = Object.fromEntries(
   slideClasses.flatMap(({ id, slideHoursPerYear, computedHoursPerYear }) => [
     [`${id}.slide`, hours(slideHoursPerYear, SLIDE_DECIMALS[id])],

@@ -1,4 +1,6 @@
-/** A number of a worked example: computed by the availability model, shown the same way wherever a text names it. */
+/**
+ * A number in a worked example. It is computed from the model, and formatted the same way wherever a lesson uses it.
+ */
 import { fixedDecimals, formatNumber } from '../../../availability/notation/format-number.ts';
 import { type Lang, narrowNoBreakSpace, noBreakSpace } from '../../../i18n/language.ts';
 
@@ -7,7 +9,7 @@ export interface WorkedValue {
   /** Empty for a bare number. */
   readonly unit: string;
   readonly decimals: number;
-  /** How a byte is written; without it the value is a decimal number. */
+  /** The notation for a byte. Without it, the value is a decimal number. */
   readonly byteAs?: 'hex' | 'prefixed-hex' | 'bits';
 }
 
@@ -49,12 +51,12 @@ export function hexByte(value: number): WorkedValue {
   return { value, unit: '', decimals: 0, byteAs: 'hex' };
 }
 
-/** The same as programs write it: `0x0F`. */
+/** A byte in hex with a prefix: `0x0F`. */
 export function prefixedHex(value: number): WorkedValue {
   return { value, unit: '', decimals: 0, byteAs: 'prefixed-hex' };
 }
 
-/** A byte as its eight bits, in two halves as its hex digits: `0000 1111`. */
+/** A byte as eight bits, grouped in nibbles: `0000 1111`. */
 export function bits(value: number): WorkedValue {
   return { value, unit: '', decimals: 0, byteAs: 'bits' };
 }

@@ -1,4 +1,4 @@
-/** Every number that lessons name instead of typing it. */
+/** The registry of computed numbers that lessons refer to by name instead of hard-coding them. */
 import { cephValues } from './ceph-values.ts';
 import { chainValues } from './chain-values.ts';
 import { demoValues } from './demo-values.ts';
@@ -43,7 +43,7 @@ export const workedNames: readonly string[] = Object.entries(rooms).flatMap(([ro
   Object.keys(values).map((name) => `${room}/${name}`),
 );
 
-/** The value of that name. Throws a sentence for the author when there is none. */
+/** Returns the value with that name. Throws if there is none. */
 export function workedValue(name: string): WorkedValue {
   const [room = '', key = ''] = name.split('/');
   const value = rooms[room]?.[key];

@@ -1,4 +1,4 @@
-/** Lesson 4.2: the bytes of the write hole, of its remedy PPL and of RAID-Z's two places. */
+/** Lesson 4.2: the example bytes for the write hole, the partial parity log (PPL) and RAID-Z's old and new stripe. */
 import {
   mismatch,
   reconstructed,
@@ -13,7 +13,7 @@ import { bits, hexByte, plain, prefixedHex, type WorkedValue } from './worked-va
 const [d1, d2, d3] = stripeBefore.data;
 const { parity: p } = stripeBefore;
 const [d1New] = stripeUpdated.data;
-/** For the conversion to decimal, so that no answer of a question stands in the text. */
+/** A separate byte for the hex-to-decimal example, so that the text does not give away a question's answer. */
 const SAMPLE = 0x2a;
 
 /** `<name>` with prefix, `<name>.bits` and, as RAID-Z's table shows it, `<name>.byte`. */

@@ -1,4 +1,4 @@
-/** Lessons 6.1 to 6.4: what padding, deflation and slop leave of some disks, and what an expansion brings. */
+/** Lessons 6.1 to 6.4: usable capacity after padding, deflation and slop space, and the gain from a RAIDZ expansion. */
 import { blockAllocation, deflateRatio } from '../../../simulator/zfs/space/allocation.ts';
 import { poolSpace, slopBytes } from '../../../simulator/zfs/space/pool-space.ts';
 import { thickReservation } from '../../../simulator/zfs/space/reservation.ts';
@@ -11,7 +11,7 @@ const [KIB, MIB, GIB, TIB] = [2 ** 10, 2 ** 20, 2 ** 30, 2 ** 40];
 const TB = 1e12;
 /** ashift 12. */
 const SECTOR_BYTES = 4 * KIB;
-/** The deflate ratio is kept in parts of this. */
+/** The denominator of the deflate ratio. */
 const DEFLATE_WHOLE = 512;
 
 function tebibytes(bytes: number, decimals: number): WorkedValue {
@@ -26,7 +26,7 @@ function raidz(parity: number, disks: number): Geometry {
   return geometry({ type: 'raidz', parity }, disks);
 }
 
-/** What a new pool of such vdevs, each of whole disks of this size, has for data sets, in bytes. */
+/** Returns the bytes available to datasets in a new pool of these vdevs, built from whole disks of this size. */
 function usableBytes(vdevs: readonly Geometry[], diskBytes: number): number {
   return poolSpace(vdevs.map((vdev) => ({ ...vdev, memberBytes: wholeDiskBytes(diskBytes) }))).usableBytes;
 }
@@ -39,7 +39,7 @@ function deflate(vdev: Geometry): number {
   return deflateRatio(vdev) / DEFLATE_WHOLE;
 }
 
-/** What `zfs list` counts per byte of blocks of this size. */
+/** The space that `zfs list` reports per byte of data at this block size. */
 function usedPerByte(vdev: Geometry, blockKib: number): number {
   return deflate(vdev) / efficiency(vdev, blockKib);
 }
@@ -52,7 +52,7 @@ function reserved(vdev: Geometry, blockKib: number): WorkedValue {
 
 // Six disks of 4 TB.
 const DISK_BYTES = 4 * TB;
-/** What a disk sold as 4 TB really holds; those of the recordings do. */
+/** The actual size of a disk sold as 4 TB, as used in the recordings. */
 const REAL_DISK_BYTES = 4_000_787_030_016;
 const six = raidz(2, 6);
 const sixRaw = 6 * DISK_BYTES;
@@ -66,7 +66,7 @@ const eight = blockAllocation(six, 8 * KIB);
 
 // A pool on one file of 1 GiB.
 const tiny = poolSpace([{ ...geometry({ type: 'disk' }, 1), memberBytes: GIB }]);
-// What the growing pool of lesson 6.2 gets every day.
+// The daily growth of the pool in lesson 6.2.
 const DAILY = 20 * GIB;
 const [PLAN, ACT] = [0.8, 0.9];
 
@@ -74,7 +74,10 @@ const [PLAN, ACT] = [0.8, 0.9];
 const [before, after] = [raidz(1, 3), raidz(1, 4)];
 const [oldData, raw] = [6 * TB, 4 * DISK_BYTES];
 
-/** `<name>.free`, `.new`, `.sum`, `.rewritten`: space after the expansion when new blocks have this efficiency. */
+/**
+ * Returns `<name>.new`, `.sum` and `.rewritten`: the space after the expansion, given the efficiency of old and new
+ * blocks.
+ */
 function expanded(name: string, oldShare: number, newShare: number): Record<string, WorkedValue> {
   const free = raw - oldData / oldShare;
   return {

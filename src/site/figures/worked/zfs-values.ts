@@ -1,4 +1,7 @@
-/** Module 5: the way through the tree, what a power cut costs, the size of a delta, memory for cache and deduplication. */
+/**
+ * Module 5: the depth of the block tree, data lost in a power cut, the size of an incremental send, and memory for
+ * the ARC and deduplication.
+ */
 import { plain, type WorkedValue } from './worked-value.ts';
 
 const [KIB, MIB, GIB, TIB] = [2 ** 10, 2 ** 20, 2 ** 30, 2 ** 40];
@@ -17,17 +20,20 @@ const secondsOf = (value: number, decimals: number): WorkedValue => ({ value, un
 const POINTERS = 1024;
 const VOLBLOCK = 16 * KIB;
 const RECORD = 128 * KIB;
-/** What the application changes in the example: one page of a database. */
+/** The size of the example application's write: one database page. */
 const PAGE = 4 * KIB;
 
-/** Blocks on each level of a volume's tree, the data first, up to the one that holds all the others. */
+/** Returns the number of blocks on each level of a volume's tree, from the data blocks up to the root. */
 function levels(bytes: number): readonly number[] {
   const counts = [bytes / VOLBLOCK];
   for (let top = counts[0] ?? 1; top > 1; counts.push(top)) top = Math.ceil(top / POINTERS);
   return counts;
 }
 
-/** `<name>.blocks`, `<name>.level1` and so on, and how many indirect blocks one passes on the way down. */
+/**
+ * Returns `<name>.blocks`, `<name>.level1` and so on, and `<name>.comparisons`, the number of blocks on the path from
+ * the root to the data.
+ */
 function tree(name: string, bytes: number): Record<string, WorkedValue> {
   const [data = 0, ...indirect] = levels(bytes);
   return {
@@ -37,25 +43,34 @@ function tree(name: string, bytes: number): Record<string, WorkedValue> {
   };
 }
 
-/** Recorded with OpenZFS 2.4.4: LAB-03's scrub, LAB-04's estimate, the table after 32 MiB were written four times. */
+/**
+ * Recorded with OpenZFS 2.4.4: LAB-03's scrub, LAB-04's estimate, and the dedup table after 32 MiB were written four
+ * times.
+ */
 const scrub = { repaired: 38.3 * MIB, mismatches: 331 };
 const estimate = { bytes: 4_237_680, written: 4 * MIB };
 const dedupTable = { bytesInCore: 96.8 * KIB, entries: 256 };
 
 /** OpenZFS: zfs_txg_timeout. */
 const TXG_SECONDS = 5;
-/** Assumed by lesson 5.2: what the VM writes, what the pool takes, commits of the database, the storage network. */
+/**
+ * Assumed by lesson 5.2: the VM's write rate, the pool's throughput, the database's commit rate and the storage
+ * network's speed.
+ */
 const vm = { bytesPerSecond: 20e6, poolBytesPerSecond: 200e6, commitsPerSecond: 300 };
 const NETWORK_BYTES_PER_SECOND = 10e9 / 8;
 const group = TXG_SECONDS * vm.bytesPerSecond;
 const writing = group / vm.poolBytesPerSecond;
 const lostSeconds = TXG_SECONDS + writing;
 
-/** Assumed by lesson 5.3: a VM disk, what changes in it, what the line really carries, the interval. */
+/**
+ * Assumed by lesson 5.3: a VM disk's size and change rate, the link's effective throughput and the replication
+ * interval.
+ */
 const disk = { bytes: 500 * GIB, changedPerSecond: 300e3, lineBytesPerSecond: 110e6, intervalSeconds: 900 };
 const delta = disk.changedPerSecond * disk.intervalSeconds;
 
-/** Proxmox VE from 8.1 on: a tenth of the memory, at most 16 GiB. Before: half of it. */
+/** The ARC limit from Proxmox VE 8.1 on: a tenth of the memory, at most 16 GiB. Earlier releases used half. */
 const arc = (memory: number): number => Math.min(memory / 10, 16 * GIB);
 const perEntry = dedupTable.bytesInCore / dedupTable.entries;
 

@@ -1,14 +1,13 @@
 /**
- * Turns Mermaid's drawing into a plain one: shapes and text that carry their own paint, no style sheet, no classes, no
- * ids but those that are pointed at. What is on none of the lists stops the run, so that nothing unforeseen reaches a
- * page of the site.
+ * Converts Mermaid's SVG into a minimal one: shapes and text with inline colours, no style sheet, no classes, and
+ * only ids that are referenced. An unknown element throws, so that nothing unexpected reaches the site.
  */
 import { stateMark } from './marks.ts';
 import { cleanPill, cleanShape, SHAPES } from './shapes.ts';
 import { element, placed, rounded, type Sheet, type SheetOptions } from './sheet.ts';
 import { centreLabel, cleanText } from './texts.ts';
 
-/** Never part of the finished drawing; markers come back where an arrow points at them. */
+/** Elements that are removed. Markers are added back if an arrow references them. */
 const DROPPED = [
   'style',
   'symbol',
@@ -22,7 +21,7 @@ const DROPPED = [
   'marker',
 ];
 
-/** Half a thick line, or the mark of a state, lies outside the box of a shape. */
+/** Padding for thick strokes and state icons, which extend beyond a shape's bounding box. */
 const MARGIN = 4;
 
 function cleanGroup(sheet: Sheet, from: Element): readonly Element[] {
@@ -69,8 +68,8 @@ function words(sheet: Sheet, tag: 'title' | 'desc'): Element {
 }
 
 /**
- * Shows what is drawn and nothing around it, whatever margins Mermaid left. Mermaid's own view is the outer limit:
- * life lines run far beyond it.
+ * Crops the view box to the content, removing Mermaid's margins. Mermaid's own view box is the outer limit, because
+ * lifelines extend far beyond it.
  */
 function crop(root: SVGSVGElement, view: DOMRect): void {
   const { x, y, width, height } = root.getBBox();

@@ -1,4 +1,4 @@
-/** The sign of a state on the border of its node: what the colour says, said by a shape. */
+/** State icons on a node's border, which convey by shape what the colour shows. */
 import { element } from './sheet.ts';
 
 const SIGNS: Readonly<Record<string, string>> = {
@@ -10,7 +10,7 @@ const SIGNS: Readonly<Record<string, string>> = {
   unknown: 'M-3.5 0a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0 -7 0z',
 };
 
-/** Where the upper right of the node's border is, in the node's own coordinates. */
+/** The upper right point of the node's border, in the node's own coordinates. */
 function corner(node: Element): readonly [number, number] {
   const body = node.querySelector(':scope > :is(rect, polygon, circle, ellipse, path, g:not(.label))');
   if (!(body instanceof SVGGraphicsElement)) return [0, 0];
@@ -22,7 +22,7 @@ function corner(node: Element): readonly [number, number] {
   return [left + box.width - (body.matches('.outer-path') ? box.height / 2 : 12), top];
 }
 
-/** The mark of a state; `accent` has none: its thick border is not a state. */
+/** Creates a node's state icon. `accent` has none, because it is only a highlight. */
 export function stateMark(node: Element, state: string): readonly Element[] {
   const sign = SIGNS[state];
   if (!sign) return [];

@@ -1,7 +1,7 @@
-/** Boxes, lines and arrows with their own paint. */
+/** Copies the boxes, lines and arrows of Mermaid's SVG, with their styles as attributes. */
 import { element, paint, placed, pointer, rounded, type Sheet } from './sheet.ts';
 
-/** Elements that are drawn as they are. */
+/** The SVG shape elements that are copied. */
 export const SHAPES = ['path', 'rect', 'circle', 'ellipse', 'line', 'polygon', 'polyline'];
 
 function hasNoSize(from: Element): boolean {
@@ -10,7 +10,7 @@ function hasNoSize(from: Element): boolean {
   return width === 0 && height === 0;
 }
 
-/** Mermaid turns the square of a milestone by its style sheet; ours is drawn as it stands. */
+/** Copies a shape's geometry. A milestone, which Mermaid rotates with CSS, becomes an explicit diamond. */
 function outline(from: Element): Element {
   if (!(from instanceof SVGGraphicsElement) || !from.matches('.milestone')) return placed(from);
   const { x, y, width, height } = from.getBBox();
@@ -29,7 +29,7 @@ function drawLine(sheet: Sheet, from: Element, made: Element): void {
   if (dashes !== 'none' && !/^(1, 0|0, 0|0|1)$/.test(dashes)) made.setAttribute('stroke-dasharray', dashes);
 }
 
-/** The shape, or nothing when it cannot be seen. */
+/** Returns a clean copy of the shape, or an empty list if it is invisible. */
 export function cleanShape(sheet: Sheet, from: Element): readonly Element[] {
   const fill = paint(sheet, from, 'fill');
   if (hasNoSize(from) || (fill === 'none' && paint(sheet, from, 'stroke') === 'none')) return [];
@@ -43,7 +43,10 @@ export function cleanShape(sheet: Sheet, from: Element): readonly Element[] {
   return [made];
 }
 
-/** A pill, which Mermaid draws as hundreds of short curves, as the one rounded box it is. */
+/**
+ * Replaces a pill, which Mermaid draws as hundreds of short curves, with one rounded rectangle. Undefined for other
+ * groups.
+ */
 export function cleanPill(sheet: Sheet, group: Element): readonly Element[] | undefined {
   const path = group.matches('.node > .outer-path') ? group.querySelector(':scope > path') : null;
   if (!(path instanceof SVGPathElement)) return undefined;

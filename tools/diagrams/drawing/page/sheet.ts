@@ -1,39 +1,42 @@
-/** What all parts of the clean drawing share: how elements are made, painted, placed and pointed at. */
+/**
+ * Shared state and helpers for flattening Mermaid's SVG: creating elements, copying geometry, and mapping colours and
+ * ids.
+ */
 
-/** What the page is told besides the drawing; plain data, because it crosses into the browser. */
+/** Options for `flattenDrawing`. They are plain data, because they are passed into the browser. */
 export interface SheetOptions {
-  /** Begins every id of the drawing. */
+  /** The prefix of every id in the SVG. */
   readonly prefix: string;
   readonly title: string;
   readonly desc: string;
-  /** Computed colour → what stands for it in the finished drawing. */
+  /** Maps a computed colour to its CSS variable. */
   readonly paints: Readonly<Record<string, string>>;
   readonly states: readonly string[];
-  /** Mermaid's keyword in the corner of a sequence frame → the word of the language. */
+  /** Translated labels of sequence diagram frames, by Mermaid keyword. */
   readonly frameWords: Readonly<Record<string, string>>;
 }
 
 export interface Sheet extends SheetOptions {
-  /** Id in Mermaid's drawing → id in ours, for everything that is pointed at. */
+  /** Maps each referenced id in Mermaid's SVG to its new id. */
   readonly pointers: Map<string, string>;
 }
 
 const PLACE =
   /^(x|y|dx|dy|x1|x2|y1|y2|cx|cy|r|rx|ry|width|height|d|points|transform|viewBox|refX|refY|markerUnits|markerWidth|markerHeight|orient)$/;
 
-/** An empty element of the drawing. */
+/** Creates an SVG element. */
 export function element(tag: string, attributes: Readonly<Record<string, string | number>> = {}): Element {
   const made = document.createElementNS('http://www.w3.org/2000/svg', tag);
   for (const [name, value] of Object.entries(attributes)) made.setAttribute(name, String(value));
   return made;
 }
 
-/** Numbers of an attribute with one decimal: a tenth of a pixel is finer than any screen. */
+/** Rounds the numbers in an attribute to one decimal: a tenth of a pixel is finer than any screen. */
 export function rounded(value: string): string {
   return value.replace(/-?\d+\.\d+(e-?\d+)?/g, (number) => String(Math.round(Number(number) * 10) / 10));
 }
 
-/** The same element with nothing but its place and shape. */
+/** Copies an element with only its geometry attributes. */
 export function placed(from: Element, tag = from.tagName): Element {
   const made = element(tag);
   for (const { name, value } of from.attributes)
@@ -42,8 +45,8 @@ export function placed(from: Element, tag = from.tagName): Element {
 }
 
 /**
- * The token that an element is painted with, or `none`.
- * @throws for a colour that the theme does not know: it would not change with the page's
+ * Returns the CSS variable for an element's fill or stroke, or `none`.
+ * @throws for a colour outside the theme, because it would not follow the site's theme
  */
 export function paint(sheet: Sheet, from: Element, property: 'fill' | 'stroke'): string {
   const value = getComputedStyle(from).getPropertyValue(property);
@@ -54,7 +57,7 @@ export function paint(sheet: Sheet, from: Element, property: 'fill' | 'stroke'):
   throw new Error(`${property} of ${where} is ${value}, which is no colour of the theme`);
 }
 
-/** `url(#…)` of the finished drawing for what a computed style points at, or undefined. */
+/** Rewrites a computed `url(#…)` to the new id and registers the reference. Undefined for other values. */
 export function pointer({ pointers, prefix }: Sheet, value: string): string | undefined {
   const id = /url\("?#([^")]+)"?\)/.exec(value)?.[1];
   if (!id) return undefined;

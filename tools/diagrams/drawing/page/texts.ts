@@ -1,4 +1,7 @@
-/** Labels: SVG text, centred where it stands in a box, so that a wider font of the reader is not cut off. */
+/**
+ * Copies the labels of Mermaid's SVG. Labels in boxes are centred, so that a wider font on the reader's system is not
+ * clipped.
+ */
 import { paint, placed, type Sheet } from './sheet.ts';
 
 function isBold(from: Element | null): boolean {
@@ -20,7 +23,7 @@ function frameWord({ frameWords }: Sheet, keyword: string): string {
   return word;
 }
 
-/** A text or a line of one; nothing when it is empty. */
+/** Returns a clean copy of a `<text>` or `<tspan>`, or an empty list if it is blank. */
 export function cleanText(sheet: Sheet, from: Element): readonly Element[] {
   if (from.textContent?.trim() === '') return [];
   const made = placed(from);
@@ -36,7 +39,7 @@ export function cleanText(sheet: Sheet, from: Element): readonly Element[] {
   return [made];
 }
 
-/** Moves the label of a state, which Mermaid sets flush left by the width of its own font, to the middle of its box. */
+/** Centres a state's label in its box. Mermaid left-aligns it at an offset that depends on its own font. */
 export function centreLabel(from: Element, made: Element): void {
   if (!from.matches('.statediagram-state > .label')) return;
   const [, y = '0'] = /translate\([^,]+,\s*([^)]+)\)/.exec(made.getAttribute('transform') ?? '') ?? [];
