@@ -37,7 +37,7 @@ test('flash cards are turned and answered by keyboard, and a reload goes on with
   expect((await page.request.get(lesson ?? '')).status()).toBe(200);
   await expect(cards.locator('.card-grades button').first()).toContainText(WORDS.today);
 
-  // What was not known comes again today, behind the others.
+  // A failed card returns to the end of today's queue.
   await page.keyboard.press('1');
   await expect(front(page)).toBeFocused();
   await expect(cards).toContainText(WORDS.left(10));

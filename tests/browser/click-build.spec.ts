@@ -56,7 +56,7 @@ async function joinCluster(admin: Admin) {
   await expect(admin.tree.getByRole('treeitem', { name: /^PMX\d Online/ })).toHaveCount(2, PATIENT);
 }
 
-/** The web interface has no way to do this, and the third host has no web interface. */
+/** Uses the shell, because the web interface cannot add a QDevice and the third host has no web interface. */
 async function addQdevice(admin: Admin) {
   const { page, hands } = admin;
   await admin.openTab(/^Terminal/);

@@ -1,9 +1,9 @@
-/** What readers do in a widget while its script is still on its way. */
+/** Input in a widget before its script has loaded. */
 import { expect, type Page } from '@playwright/test';
 import { type Network, test } from './support/network.ts';
 import { unfold } from './support/widgets.ts';
 
-/** Opens a page whose widgets sleep until what is given back has been called. */
+/** Opens a page and holds back its widgets' scripts until the returned function is called. */
 async function openAsleep(page: Page, network: Network, path: string): Promise<() => void> {
   const addresses = async () =>
     page

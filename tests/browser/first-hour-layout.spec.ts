@@ -9,7 +9,7 @@ const PATIENT = { timeout: 60_000 };
 test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } });
 
 async function expectFits(page: Page, state: string): Promise<void> {
-  // The small picture takes its room from the guide.
+  // Wait for the small cluster picture, because it reduces the space for the guide.
   await expect(page.locator('[data-picture] [data-node]').first()).toBeVisible(PATIENT);
   const hidden = await page.locator('.guide-text').evaluate((text) => text.scrollHeight - text.clientHeight);
   expect.soft(hidden, `hidden pixels in ${state}`).toBe(0);

@@ -20,7 +20,7 @@ const WORKBENCH = [
 const labs = (await Promise.all(labIds.map((id) => loadExercise(id, 'de')))).filter(({ start }) => start);
 const joinCluster = await loadExercise('LAB-01', 'de');
 
-// Minutes of a cluster take their time where many tests share a processor.
+// Simulating minutes of cluster time is slow when many tests share a CPU.
 test.describe.configure({ timeout: 180_000 });
 test.use({ viewport: { width: 1366, height: 768 } });
 

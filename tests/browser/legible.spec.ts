@@ -6,7 +6,7 @@ import { lettersIn } from './support/letters.ts';
 
 const PATIENT = { timeout: 30_000 };
 
-/** Letters of a sheet that is 1280 px wide. A terminal’s are narrower, so that the widest table of Proxmox VE fits. */
+/** Minimum font sizes on a slide 1280 px wide. The terminal's is smaller, so that the widest Proxmox VE table fits. */
 const SMALLEST = { text: 20, terminal: 17.5 };
 
 const SCREENS = [
@@ -19,7 +19,7 @@ const SHEET = { '16:9': 720, '4:3': 960 } as const;
 
 const sheet = (page: Page) => page.locator('.slide[data-place="current"] .slide-sheet');
 
-/** Pieces of text on the slide that nobody reads from the last row. */
+/** Returns the text on the slide that is too small to read from the last row. */
 async function tooSmall(page: Page, scale: number) {
   const letters = await lettersIn(sheet(page));
   expect(letters).not.toEqual([]);
@@ -43,7 +43,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
         for (let slide = 0; slide < slides; slide++) {
           if (await sheet(page).locator('.demo').count())
             await expect(sheet(page).locator('.xterm-rows')).toContainText('root@PMX1', PATIENT);
-          // A slide takes its size when the browser draws it for the first time.
+          // Poll, because a slide is only scaled at its first paint.
           await expect.poll(() => tooSmall(page, scale), `slide ${slide + 1}`).toEqual([]);
           await page.keyboard.press('Shift+ArrowRight');
         }

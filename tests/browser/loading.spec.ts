@@ -1,4 +1,4 @@
-/** How much JavaScript pages download, and what happens when a download fails. */
+/** Tests the pages' JavaScript budgets and the recovery from failed downloads. */
 import { expect, type Page, type Response } from '@playwright/test';
 import { weightOf } from '../../tools/bench/page-weights.ts';
 import { weighWebInterface } from '../../tools/bench/web-interface-speed.ts';
@@ -22,7 +22,7 @@ const WEB_INTERFACE_KB = [
   { name: 'on its own', hasPrograms: true, budget: 77 },
   { name: 'with what it shares with the programs', hasPrograms: false, budget: 101 },
 ];
-/** Pages, style sheets and scripts up to the first command. */
+/** The maximum number of requests (pages, style sheets and scripts) before the first command. */
 const REQUESTS = { terminal: 33, lab: 48, firstHour: 56 };
 
 const field = (page: Page) => page.locator('.term-entry input');
@@ -44,7 +44,7 @@ function watchScripts(page: Page): () => Promise<number> {
 
 const requestCount = (page: Page) => page.evaluate(() => 1 + performance.getEntriesByType('resource').length);
 
-/** Runs in the page, and leaves the prepared World as a download that broke off would. */
+/** Runs in the page: truncates the prepared World, as an interrupted download would. */
 function cutPreparedWorld(): void {
   document.addEventListener('readystatechange', () => {
     const element = document.querySelector('script[data-prepared-start]');
@@ -92,7 +92,7 @@ for (const { name, hasPrograms, budget } of WEB_INTERFACE_KB) {
 
 for (const lab of ['lab-02', 'lab-09', 'lab-10']) {
   test(`${lab} answers its first command within its budget`, async ({ page, network }) => {
-    // What loads when the page is idle is not needed for the first command.
+    // Disable idle loading, which the first command does not need.
     await page.addInitScript(() => Object.assign(window, { requestIdleCallback: () => 0 }));
     const kilobytes = watchScripts(page);
     await page.goto(`/labs/${lab}/`, { waitUntil: 'networkidle' });

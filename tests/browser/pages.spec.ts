@@ -22,7 +22,7 @@ const PAGES = readdirSync(DOCS, { recursive: true, encoding: 'utf8' })
     layout: layoutOf(file),
   }));
 
-/** A page that goes through the whole site, as a reader does; what it complains about is emptied by each test. */
+/** One browser page per worker visits the whole site, as a reader does. Each test clears its collected errors. */
 const test = base.extend<object, { visitor: { page: Page; complaints: string[] } }>({
   visitor: [
     async ({ browser }, use, { project }) => {

@@ -20,7 +20,7 @@ async function openRound(page: Page, root: string, keys: readonly string[]): Pro
 const quizOf = (page: Page): Locator => page.locator('.quiz');
 const questionText = (quiz: Locator): Promise<string> => quiz.locator('.quiz-question').innerText();
 
-/** The question on the screen, found in the bank by its words. */
+/** Finds the displayed question in the bank by its text. */
 async function presentQuestion(page: Page, lang: 'de' | 'en') {
   const words = (await questionText(quizOf(page))).trim();
   const all = [...byKey(localBank(lang, 'M2')).values()];
@@ -29,7 +29,7 @@ async function presentQuestion(page: Page, lang: 'de' | 'en') {
   return found;
 }
 
-/** Answers the question by keyboard alone, rightly or wrongly; the focus is on the question. */
+/** Answers the focused question by keyboard, correctly or incorrectly. */
 async function answerByKeyboard(page: Page, lang: 'de' | 'en', isRight: boolean): Promise<void> {
   const quiz = quizOf(page);
   const question = await presentQuestion(page, lang);
@@ -142,7 +142,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
   });
 }
 
-/** Gives some answer that counts. */
+/** Submits any valid answer. */
 async function answerAnyhow(quiz: Locator): Promise<void> {
   const selects = quiz.locator('.quiz-match select');
   const count = await selects.count();

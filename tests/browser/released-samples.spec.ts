@@ -1,4 +1,4 @@
-/** What users stored or linked with 0.2.0 and 0.3.0 opens whole. */
+/** Data and links saved with 0.2.0 and 0.3.0 must still open without loss. */
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { needsBrowser, type Sample, SECOND_RELEASE, THIRD_RELEASE } from '../released/samples.ts';

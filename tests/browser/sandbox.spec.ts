@@ -11,7 +11,7 @@ import { type Network, test } from './support/network.ts';
 import { awakeWidget, openWidget, tabTo } from './support/widgets.ts';
 import { chooseInMenu, expectPictureReady } from './support/workbench.ts';
 
-/** The simulator and the full terminal are larger, and what the page needs to listen is smaller. */
+/** A size threshold: the simulator and the full terminal are above it, and the scripts needed for hydration below. */
 const HEAVY_BYTES = 150_000;
 
 const TEXT = {
@@ -57,7 +57,7 @@ async function openSandbox(page: Page, address: string): Promise<Locator> {
   return describeCluster(page);
 }
 
-/** Puts another cluster together, by keyboard alone. */
+/** Builds another cluster by keyboard. */
 async function build(page: Page, lang: 'de' | 'en', choose: (form: Locator) => Promise<void>): Promise<void> {
   const text = TEXT[lang];
   const form = page.locator('.begin');
@@ -68,7 +68,7 @@ async function build(page: Page, lang: 'de' | 'en', choose: (form: Locator) => P
   await expect(form.getByRole('status')).toHaveText(text.built);
 }
 
-/** The terminal has a tab for each of these. */
+/** Checks that the terminal has a tab for each of these hosts. */
 async function expectMachines(page: Page, lang: 'de' | 'en', names: readonly string[]): Promise<void> {
   await awakeWidget(page, 'sandbox');
   await expect(page.getByRole('tablist', { name: TEXT[lang].machines }).getByRole('tab')).toHaveText([
@@ -76,7 +76,7 @@ async function expectMachines(page: Page, lang: 'de' | 'en', names: readonly str
   ]);
 }
 
-/** Keeps the simulator and the full terminal from arriving until the function that it gives is called. */
+/** Holds back the scripts of the simulator and the full terminal until the returned function is called. */
 function holdHeavyParts(network: Network): Promise<() => void> {
   return network.hold('**/*.js', ({ body }) => body.length > HEAVY_BYTES);
 }
@@ -127,7 +127,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     const truths = panel.locator('.pic-description');
 
     await expectPictureReady(panel);
-    // From the panel's first key on: before it, Tab belongs to the terminal.
+    // Start at the panel's first button, because the terminal before it captures Tab.
     await panel.getByRole('button').first().focus();
     await tabTo(page, powerButton(panel, text.cut, 'PMX2'));
     await page.keyboard.press('Enter');
@@ -163,7 +163,7 @@ test('a cluster that is chosen in the moment in which the simulator arrives stay
   const nodes = page.locator('.begin').getByLabel('Nodes');
   await expect(nodes).toBeEnabled();
   const chosen = nodes.evaluate(async (select: HTMLSelectElement) => {
-    // Time begins to run when the simulator has arrived; looked at with every task, to be there before the next frame.
+    // The clock starts once the simulator has loaded. Poll in every task, to act before the next frame.
     const isRunning = () => document.querySelector('.wb-play:not(.is-primary)') !== null;
     const { port1, port2 } = new MessageChannel();
     await new Promise<void>((resolve) => {

@@ -37,7 +37,7 @@ test('the language switch keeps the page and the settings in the link @main', as
   await page.getByRole('link', { name: 'English' }).first().click();
   await expect(page).toHaveURL(new RegExp(`/en/${LESSON}#\\?unknown=a:1$`));
   await expect(page.locator('html')).toHaveAttribute('lang', 'en');
-  // The page's script takes the settings along.
+  // Wait for the page's script, which adds the settings to the link.
   await page.waitForLoadState('domcontentloaded');
   await page.getByRole('link', { name: 'Deutsch' }).first().click();
   await expect(page).toHaveURL(new RegExp(`[^n]/${LESSON}#\\?unknown=a:1$`));
@@ -129,7 +129,7 @@ test.describe('reading progress', () => {
   });
 });
 
-/** What a check holds of its question: the place of the right option, or the number asked for. */
+/** Reads a check question's solution: the index of the right option, or the expected number. */
 function factsOf(check: Locator): Promise<{ right: number; value: number }> {
   return check.evaluate((element) => {
     const { options = [], value = Number.NaN } = JSON.parse(

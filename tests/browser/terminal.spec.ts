@@ -11,12 +11,12 @@ const TEXT = {
   rewind: 'Zurückspulen',
 };
 
-/** Remembers a choice of screen as the widget does. */
+/** Stores the preference for the plain or the full terminal, as the widget does. */
 async function chooseScreen(page: Page, kind: 'plain' | 'rich'): Promise<void> {
   await page.addInitScript((value) => localStorage.setItem('quorate-terminal', value), kind);
 }
 
-/** Opens the try-out page with the plain field and waits for the prompt's machine. */
+/** Opens the terminal page with the plain input field and waits for the login banner. */
 async function openPlain(page: Page, root = '/'): Promise<void> {
   await chooseScreen(page, 'plain');
   await page.goto(`${root}terminal/`);

@@ -63,7 +63,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     const moment = timeline.getByRole('slider', { name: text.moment });
     await moment.focus();
     await page.keyboard.press('Home');
-    // The past is shown, and the story of the whole run stays.
+    // After a rewind, the timeline still describes the whole run.
     await expect(timeline).toContainText(text.back);
 
     await tabTo(page, timeline.getByRole('button', { name: text.question }));

@@ -1,4 +1,4 @@
-/** Work that the browser cannot store: the notice, its export, and the question before leaving. */
+/** Tests work that the browser cannot store: the notice, the export, and the prompt before leaving. */
 import { expect, type Page, test } from '@playwright/test';
 import { nearlyPassedExam } from './support/exam.ts';
 import { DRILL, guideOf, openMaker, pressInGuide, typeCommand } from './support/maker.ts';

@@ -1,4 +1,4 @@
-/** Times of memberships: the first after the event, and those that form again and again. */
+/** Tests the comparison of membership times: the first after an event, and repeated ones. */
 import { describe, expect, it } from 'vitest';
 import { compareTimes } from '../../tools/conformance/compare-times.ts';
 import { recordedTimes, type Times } from '../../tools/conformance/event-times.ts';

@@ -1,10 +1,13 @@
-/** Normalisation must hide nothing: each recorded value is changed, and the comparison has to notice. */
+/**
+ * Normalisation must not hide real differences: these tests mutate each recorded value and expect the comparison to
+ * fail.
+ */
 import { describe, expect, it } from 'vitest';
 import type { QuorumRecording, QuorumStep } from '../../tools/conformance/recording.ts';
 import { compareQuorum, replayQuorum, type Shown } from '../../tools/conformance/replay-quorum.ts';
 import { quorumRecordings } from './quorum-recordings.ts';
 
-/** Lines in which something may differ between two runs; everything else has to be noticed. */
+/** Lines that may differ between two runs. A change in any other line must be detected. */
 const MAY_DIFFER: readonly RegExp[] = [
   /^Date: /,
   /Client address:/,
@@ -19,7 +22,7 @@ const MAY_DIFFER: readonly RegExp[] = [
   /^\w{3} \d\d \d\d:\d\d:\d\d\.\d{3} /,
 ];
 
-/** A file of a listing that pmxcfs does not make up itself: its size is compared. */
+/** Matches a listed file that pmxcfs does not generate. Its size is compared. */
 const LISTED_FILE = /^(-[-rwx]{9} +1 root www-data +)(\d+)\b(?! Jan +1 +1970)/;
 
 type Change = { readonly what: string; readonly recording: QuorumRecording; readonly step: number };
@@ -28,7 +31,7 @@ function withStep(recording: QuorumRecording, index: number, step: QuorumStep): 
   return { ...recording, steps: recording.steps.map((old, at) => (at === index ? step : old)) };
 }
 
-/** The line with its first number made another one. */
+/** Returns the line with its first number changed, or undefined if there is nothing to mutate. */
 function changedLine(line: string): string | undefined {
   if (LISTED_FILE.test(line)) return line.replace(LISTED_FILE, (_all, before, size) => `${before}${size}0`);
   if (MAY_DIFFER.some((pattern) => pattern.test(line))) return undefined;
@@ -70,7 +73,7 @@ function observedChanges(recording: QuorumRecording, index: number, step: Quorum
   );
 }
 
-/** The first and the last membership, each as it is told in the summary and in the log. */
+/** Mutates the times of the first and the last membership, in the summary and in the log. */
 function timeChanges(recording: QuorumRecording, index: number, step: QuorumStep): Change[] {
   const { seconds_after_event: times = {}, line_offsets: offsets = [] } = step;
   const lines = step.stdout.split('\n');
@@ -117,7 +120,7 @@ function passedSteps(recording: QuorumRecording, shown: readonly Shown[]): Set<n
   return new Set(steps.filter((step) => step.isEqual).map((step) => step.step - 1));
 }
 
-/** Is the change noticed: at its step, or (a counter, a ring id) at a later one? */
+/** Whether the change fails its own step or, for a counter or ring id, a later one. */
 function isNoticed(change: Change, shown: readonly Shown[], passed: ReadonlySet<number>): boolean {
   const { steps } = compareQuorum(change.recording, shown);
   return steps.some((step) => !step.isEqual && passed.has(step.step - 1) && step.step - 1 >= change.step);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { compareQuorum, replayQuorum } from '../../tools/conformance/replay-quorum.ts';
 import { quorumRecordings } from './quorum-recordings.ts';
 
-/** Its note says that it shows a moving state. */
+/** According to its note, this recording shows a state that never settles. */
 const MOVING = 'l3-crossed-links';
 const WANTED_SHARE = 0.95;
 

@@ -1,4 +1,4 @@
-/** What two runs may show differently, and what not. */
+/** Tests which differences between recorded and simulated ZFS output are tolerated. */
 import { describe, expect, it } from 'vitest';
 import { compareStep } from '../../tools/conformance/zfs/compare-step.ts';
 import { GuidPairs } from '../../tools/conformance/zfs/guid-pairs.ts';

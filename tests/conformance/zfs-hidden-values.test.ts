@@ -1,4 +1,7 @@
-/** Normalisation must hide nothing: each value of a recorded output is changed, and the comparison has to notice. */
+/**
+ * Normalisation must not hide real differences: these tests mutate each recorded value and expect the comparison to
+ * fail.
+ */
 import { describe, expect, it } from 'vitest';
 import { isUncompared } from '../../tools/conformance/left-out.ts';
 import type { ZfsStep } from '../../tools/conformance/recording.ts';
@@ -12,7 +15,7 @@ function isNoticed(step: ZfsStep, changed: Partial<ZfsStep>): boolean {
   return !compareStep(1, { ...step, ...changed }, step, atStart()).isEqual;
 }
 
-/** As at the start of a scenario. */
+/** The comparison state at the start of a scenario. */
 const atStart = () => ({ guids: new GuidPairs(), isScanFree: true });
 
 const MOMENT =
@@ -23,7 +26,7 @@ const MAY_DIFFER: readonly RegExp[] = [
   MOMENT,
   // scrub, resilver, expansion and removal in progress
   /\d\S* \/ \d\S* (scanned|copied)|\d\S* \/ \d\S* issued|\d\S* copied out of|\d\S* resilvered|resilvered 0B|[\d.]+%? done/g,
-  // durations, speeds and what they are made of
+  // durations and speeds
   /\d\d:\d\d:\d\d|\d+h\d+m|\S+ s, \S+ .B\/s|\S+[KMG]\/s/g,
   /(?<![0-9a-fx.])\d{16,20}(?![0-9a-f.])|0x[0-9a-f]+|\b1-[0-9a-f]+-[0-9a-f]+-[0-9a-f]+/g,
   /(createtxg|objsetid|creation|last_scrubbed_txg) +\d+|\b17953\d{5}\b/g,
@@ -34,7 +37,7 @@ function fixedParts(line: string): string {
   return MAY_DIFFER.reduce((text, pattern) => text.replace(pattern, (part) => '~'.repeat(part.length)), line);
 }
 
-/** The line with the part changed that `pattern` finds in what is fixed. */
+/** Applies `change` to the first match of `pattern` outside the parts that may differ. Undefined if there is none. */
 function changed(line: string, pattern: RegExp, change: (part: string) => string): string | undefined {
   const found = pattern.exec(fixedParts(line));
   if (!found) return undefined;
@@ -83,12 +86,12 @@ const CHANGES: Readonly<Record<string, Change>> = {
   'another blank': (line) => changed(line, / {2,}(?=\S)(?!.* {2,}(?=\S))/, (blanks) => `${blanks} `),
 };
 
-/** Commands whose numbers are those of a running machine. */
+/** Commands that print live I/O rates. */
 const RATES = /^zpool iostat\b/;
 
 type Stream = 'stdout' | 'stderr';
 
-/** All lines changed at once: each of them has to be noticed. */
+/** Mutates all lines of a stream at once and reports changes that the comparison misses. */
 function unnoticed(step: ZfsStep, stream: Stream, change: Change, seen: Set<string>): string[] {
   const lines = step[stream].split('\n');
   const changes = lines.map((line) => {

@@ -1,4 +1,4 @@
-/** The pools of the two zfs tables: what has to hold of them, and that a wrong number in a row is noticed. */
+/** Checks the computed pool sizes against the two recorded ZFS tables, and that a wrong number in a row is detected. */
 import { describe, expect, it } from 'vitest';
 import { replayTable } from '../../tools/conformance/compare-zfs-tables.ts';
 import { LEFT_OUT_COLUMNS } from '../../tools/conformance/left-out.ts';
@@ -13,7 +13,7 @@ function tableNamed(name: string): TableRecording {
   return table;
 }
 
-/** Share of the rows in which nothing of this is wrong. */
+/** The share of a table's rows that pass all of the named checks. */
 function shareRight(name: string, ...what: readonly string[]): number {
   const { steps } = replayTable(tableNamed(name));
   const isWrong = (expected: string) =>
@@ -35,7 +35,7 @@ describe('recorded pools', () => {
   });
 });
 
-/** What a row was made from; everything else is a result, or left out with a reason. */
+/** The input columns. All others are results, or are excluded with a reason. */
 const GIVEN = [
   'layout',
   'disks',
@@ -46,7 +46,7 @@ const GIVEN = [
   'volsize',
   'written_bytes',
 ];
-/** Larger than 1 % of the data, and than the 2 MiB that a pool's own notes may differ by. */
+/** Larger than both tolerances: 1 % of the data, and 2 MiB of pool metadata. */
 const MORE_BYTES = 3 * 2 ** 20;
 
 function passedRows(table: TableRecording): (readonly string[])[] {
@@ -54,7 +54,7 @@ function passedRows(table: TableRecording): (readonly string[])[] {
   return table.rows.filter((_row, index) => steps[index]?.isEqual);
 }
 
-/** The rows that still come out equal when a cell of each is changed. */
+/** Mutates one column and returns the rows that still pass. */
 function unnoticed(table: TableRecording, column: string, change: (cell: string) => string): string[] {
   const at = table.header.indexOf(column);
   const rows = passedRows(table).map((row) => row.with(at, change(row[at] ?? '')));

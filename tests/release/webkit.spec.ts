@@ -17,7 +17,7 @@ const TALK = 'presenter/deck/';
 const WEBINAR = 'presenter/webinar/';
 const MODULES = 'presenter/modules/';
 
-/** Waits until the widgets of the current slide run and its fonts are there. */
+/** Waits until the current slide's widgets have hydrated and its fonts have loaded. */
 async function slideIsReady(webkit: WebKit, id: string): Promise<void> {
   await webkit.waitFor(`${CURRENT}#${id}:not(:has(astro-island[ssr], .job-bar progress))`);
   if (id === DEMO) {
@@ -32,7 +32,7 @@ function decksOnPage(): Record<string, string[]> {
   const decks: Record<string, string[]> = {};
   for (const { id, dataset } of document.querySelectorAll<HTMLElement>('.slide')) {
     const isModule = location.pathname.includes('/modules/');
-    // The modules' page holds the webinar's own slides only for own decks.
+    // The modules' page includes the webinar's slides only for use in custom decks.
     if (isModule && dataset.module === 'webinar') continue;
     const deck = isModule
       ? String(dataset.module)

@@ -4,7 +4,7 @@ import { awakeWidget, expectStageFits, openWidget } from '../support/widgets.ts'
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
 
-/** The widget fits the screen, and its link brings the result back on a small phone. */
+/** Checks that the widget shows the result and fits the screen, and that a reload at phone size restores the result. */
 async function expectResult(page: Page, widget: Locator, sentence: string) {
   const id = (await widget.getAttribute('id')) ?? '';
   await expect(widget).toContainText(sentence);

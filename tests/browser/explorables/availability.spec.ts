@@ -6,9 +6,9 @@ type Lang = (typeof LANGUAGES)[number]['lang'];
 
 interface State {
   readonly name: string;
-  /** Brings the widget from its first values into the state. */
+  /** Takes the widget from its initial values to this state. */
   readonly reach: (widget: Locator) => Promise<void>;
-  /** What the widget then says. */
+  /** The expected text in this state. */
   readonly says: Readonly<Record<Lang, RegExp>>;
   /** The link does not keep this state. */
   readonly isUnlinked?: boolean;

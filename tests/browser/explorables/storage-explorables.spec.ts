@@ -7,7 +7,7 @@ test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
 const press = (widget: Locator, name: string | RegExp) =>
   widget.getByRole('button', { name }).first().press('Enter');
 
-/** Question and result fit one screen, and its link shows the same result on a small phone. */
+/** Checks that question and result fit one screen, and that a reload at phone size restores the result. */
 async function expectResult(page: Page, id: string, sentence: string) {
   const widget = page.locator(`#${id}`);
   await expect(widget).toContainText(sentence);

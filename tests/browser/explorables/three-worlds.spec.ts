@@ -66,7 +66,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     const happened = years.locator('.widget-happened');
     await years.getByRole('button', { name: text.start(lang === 'de' ? '1.000' : '1,000') }).press('Enter');
     await expect(years.getByRole('progressbar')).toBeVisible();
-    // The same button, so that the focus stays where it is.
+    // Start and Cancel are the same button, so the focus stays on it.
     await expect(years.getByRole('button', { name: text.cancel })).toBeFocused();
     await page.keyboard.press('Enter');
     await expect(happened).toContainText(text.cancelled);

@@ -4,7 +4,7 @@ import { awakeWidget, expectStageFits, openWidget } from '../support/widgets.ts'
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
 
-/** Control and effect share the screen, and the link brings the result back on a phone. */
+/** Checks that control and result are on screen together, and that a reload at phone size restores the result. */
 async function expectResult(page: Page, widget: Locator, id: string, sentence: RegExp) {
   await expect(widget.getByText(sentence)).toBeInViewport({ ratio: 1 });
   await expect(widget.getByRole('slider').first()).toBeInViewport({ ratio: 1 });

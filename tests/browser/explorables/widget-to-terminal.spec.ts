@@ -5,7 +5,7 @@ import { expectStageFits, openWidget } from '../support/widgets.ts';
 interface WidgetCase {
   readonly id: string;
   readonly slug: string;
-  /** What `zpool status` says about the pool of the widget's first state. */
+  /** Names that `zpool status` must show for the widget's initial pool. */
   readonly vdevs: readonly string[];
   readonly disks: number;
 }

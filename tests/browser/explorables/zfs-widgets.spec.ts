@@ -4,10 +4,10 @@ import { expectStageFits, openWidget, revealWidget, tabTo, typeOver, unfold } fr
 
 interface State {
   readonly name: string;
-  /** Settings of the link that lead there. */
+  /** The link settings that produce this state. */
   readonly link: string;
   readonly says: RegExp;
-  /** Panels that are closed at first are opened. */
+  /** Whether to expand the collapsed panels. */
   readonly opens?: boolean;
 }
 
@@ -129,13 +129,13 @@ const WIDGETS: readonly WidgetCase[] = [
   },
 ];
 
-/** Opens the controls that a lesson folds, if the widget has any. */
+/** Expands the widget's "More controls" section, if it has one. */
 async function showMore(widget: Locator): Promise<void> {
   for (const button of await widget.locator('.widget-more > [aria-expanded=false]').all())
     await button.press('Enter');
 }
 
-/** Brings the open page to a state as an edited address does. */
+/** Puts the open page into a state by changing the URL fragment. */
 async function show(page: Page, widget: Locator, id: string, { link, opens }: State): Promise<void> {
   if (link !== '')
     await page.evaluate((hash) => {

@@ -10,24 +10,24 @@ declare global {
 /** All of WCAG 2.2, A and AA. */
 const ALL_RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 
-/** Rules that can give another answer in another theme. */
+/** Rules whose result depends on the theme. */
 const COLOUR_RULES = ['color-contrast', 'link-in-text-block'];
 
 type Theme = 'light' | 'dark';
 
 interface Scan {
-  /** Only the element that this selector finds; nothing set: the whole page. */
+  /** A selector that limits the scan. Defaults to the whole page. */
   readonly within?: string;
-  /** What the page shows, for the message. */
+  /** A name for the page's state, used in the failure message. */
   readonly state?: string;
-  /** False leaves out the other theme. */
+  /** Set to false to skip the scan in the other theme. */
   readonly bothThemes?: boolean;
 }
 
-/** Each rule that is broken, with the element that breaks it and why. */
+/** Runs axe and returns one line per violation, with the rule, the element and the reason. */
 async function violationsOf(page: Page, runOnly: RunOptions['runOnly'], within?: string): Promise<string[]> {
   expect(page.frames(), 'axe looks into no frame').toHaveLength(1);
-  // Once for each document: the engine has to warm up to it, and that takes longer than a scan.
+  // Inject axe only once per document, because its warm-up takes longer than a scan.
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source);
   return page.evaluate(
     async ({ runOnly, within }) => {
@@ -44,8 +44,8 @@ async function violationsOf(page: Page, runOnly: RunOptions['runOnly'], within?:
 }
 
 /**
- * Fails with each rule of WCAG 2.2 A and AA that the page, or the part of it, breaks in its present state, in
- * the theme that it has and in the other one. The page keeps the other one.
+ * Fails if the page violates WCAG 2.2 A or AA in its current theme, or a colour rule in the other theme. Leaves the
+ * page in the other theme.
  */
 export async function expectNoViolations(
   page: Page,
@@ -69,7 +69,7 @@ export async function expectNoSidewaysScroll(page: Page): Promise<void> {
   expect(excess).toBeLessThanOrEqual(0);
 }
 
-/** The other theme on the page that is open, once all colours have faded into it. */
+/** Switches the open page's theme and finishes all CSS transitions. */
 async function switchTheme(page: Page, theme: Theme): Promise<void> {
   await page.evaluate(async (value) => {
     document.documentElement.setAttribute('data-theme', value);

@@ -1,4 +1,7 @@
-/** Somebody at the English web interface, who checks each page and dialog on the way. */
+/**
+ * A page object for the English web interface. It checks the layout, and optionally the accessibility, of each page
+ * and dialog.
+ */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { expectNoViolations } from './accessibility.ts';
 import { fill, type Hands } from './hands.ts';

@@ -5,7 +5,7 @@ import { byKey } from '../../../src/course/quiz/local-bank.ts';
 import type { LocalQuestion } from '../../../src/course/quiz/local-question.ts';
 import { localBank } from '../../../src/site/quizzes/bank.ts';
 
-/** As `setInputFiles` takes it. */
+/** A file in the form that `setInputFiles` accepts. */
 export interface SavedFile {
   readonly name: string;
   readonly mimeType: string;
@@ -24,7 +24,7 @@ async function savedBy(page: Page, button: Locator): Promise<SavedFile> {
 export const tasksOf = (page: Page): Locator =>
   page.getByRole('list', { name: 'Tasks' }).getByRole('listitem');
 
-/** On `/en/trainer/assignment/`. */
+/** Fills in an assignment's title and tasks on `/en/trainer/assignment/`. */
 export async function compose(page: Page, title: string, picks: readonly Pick[]): Promise<void> {
   const titleField = page.getByLabel('Title', { exact: true });
   await expect(titleField).toBeEnabled();
@@ -40,7 +40,7 @@ export async function compose(page: Page, title: string, picks: readonly Pick[])
   }
 }
 
-/** Leaves the dialog open, which has the link "Results". */
+/** Shares the assignment and returns its link and file. Leaves the dialog open, which has the link "Results". */
 export async function share(page: Page): Promise<{ readonly link: string; readonly file: SavedFile }> {
   await page.getByRole('button', { name: 'Share the assignment' }).press('Enter');
   const file = await savedBy(page, page.getByRole('button', { name: 'Save the file' }));

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 /** The tests for plain http map the last name to localhost. */
 const OWN_HOSTS = ['localhost', '127.0.0.1', 'intranet.test'];
 
-/** Collects what the page complains about, and every request that leaves the site. */
+/** Returns a live list of the page's uncaught errors, console errors and requests to other hosts. */
 export function complaintsOf(page: Page): string[] {
   const complaints: string[] = [];
   page.on('pageerror', (error) => complaints.push(error.message));

@@ -11,7 +11,7 @@ export async function expectStep(page: Page, id: string, phase: Phase): Promise<
   });
 }
 
-/** `name` is the step's number and title. */
+/** Jumps to a step of the demo. `name` is the step's number and title. */
 export async function jumpToStep(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: 'Jump to step' }).click();
   await page.getByRole('button', { name, exact: true }).click();
@@ -22,7 +22,10 @@ export async function finishStep(page: Page, key: 'Enter' | 'PageDown'): Promise
   await Promise.all([page.keyboard.press(key), page.keyboard.press(key)]);
 }
 
-/** Caption, picture, highlighted lines, prompt and timeline or seek bar of a finished step are all inside the window. */
+/**
+ * Checks that a finished step's caption, picture, highlighted lines, prompt and timeline or seek bar are all in the
+ * viewport.
+ */
 export async function expectResultOnScreen(page: Page, step: Step): Promise<void> {
   await expectStep(page, step.id, 'done');
   const demo = page.locator('#live-demo');

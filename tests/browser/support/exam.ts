@@ -59,7 +59,7 @@ function passedIncident(drill: string, finishedAt: number) {
   return { drill, variant: 1, result };
 }
 
-/** Only the build is missing, in which one replication job is still disabled. */
+/** An exam in which only the practical cluster build is unfinished: one replication job is still disabled. */
 export function nearlyPassedExam() {
   const { attempt, nowMs } = passedWritten();
   const { run, ...facts } = playPractical();
@@ -68,7 +68,7 @@ export function nearlyPassedExam() {
   return { file: formatRecord(withAttempt(EMPTY_RECORD, { ...attempt, practical }, nowMs)), ...facts };
 }
 
-/** Only the second incident is missing. The learner knows all drills but one, so that one is drawn. */
+/** An exam that lacks only the second incident. The learner has solved all drills but one, so that one is drawn. */
 export function examBeforeLastIncident() {
   const { attempt: open, nowMs } = passedWritten();
   const attempt = submitPractical(

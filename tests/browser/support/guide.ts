@@ -1,15 +1,18 @@
-/** The guide pane of labs and own exercises. */
+/** Helpers for the guide pane of labs and custom exercises. */
 import { expect, type Page } from '@playwright/test';
 
 const PATIENT = { timeout: 60_000 };
 
-/** Waits for the step's result and leaves it. */
+/** Waits for the step's result and continues to the next step. */
 export async function goOn(page: Page): Promise<void> {
   await page.locator('.lab-next').press('Enter', PATIENT);
   await expect(page.locator('.guide h2')).toBeFocused();
 }
 
-/** At most four buttons apart from answers and faults, and at most one primary button on the screen. */
+/**
+ * Checks that the guide has at most four buttons apart from answers and faults, and the page at most one primary
+ * button.
+ */
 export async function expectFewButtons(page: Page): Promise<void> {
   const buttons = page.locator(
     '[data-pane=guide] button:visible:not([type=submit], [data-control^=lab-fault])',

@@ -1,4 +1,4 @@
-/** Two ways to work the same controls: with the mouse, and with the keyboard alone. */
+/** Lets a test operate the same controls with either the mouse or the keyboard alone. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { typeOver } from './widgets.ts';
 
@@ -34,7 +34,7 @@ function keysTowards(target: Element): string[] {
   const widget = target.closest(
     '[role="tree"], [role="grid"], [role="toolbar"], [role="tablist"], [role="menu"], [role="radiogroup"]',
   );
-  // In the terminal, Tab completes. Escape lets the next one leave.
+  // In the terminal, Tab triggers completion unless Escape is pressed first.
   if (!widget?.contains(focused))
     return isAhead ? [...(focused.closest('.term-entry') ? ['Escape'] : []), 'Tab'] : ['Shift+Tab'];
   if (widget.matches('[role="toolbar"], [role="tablist"]:not([aria-orientation="vertical"])'))

@@ -1,4 +1,4 @@
-/** Somebody who does a lab with the keyboard alone: no click, no focus that Tab does not give. */
+/** Solves a lab in the browser with the keyboard alone, without clicks or programmatic focus. */
 
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { Exercise, Question, Step } from '../../../src/course/exercise/exercise.ts';
@@ -16,7 +16,7 @@ import { parseFragment, readPart } from '../../../src/widgets/ui/frame/fragment.
 import { expectFewButtons } from './guide.ts';
 import { typeOver } from './widgets.ts';
 
-/** Some steps let minutes of the cluster pass. */
+/** Some steps take minutes of simulated time. */
 const PATIENT = { timeout: 60_000 };
 const REPLAY_STEP_MS = 60_000;
 
@@ -47,7 +47,7 @@ export class LabHands {
     await this.#page.keyboard.press('Escape');
   }
 
-  /** One way through the step in hand, and the answers to what it asks. */
+  /** Plays the current step's solution and answers its questions. */
   async solve(step: Step): Promise<void> {
     if (step.prediction) await this.#predict();
     for (const line of step.solution) if (line.kind === 'fault') await this.#pressFault(step, line.fault);
@@ -69,7 +69,7 @@ export class LabHands {
     await expect(isDone).toBeVisible(PATIENT);
   }
 
-  /** Walks with Tab, the nearer way: the guide stands before the terminal, everything else behind it. */
+  /** Moves the focus to an element with Tab or Shift+Tab, depending on its position in the document. */
   async #reach(element: Locator): Promise<void> {
     for (let presses = 0; presses < 60; presses++) {
       const way = await element.evaluate((node) => {
@@ -79,7 +79,7 @@ export class LabHands {
         return { isBehind, isTyping: here?.closest('.term-entry') !== null };
       });
       if (way === 'there') return;
-      // In the terminal, Tab completes: Escape lets the next one leave.
+      // In the terminal, Tab triggers completion unless Escape is pressed first.
       if (way.isBehind && way.isTyping) await this.#page.keyboard.press('Escape');
       await this.#page.keyboard.press(way.isBehind ? 'Tab' : 'Shift+Tab');
     }
@@ -128,13 +128,13 @@ export class LabHands {
     }
   }
 
-  /** Ends what runs in the foreground. */
+  /** Interrupts the foreground program. */
   async #interrupt(): Promise<void> {
     await this.#page.keyboard.press('Control+c');
     await expect(this.#prompt).toHaveText(/# *$/, PATIENT);
   }
 
-  /** Waits for the prompt. Where the host has been off, Enter logs in again. */
+  /** Waits for the prompt. If the host was powered off, presses Enter to log in again. */
   async #logIn(): Promise<void> {
     await expect(async () => {
       if (await this.#frame.getByText('melden Sie sich wieder an').isVisible())
@@ -148,7 +148,7 @@ export class LabHands {
     await this.#page.keyboard.press('Enter');
   }
 
-  /** What the terminal waits with, or asks. */
+  /** The terminal's shell prompt, or the question that a program is asking. */
   get #prompt(): Locator {
     return this.#frame.locator('.term-prompt [aria-hidden]');
   }
@@ -182,7 +182,7 @@ export class LabHands {
     await this.#page.keyboard.press('Enter');
   }
 
-  /** The link that brings the lab back as it is now. */
+  /** Copies and returns the link that restores the lab's current state. */
   async link(): Promise<string> {
     await this.#page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     await this.#press('Weitere Aktionen');
@@ -192,7 +192,7 @@ export class LabHands {
     return this.#page.evaluate(() => navigator.clipboard.readText());
   }
 
-  /** The cluster as the page has it now. */
+  /** Reconstructs the page's current World by replaying its link. */
   async #world(): Promise<Readonly<ShellWorld>> {
     const { hash } = new URL(await this.link());
     const part = readPart(parseFragment(hash), labName(this.#lab.id));

@@ -1,14 +1,14 @@
 import type { Locator } from '@playwright/test';
 
 export interface Letters {
-  /** As they are drawn, in pixels of the screen. */
+  /** The rendered font size in screen pixels, after scaling. */
   readonly px: number;
   readonly isTerminal: boolean;
   readonly text: string;
   readonly where: string;
 }
 
-/** Runs in the page: every piece of text that can be seen in there, with the size of its letters. */
+/** Runs in the page: measures every visible text node below `root`. */
 function measure(root: Element): Letters[] {
   const isHidden = (element: Element) =>
     element.closest('.katex-mathml, .sr-only') !== null ||
@@ -26,7 +26,7 @@ function measure(root: Element): Letters[] {
   const found: Letters[] = [];
   const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
   while (walker.nextNode()) {
-    // KaTeX holds its lines apart with spaces that have no width.
+    // KaTeX uses zero-width spaces for its layout.
     const text = walker.currentNode.textContent?.replaceAll('\u200b', '').trim() ?? '';
     const element = walker.currentNode.parentElement;
     if (!element || text === '' || isHidden(element)) continue;
@@ -41,7 +41,7 @@ function measure(root: Element): Letters[] {
   return found;
 }
 
-/** Every piece of text that can be seen in an element, the smallest letters first. */
+/** Returns every visible text in an element with its font size, smallest first. */
 export async function lettersIn(element: Locator): Promise<readonly Letters[]> {
   return (await element.evaluate(measure)).sort((one, other) => one.px - other.px);
 }

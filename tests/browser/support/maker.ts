@@ -1,9 +1,9 @@
-/** A trainer on the English page that makes exercises. */
+/** Helpers that operate the English exercise maker as a trainer does. */
 import { expect, type Page } from '@playwright/test';
 import { PATIENT } from './admin.ts';
 import { expectPictureReady } from './workbench.ts';
 
-/** A learner solves it by typing `solution` on `host`. */
+/** The sample drill. A learner solves it by typing `solution` on `host`. */
 export const DRILL = {
   title: 'No web interface',
   task: 'The web interface of PMX1 does not answer.',

@@ -27,7 +27,7 @@ async function importFile(page: Page, { of, name, text }: NonNullable<Sample['fi
     await expect(page.getByRole('status').filter({ hasText: /imported/i })).toBeVisible();
 }
 
-/** Gives the browser what the sample's user had, then opens the sample's page. */
+/** Restores the sample's storage, files and clock in the browser, then opens the sample's page. */
 export async function openSample(page: Page, sample: Sample) {
   const {
     link,

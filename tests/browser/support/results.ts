@@ -33,7 +33,7 @@ export async function waitForGrading(page: Page, rows: number): Promise<void> {
   await expect(page.locator('.results-report')).toHaveAttribute('data-phase', 'done', { timeout: 120_000 });
 }
 
-/** In the order of the page, which is by name. */
+/** Reads the table's rows in page order, which is by name. */
 export function readTable(page: Page): Promise<ResultRow[]> {
   return page.locator('.results-table tbody tr').evaluateAll((rows) =>
     rows.map((row) => {
@@ -49,7 +49,7 @@ export function readTable(page: Page): Promise<ResultRow[]> {
   );
 }
 
-/** One for each file that is not in the table: its name and the cause. */
+/** The messages for files that are not in the table, each with the file name and the cause. */
 export const fileMessages = (page: Page): Locator => page.locator('.results-messages li');
 
 /** The button that opens the details. `task` counts from 0. */

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
 
-/** An init script: what a browser does when site data is blocked. */
+/** An init script that imitates a browser with blocked site data. */
 export function blockStorage(): void {
   for (const name of ['localStorage', 'sessionStorage'])
     Object.defineProperty(window, name, {
@@ -26,7 +26,7 @@ export const fillStorage = (page: Page) =>
     }
   });
 
-/** Starts to leave for an address without content, so that the page stays either way. */
+/** Whether the page prompts before leaving. Navigates to a 204 response, so that the page stays open either way. */
 export async function asksBeforeLeaving(page: Page): Promise<boolean> {
   await page.route('**/no-content', (route) => route.fulfill({ status: 204 }), { times: 1 });
   let hasAsked = false;

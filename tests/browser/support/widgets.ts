@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 
-/** Opens a page and waits until the widget on it has woken up. */
+/** Opens a page and waits until the widget has hydrated. */
 export async function openWidget(page: Page, address: string, id: string): Promise<Locator> {
   await page.goto(address);
   return awakeWidget(page, id);
@@ -12,7 +12,7 @@ export async function revealWidget(page: Page, id: string): Promise<void> {
     await section.evaluate((details) => details.setAttribute('open', ''));
 }
 
-/** Goes to a widget of the page and waits until it has woken up. */
+/** Scrolls to a widget and waits until it has hydrated. */
 export async function awakeWidget(page: Page, id: string): Promise<Locator> {
   const widget = page.locator(`#${id}`);
   await revealWidget(page, id);
@@ -21,7 +21,7 @@ export async function awakeWidget(page: Page, id: string): Promise<Locator> {
   return widget;
 }
 
-/** Walks on with Tab, or back, until the element has the focus; fails if the keyboard does not reach it. */
+/** Presses Tab or Shift+Tab until the element has the focus. Fails if the keyboard does not reach it. */
 export async function tabTo(page: Page, element: Locator, key: 'Tab' | 'Shift+Tab' = 'Tab'): Promise<void> {
   const isFocused = () => element.evaluate((node) => node === document.activeElement);
   for (let presses = 0; presses < 300; presses++) {
@@ -31,7 +31,7 @@ export async function tabTo(page: Page, element: Locator, key: 'Tab' | 'Shift+Ta
   expect(await isFocused(), 'the keyboard reaches it').toBe(true);
 }
 
-/** Replaces what stands in the focused field. */
+/** Replaces the text of the focused field. */
 export async function typeOver(page: Page, text: string): Promise<void> {
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type(text);
@@ -50,7 +50,7 @@ export async function unfold(widget: Locator, title: RegExp): Promise<void> {
   await widget.locator('details:not([open]) > summary').filter({ hasText: title }).press('Enter');
 }
 
-/** Shows the controls that a lesson folds, unless they are in view already. */
+/** Expands the widget's "More controls" section, if it is collapsed. */
 export async function showMore(widget: Locator): Promise<void> {
   for (const button of await widget.locator('.widget-more > button[aria-expanded="false"]').all())
     await button.press('Enter');

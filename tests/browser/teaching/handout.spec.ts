@@ -3,15 +3,15 @@ import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { courseDocument, deckDocument } from '../../../tools/handout/pages.ts';
 import { showDocument } from '../../../tools/handout/show-document.ts';
 
-/** Between the margins of a sheet of A4, in CSS pixels. */
+/** The printable area of an A4 sheet, in CSS pixels. */
 const PAPER = { width: 672, height: 994 };
 
 const SOLUTION = '.check-solution, .lab-answer';
 
-/** What one can only click, or what stays empty without a running cluster. */
+/** Interactive controls, and panes that stay empty without a running cluster. */
 const SCREEN_ONLY = '.button, select, .wb-panes';
 
-/** Runs in the page: pieces that the paper would cut off at its right edge or at their own. */
+/** Runs in the page: lists the elements that overflow the paper's right edge or clip their own content. */
 function cutPieces(): string[] {
   return [...document.querySelectorAll('body *')].flatMap((piece) => {
     const { right, width } = piece.getBoundingClientRect();
@@ -23,7 +23,7 @@ function cutPieces(): string[] {
   });
 }
 
-/** Runs in the page: links that lead nowhere on paper. */
+/** Runs in the page: lists the links that would be broken in the PDF. */
 function deadLinks(): string[] {
   const links = [...document.querySelectorAll('a[href]')].map((link) => link.getAttribute('href') ?? '');
   return links.filter((href) =>

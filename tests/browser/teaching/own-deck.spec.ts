@@ -159,7 +159,7 @@ test('the chosen deck prints one slide a page, and a link opens its slide', asyn
   expect(slides).toBe(await page.locator('.slide[data-short-seconds]').count());
   const pageCount = async () =>
     (await page.pdf({ preferCSSPageSize: true })).toString('latin1').match(/\/Type \/Page\b/g)?.length;
-  // How many pages the demo's script adds depends on the fonts.
+  // The number of pages that the demo's script adds depends on the fonts.
   expect(await pageCount()).toBeGreaterThan(slides);
   await page.locator('.demo-script').evaluate((script) => script.remove());
   expect(await pageCount()).toBe(slides);

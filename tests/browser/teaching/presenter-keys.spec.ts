@@ -207,7 +207,7 @@ test('without motion the picture jumps, a line stands there at once, and slides 
     await expect(page.getByRole('status').first()).toHaveText(
       `Slide ${index + 1} of ${titles.length}: ${title}`,
     );
-    // The slide alone, its title first.
+    // Only the current slide is exposed, with its title first.
     const headings = page.locator('.deck').getByRole('heading', { level: 2 });
     await expect(headings).toHaveText([title]);
     const [, first] = (await page.locator('.deck').ariaSnapshot()).split('\n');

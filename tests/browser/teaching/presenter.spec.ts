@@ -13,7 +13,7 @@ async function openDeck(page: Page, root: string, view: string) {
   await expect(currentSlide(page)).toBeVisible(PATIENT);
 }
 
-/** Both windows show the slide with that title. */
+/** Checks that both windows show the slide with this title. */
 async function expectBoth(windows: readonly Page[], title: string) {
   for (const page of windows)
     await expect(currentSlide(page).locator('h2').first()).toHaveText(title, PATIENT);
@@ -40,9 +40,9 @@ async function playDemo(speaker: Page, audience: Page) {
   return audience.locator('.demo-measured').allTextContents();
 }
 
-/** Runs in the page: widgets, pictures and tables of a slide that cannot be seen, or reach below its foot line. */
+/** Runs in the page: lists a slide's widgets, pictures and tables that are invisible or overlap its footer. */
 function cutPieces(slide: Element): string[] {
-  // The demo has no foot line: it fills the sheet.
+  // The demo fills the slide and has no footer.
   const foot = slide.querySelector('.slide-foot')?.getClientRects()[0]?.top ?? innerHeight;
   return [...slide.querySelectorAll('.slide-body :is(.widget, .wb, figure, table, li)')].flatMap((piece) => {
     if (piece.parentElement?.closest('.widget, .wb, figure')) return [];
@@ -51,7 +51,7 @@ function cutPieces(slide: Element): string[] {
     const hasBox = getComputedStyle(piece).display !== 'contents';
     const { width, bottom } = (hasBox ? piece : contents).getBoundingClientRect();
     const name = `${slide.id}: ${piece.tagName} ${piece.className}`;
-    // What a picture says below it is for readers of the lesson: lists may be left out.
+    // Lists below a picture are meant for readers of the lesson, so a slide may hide them.
     if (width === 0) return piece.tagName === 'LI' ? [] : [`${name} cannot be seen`];
     return bottom > foot + 1 ? [`${name} reaches ${Math.round(bottom - foot)} px below the sheet`] : [];
   });
@@ -85,7 +85,7 @@ test('the talk is given with a clicker in two windows, to the end of the demo an
       await speaker.keyboard.press('PageDown');
       await expect(hidden).toHaveCount(left - 1);
     }
-    // The presses before the one that turns the slide step through its widget.
+    // Key presses step through the slide's widget before they advance to the next slide.
     const id = await currentSlide(speaker).getAttribute('id');
     while (index < titles.length - 1 && (await currentSlide(speaker).getAttribute('id')) === id)
       await speaker.keyboard.press('PageDown');

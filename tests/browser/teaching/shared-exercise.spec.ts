@@ -1,4 +1,4 @@
-/** An exercise that someone has passed on, from a file and from a link. */
+/** Opens a shared exercise from a file and from a link. */
 
 import { expect, test } from '@playwright/test';
 import { packFile } from '../../../src/course/files/packed.ts';

@@ -48,7 +48,7 @@ export async function answerQuestion(view: View): Promise<void> {
   await expect(quiz.locator('progress[value="1"], .quiz-result-title')).toBeVisible();
 }
 
-/** Ends on the page of the first hit. */
+/** Searches for a word and opens the first hit. */
 export async function search(view: View): Promise<void> {
   await view.locator('.search-open').click();
   await view.getByRole('searchbox').fill('ashift');

@@ -11,7 +11,7 @@ function addressesIn(path: string, text: string): string[] {
     .filter((address) => address.includes('/'));
 }
 
-/** Every address on the same host that a page or style sheet refers to, with one file that has it. */
+/** Maps every same-origin URL that a page or style sheet refers to, to one file that contains it. */
 export function linksOf(site: SiteFiles, root: string): Map<string, string> {
   const links = new Map<string, string>();
   for (const [path, content] of site) {

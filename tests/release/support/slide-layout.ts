@@ -4,7 +4,7 @@ export interface SlideLayout {
   readonly problems: readonly string[];
   /** Width of the sheet in pixels of the window. */
   readonly width: number;
-  /** Where its text lies, from 0 to 1 of the sheet: left, top, right and bottom. */
+  /** The bounds of the slide's text as fractions of the sheet: left, top, right and bottom. */
   readonly extent: readonly number[];
 }
 
@@ -31,7 +31,7 @@ export function slideLayout(place: string): SlideLayout {
     problems.push('The sheet leaves the window.');
   if (!isInside(bounds, sheet.parentElement.getBoundingClientRect())) problems.push('The sheet is cropped.');
 
-  /** What the boxes around it leave visible of a rectangle, apart from the sheet itself. */
+  /** Clips a rectangle to the part that its ancestors below the sheet leave visible. */
   const clipped = (rect: DOMRect, element: Element | null): DOMRect => {
     if (!element || element === sheet) return rect;
     const { overflow, clipPath, visibility, opacity } = getComputedStyle(element);

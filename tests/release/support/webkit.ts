@@ -34,7 +34,7 @@ export class WebKit {
     return send(this.#session + path, 'POST', body);
   }
 
-  /** Always loads the page anew, also if only the fragment differs. */
+  /** Always reloads the page, even if only the fragment differs. */
   async open(url: string): Promise<void> {
     await this.#post('/url', { url: 'about:blank' });
     await this.#post('/url', { url });

@@ -4,7 +4,7 @@ import { parseScriptLine, playLine } from '../../../src/course/script/play.ts';
 import { startSimulation } from '../../../src/shell/simulation.ts';
 import { linesUntil } from '../../../src/site/sessions/demo-stages.ts';
 
-/** The cluster that the live demo has built: guests, copies and HA. */
+/** The cluster that the live demo has built, with guests, replication and HA. */
 const built = startSimulation('pair-qdevice');
 const view = { session: 'PMX1' };
 for (const line of linesUntil('ha')) {

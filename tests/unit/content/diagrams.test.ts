@@ -7,7 +7,7 @@ const sources = allDiagrams();
 const names = [...new Set(sources.map(({ name }) => name))].sort();
 const both = sources.map(({ name, lang }) => [name, lang] as const);
 
-/** How many boxes, lines and arrows a drawing has; into how many lines a label breaks is the language's own affair. */
+/** Counts an SVG's shapes by tag. Text is ignored, because labels wrap differently in each language. */
 function parts(svg: string): Readonly<Record<string, number>> {
   const tags = [...svg.matchAll(/<(rect|path|circle|ellipse|line|polygon|polyline|marker)\b/g)];
   const counts: Record<string, number> = {};

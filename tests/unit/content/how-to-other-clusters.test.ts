@@ -11,14 +11,14 @@ import { playedCommands } from '../../../src/site/how-to/play-guide.ts';
 const SECTIONS = { checks: 2, steps: 3, verify: 4 };
 type Section = keyof typeof SECTIONS;
 
-/** In German and in English. */
+/** The text of a guide's section, in German and in English. */
 const sectionTexts = (guide: string, section: Section) =>
   ['', 'en/'].map(
     (root) =>
       readFileSync(`content/docs/${root}how-to/${guide}.mdx`, 'utf8').split(/^## /m)[SECTIONS[section]] ?? '',
   );
 
-/** The first inline code that begins so. Both languages must have it. */
+/** Returns the section's first inline code that starts with `beginning`. Both languages must have it. */
 function inProse(guide: string, section: Section, beginning: string): string {
   const [de, en] = sectionTexts(guide, section).map((text) =>
     text.split('`').find((part) => part.startsWith(beginning)),
@@ -60,7 +60,7 @@ function withVm(start: Start, targets: readonly string[], ha: boolean) {
 
 const DISK = 'tank/vm-100-disk-0';
 const snapshotsOf = (host: string, volume = DISK) => `${host}# zfs list -H -t snapshot -o name ${volume}`;
-/** Stands for data that was never replicated: receiving a replica discards it. */
+/** A snapshot that represents unreplicated data: receiving a replica discards it. */
 const MARK = `PMX1# zfs snapshot ${DISK}@unreplicated`;
 
 describe('growing the system pool', () => {

@@ -28,7 +28,7 @@ const patterns = labels
     pattern: new RegExp(en.includes(' ') ? `\\b${en}\\b` : `[„*]${en}[“*]|→ ${en}\\b|\\b${en} →|^${en}$`),
   }));
 
-/** The English label may stand beside the German one. */
+/** Finds English labels in a line. One is allowed if the line also has the German label. */
 function englishLabels(line: string): string[] {
   const prose = line.replace(NO_LABEL, '…');
   return patterns

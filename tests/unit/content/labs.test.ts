@@ -4,7 +4,7 @@ import { COURSE, lessonSlug } from '../../../src/site/course/course-map.ts';
 import { isLessonLab } from '../../../src/site/exercises/catalog.ts';
 import { CATALOG } from '../../../src/site/exercises/index.ts';
 
-/** As a lesson names a lab: one in the terminal, or one with questions alone. */
+/** Whether a lesson's source embeds the lab, as `<Lab>` or `<PaperLab>`. */
 const hasLab = (text: string | undefined, id: string) =>
   text?.includes(`<Lab id="${id}" />`) === true || text?.includes(`<PaperLab id="${id}" />`) === true;
 

@@ -10,7 +10,10 @@ import {
   slugsOf,
 } from '../../../tools/content/lesson-page.ts';
 
-/** Attributes that say what a component shows; the code of a list counts by its literals, however it is broken. */
+/**
+ * Attributes that determine a component's content. List attributes are compared by their string literals, ignoring
+ * line breaks.
+ */
 const SHOWN = ['of', 'on', 'line', 'preset', 'scenario', 'name', 'id', 'n', 'since', 'start', 'open'];
 const LISTS = ['lines', 'before'];
 
@@ -26,7 +29,10 @@ function whatIsShown({ tree }: Page): readonly string[] {
   );
 }
 
-/** What must be equal in both languages: depth of each heading, components with what they show, tables, formulas. */
+/**
+ * The structure that must match in both languages: heading depths, components with their attributes, tables, formulas
+ * and links.
+ */
 function skeleton(page: Page) {
   const { tree } = page;
   const headings = nodesOf(tree, ['heading']).map((node) => (node.type === 'heading' ? node.depth : 0));

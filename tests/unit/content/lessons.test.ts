@@ -25,7 +25,7 @@ import {
 import { lengthProblems, lessonLengths } from '../../../tools/content/lesson-words.ts';
 import { docExample } from '../support/doc-examples.ts';
 
-/** Components that show something: figures that have a frame, diagrams, and whatever wraps a widget. */
+/** Components that count as a picture: framed figures, diagrams and widget wrappers. */
 const PICTURES = new Set([
   'Diagram',
   ...[...lessonComponents()]
@@ -105,7 +105,7 @@ describe.each(['de', 'en'] as const)('lessons (%s)', (lang) => {
 
 describe.each(['de', 'en'] as const)('the example in the manual (%s)', (lang) => {
   const manual = 'docs/authoring/lessons.md';
-  // The course up to the example's place, whatever has been added after it.
+  // Cut the course at the example's position, so that later additions do not matter.
   const [start] = readFileSync(COURSE_FILE, 'utf8').split(/^ +- id: (?:L1\.5|M2)\s/m);
   const module = parseCourse(`${start}${docExample(manual, COURSE_FILE)}`).at(-1);
   const lesson = module.lessons.at(-1);

@@ -1,4 +1,4 @@
-/** The files for the reader's own machines: the same cluster as in the exercises, in lines that the programs take. */
+/** Checks that the files for the reader's own hardware match the simulated cluster and use valid commands. */
 import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { presets } from '../../../src/simulator/scenarios/presets.ts';
@@ -8,7 +8,7 @@ const FOLDER = 'content/nested-lab/';
 const read = (name: string) => readFileSync(`${FOLDER}${name}`, 'utf8');
 const [node, , witness] = presets['pair-qdevice'].hosts;
 
-/** What a shell would read as one line each. */
+/** A file's non-empty lines, with backslash continuations joined. */
 function linesOf(name: string): readonly string[] {
   return read(name)
     .replaceAll(/\\\n\s*/g, '')

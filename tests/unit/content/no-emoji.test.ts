@@ -1,4 +1,4 @@
-/** A system may draw these characters as colour emoji, whatever the style sheet says. */
+/** Forbids pictographic characters, which a system may draw as colour emoji regardless of the style sheet. */
 import { globSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 

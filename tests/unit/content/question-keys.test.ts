@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { fingerprintOf } from '../../../src/course/base/fingerprint.ts';
 import { localBank, retiredBank } from '../../../src/site/quizzes/bank.ts';
 
-/** What a stored position or number refers to. Explanations may change freely. */
+/** The parts of a question that a stored position or number refers to. Explanations may change freely. */
 function meaning(question) {
   if (question.type === 'numeric') return [question.value, question.unit];
   if (question.type === 'match') return question.pairs.map(({ left, right }) => [left, right]);

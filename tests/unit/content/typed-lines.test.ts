@@ -1,4 +1,7 @@
-/** Every line that lessons show or have people type: the simulator carries it out, or refuses it because that is the point. */
+/**
+ * Runs every command in the lessons. Each must succeed in the simulator, unless its failure is the point of the
+ * lesson.
+ */
 import { describe, expect, it } from 'vitest';
 import { parseScriptLine, playLine } from '../../../src/course/script/play.ts';
 import { DUAL_NODE } from '../../../src/course/start/presets.ts';
@@ -22,7 +25,7 @@ const REFUSED: Readonly<Record<string, string>> = {
 interface Sitting {
   readonly start: string;
   readonly lines: readonly string[];
-  /** What is answered to questions; sessions have their answers among their lines. */
+  /** Answers to interactive prompts. Transcripts have theirs among their lines. */
   readonly answers: readonly (readonly [to: string, said: string])[];
 }
 
@@ -36,7 +39,7 @@ const PAGES = (['de', 'en'] as const).flatMap((lang) =>
   slugsOf(lang).map((slug) => ({ lang, slug, elements: elementsOf(readPage(lang, slug).tree) })),
 );
 
-/** Sessions with the output that the page shows, and commands for the page's own terminal, in reading order. */
+/** A page's command sequences: its transcripts, then the commands for its own terminal, in reading order. */
 function sittingsOf({ elements }: (typeof PAGES)[number]): readonly Sitting[] {
   const sessions = elements
     .filter(({ name }) => name === 'Session')
@@ -50,12 +53,12 @@ function sittingsOf({ elements }: (typeof PAGES)[number]): readonly Sitting[] {
   const isDemo = elements.some(({ name }) => name === 'LiveDemo');
   const terminal = elements.find(({ name }) => name === 'Terminal')?.attributes;
   const start = isDemo ? 'empty-pair' : (terminal?.scenario ?? 'pair-qdevice');
-  // In the demo a node is switched off to be switched on again by “undo”.
+  // Skip the demo's `poweroff`, which the reader reverts with Undo.
   const lines = commands.filter((line) => !isDemo || !line.endsWith('# poweroff'));
   return lines.length > 0 ? [...sessions, { start, lines, answers: ANSWERS }] : sessions;
 }
 
-/** Lines that ended with an error code, or never. */
+/** Returns the lines that failed or never finished. */
 function failuresOf({ start, lines, answers }: Sitting): readonly string[] {
   const simulation = simulationOf(start === 'dual-node' ? DUAL_NODE : { cluster: start });
   const [session = ''] = Object.keys(simulation.world.hardware.hosts);

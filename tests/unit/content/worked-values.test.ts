@@ -3,7 +3,7 @@ import { workedText } from '../../../src/site/figures/worked/worked-value.ts';
 import { workedNames, workedValue } from '../../../src/site/figures/worked/worked-values.ts';
 import { elementsOf, lessonSlugs, readPage } from '../../../tools/content/lesson-page.ts';
 
-/** Names drawn inside figures, not in the text. */
+/** Values that are used inside figures, not in the text. */
 const DRAWN = ['chain/chain.a', 'chain/chain-two-switches.a'];
 
 describe('computed numbers of the lessons', () => {

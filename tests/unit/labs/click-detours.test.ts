@@ -1,4 +1,4 @@
-/** Learners who leave the way of the solution. */
+/** Tests the help in Click mode when the learner deviates from the solution. */
 import { describe, expect, it } from 'vitest';
 import { tabOf } from '../../../src/course/web-interface/browser.ts';
 import { loadExercise } from '../../../src/site/exercises/index.ts';

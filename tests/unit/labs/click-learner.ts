@@ -88,7 +88,7 @@ export async function openClickLab(source: Exercise | string, { mode = 'click', 
     browser: () => stage.browser,
     help: () => events.map(({ kind }) => kind).filter((kind) => kind === 'hints' || kind === 'solutions'),
     events,
-    /** Makes a click of the learner's own, up to its request. */
+    /** Performs a click without help, until it sends its request. */
     click(click: Click): void {
       for (let count = 0; count < INSTRUCTIONS_MAX; count++) {
         const gesture = nextGesture(stage.browser, click, stage.world, stage.text);
@@ -96,7 +96,7 @@ export async function openClickLab(source: Exercise | string, { mode = 'click', 
       }
       untilPaused();
     },
-    /** Follows "Show me where" until the step is done or asks its questions. Returns what it said. */
+    /** Follows "Show me where" until the step is done or asks its questions. Returns the instructions shown. */
     follow(): string[] {
       const said: string[] = [];
       clicks.showWhere();

@@ -14,7 +14,7 @@ import { clusterLabs } from './learner.ts';
 
 const demo = await loadExercise(DEMO_ID);
 
-/** Returns the errors that the interface showed. A mistake is typed, and its way back clicked. */
+/** Returns the errors that the interface showed. A lab's deliberate mistake is typed, and the recovery is clicked. */
 async function solveByClicking({ start, steps, mistake }: Exercise, release?: string): Promise<string[]> {
   const simulation = await loadSimulation(release ? { ...start, release } : start, loadSetup);
   return steps.flatMap((step) => {

@@ -22,7 +22,7 @@ import { clusterViewTexts } from '../../../src/widgets/workbench/web-interface/t
 
 const text = clusterViewTexts('en');
 
-/** The pages, rows and buttons of the tab in front. */
+/** Returns the pages, rows and buttons of the active tab. */
 function inView({ browser, world }: ClickStage) {
   const host = browser.front;
   const tab = tabOf(browser, host);

@@ -50,7 +50,7 @@ function followHint(learner: Learner, step: Step, german: Step): void {
   for (const { host, text, answers } of commands) learner.type(host, text, answers);
 }
 
-/** The guide shows what is true now, and has not stayed at a step that is finished. */
+/** True if the guide shows the current state of the goals and has not stayed on a finished step. */
 function isUpToDate({ guide, view, stage }: Learner): boolean {
   const step = guide.lab.steps[view().stepIndex];
   if (!step) return true;

@@ -1,4 +1,4 @@
-/** What the guides tell readers of older releases to do instead of the commands in their exercises. */
+/** Tests the alternative commands that the how-to guides give for older releases. */
 import { expect, it } from 'vitest';
 import { hasHappened, outagesOf } from '../../../src/course/exercise/facts/since-start.ts';
 import { playStep } from '../../../src/course/exercise/play.ts';

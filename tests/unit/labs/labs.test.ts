@@ -1,4 +1,4 @@
-/** What holds for every built-in exercise, beyond what `exercise check` asks of any file. */
+/** Checks for every built-in exercise, in addition to those of `exercise check`. */
 import { describe, expect, it } from 'vitest';
 import { checkExercise } from '../../../src/cli/exercise/check.ts';
 import { LANGUAGES } from '../../../src/i18n/language.ts';
@@ -7,7 +7,7 @@ import { typographySlips } from '../../../tools/content/typography.ts';
 
 const written = CATALOG.filter(({ source }) => source);
 
-/** Every text with its place. */
+/** Returns every string in a tree as a [path, text] pair. */
 function leaves(value, path = '') {
   if (typeof value === 'string') return [[path, value]];
   return Object.entries(value).flatMap(([key, inner]) => leaves(inner, `${path}/${key}`));

@@ -1,4 +1,4 @@
-/** A lab as its page runs it. Time passes only while the guide's clock runs. */
+/** Test helper that runs a lab as its page does. Time passes only while the guide's clock runs. */
 
 import type { LabEvent } from '../../../src/course/exercise/credit.ts';
 import type { Exercise } from '../../../src/course/exercise/exercise.ts';
@@ -33,7 +33,7 @@ export async function openLab(
   guide.begin(() => (scene.source ? link : undefined));
   await new Promise((resolve) => guide.view.subscribe(({ isReady }) => isReady && resolve(isReady)));
 
-  /** Leaves each result, as a learner does who has read it. */
+  /** Moves past the result of each finished step, as a learner would after reading it. */
   function goOn(): void {
     while (goesOn && guide.view.peek().openIndex < guide.view.peek().stepIndex) guide.next();
   }

@@ -1,4 +1,4 @@
-/** What people type who know only a lab's text: other right ways count, near misses do not. */
+/** Tests commands that learners might type from a lab's text alone: alternative solutions count, near misses do not. */
 
 import { describe, expect, it } from 'vitest';
 import { playStep } from '../../../src/course/exercise/play.ts';
@@ -6,7 +6,7 @@ import { parseScriptLine, playLine } from '../../../src/course/script/play.ts';
 import { loadSimulation } from '../../../src/course/start/simulation.ts';
 import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
 
-/** Plays the solution up to a step, then these lines in it; gives the checks that are not met. */
+/** Plays the solution up to a step, then `lines`. Returns the checks of that step that are not met. */
 async function missingAfter(
   id: string,
   stepId: string,

@@ -1,4 +1,4 @@
-/** Which labs can be done with an older Proxmox VE: those that do not say that they need the newest. */
+/** A lab is solvable with an older Proxmox VE unless it sets `needsNewest`. */
 import { describe, expect, it } from 'vitest';
 import { playStep } from '../../../src/course/exercise/play.ts';
 import { loadSimulation } from '../../../src/course/start/simulation.ts';

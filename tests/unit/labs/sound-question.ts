@@ -1,11 +1,11 @@
-/** What every question of a lab keeps. */
+/** Assertions that every lab question must pass. */
 import { expect } from 'vitest';
 import { exact, formatNumber } from '../../../src/availability/notation/format-number.ts';
 import { type Answer, grade } from '../../../src/course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../src/course/quiz/local-question.ts';
 import { rightAnswer } from '../../../src/course/quiz/right-answer.ts';
 
-/** Answers by the slips that the question knows, each with what is said to it. */
+/** Returns the wrong answers that the question anticipates, each with its feedback. */
 function slipsOf(question: LocalQuestion, lang: 'de' | 'en'): readonly { answer: Answer; why: string }[] {
   if (question.type === 'numeric')
     return question.typical.map(({ value, why }) => ({
@@ -18,7 +18,7 @@ function slipsOf(question: LocalQuestion, lang: 'de' | 'en'): readonly { answer:
   );
 }
 
-/** Its right answer is right, and each slip is wrong and recognised. */
+/** Asserts that the right answer is accepted and each anticipated mistake is rejected with its feedback. */
 export function expectSoundQuestion(question: LocalQuestion, lang: 'de' | 'en'): void {
   const answer = rightAnswer(question, lang);
   const where = `${question.id}: ${JSON.stringify(answer)}`;

@@ -14,7 +14,7 @@ import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
 import { allLabs } from './learner.ts';
 import { expectSoundQuestion } from './sound-question.ts';
 
-/** Values, key order and which objects are shared, written down without the code under test. */
+/** Serialises values, key order and shared objects without using the code under test. */
 function describeGraph(world: unknown): string {
   const numbers = new Map<unknown, number>();
   return JSON.stringify(world, (_key, value: unknown) => {
@@ -27,7 +27,7 @@ function describeGraph(world: unknown): string {
   });
 }
 
-/** A page's prepared World must give the same run as the setup that it stands for. */
+/** A page's prepared World must give the same run as the setup that it replaces. */
 async function playBothWays(
   start: Start,
   steps: readonly Step[],

@@ -1,4 +1,4 @@
-/** What the learner gets to see while a lab's fault takes effect. */
+/** Tests what the learner sees while a lab's fault takes effect. */
 import { expect, it } from 'vitest';
 import { clusterView } from '../../../src/widgets/workbench/picture/model/index.ts';
 import { storyView } from '../../../src/widgets/workbench/timeline/story-view.ts';

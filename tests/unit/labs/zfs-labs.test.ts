@@ -1,4 +1,4 @@
-/** The ZFS labs: wrong actions tick no goal and get a warning, and the warning's commands lead out again. */
+/** In the ZFS labs, a wrong action ticks no goal and gets a warning, whose commands repair the mistake. */
 import { describe, expect, it } from 'vitest';
 import { Attempt } from '../../../src/course/exercise/attempt.ts';
 import { runAtOnce } from '../../../src/course/script/run.ts';
@@ -8,7 +8,7 @@ import { loadSimulation } from '../../../src/course/start/simulation.ts';
 import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
 import { openLab } from './learner.ts';
 
-/** A lab at the beginning of a step. */
+/** Opens a lab at the beginning of a step. */
 async function open(id: string, stepId?: string) {
   const lab = await loadExercise(id, 'en');
   const stage = simulationStage(await loadSimulation(lab.start, loadSetup));
@@ -44,7 +44,7 @@ const RAIDZ2 = 'zpool create -o ashift=12 z2 raidz2 /root/f{0..5}';
 const STORAGE = 'pvesm add zfspool vmdata --pool tank';
 const POWER_CUT = ['@ fault power-off PMX1', '@ fault power-on PMX1', '@ advance 2m'];
 
-/** Lab, step, mistake, the ids of its warnings, and a way out without a reset. */
+/** Lab, step, mistake, the ids of its warnings, and the commands that recover without a reset. */
 const MISTAKES: [string, string, string[], string[], string[]?][] = [
   ['L0.1', 'pool', ['@ fault plug-disk PMX1 nvme1n1'], ['mended']],
   ['L0.1', 'mend', ['zpool detach tank nvme-B'], ['detached']],

@@ -3,10 +3,13 @@ import { anonymise } from '../../../src/my-cluster/anonymise.ts';
 import { inventorySchema } from '../../../src/my-cluster/inventory.ts';
 import { clusterOf, corosyncConf } from './support.ts';
 
-/** The only texts that a link keeps. Their formats leave no room for a name. */
+/** The only strings that an anonymised link keeps. Their formats cannot contain a name. */
 const KEPT = { schedule: '*/15', job: '100-0', key: 'hostpci0', date: '2026-03-02' };
 
-/** A value with every field of the schema, and a planted name in every text. New fields are covered by themselves. */
+/**
+ * Builds a value with every field of the schema and a planted name in every string, so that new fields are covered
+ * automatically.
+ */
 function planted(schema, path: string[]): unknown {
   const { def } = schema;
   const key = path.at(-1);

@@ -1,4 +1,7 @@
-/** Random simulated clusters with ordinary faults, and what a failure really does to them. */
+/**
+ * Generates random simulated clusters with common faults, and simulates failures on them as the ground truth for the
+ * report.
+ */
 import fc from 'fast-check';
 import { poolStateOf } from '../../../src/course/exercise/facts/pools.ts';
 import type { GuestSpec, Start } from '../../../src/course/start/start.ts';
@@ -146,7 +149,7 @@ export function startOf({ shape, vdevs, extras, faults, seed }: Design): Start {
     }),
   );
   const storages = spec.pveFiles?.['storage.cfg'] ?? 'dir: local\n\tpath /var/lib/vz\n\tcontent iso,vztmpl\n';
-  // Disarming comes last, because HA takes no orders after it.
+  // Disarming comes last, because HA accepts no commands after it.
   const ordered = [...faults].sort((one, other) => Number(one === 'disarmed') - Number(other === 'disarmed'));
   return {
     cluster: {
@@ -171,7 +174,10 @@ export function collect(base: ShellWorld): string {
     .join('');
 }
 
-/** The same failure in the original, whose networks and QDevice have other names. */
+/**
+ * Translates a failure from the report into a fault of the source cluster, whose networks and QDevice have other
+ * names.
+ */
 export function faultOf(
   base: ShellWorld,
   { kind, node = '', links = [], disks = [] }: Failure,
@@ -189,7 +195,7 @@ export function faultOf(
   return disk ? { kind: 'pull-disk', host: node, disk } : undefined;
 }
 
-/** What really happens to quorum, the pool and each guest that was answering. */
+/** Injects the fault and returns its effect on quorum, the pool and each guest that was responding. */
 export function play(base: ShellWorld, fault: Fault) {
   const engine = enliven(cloneWorld(base, ['events', 'output']));
   const sinceMs = base.kernel.nowMs;

@@ -111,7 +111,7 @@ function build(cluster: Cluster): ShellWorld {
   for (let step = task.next(); ; step = task.next()) if (step.done) return step.value.world;
 }
 
-/** What a client on another node meets during the first three minutes. */
+/** The I/O state that a client on another node sees during the first three minutes. */
 function simulatedState(base: ShellWorld, cluster: Cluster, id: string): string {
   const failure = failuresOf(cluster).find((each) => each.id === id);
   const engine = enliven(cloneWorld(base, ['events', 'output']));

@@ -1,4 +1,4 @@
-/** Ceph's output for a described cluster, with a storage `vms` and one guest on it. */
+/** Generates Ceph's command output for a test cluster with a storage `vms` and one guest on it. */
 import { corosyncConf } from './support.ts';
 
 export interface CephDesign {

@@ -1,4 +1,7 @@
-/** Runs the page's command in bash, against stand-ins for /etc and for every program of Proxmox VE, including ssh. */
+/**
+ * Runs the collecting command of "My cluster" in bash, with a fake /etc and stubs for ssh and every Proxmox VE
+ * program.
+ */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -117,7 +120,7 @@ for command; do :; done; NODE=other exec bash -c "$command"`,
   zpool: 'echo The ZFS modules are not loaded. >&2; exit 1',
 };
 
-/** Types the command into an interactive shell, which shows its variables and functions before and after. */
+/** Runs the command in an interactive shell, and captures the shell's variables and functions before and after. */
 function collect() {
   const root = mkdtempSync(join(tmpdir(), 'quorate-collect-'));
   const write = (name: string, text: string) => {

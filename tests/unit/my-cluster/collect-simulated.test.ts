@@ -1,4 +1,4 @@
-/** Runs the page's command in the simulated shell. */
+/** Runs the collecting command of "My cluster" in the simulated shell. */
 import { describe, expect, it } from 'vitest';
 import { DUAL_NODE } from '../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';

@@ -1,3 +1,4 @@
+/** Tests which topics of a paste count as completely read, and which input problems are reported. */
 import { describe, expect, it } from 'vitest';
 import { inventorySchema } from '../../../src/my-cluster/inventory.ts';
 import { conforming } from '../../../src/my-cluster/resolve/conform.ts';

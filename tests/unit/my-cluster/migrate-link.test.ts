@@ -18,7 +18,7 @@ const ASSUMPTIONS = {
   storage: 'unknown',
 };
 
-/** A sound dual node, as version 1 described it. */
+/** Opens a version 1 link to a healthy dual node. */
 function openVersion1(settings = {}, guest = {}) {
   const disks = [{ name: 'sda' }, { name: 'sdb' }];
   const inventory = {

@@ -206,7 +206,7 @@ it('makes a valid Start or a refusal of any mutated or truncated paste', () => {
       const cluster = { inventory, assumptions: defaultAssumptions(inventory) };
       expect(inventorySchema.safeParse(inventory).error).toBeUndefined();
       expect(parseStart(twinStart(cluster))).toMatchObject({ ok: true });
-      // The copy has no disks below a storage that is not on ZFS, and a bond survives one cable.
+      // The simulated cluster has no disks for non-ZFS storage, and a bond survives the loss of one cable.
       const playable = failuresOf(cluster).filter(({ kind, isBonded }) => kind !== 'storage' && !isBonded);
       expect(playable.filter((failure) => faultsOf(cluster, failure).length === 0)).toEqual([]);
     },

@@ -13,7 +13,7 @@ const rowOf = (rows: Row[], id: string) => rows.find(({ failure }) => failure.id
 const outcomes = (rows: Row[], id: string) =>
   Object.fromEntries(rowOf(rows, id)?.guests.map((guest) => [guest.id, guest.outcome]) ?? []);
 
-/** VM 100 when its node fails. */
+/** The outcome for VM 100 when its node fails. */
 function failover(text: string, node = 'atlas', assumed: Partial<Assumptions> = {}) {
   return outcomes(rowsOf(clusterOf(text, assumed)), `node:${node}`)[100];
 }

@@ -19,7 +19,7 @@ interface Case {
   readonly shape?: Design['shape'];
   readonly release?: Start['release'];
   readonly broken?: readonly string[];
-  /** What the fix asks the admin to do before the commands. */
+  /** Manual steps that the fix requires before its commands. */
   readonly prepared?: readonly string[];
   /** Only the failure table shows the risk. */
   readonly isFromTable?: boolean;

@@ -1,3 +1,7 @@
+/**
+ * Runs the collecting command on simulated clusters, and compares the report's predictions with real failures in
+ * those clusters.
+ */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
@@ -46,7 +50,7 @@ function reportOf(text: string) {
 
 type Report = NonNullable<ReturnType<typeof reportOf>>;
 
-/** Where the report says something other than what the original does. "Cannot tell" is never wrong. */
+/** Lists the predictions that differ from the source cluster's behaviour. "Cannot tell" is never wrong. */
 function errorsOf(
   { rows, inventory, assumed }: Report,
   base: ShellWorld,
@@ -89,7 +93,7 @@ function needsRisk({ impact, guests }: Row): boolean {
   );
 }
 
-/** The listed assumptions that do not hold for the original. */
+/** The listed assumptions that do not hold for the source cluster. */
 function falseAssumptions({ assumed, assumptions, inventory }: Report, { shape, faults }: Design): string[] {
   const { nodes, bond } = SHAPES[shape];
   const untrue = [

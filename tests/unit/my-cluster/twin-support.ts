@@ -10,7 +10,7 @@ import { twinStart } from '../../../src/my-cluster/twin/start.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import { lastOutage } from '../../../src/simulator/story/outages.ts';
 
-/** The copy eight minutes after the failure. */
+/** The simulated copy of a pasted cluster, eight minutes after the failure. */
 export function copyAfter(cluster: Cluster, failure: Failure): Readonly<ShellWorld> {
   const simulation = simulationOf(twinStart(cluster));
   runSync(replayRun(simulation, failureRun(cluster, failure)));
@@ -24,7 +24,7 @@ export function placeOf(world: Readonly<ShellWorld>, id: number): string | undef
   return Object.keys(world.guests.running).find((node) => answersOn(world, node, String(id)));
 }
 
-/** The guests that end up elsewhere in the copy than the row says. */
+/** The guests that end up on another node in the simulated copy than the report's row predicts. */
 export function disagreements(cluster: Cluster, row: Row) {
   const world = copyAfter(cluster, row.failure);
   return runningGuests(cluster.inventory).flatMap(({ id, node }) => {

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Lead } from '../../../src/presenter/sync/lead.ts';
 
-/** Windows whose messages arrive only when `deliver` is called. */
+/** Stubs `BroadcastChannel` so that messages between windows arrive only when the returned function is called. */
 function slowWindows(ids) {
   const channels = [];
   const queue = [];

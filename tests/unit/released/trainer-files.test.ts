@@ -1,4 +1,4 @@
-/** The decks, exercises and assignments that trainers made with 0.3.0 open whole. */
+/** The decks, exercises and assignments that trainers made with 0.3.0 still open without loss. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

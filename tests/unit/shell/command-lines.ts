@@ -1,4 +1,4 @@
-/** Random command lines: most of them as people might type them, the rest noise. */
+/** Generators of random command lines: mostly plausible ones, the rest noise. */
 import fc from 'fast-check';
 
 const word = fc.constantFrom(
@@ -304,7 +304,7 @@ const noise = fc.oneof(
   redirected.chain((line) => fc.nat(line.length).map((at) => line.slice(0, at))),
 );
 
-/** Something done at the keyboard: two thirds sensible command lines, one third noise, now and then a key. */
+/** One terminal input: about two thirds plausible command lines, one third noise, and occasionally a control key. */
 export const keystroke = fc.oneof(
   { weight: 60, arbitrary: redirected.map((text) => ({ kind: 'line' as const, text })) },
   { weight: 30, arbitrary: noise.map((text) => ({ kind: 'line' as const, text: text.replace(/\n/g, ' ') })) },

@@ -1,10 +1,12 @@
-/** Runs inputs twice: in one go, and in a World that is copied and gone on with at each step. */
+/**
+ * Helpers that run the same inputs in two ways: uninterrupted, and resumed from a copy of the World after each step.
+ */
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import { createEngine, type Engine } from '../../../src/simulator/kernel/engine.ts';
 import type { Definition } from '../../../src/simulator/kernel/simulation.ts';
 import type { Input } from '../../../src/simulator/kernel/types.ts';
 
-/** An input, or time that passes. */
+/** An input, including `advance`, which lets time pass. */
 export type Step = Input;
 
 function enliven(definition: Definition<ShellWorld>, world: ShellWorld): Engine<ShellWorld> {
@@ -14,7 +16,7 @@ function enliven(definition: Definition<ShellWorld>, world: ShellWorld): Engine<
   );
 }
 
-/** All steps in one run that is never interrupted. */
+/** Applies all steps in one uninterrupted run. */
 export function inOneGo(definition: Definition<ShellWorld>, steps: readonly Step[]): ShellWorld {
   const engine = enliven(definition, definition.start());
   for (const step of steps) {
@@ -29,8 +31,8 @@ function throughJson(world: ShellWorld): ShellWorld {
 }
 
 /**
- * The same with a copy wherever one can be taken: after each input, and each `pieceMs` of the time that passes. At
- * `copies` of `chances` moments it could.
+ * Applies the steps, resuming from a copy of the World after each input and every `pieceMs` of simulated time.
+ * `chances` counts these moments, `copies` those at which the World could be copied.
  */
 export function copiedAtEachStep(
   definition: Definition<ShellWorld>,

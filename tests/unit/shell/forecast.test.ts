@@ -1,4 +1,4 @@
-/** What is foretold comes true. */
+/** The forecast of a guest's recovery matches what the simulation then does. */
 import { describe, expect, it } from 'vitest';
 import { type Forecast, forecast } from '../../../src/shell/forecast.ts';
 import { Console } from './programs/system/console.ts';

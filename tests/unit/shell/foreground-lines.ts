@@ -1,4 +1,4 @@
-/** Random work at several terminals, in which programs run in the foreground for long. */
+/** Generators of random input for several terminals, with long-running foreground programs. */
 import fc from 'fast-check';
 import type { Input } from '../../../src/simulator/kernel/types.ts';
 import { keystroke } from './command-lines.ts';
@@ -71,7 +71,7 @@ const filter = fc.constantFrom(
   ],
 );
 
-/** A program, perhaps with filters behind it, perhaps with its output elsewhere, perhaps in the background. */
+/** A program, optionally piped through filters, redirected or run in the background. */
 const foreground = fc
   .tuple(
     program,
@@ -84,7 +84,7 @@ const foreground = fc
 const session = fc.constantFrom('PMX1', 'PMX1', 'PMX2', 'second');
 const host = fc.constantFrom('PMX2', 'PMX2', 'zeuge', 'PMX1');
 
-/** One thing done: mostly at a keyboard, now and then to the hardware; time passes in between. */
+/** One random input: a command line, a key, a login, a power change or a time advance. */
 export const work: fc.Arbitrary<Input> = fc.oneof(
   {
     weight: 6,
@@ -130,7 +130,7 @@ export const work: fc.Arbitrary<Input> = fc.oneof(
   },
 );
 
-/** Logins in three terminals, which come before the work. */
+/** Opens the three terminals that `randomInput` uses. Apply these inputs first. */
 export const logins: readonly Input[] = [
   { kind: 'shell.open', session: 'PMX1', host: 'PMX1' },
   { kind: 'shell.open', session: 'PMX2', host: 'PMX2' },

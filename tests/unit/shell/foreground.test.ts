@@ -1,4 +1,4 @@
-/** Whatever runs in the foreground: every moment can be had again, in a copy or by rewinding. */
+/** Any moment of a run can be restored, by copying or rewinding, whatever runs in the foreground. */
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { shellDefinition } from '../../../src/shell/simulation.ts';
@@ -23,7 +23,7 @@ function played(inputs: readonly Input[]): Simulation<ShellWorld> {
   return simulation;
 }
 
-/** A run that has never been anywhere else. */
+/** Replays a journal in a new simulation that has never been rewound. */
 function fresh({ entries, endMs }: Journal): Simulation<ShellWorld> {
   const simulation = new Simulation(definition);
   for (const { atMs, input } of entries) {

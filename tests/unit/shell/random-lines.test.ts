@@ -1,4 +1,7 @@
-/** Whatever is typed: nothing throws, nothing hangs, nothing of JavaScript shows through, every moment can be had again. */
+/**
+ * Fuzzes the shell: no input may throw, hang or leak JavaScript internals into the output, and any moment can be
+ * restored.
+ */
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { shellDefinition } from '../../../src/shell/simulation.ts';
@@ -8,7 +11,7 @@ import { keystroke } from './command-lines.ts';
 
 const RUNS = 200;
 const LINES_PER_RUN = 50;
-/** Output of a whole run beyond this would mean that something prints without end. */
+/** A run with more output than this is assumed to print endlessly. */
 const OUTPUT_MAX = 3_000_000;
 
 let definition: Definition<ShellWorld>;
@@ -18,7 +21,7 @@ beforeAll(() => {
 
 type Stroke = typeof keystroke extends fc.Arbitrary<infer T> ? T : never;
 
-/** Logs in; a host that was switched off or restarted is waited for. */
+/** Logs in, first waiting for the host to boot if it was powered off or rebooted. */
 function logIn(simulation: Simulation<ShellWorld>): void {
   if (simulation.world.os.PMX1?.boot !== 'up') {
     simulation.apply({ kind: 'advance', ms: 120_000 });
@@ -28,7 +31,7 @@ function logIn(simulation: Simulation<ShellWorld>): void {
   simulation.apply({ kind: 'shell.open', session: 'PMX1', host: 'PMX1' });
 }
 
-/** Types the strokes, lets a little time pass after each, and gets out of whatever still runs. */
+/** Enters each input and advances the time a little. Interrupts any program that is still running. */
 function typeAll(simulation: Simulation<ShellWorld>, strokes: readonly Stroke[]): void {
   for (const stroke of strokes) {
     const session = simulation.world.shell.sessions.PMX1;
@@ -62,7 +65,7 @@ describe('random command lines on a living cluster', () => {
       }),
       { numRuns: RUNS, seed: 20261122 },
     );
-    /** The rest are keys and lines that are no commands. */
+    /** The remaining inputs are keys and lines that are not commands. */
     expect(commands).toBeGreaterThan(RUNS * LINES_PER_RUN * 0.7);
   }, 240_000);
 

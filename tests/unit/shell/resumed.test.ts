@@ -1,11 +1,11 @@
-/** What runs in the foreground goes on in a copy of the World as if it had not been copied. */
+/** A foreground program continues identically in a copy of the World. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { shellDefinition } from '../../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import type { Definition } from '../../../src/simulator/kernel/simulation.ts';
 import { copiedAtEachStep, inOneGo, type Step } from './copied-world.ts';
 
-/** Not a part of a second, so that copies fall before, between and after what programs do each second. */
+/** Not a divisor of a second, so that copies fall before, between and after the programs' once-per-second actions. */
 const PIECE_MS = 730;
 
 let definition: Definition<ShellWorld>;
@@ -32,7 +32,7 @@ function shown(world: ShellWorld): string {
   return world.output.map((chunk) => `${chunk.atMs} ${chunk.session} ${chunk.stream} ${chunk.text}`).join('');
 }
 
-/** Runs a command for a while through a fault, interrupts it, and looks at what is left of it. */
+/** Returns steps that run a command through a power cut of PMX2, interrupt it, and print the shell's state. */
 function commandRun(command: string): Step[] {
   return [
     open('PMX1'),

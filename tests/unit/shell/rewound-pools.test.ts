@@ -1,4 +1,4 @@
-/** A moment that is had again goes on as it did the first time, down to where each block lies. */
+/** A restored World continues exactly like the original, down to the location of each ZFS block. */
 import { expect, test } from 'vitest';
 import { shellDefinition } from '../../../src/shell/simulation.ts';
 import { copiedAtEachStep, inOneGo, type Step } from './copied-world.ts';

@@ -1,4 +1,7 @@
-/** What a real host has is never said not to exist, and no setting is ignored in silence. */
+/**
+ * The simulator's lists of man pages, packages, files and options are incomplete. Anything that a real host has must
+ * be reported as not simulated rather than nonexistent, and no setting may be silently ignored.
+ */
 
 import { describe, expect, it } from 'vitest';
 import { startSimulation } from '../../../src/shell/simulation.ts';

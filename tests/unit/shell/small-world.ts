@@ -83,7 +83,7 @@ function smallWorld(): ShellWorld {
   };
 }
 
-/** A running shell to type into. */
+/** A shell on the small test World, with helpers to type commands and read their output. */
 export class Typist {
   readonly simulation: Simulation<ShellWorld>;
 
@@ -100,7 +100,7 @@ export class Typist {
     this.simulation.apply({ kind: 'shell.open', session: host, host });
   }
 
-  /** Types a line and lets `ms` pass; gives what the commands printed, standard error included. */
+  /** Types a line and advances the time by `ms`. Returns the output, including standard error. */
   type(line: string, ms = 0, session = 'PMX1'): string {
     const from = this.simulation.world.output.length;
     for (const text of line.split('\n')) this.simulation.apply({ kind: 'shell.line', session, text });

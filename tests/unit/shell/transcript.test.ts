@@ -1,4 +1,4 @@
-/** The transcript of a script: what authors and other tests read. */
+/** Tests the transcript of a played script, which lesson authors and other tests rely on. */
 import { describe, expect, it } from 'vitest';
 import { playScript } from '../../../src/cli/shell/script.ts';
 import { startSimulation } from '../../../src/shell/simulation.ts';

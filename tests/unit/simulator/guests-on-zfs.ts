@@ -1,11 +1,11 @@
-/** A pair whose guests have their disks on ZFS, and what tests do with it. */
+/** Test helpers for a two-node cluster whose guests have their disks on ZFS. */
 import { startSimulation } from '../../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import type { Simulation } from '../../../src/simulator/kernel/simulation.ts';
 
 const MINUTE_MS = 60_000;
 
-/** A login, a new one after each boot. */
+/** Returns the id of a session on the host, opening a new one after each boot. */
 function loginOn(simulation: Simulation<ShellWorld>, host: string): string {
   const session = `${host} ${simulation.world.os[host]?.bootCount}`;
   if (simulation.world.shell.sessions[session] === undefined) {
@@ -14,12 +14,12 @@ function loginOn(simulation: Simulation<ShellWorld>, host: string): string {
   return session;
 }
 
-/** Types a line and waits for nothing. */
+/** Types a line without advancing the time. */
 export function begin(simulation: Simulation<ShellWorld>, host: string, text: string): void {
   simulation.apply({ kind: 'shell.line', session: loginOn(simulation, host), text });
 }
 
-/** Types a line and gives what is printed within three seconds. */
+/** Types a line and returns the output of the next three seconds. */
 export function type(simulation: Simulation<ShellWorld>, host: string, text: string): string {
   const session = loginOn(simulation, host);
   const before = simulation.world.output.length;

@@ -4,7 +4,10 @@ import { terminalOf } from '../shell/programs/pvecm-terminal.ts';
 
 export const MINUTE_MS = 60_000;
 
-/** Two nodes with the ZFS storage `vmdata` and the stopped VM 100. `run` gives the output without the prompt and the log's times. */
+/**
+ * Creates two nodes with the ZFS storage `vmdata` and the stopped VM 100. `run` returns a command's output without
+ * the prompt and log timestamps.
+ */
 export function pairWithVm(name: PresetName = 'pair', release: '7.3' | '8.4' | '9.1' = '9.1') {
   const preset: ClusterSpec = presets[name];
   const cluster = terminalOf({ ...preset, hosts: preset.hosts.map((host) => ({ ...host, release })) });

@@ -1,4 +1,4 @@
-/** The check of the layers must be able to fail: small trees with one wrong arrow each. */
+/** Verifies that the layer check can fail, using small source trees with one forbidden import each. */
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { outOfOrder } from '../../../tools/spelling/words.ts';
 
-/** The words of a text that the checker does not know, when the text stands in that file. */
+/** Returns the words that cspell rejects when it checks `text` as the content of `file`. */
 function unknownWords(lang: 'de' | 'en', file: string, text: string): readonly string[] {
   const config = `tools/spelling/${lang}.json`;
   const args = [

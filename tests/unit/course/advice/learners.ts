@@ -1,4 +1,4 @@
-/** Builds records on the real course, as its pages would write them. */
+/** Builds learner records for the real course, as its pages would write them. */
 
 import { evidenceOf } from '../../../../src/course/advice/evidence.ts';
 import { type ModuleLevel, moduleLevel } from '../../../../src/course/advice/levels.ts';
@@ -24,7 +24,10 @@ export const bank = localBank('en');
 export const questions = byKey(bank);
 export const HOUR = 3_600_000;
 
-/** Each sitting is a list of `[section, id, value]`, an hour after the one before. A value may be a function of the time. */
+/**
+ * Each study session is a list of `[section, id, value]`, an hour after the previous one. A value may be a function
+ * of the time.
+ */
 export function recordOf(...sittings) {
   let record = EMPTY_RECORD;
   for (const [index, entries] of sittings.entries()) {
@@ -60,7 +63,7 @@ export const drill = (id: string, result = {}) => ['drills', id, { ...CLEAN, ...
 export const placed = (result) => [['placement', 'result', result]];
 export const PASS = ['grades', '1', { finishedAt: HOUR, percent: 90, isPassed: true }];
 
-/** The levels, by module number. */
+/** The learner's skill levels after these sessions, by module number. */
 export function assess(...sittings: unknown[][]): ModuleLevel[] {
   const evidence = evidenceOf(recordOf(...sittings), course);
   return course.modules.map((module) => moduleLevel(module, evidence));
@@ -76,6 +79,6 @@ export function takePlacement(answer, seed = 1) {
   return gradePlacement(round, questions, MODULES, HOUR);
 }
 
-/** The result of someone who knows these modules and declines all other questions. */
+/** The placement result of a learner who knows these modules and answers "don't know" to all other questions. */
 export const placedIn = (...known: string[]) =>
   takePlacement((question) => (known.includes(moduleOf(question.lesson)) ? knowing(question) : DONT_KNOW));

@@ -1,4 +1,4 @@
-/** Every built-in lab and drill: the verdict is what the learner's page showed. */
+/** Checks for every built-in lab and drill that grading gives the verdict that the learner's page showed. */
 import { describe, expect, it } from 'vitest';
 import { openClickLab } from '../../labs/click-learner.ts';
 import { clusterLabs, openLab } from '../../labs/learner.ts';

@@ -143,7 +143,7 @@ describe('a question', () => {
 
 describe('a journal', async () => {
   const { journal } = await play(outage.start, OFF, '@ advance 1m', ON, START_VM);
-  // Three logins and the power cut come before it.
+  // The power-on is entry 4, after three logins and the power cut.
   const withPowerOn = (change: object) => ({
     journal: { ...journal, entries: journal.entries.with(4, { ...journal.entries[4], ...change }) },
   });

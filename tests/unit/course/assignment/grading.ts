@@ -58,7 +58,7 @@ export async function grade(task: object, ...works: readonly TaskWork[]): Promis
 
 export const statuses = (results: readonly TaskResult[]) => results.map(({ status }) => status);
 
-/** `met`, `missed` or `unreached` by id. */
+/** Each item's state by id: `met`, `missed` or `unreached`. */
 export const itemStates = ({ items }: TaskResult) =>
   Object.fromEntries(
     items.map(({ id, isMet, isUnreached }) => [id, isMet ? 'met' : isUnreached ? 'unreached' : 'missed']),
@@ -82,12 +82,12 @@ export async function play(start: Start, ...scripts: readonly (string | readonly
   return { journal: journalOf({ ...run.journal, startMs: run.startMs }) };
 }
 
-/** The first `count` entries, ending with the last of them. */
+/** Truncates a journal after its first `count` entries. */
 export function cut({ entries }: Journal, count: number): Journal {
   return { entries: entries.slice(0, count), endMs: entries[count - 1]?.atMs ?? 0 };
 }
 
-/** Notes the answers that a learner gives on the lab's page, and hands in the run with them. */
+/** Records the answers that a learner gives on the lab's page. `work` returns them with the journal. */
 export function recorder({ scene, guide, view }: Learner) {
   const answers = {};
   return {

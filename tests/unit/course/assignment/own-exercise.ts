@@ -1,4 +1,4 @@
-/** Exercise files on a pair of nodes, and steps for them. */
+/** Builds custom exercise files for a two-node cluster, and provides sample steps. */
 import { expect } from 'vitest';
 import { bindPassed, readPassedExercise } from '../../../../src/course/maker/shared-file.ts';
 

@@ -17,7 +17,7 @@ const DAY = 24 * 60 * MINUTE;
 
 const DECK = Array.from({ length: 25 }, (_, at) => `term/${at}`);
 const grades = fc.constantFrom(...GRADES);
-/** Answers with the time since the one before; a clock may also be set back. */
+/** Grades, each with the time since the previous one. A negative time is a clock that was set back. */
 const answers = fc.array(fc.tuple(grades, fc.integer({ min: -2 * DAY, max: 90 * DAY })), { minLength: 1 });
 
 function learn(steps: readonly (readonly [Grade, number])[]): { learned: Learned; nowMs: number } {
@@ -30,7 +30,7 @@ function learn(steps: readonly (readonly [Grade, number])[]): { learned: Learned
   return { learned: learned ?? withGrade(undefined, 3, nowMs), nowMs };
 }
 
-/** Answers the day's cards until there are none; gives how many answers that took. */
+/** Answers the day's cards until none are left. Returns the new state and the number of answers. */
 function finish(memory: Memory, grade: Grade, nowMs: number): { memory: Memory; steps: number } {
   let now = memory;
   for (let steps = 0; steps < 200; steps++) {

@@ -1,4 +1,4 @@
-/** What labs take for a fact, where a near miss must not count. */
+/** Tests that lab checks reject near misses. */
 import { describe, expect, it } from 'vitest';
 import { prefersNode } from '../../../../src/course/exercise/facts/cluster.ts';
 import { Console } from '../../shell/programs/system/console.ts';

@@ -46,7 +46,7 @@ it.each(['de', 'en'] as const)('every clicked step ends on a few marked lines (%
   for (const step of steps) {
     const from = stage.world.output.length;
     expect(player.completeStep()).toBeUndefined();
-    // The command bar tells a step's requests from earlier ones by their place in the output.
+    // The command bar distinguishes a step's requests from earlier ones by their position in the output.
     expect(latestRequest(stage.world)?.outputFrom ?? 0, step.id).toBeLessThan(stage.world.output.length);
     const { browser } = viewAfter(step, stage.world);
     // Some windows are downloaded when they are first opened.

@@ -8,7 +8,7 @@ import { startSimulation } from '../../../../src/shell/simulation.ts';
 import { loadExercise } from '../../../../src/site/exercises/index.ts';
 
 const liveDemo = await loadExercise('live-demo');
-/** How the player works is tried on the first part: from two empty nodes to three votes. */
+/** The player is tested on the demo's first part: from two empty nodes to three votes. */
 const opening = liveDemo.steps.slice(0, 8);
 const LAST = opening.length;
 
@@ -28,7 +28,7 @@ function setUp(seed = 1) {
   return { simulation, player, type, indexOf };
 }
 
-/** Plays to the end as a page would; gives every instruction. */
+/** Plays to the end as a page would, and returns every instruction. */
 function playAll({ simulation, player }: ReturnType<typeof setUp>): Instruction[] {
   const instructions: Instruction[] = [];
   player.play();

@@ -1,4 +1,4 @@
-/** What someone could try on an incident without looking for its cause. */
+/** Blind strategies: generic fixes that a candidate could try on an incident without diagnosing it. */
 import type { Incident } from '../../../../src/course/drill/incident.ts';
 import { doJob, type HardwarePart, JOB_MS, type Job } from '../../../../src/course/drill/remote-hands.ts';
 import { begin } from '../../labs/drills/play.ts';

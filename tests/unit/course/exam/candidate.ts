@@ -1,4 +1,4 @@
-/** A candidate in the practical part, who has the terminal, the power switches and the clock. */
+/** Simulates a candidate in the practical exam, who can use the terminal, the power switches and the clock. */
 import { expect } from 'vitest';
 import en from '../../../../content/i18n/exam.en.json' with { type: 'json' };
 import { checkTasks, gradePractical } from '../../../../src/course/exam/practical.ts';
@@ -14,7 +14,10 @@ import { solutionsBefore, tasksOf } from './solution.ts';
 /** The command that the task gives for reading the client's log. */
 const READ_LOG = /`(cat [^`]+)`/.exec(en['measure.log'].replace('{path}', CLIENT_LOG.path))?.[1] ?? '';
 
-/** Subtracts as the task says, in the last pair of DOWN and UP lines that follows a power cut on this node. */
+/**
+ * Computes downtime and data loss as the task describes, from the log's last DOWN and UP pair after a power cut on
+ * this node.
+ */
 function figuresIn(log: string, failedNode: string) {
   const pattern = new RegExp(
     `^(\\d+) \\d+ DOWN on ${failedNode}\\n(\\d+) \\d+ UP +on (?!${failedNode})\\w+(?:\\n\\d+ \\d+ data lost since (\\d+))?$`,

@@ -1,4 +1,4 @@
-/** Takes the practical part in varied order and timing, and measures only from terminal output, afterwards. */
+/** Takes the practical exam in random order and timing, and afterwards measures from terminal output only. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { candidate } from './candidate.ts';

@@ -78,7 +78,7 @@ describe('the practical part', () => {
     type('PMX1', `zfs snapshot ${disk}@rescue`, `zfs send ${disk}@rescue | zfs recv ${pool}/rescue`);
     type('PMX2', `pvesr enable ${vmid}-0`);
     wait(400);
-    // PMX2 is the master now, so the other case is wherever the first one was not.
+    // PMX2 is the master now. Fail whichever node covers the case (master or not) that the first failover did not.
     if (first.wasMaster) type('PMX2', `ha-manager migrate vm:${vmid} PMX1`);
     wait(400);
     const host = first.wasMaster ? 'PMX1' : 'PMX2';

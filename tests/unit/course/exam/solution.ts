@@ -9,7 +9,7 @@ export const compiledExam = compileSource(readExercise('labs/exam'), 'en');
 
 export const tasksOf = (seed: number) => bindExercise(compiledExam, {}, assignmentOf(seed)).steps;
 
-/** Typed one after the other, without waiting for the goals. */
+/** The solution lines of all tasks before `id`, without waits for their goals. */
 export function solutionsBefore(tasks: readonly Step[], id: string) {
   const end = tasks.findIndex((task) => task.id === id);
   return tasks.slice(0, end).flatMap(({ solution }) => solution);

@@ -1,4 +1,4 @@
-/** Small exercise files, as a trainer would pass them around. */
+/** Small sample exercise files, as a trainer would share them. */
 export const PASSED_DRILL = `format: quorate-exercise
 version: 1
 id: dark-node

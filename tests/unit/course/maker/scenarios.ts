@@ -1,4 +1,4 @@
-/** What trainers record: the Start, and the actions with their marks. */
+/** Sample recordings for the exercise maker. Each is a Start, followed by a trainer's actions and step marks. */
 import { DUAL_NODE, GUESTS } from '../../../../src/course/start/presets.ts';
 import { click, fault, keys, line, MARK, type, wait } from './trainer.ts';
 

@@ -1,4 +1,4 @@
-/** A trainer at the workbench: works on a cluster, sets marks and records the exercise. */
+/** Simulates a trainer who works on a cluster, marks steps and records an exercise. */
 import en from '../../../../content/i18n/checks.en.json' with { type: 'json' };
 import { runAsync } from '../../../../src/course/base/task.ts';
 import { readCheck } from '../../../../src/course/exercise/check.ts';
@@ -22,7 +22,7 @@ export const fault = (words) => ({ kind: 'hardware.fault', fault: parseFault(wor
 /** A command, and the time that a person needs until the next one. */
 export const type = (session, text, seconds = 20) => [line(session, text), wait(seconds)];
 
-/** The end of the actions is the last mark. */
+/** Plays the actions and records them as an exercise. A final mark is added at the end. */
 export async function record(start, ...actions) {
   const simulation = await runAsync(tools.build(start));
   for (const host of Object.keys(simulation.world.hardware.hosts))
@@ -42,7 +42,7 @@ export const sentences = ({ offers }) =>
     return caveat ? `${sentence} (${caveat})` : sentence;
   });
 
-/** With every goal that has no caveat. */
+/** Writes the exercise file, with every offered goal that has no caveat. */
 export function fileOf(recorded, choices = {}) {
   return writeExercise(recorded, {
     ...{ id: 'own', kind: 'drill', lang: 'en' },

@@ -22,7 +22,7 @@ const formatRound = (round: Round) => JSON.stringify(toSavedRound(round));
 const parseText = (text: string | null) => parseRound(text === null ? undefined : parseJson(text));
 const ids = [...bank.keys()];
 
-/** The right answer to any question of the bank, or a settled wrong one. */
+/** A complete answer to any question of the bank, either right or wrong. */
 function answerTo(question: LocalQuestion, isRight: boolean): Answer {
   const turned = (count: number) =>
     Array.from({ length: count }, (_, at) => (isRight ? at : (at + 1) % count));

@@ -11,7 +11,7 @@ import { loadTickets } from '../../../../src/site/exercises/tickets.ts';
 const drillIds = (await loadTickets('en')).flatMap(({ summary }) => summary.drills);
 const lessonIds = LESSONS.map(({ id }) => id);
 
-/** Irregular, because equal values would compress better than a learner's. */
+/** Deterministic pseudo-random values, because equal values would compress better than a learner's. */
 const scatter = (seed: number, range: number) => Math.floor(Math.abs(Math.sin(seed + range)) * 1e13) % range;
 const time = (seed: number) => 1_800_000_000_000 + scatter(seed, 1e10);
 

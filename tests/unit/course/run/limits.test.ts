@@ -4,7 +4,7 @@ import { decodeRun, encodePlainRun, encodeRun, readRun } from '../../../../src/c
 import { noticeText } from '../../../../src/widgets/workbench/scene/notice-text.ts';
 import { sceneTexts } from '../../../../src/widgets/workbench/scene/texts.ts';
 
-// Packing megabytes takes seconds.
+// Lower the limits, because packing megabytes takes seconds.
 beforeAll(() => {
   const real = { ...RUN_LIMITS };
   Object.assign(RUN_LIMITS, { megabytes: 0.03, field: 3000, inputs: 200 });

@@ -1,4 +1,4 @@
-/** Runs with 200 inputs, as people make them: for the length of links, and for what comes of them elsewhere. */
+/** Realistic runs with 200 inputs, for testing link length and replay in the browser. */
 
 import type { Step } from '../../../../src/course/exercise/exercise.ts';
 import type { JournalEntry } from '../../../../src/simulator/kernel/simulation.ts';
@@ -14,7 +14,7 @@ export interface LongRun {
   readonly entries: readonly JournalEntry[];
 }
 
-/** What the page sends when somebody types into each machine for the first time. */
+/** The inputs that the page sends when the user first types on each host. */
 const logins = ['PMX1', 'PMX2', 'zeuge'].flatMap((host): Input[] => [
   { kind: 'shell.open', session: host, host, lang: 'en' },
   { kind: 'shell.resize', session: host, columns: 107, rows: 24 },
@@ -29,7 +29,7 @@ function solutionInputs({ solution }: Step): readonly Input[] {
   });
 }
 
-/** Between a second and a minute from one input to the next, as the page's clock has it. */
+/** Spaces the inputs between a second and a minute apart, in ticks of the page's clock. */
 function inTime(inputs: readonly Input[]): readonly JournalEntry[] {
   let atMs = 0;
   return inputs.slice(0, INPUTS).map((input, at) => {
@@ -38,7 +38,7 @@ function inTime(inputs: readonly Input[]): readonly JournalEntry[] {
   });
 }
 
-/** Everything that the live demo and the lessons' labs on two nodes type and break; then one begins again. */
+/** The commands and faults of the live demo and the two-node labs, followed by the demo again. */
 export async function courseRun(): Promise<LongRun> {
   const labs = await Promise.all(CATALOG.filter(isLessonLab).map(({ id }) => loadExercise(id)));
   const onPairs = labs.filter(({ start }) => start && !String(start.cluster).startsWith('trio'));
@@ -47,7 +47,7 @@ export async function courseRun(): Promise<LongRun> {
   return { scenario: 'pair-qdevice', entries: inTime([...logins, ...inputs]) };
 }
 
-/** Somebody looks around on two nodes, with names and slips of their own. */
+/** A user's free exploration of two nodes, with custom names and typos. */
 export function ownRun(): LongRun {
   const rounds = Array.from({ length: INPUTS }, (_, round): Input[] => {
     const vmid = 200 + round;

@@ -1,4 +1,4 @@
-/** These labs depend on objects that the World holds in several places. JSON loses that; a checkpoint must not. */
+/** These labs depend on shared object references in the World. JSON loses those; a checkpoint must not. */
 
 import { expect, test } from 'vitest';
 import { playStep } from '../../../../src/course/exercise/play.ts';

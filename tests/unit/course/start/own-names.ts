@@ -1,7 +1,7 @@
 import type { Start } from '../../../../src/course/start/start.ts';
 import type { ClusterSpec } from '../../../../src/simulator/scenario.ts';
 
-/** A cluster that shares no host, network, card or disk name with the course's lab. */
+/** A cluster that shares no host, network, interface or disk name with the course's lab. */
 export function ownNames(count: number): ClusterSpec {
   const hosts = [...'abcdefg'].slice(0, count).map((letter, at) => ({
     name: `hv-muc-${letter}`,

@@ -1,4 +1,4 @@
-/** A click counts as its command does, and its session stays out of sight. */
+/** A click in the web interface has the same effect as its command, but its shell session is hidden. */
 import { expect, it } from 'vitest';
 import { playLine } from '../../../../src/course/script/play.ts';
 import { DUAL_NODE } from '../../../../src/course/start/presets.ts';

@@ -1,4 +1,7 @@
-/** A cluster with a browser, and the round trip that every dialog must pass. */
+/**
+ * Test harness for the web interface: a simulated cluster to click in, and the dialog-to-command round trip that
+ * every dialog must pass.
+ */
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { runAsync } from '../../../../src/course/base/task.ts';
@@ -66,7 +69,7 @@ export async function openClicker(start: Start, setup = '', lang: 'de' | 'en' = 
     tab: (host = stage.browser.front) => tabOf(stage.browser, host),
     context: (target: Target, host = 'PMX1') =>
       contextOf({ world: stage.world, host, text: stage.text }, target),
-    /** Does by clicking what the script says. Fails if a command has no click path. */
+    /** Runs a script by clicking. Fails if a command has no click path. */
     clickThrough(script: string): void {
       const moves = clickPath(parseSolution(script), stage.world);
       expect(moves.flatMap((move) => (move.kind === 'shell' ? [move.command.text] : []))).toEqual([]);
@@ -117,13 +120,16 @@ function arbitraryOf(field: Field) {
 export interface RoundTrip extends Target {
   readonly action: Action;
   readonly host?: string;
-  /** For fields whose valid values chance would not hit. */
+  /** Generators for fields whose valid values random input would not hit. */
   readonly values?: Readonly<Record<string, fc.Arbitrary<string>>>;
-  /** What an earlier click would have copied. */
+  /** The clipboard content from an earlier click. */
   readonly copied?: string;
 }
 
-/** Fills the dialog at random, reads its command back, and expects the click that comes out to give the same command. */
+/**
+ * Fills the dialog at random, converts its command back into a click, and expects that click to give the same
+ * command.
+ */
 export function expectRoundTrip(
   clicker: Clicker,
   { action, host = 'PMX1', values = {}, copied = '', ...target }: RoundTrip,

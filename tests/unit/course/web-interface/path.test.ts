@@ -6,7 +6,7 @@ import { clickPath } from '../../../../src/course/web-interface/path.ts';
 const pair = simulationOf({ cluster: 'pair-qdevice' }).world;
 const alone = simulationOf({ cluster: 'empty-pair' }).world;
 
-/** One short text for each move. */
+/** Converts a script line to its click path, with one short text per move. */
 function outline(line: string, world = pair): string[] {
   return clickPath(parseSolution(line), world).map((move) => {
     if (move.kind === 'line') return move.line.kind;

@@ -1,6 +1,7 @@
 /**
- * The eleven faults of lesson 3.2 against what the facts of Proxmox VE's HA manager, of replication and of ZFS let one
- * expect. Seconds; the downtime may differ by one round of the HA daemons and a bit, the loss by one interval of replication.
+ * Compares the eleven faults of lesson 3.2 with the results expected from Proxmox VE's HA manager, replication and
+ * ZFS. Times are in seconds. Downtime may differ by a little more than one round of the HA daemons, data loss by one
+ * replication interval.
  */
 import { describe, expect, it } from 'vitest';
 import { architectures } from '../../../../src/course/worlds/architectures.ts';
@@ -12,9 +13,9 @@ import { downtimeMs, missingRecords } from '../../../../src/simulator/experiment
 const DOWNTIME_TOLERANCE_S = 15;
 const INTERVAL_S = 300;
 
-/** Start of the process and boot of the guest: the bench's times until its first answer are later by this much. */
+/** Time from the start of the guest's process to its first response, as in `npm run bench`. */
 const BOOT_S = 42;
-/** Firmware, kernel and services of a node, until it starts its guests. */
+/** Boot time of a node (firmware, kernel and services) until it starts its guests. */
 const NODE_BOOT_S = 34;
 /** From the loss of power to the start of the guest: medians of `failoverMs` in `npm run bench`. */
 const FAILOVER_S = { other: 136, master: 187 } as const;
@@ -24,11 +25,11 @@ const HOUR_S = 3600;
 
 const REPAIRED_S = REPAIR_S + NODE_BOOT_S + BOOT_S;
 
-/** `null`: nothing that the fault could hit. */
+/** `null` if the fault does not apply to the architecture. */
 type Expected = readonly [downtimeS: number, lostS: number] | null;
 
 const failover = { other: FAILOVER_S.other + BOOT_S, master: FAILOVER_S.master + BOOT_S } as const;
-/** A node that has just booted lets no lock in its files expire before; its daemons look a round later. */
+/** A freshly booted node lets no lock expire before this time. Its daemons notice one round later. */
 const LOCK_S = 120;
 const ROUND_S = 10;
 const RESTARTED_S = NODE_BOOT_S + LOCK_S + BOOT_S;
@@ -67,8 +68,9 @@ const table: Readonly<Record<FaultPreset, readonly [single: Expected, dual: Expe
   ],
   F10: [
     [REPAIRED_S, 0],
-    // Back comes the node that failed first: with the disk, and the cluster's files, of four hours ago. Then the other
-    // one, whose files are newer: the first has to reset itself, and what it was given meanwhile is lost as well.
+    // The node that failed first returns first, with its disk and cluster files from four hours ago. When the other
+    // node returns with newer files, the first has to reset itself, and the writes it accepted meanwhile are lost
+    // too.
     [failover.other + 4 * HOUR_S + 2 * RESTARTED_S, 8 * HOUR_S],
     [failover.other + 4 * HOUR_S + RESTARTED_S + ROUND_S, 0],
   ],

@@ -58,8 +58,8 @@ describe('an episode', () => {
   }
 
   /**
-   * The second node fails before the first is back, and comes back after it: each has worked alone, on files that the
-   * other did not know. When they meet, those win that have changed more, so it counts how long each was alone.
+   * True if the second node fails before the first is back, and returns after it, so that their cluster files have
+   * diverged. The copy with more changes wins, so the result depends on how long each node ran alone.
    */
   const areFilesRivals = (drawn: readonly Drawn[]) => {
     const nodes = drawn.filter((one) => one.host !== 'zeuge').sort((a, b) => a.from - b.from);

@@ -1,4 +1,4 @@
-/** A drill that is worked by clicking, wherever the web interface has a way, is judged as a typed one. */
+/** A drill done in the web interface, as far as that is possible, gets the same verdict as one done in the terminal. */
 import { describe, expect, it } from 'vitest';
 import { debriefOf } from '../../../../src/course/drill/debrief.ts';
 import type { Incident } from '../../../../src/course/drill/incident.ts';

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { fill } from '../../../../src/course/exercise/sentence.ts';
 import { begin, incidentFor } from './play.ts';
 
-/** The learner's own line and whether it found the drill's second clue. */
+/** Plays `script` and returns the command matched to the drill's second clue and whether the clue counts as found. */
 function secondClue(id: string, script: string) {
   const incident = incidentFor(id);
   const run = begin(incident);

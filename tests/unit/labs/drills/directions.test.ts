@@ -51,7 +51,7 @@ describe.each(['de', 'en'] as const)('in %s', (lang) => {
   });
 });
 
-/** Where a page words a clue differently from its command. */
+/** Replacements that turn a clue's command output into the wording on its page. */
 const ON_PAGE: readonly (readonly [RegExp, string])[] = [
   [/^(status|state|ide2): /, ''],
   [/^vm:\d+ \(\S+, error\)$/, '"error"'],

@@ -1,4 +1,4 @@
-/** What holds for every built-in ticket. */
+/** Checks that apply to every built-in ticket. */
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { checkExercise } from '../../../../src/cli/exercise/check.ts';

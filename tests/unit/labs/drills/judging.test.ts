@@ -1,4 +1,4 @@
-/** Other fixes count, near misses do not, and the debrief's figures come from the run. */
+/** Tests drill verdicts: alternative fixes count, near misses do not, and the debrief's figures come from the run. */
 import { expect, it } from 'vitest';
 import { caseNumberOf, parseCase } from '../../../../src/course/drill/case-number.ts';
 import { doJob } from '../../../../src/course/drill/remote-hands.ts';

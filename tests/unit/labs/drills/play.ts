@@ -1,3 +1,4 @@
+/** Test helpers that load the built-in tickets and play their drills. */
 import { caseNumberOf, parseCase } from '../../../../src/course/drill/case-number.ts';
 import { debriefOf } from '../../../../src/course/drill/debrief.ts';
 import { type Incident, incidentOf } from '../../../../src/course/drill/incident.ts';

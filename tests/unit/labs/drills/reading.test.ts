@@ -12,7 +12,10 @@ const SLUGS = new Map(
   COURSE.flatMap((module) => module.lessons.map((lesson) => [lesson.id, lessonSlug(module, lesson)])),
 );
 
-/** Without front matter, slides and the hidden setup of transcripts, and with the commands that a guide prints. */
+/**
+ * Returns a page's text without front matter, slides and hidden transcript setup, plus the commands that a guide
+ * prints.
+ */
 async function visibleText(id: string, folder: string): Promise<string> {
   const source = readFileSync(`${folder}/${SLUGS.get(id) ?? `how-to/${id}`}.mdx`, 'utf8');
   const lines = [source.replace(/^---.*?\n---|before=\{\[.*?\]\}|<Slide .*?<\/Slide>/gs, '')];
@@ -21,7 +24,10 @@ async function visibleText(id: string, folder: string): Promise<string> {
   return lines.join('\n');
 }
 
-/** The program with its subcommands. For an edit, which any editor can make, the setting or else the file. */
+/**
+ * Returns a statement's program and subcommands. For a file edit, which any editor can make, returns the setting or
+ * else the file.
+ */
 function subjectOf(statement: string): string | undefined {
   if (/^(sed|echo) /.test(statement)) return /PermitRootLogin|\/etc\/\S+$/.exec(statement)?.[0];
   return /^(pvecm qdevice|\S+)( [a-z][a-z-]+(?= |$))?/.exec(statement)?.[0];

@@ -1,4 +1,4 @@
-/** Derives single slips from a step's solution, as it is typed and as it is clicked. */
+/** Generates slips: variants of a step's solution with exactly one mistake, both typed and clicked. */
 
 import type { Step, World } from '../../../../src/course/exercise/exercise.ts';
 import { faultWords, parseFault } from '../../../../src/course/script/directives.ts';
@@ -82,7 +82,10 @@ function* typedSlips({ solution }: Step, world: World): Generator<Slip> {
       };
 }
 
-/** The field's default, its other choices, or its list with one tick more, less or elsewhere. */
+/**
+ * Returns alternative values for a field: its default, its other choices, or its list with one item added, removed or
+ * swapped.
+ */
 function otherValues(field: Field, value: string): string[] {
   if (field.kind === 'switch') return ['0', '1'];
   const options = 'options' in field ? field.options : (field.kind === 'text' && field.suggestions) || [];
@@ -114,7 +117,7 @@ function* dialogVariants(move: Move & { kind: 'click' }, stage: ClickStage): Gen
   const filled = fillForm(action, context, entered);
   for (const field of filled?.form.fields.filter(isEditable) ?? []) {
     const right = filled?.values[field.name] ?? '';
-    // Another link takes a press of "Add", which is a decision and no slip.
+    // An extra link requires a click on "Add", which is deliberate and so not a slip.
     if (field.whenAdded !== undefined && right === '') continue;
     for (const value of new Set(otherValues(field, right))) {
       if (value === right || !fillForm(action, context, { ...entered, [field.name]: value })?.isValid)
@@ -139,7 +142,7 @@ function* clickedSlips(step: Step, world: World): Generator<Slip> {
   }
 }
 
-/** `world` is the cluster as the step begins. */
+/** Returns all slips of a step. `world` is the cluster at the beginning of the step. */
 export const slipsOf = (step: Step, world: World): Slip[] => [
   ...typedSlips(step, world),
   ...clickedSlips(step, world),

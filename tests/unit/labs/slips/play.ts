@@ -28,7 +28,7 @@ export function copyOf(world: World): ClickStage {
 
 export const typed = (lines: readonly ScriptLine[]): Move[] => lines.map((line) => ({ kind: 'line', line }));
 
-/** Stops at a move that cannot be made. `watch` is called between inputs. */
+/** Plays the moves, stopping at the first that cannot be made. `watch` is called between inputs. */
 export function play(moves: readonly Move[], stage: ClickStage, timeoutMs: number, watch?: () => void): void {
   for (const pause of runClicks(moves, stage, { timeoutMs })) {
     watch?.();
@@ -50,7 +50,7 @@ export function passes(
   };
   play(moves, stage, timeoutMs, check);
   for (let ms = 0; !check() && ms < timeoutMs; ms += POLL_MS) stage.apply({ kind: 'advance', ms: POLL_MS });
-  // A command that is watched until Ctrl-C would still be running in that time.
+  // Do not let the step settle if it ends with a command that runs until Ctrl-C, because that would still be running.
   if (isPassed && !('stopWhen' in (solution.at(-1) ?? {}))) stage.apply({ kind: 'advance', ms: SETTLE_MS });
   return isPassed;
 }

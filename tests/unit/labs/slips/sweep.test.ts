@@ -1,4 +1,7 @@
-/** No slip may pass its own step and then block a later one, because resetting that step would not undo it. */
+/**
+ * No slip (a solution with one mistake) may pass its own step and then block a later one, because resetting the later
+ * step would not undo it.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Exercise, Step, World } from '../../../../src/course/exercise/exercise.ts';
 import { playSetup } from '../../../../src/course/exercise/play.ts';
@@ -18,7 +21,7 @@ function canAnswer({ questions }: Step, world: World): boolean {
   });
 }
 
-/** Whoever slipped in a dialog goes on by clicking. */
+/** Plays the step's solution: by clicking if the slip was made in a dialog, otherwise by typing. */
 function solves(step: Step, stage: ClickStage, { kind }: Slip): boolean {
   return passes(step, kind === 'field' ? stepPath(step, stage.world) : typed(step.solution), stage);
 }

@@ -22,7 +22,7 @@ function judge(text: string) {
   return { ...storedResult(part.tasks, 0), tasks: part.tasks, goals, names: namesIn(inventory) };
 }
 
-/** Judges the output, and fails if any verdict differs from the goal on the original. */
+/** Grades the output, and fails if any verdict differs from the goal's real state in `world`. */
 function judgeTruly(world: ShellWorld, text = collect(world)) {
   const result = judge(text);
   const { steps } = bindExercise(exercise, {}, valuesOf(result.names));

@@ -47,7 +47,7 @@ const WAYS = [
   'rm FILE; mkdir FILE',
 ];
 
-/** Without these, most commands end at their first check, so each gets a round of its own. */
+/** Stopping one of these units makes most commands fail at their first check, so each gets its own round. */
 const MASKING = ['pve-cluster', 'corosync', 'networking', 'watchdog-mux'];
 
 const damages = fc
@@ -111,6 +111,6 @@ test.each(rounds.map((lines, round) => ({ lines, round })))('round $round', ({ l
   }
   expect(failures, lines.join('\n')).toEqual([]);
   renderViews(damaged);
-  // The daemons, too, have to live with the damage, and to start with it.
+  // The daemons must also keep running with the damage, and start with it after a reboot.
   renderViews(play(damaged, '@ advance 2m', '@ fault reset PMX1', '@ advance 4m', 'PMX1# journalctl -n 1'));
 });

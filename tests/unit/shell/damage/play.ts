@@ -31,7 +31,7 @@ export function editCorosync(sed: string, version = 10): string {
     @ advance 20s`;
 }
 
-/** After things have settled, the host counts this many votes. */
+/** Returns script lines that wait 30 s and then assert the total votes seen by `host`. */
 export function expectVotes(host: string, votes: number): string {
   return `@ advance 30s\n${host}# pvecm status\n=> Total votes:      ${votes}`;
 }

@@ -1,4 +1,4 @@
-/** What admins try in an incident gets the real answer, or says that it is not simulated. */
+/** Typical troubleshooting commands either behave as on a real host or report that they are not simulated. */
 import { expect, test } from 'vitest';
 import { play, REPLICATED_VM } from './play.ts';
 

@@ -1,4 +1,4 @@
-/** The services of Proxmox VE by their own commands. */
+/** Tests the control commands of the Proxmox VE daemons, such as `pvestatd stop`. */
 import { describe, expect, it } from 'vitest';
 import { Console } from './system/console.ts';
 

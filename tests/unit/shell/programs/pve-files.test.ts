@@ -1,8 +1,8 @@
-/** `/etc/pve` as one works in it: files that are read and edited on one node and mean something on all. */
+/** Tests reading and editing files in `/etc/pve`, where a change on one node takes effect on all. */
 import { describe, expect, it } from 'vitest';
 import { referenceCluster } from './reference-cluster.ts';
 
-/** Without ceph.conf, which comes with Ceph, and jobs.cfg, which comes with the first backup job. */
+/** The expected tree, without ceph.conf (created with Ceph) and jobs.cfg (created with the first backup job). */
 const TREE = `/etc/pve/
   authkey.pub  corosync.conf  datacenter.cfg  replication.cfg  storage.cfg  user.cfg  vzdump.cron
   firewall/  ha/  mapping/  nodes/  priv/  sdn/  virtual-guest/
@@ -19,7 +19,7 @@ const REPLICATION = `local: 100-0
 `;
 
 describe('samples of the command reference', () => {
-  /** A VM whose disk is copied to the other node. */
+  /** Creates a cluster with a VM whose disk is replicated to the other node. */
   function replicated() {
     const cluster = referenceCluster({ nodes: 2 });
     for (const host of ['pve1', 'pve2']) {
@@ -38,7 +38,7 @@ describe('samples of the command reference', () => {
       expect(there).toContain(name);
     const links = lines.find((line) => line.includes('->')) ?? '';
     for (const link of links.split(/ {2,}/)) expect(shown('ls -l /etc/pve')).toContain(` ${link}\n`);
-    // Since 8.2 there are known host keys too.
+    // Since Proxmox VE 8.2, the directory also contains ssh_known_hosts.
     const own = shown('ls -1 /etc/pve/nodes/pve1 | grep -v ssh_known_hosts').trim().replaceAll('\n', ',');
     expect(lines).toContain(`nodes/pve1/{${own}}`);
   });

@@ -1,3 +1,4 @@
+/** Test helper for running commands, including interactive ones, on the hosts of a cluster. */
 import { programs } from '../../../../src/shell/programs/index.ts';
 import { emptyShellState, shellRoom } from '../../../../src/shell/session/room.ts';
 import type { ShellWorld } from '../../../../src/shell/types.ts';
@@ -8,18 +9,18 @@ import { type ClusterSpec, createWorld } from '../../../../src/simulator/scenari
 import { type PresetName, presets } from '../../../../src/simulator/scenarios/presets.ts';
 
 export interface Typed {
-  /** Everything the terminal showed but prompts and echoes, questions included. */
+  /** Standard output, standard error and prompts, without the echo of typed input. */
   readonly text: string;
   readonly stdout: string;
   readonly stderr: string;
   readonly exit: number;
-  /** Virtual milliseconds it took. */
+  /** Duration in simulated milliseconds. */
   readonly tookMs: number;
 }
 
 const PATIENCE_MS = 300_000;
 
-/** A login on every host of a scenario; `type` answers questions with the further lines. */
+/** Starts a scenario. `type` logs in to a host and runs the first line; further lines answer its prompts. */
 export function terminalOf(scenario: PresetName | ClusterSpec) {
   const spec = typeof scenario === 'string' ? presets[scenario] : scenario;
   const world: ShellWorld = Object.assign(createWorld(spec, 1), emptyShellState());

@@ -1,4 +1,4 @@
-/** The cluster that the samples of the command reference were written down from: `demo` with pve1, pve2 and pve3. */
+/** Recreates the cluster shown in the command reference's sample output: `demo` with pve1, pve2 and pve3. */
 import type { PveRelease } from '../../../../src/simulator/os/pve-releases.ts';
 import type { CorosyncConfig } from '../../../../src/simulator/quorum/types.ts';
 import type { ClusterSpec, HostSpec } from '../../../../src/simulator/scenario.ts';
@@ -12,7 +12,7 @@ const QDEVICE_PACKAGE = '3.0.3-2';
 interface Wishes {
   readonly nodes: 2 | 3;
   readonly release?: PveRelease;
-  /** The nodes know nothing of each other yet. */
+  /** True for standalone nodes that have not formed a cluster yet. */
   readonly isApart?: boolean;
 }
 
@@ -58,12 +58,12 @@ export function referenceCluster(wishes: Wishes) {
   const cluster = terminalOf(specOf(wishes));
   return {
     ...cluster,
-    /** What a line shows on pve1 before the prompt comes back. */
+    /** Runs a command line and returns its output without the final prompt. */
     shown: (line: string, host = 'pve1') => cluster.type(host, line).text.replace(/root@\S+:\S*# $/, ''),
   };
 }
 
-/** A sample or an output without what two runs never share: moments, process ids and fingerprints. */
+/** Masks the values that differ between runs: timestamps, process ids and fingerprints. */
 export function timeless(text: string): string {
   return text
     .replace(/[A-Z][a-z]{2} [A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d \d{4}/g, 'DATE')

@@ -1,4 +1,4 @@
-/** What differs where hosts run an older Proxmox VE. */
+/** Tests the behaviour that differs on older Proxmox VE releases. */
 import { describe, expect, it } from 'vitest';
 import type { PveRelease } from '../../../../src/simulator/os/pve-releases.ts';
 import { presets } from '../../../../src/simulator/scenarios/presets.ts';

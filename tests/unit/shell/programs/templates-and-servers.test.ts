@@ -1,4 +1,4 @@
-/** What an administrator tries first: a template, a bridge that is not there, a NAS, a word that is no option. */
+/** Tests container templates, missing bridges, unreachable storage servers and invalid options. */
 import { describe, expect, it } from 'vitest';
 import { Console } from './system/console.ts';
 

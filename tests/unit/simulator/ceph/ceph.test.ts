@@ -24,7 +24,7 @@ function cephLab() {
     ceph,
     fault: (fault: Fault) => engine.apply({ kind: 'hardware.fault', fault }),
     wait: (seconds: number) => engine.runUntil(world.kernel.nowMs + seconds * SECOND_MS),
-    /** What was told of health, in order. */
+    /** The payloads of all `ceph.health` events, in order. */
     told: () => world.events.flatMap(({ type, data }) => (type === 'ceph.health' ? [data] : [])),
   };
 }

@@ -1,4 +1,4 @@
-/** Guests whose disks lie on Ceph: what their clients see when nodes fail, and what of their data is there afterwards. */
+/** Tests the downtime and data loss of guests with disks on Ceph when nodes fail. */
 import { describe, expect, it } from 'vitest';
 import type { ShellWorld } from '../../../../src/shell/types.ts';
 import { downtimes } from '../../../../src/simulator/guests/heartbeat.ts';
@@ -7,7 +7,7 @@ import { Console } from '../../shell/programs/system/console.ts';
 const SECOND_MS = 1000;
 const MINUTE_MS = 60 * SECOND_MS;
 
-/** Gaps in what the clients of a guest saw, in whole seconds. */
+/** Returns the durations of a guest's outages, in whole seconds. */
 function gaps({ guests, kernel }: Readonly<ShellWorld>, vmid: string): readonly number[] {
   return downtimes(guests.answering[vmid] ?? []).map(({ sinceMs, untilAtMs = kernel.nowMs }) =>
     Math.round((untilAtMs - sinceMs) / SECOND_MS),

@@ -1,4 +1,4 @@
-/** Snapshots of guests when the storage does not have what their file says (`PVE::AbstractConfig`). */
+/** Tests guest snapshots when the storage does not match the guest's config (`PVE::AbstractConfig`). */
 import { describe, expect, it } from 'vitest';
 import { pairWithVm } from '../pair-terminal.ts';
 

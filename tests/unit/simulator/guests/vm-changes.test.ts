@@ -18,7 +18,7 @@ interface Change {
   readonly gone: readonly string[];
 }
 
-/** Changes as a person makes them: other memory, new disks, disks taken away or attached again. */
+/** Generates random config changes: a new memory size, and disks that are added, detached or reattached. */
 function drawChanges(seed: number): readonly Change[] {
   const kernel = { seed, streams: {} };
   const draw = (max: number) => drawInt(kernel, 'changes', 0, max);
@@ -46,7 +46,10 @@ function play(changes: readonly Change[], isRunning: boolean): GuestText {
   return applyPending(last, VMID, false).text;
 }
 
-/** The settings without unused volumes, and these by themselves: their numbers depend on what became unused first. */
+/**
+ * Splits a config into its settings and the sorted unused volumes, whose `unusedN` keys depend on the order of
+ * changes.
+ */
 function sorted({ config }: GuestText) {
   const isUnused = ([key]: readonly [string, string]) => key.startsWith('unused');
   const entries = Object.entries(config);

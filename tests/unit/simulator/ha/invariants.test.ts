@@ -1,4 +1,4 @@
-/** What must hold whatever happens, in the rounds of the tester. */
+/** Property tests of the HA invariants, with random commands for the HA tester. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { TesterCluster } from '../../../../tools/conformance/ha/cluster.ts';
@@ -11,11 +11,14 @@ const node = fc.constantFrom(...NODES);
 const sid = fc.constantFrom(...SIDS);
 
 const words = (parts: readonly string[]) => parts.join(' ');
-/** Power and network, which a disarmed cluster is not protected against: nobody resets an isolated node then. */
+/**
+ * Power and network faults. A disarmed cluster is not protected against them, because no watchdog resets an isolated
+ * node.
+ */
 const faults = fc.tuple(fc.constantFrom('power', 'network'), node, fc.constantFrom('on', 'off')).map(words);
 /**
- * The tester lets an isolated node go on writing its status; one that was just restarted or is in maintenance has no
- * watchdog, and would look healthy with it.
+ * Commands that leave a node without a watchdog. They are not combined with faults: the tester lets an isolated node
+ * keep writing its status, so such a node would look healthy.
  */
 const withoutWatchdog = [
   fc.tuple(fc.constant('restart-lrm'), node).map(words),

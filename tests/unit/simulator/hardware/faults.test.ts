@@ -1,4 +1,4 @@
-/** Power, cables, switches and paths: what breaks, what gets through, what is refused. */
+/** Tests faults of power, cables, switches and paths: their effect on connectivity, and their validation. */
 import { describe, expect, test } from 'vitest';
 import { faultSchema, RefusedFault, whyRefused } from '../../../../src/simulator/hardware/faults.ts';
 import {

@@ -1,4 +1,4 @@
-/** The power that several machines share. */
+/** Tests power feeds, which several hosts and switches share. */
 import { describe, expect, test } from 'vitest';
 import type { Fault, HardwareState } from '../../../../src/simulator/hardware/types.ts';
 import { faultRefusal, injectFault } from '../../../../src/simulator/os/faults.ts';

@@ -1,4 +1,7 @@
-/** A small room that uses every kernel facility: counters that are raised by inputs, timers, chance and each other. */
+/**
+ * A small subsystem that uses every kernel facility: its counters are driven by inputs, timers, random numbers and
+ * events.
+ */
 import * as z from 'zod/mini';
 import { emptyKernelWorld } from '../../../../src/simulator/kernel/engine.ts';
 import { cloneWorld, type Definition } from '../../../../src/simulator/kernel/simulation.ts';

@@ -5,7 +5,7 @@ import type { Fault } from '../../../../src/simulator/hardware/types.ts';
 import type { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
 import { begin, power, startPair, type, wait } from '../guests-on-zfs.ts';
 
-/** Types a migration, waits for its end, and gives what it said without times. */
+/** Runs `qm migrate 100`, waits for it to end, and returns its log lines without timestamps. */
 function migrate(simulation: Simulation<ShellWorld>, host: string, words: string): readonly string[] {
   type(simulation, host, `qm migrate 100 ${words} > /tmp/log 2>&1; echo "exit $?" >> /tmp/log`);
   wait(simulation, 4);
@@ -14,7 +14,7 @@ function migrate(simulation: Simulation<ShellWorld>, host: string, words: string
     .map((line) => line.replace(/^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d /, ''));
 }
 
-/** Seconds that the VM noted on its disk on this host. */
+/** Returns the heartbeat timestamps, in seconds, on this host's copy of the VM's disk. */
 function notes(simulation: Simulation<ShellWorld>, host: string): readonly number[] {
   const disk = '/dev/zvol/tank/vm-100-disk-0';
   const text = type(simulation, host, `dd if=${disk} bs=1M count=1 2>/dev/null`);
@@ -85,7 +85,7 @@ describe('a VM that moves while it runs', () => {
     const simulation = startPair();
     const inject = (fault: Fault) => simulation.apply({ kind: 'hardware.fault', fault });
     begin(simulation, 'PMX1', `qm migrate 100 PMX2 ${LIVE} > /tmp/log 2>&1`);
-    // Its disk is there by then, and its memory on the way.
+    // By now the disk has been copied and the memory is being transferred.
     wait(simulation, 1.985);
     inject({ kind: 'partition', groups: [['PMX1', 'zeuge'], ['PMX2']] });
     wait(simulation, 0.5);

@@ -1,4 +1,4 @@
-/** Which volumes come along, and how (`PVE::QemuMigrate`, `PVE::LXC::Migrate`). */
+/** Tests which volumes a migration copies, and how (`PVE::QemuMigrate`, `PVE::LXC::Migrate`). */
 import { describe, expect, it } from 'vitest';
 import { MINUTE_MS, pairWithVm } from '../pair-terminal.ts';
 

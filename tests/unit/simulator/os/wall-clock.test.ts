@@ -10,7 +10,7 @@ describe('the computed default time zone', () => {
         ),
       ),
     );
-    // Paris has had the same rules, and is looked up.
+    // Paris has the same rules, but is looked up in the database.
     expect(moments.map((ms) => breakDown(ms, DEFAULT_TIMEZONE))).toEqual(
       moments.map((ms) => breakDown(ms, 'Europe/Paris')),
     );

@@ -11,7 +11,7 @@ interface Line {
   readonly msg: string;
 }
 
-/** Newest first, as the file has it. */
+/** Returns the entries of a host's `.clusterlog`, newest first. */
 function logOf(lab: Lab, host: string): Line[] {
   const { data }: { data: Line[] } = JSON.parse(lab.read(host, '/etc/pve/.clusterlog') ?? '');
   return data;
@@ -29,7 +29,7 @@ function isolate(lab: Lab, host: string, kind: 'unplug' | 'plug'): void {
 
 const FNV_PRIME = 0x100000001b3n;
 
-/** FNV-1a with 64 bits, in full: the second way to the order of nodes. */
+/** An independent 64-bit FNV-1a, used to cross-check the order of nodes. */
 function digest(name: string): bigint {
   let hash = 0xcbf29ce484222325n;
   for (const byte of Buffer.from(`${name}\0`)) hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * FNV_PRIME);

@@ -1,3 +1,4 @@
+/** Test helper for pmxcfs: a cluster with direct access to `/etc/pve`, without a shell. */
 import type { World } from '../../../../src/simulator/cluster.ts';
 import type { Fault } from '../../../../src/simulator/hardware/types.ts';
 import type { Context } from '../../../../src/simulator/kernel/types.ts';
@@ -9,7 +10,7 @@ import { type PresetName, presets } from '../../../../src/simulator/scenarios/pr
 import { type Actor, createActor } from '../../../../tools/conformance/actor.ts';
 
 export interface Lab extends Actor {
-  /** Does something now and gives its result. */
+  /** Runs a function in the simulation's context and returns its result. */
   readonly ask: <T>(question: (ctx: Context<World>) => T) => T;
   readonly fault: (fault: Fault) => void;
   readonly wait: (ms: number) => void;

@@ -10,7 +10,7 @@ export interface ClusterOptions {
   readonly votes?: readonly number[];
   readonly device?: 'ffsplit' | 'lms';
   readonly config?: Partial<CorosyncConfig>;
-  /** Nothing of corosync is started when the hosts are up. */
+  /** Boots the hosts with all Corosync services disabled. */
   readonly isIdle?: boolean;
   readonly seed?: number;
 }
@@ -90,7 +90,7 @@ export function wait(actor: Actor, ms: number): void {
   actor.runUntil(actor.world.kernel.nowMs + ms);
 }
 
-/** What the tools of a node show; fails the test when its corosync does not answer. */
+/** Returns a node's quorum status. Throws if its corosync does not answer. */
 export function viewOf(actor: Actor, nodeId: number): QuorumView {
   const view = quorumView(actor.world, nodeName(nodeId));
   if (!view) throw new Error(`corosync on ${nodeName(nodeId)} does not answer`);

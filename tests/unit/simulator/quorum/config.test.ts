@@ -1,4 +1,4 @@
-/** corosync.conf: what Proxmox VE writes, what corosync refuses. */
+/** Tests parsing and formatting corosync.conf as Proxmox VE writes it, and the errors that corosync reports. */
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-/** The same seed and the same inputs give the same World, whatever they are; so does going back and forth in time. */
+/** The same seed and inputs always give the same World, also after rewinding and replaying. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { clusterRooms, type World } from '../../../../src/simulator/cluster.ts';

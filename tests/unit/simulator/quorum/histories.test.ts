@@ -1,4 +1,7 @@
-/** Modes with memory: random histories of starts, ends, splits and orders, against a second, plain model. */
+/**
+ * Compares the history-dependent votequorum modes with a simple reference model, over random starts, stops, splits
+ * and changes of expected votes.
+ */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { killUnit, startUnit, stopUnit } from '../../../../src/simulator/os/units.ts';
@@ -31,7 +34,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   },
 );
 
-/** Token, consensus, last-man-standing window: all is over. */
+/** Long enough for the token timeout, consensus and the last-man-standing window to pass. */
 const SETTLED_MS = 40_000;
 
 const idle = new Map<string, ReturnType<typeof createWorld>>();
@@ -50,8 +53,8 @@ function idleCluster(options: ModelOptions): Actor {
 }
 
 /**
- * Two quorate memberships, or members of one that expect different things: what happens when they meet depends on who
- * speaks first, which the plain model does not know.
+ * True if there are two quorate memberships, or members of one disagree on the expected votes. The result of a merge
+ * then depends on message order, which the reference model does not cover.
  */
 function isAtOdds(model: PlainModel): boolean {
   const running = [...model.nodes.values()].filter((node) => node.isRunning);

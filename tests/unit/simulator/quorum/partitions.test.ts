@@ -1,11 +1,13 @@
-/** Every way to split up to seven nodes that were one cluster, against the rules of quorum written down once more. */
+/**
+ * Checks every partition of a cluster of up to seven nodes against an independent implementation of the quorum rules.
+ */
 import { describe, expect, test } from 'vitest';
 import type { Fault } from '../../../../src/simulator/hardware/types.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
 import { createActor } from '../../../../tools/conformance/actor.ts';
 import { type ClusterOptions, clusterSpec, inject, memberIds, nodeName, viewOf, wait } from './cluster.ts';
 
-/** Every partition of {1..n} into groups: each node joins an earlier group or opens one. */
+/** Returns every partition of {1..n}: each node joins an earlier group or starts a new one. */
 function partitionsOf(n: number): number[][][] {
   let all: number[][][] = [[]];
   for (let node = 1; node <= n; node++) {
@@ -21,7 +23,10 @@ function isQuorateAlone(group: readonly number[], n: number): boolean {
   return 2 * group.length > n;
 }
 
-/** Fifty-fifty split: more than half wins; a half wins, of two halves the one with node 1. Less than half never does. */
+/**
+ * Returns the group that gets the QDevice vote with ffsplit: the one with at least half of the nodes, or of two
+ * halves the one with node 1.
+ */
 function halfWithVote(groups: readonly number[][], n: number): readonly number[] {
   const large = groups.find((group) => 2 * group.length > n);
   if (large) return large;
@@ -29,7 +34,10 @@ function halfWithVote(groups: readonly number[][], n: number): readonly number[]
   return halves.find((group) => halves.length === 1 || group.includes(1)) ?? [];
 }
 
-/** The largest group; when several are largest, the group of the lowest of all nodes, however large that one is. */
+/**
+ * Returns the group that gets the QDevice vote with lms: the largest, or on a tie the group with node 1, whatever its
+ * size.
+ */
 function lastMenWithVote(groups: readonly number[][]): readonly number[] {
   const size = Math.max(...groups.map((group) => group.length));
   const largest = groups.filter((group) => group.length === size);
@@ -65,7 +73,7 @@ function checkAll(n: number, device?: ClusterOptions['device']): number {
   let checked = 0;
   for (const groups of partitionsOf(n)) {
     const actor = createActor(structuredClone(whole));
-    // qnetd is on everybody's side
+    // Every group can reach qnetd.
     const sides = groups.map((group) => [...group.map(nodeName), 'w']);
     inject(actor, { kind: 'partition', groups: sides } satisfies Fault);
     wait(actor, SETTLED_MS);

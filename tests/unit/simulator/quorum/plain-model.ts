@@ -1,6 +1,6 @@
 /**
- * Votequorum once more, in a few lines and without time: only what is left when everything has settled. Nodes have one
- * vote each; all running nodes of one side are one membership.
+ * A minimal reference model of votequorum without timing: it computes only the settled state. Each node has one vote,
+ * and the running nodes on one side of a partition form one membership.
  */
 
 export interface ModelOptions {
@@ -72,7 +72,7 @@ export class PlainModel {
     this.settle();
   }
 
-  /** Gives whether corosync accepts it. */
+  /** Sets the expected votes. Returns whether corosync would accept the value. */
   expect(nodeId: number, votes: number): boolean {
     const own = this.node(nodeId);
     const total = own.members.length;

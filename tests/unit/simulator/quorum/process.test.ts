@@ -1,4 +1,4 @@
-/** Starting, joining, reloading, killing: what single operations do. */
+/** Tests individual corosync operations: start, join, reload and kill. */
 
 import { describe, expect, test } from 'vitest';
 import { dropFile, placeFile } from '../../../../src/simulator/os/files/local-space.ts';

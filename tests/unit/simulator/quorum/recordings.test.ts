@@ -1,4 +1,4 @@
-/** What the simulator shows against what corosync 3.1.7 showed: votes, quorum, flags and members of every node. */
+/** Compares the simulator with recordings of corosync 3.1.7: votes, quorum, flags and members of every node. */
 import { describe, expect, test } from 'vitest';
 import { loadRecordings } from '../../../../tools/conformance/load.ts';
 import { carryOut, createQuorumLab, observe } from '../../../../tools/conformance/quorum-lab.ts';
@@ -8,10 +8,10 @@ const recordings = loadRecordings('tests/recordings/quorum').flatMap((entry) =>
   entry.family === 'quorum' ? [entry.recording] : [],
 );
 
-/** Its memberships never come to rest: the recorded views are chance. */
+/** This recording is skipped: its memberships never settle, so the recorded views are arbitrary. */
 const RESTLESS = 'l3-crossed-links';
 
-/** Ring ids are left out: how many memberships a start takes differs from run to run. */
+/** Removes the ring ids, because the number of memberships formed at startup differs from run to run. */
 function withoutRing(nodes: Record<string, Partial<ObservedNode>>) {
   return Object.fromEntries(
     Object.entries(nodes).map(([name, { ring_id: _, ...rest }]) => [name, rest] as const),

@@ -1,4 +1,4 @@
-/** Paths that are not transitive: memberships form again and again, as totem does it, and come to rest afterwards. */
+/** With non-transitive connectivity, memberships keep re-forming as in totem, and settle once the network is healed. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Ring } from '../../../../src/simulator/quorum/state.ts';
@@ -21,7 +21,7 @@ interface Formed {
   readonly ring: Ring;
 }
 
-/** Memberships a node formed since then. */
+/** Returns the memberships that a node has formed since `fromMs`. */
 function formedOn(actor: Actor, nodeId: number, fromMs: number): Formed[] {
   return actor.world.events.flatMap(({ type, host, atMs, data }) =>
     type === 'quorum.membership' && host === nodeName(nodeId) && atMs >= fromMs && 'ring' in data
@@ -55,7 +55,7 @@ describe('two of three nodes that do not hear each other', () => {
       expect(gap).toBeGreaterThan(CONSENSUS_MS);
       expect(gap).toBeLessThan(CONSENSUS_MS + 60);
     }
-    // those who were together stay together; the ring changes each time
+    // The members stay the same, but the ring id changes each time.
     for (const { ring } of later) expect(ring.members).toEqual(first?.ring.members);
     expect(new Set(later.map(({ ring }) => ring.counter)).size).toBe(later.length);
     expect(formedOn(actor, b, fromMs).every(({ ring }) => ring.members.join() === `${b}`)).toBe(true);
@@ -67,7 +67,7 @@ describe('two of three nodes that do not hear each other', () => {
     const fromMs = actor.world.kernel.nowMs;
     cut(actor, [[2, 3]]);
     wait(actor, 60_000);
-    // node 1 agrees with both and sends a token that 2 cannot pass on to 3
+    // Node 1 agrees with both and sends a token that node 2 cannot pass on to node 3.
     expect(formedOn(actor, 1, fromMs).every(({ ring }) => ring.members.length < 3)).toBe(true);
     const counters = formedOn(actor, 1, fromMs).map(({ ring }) => ring.counter);
     const steps = counters.slice(1).map((counter, index) => counter - (counters[index] ?? 0));

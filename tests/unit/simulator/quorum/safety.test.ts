@@ -1,4 +1,7 @@
-/** Whatever breaks: once everything has settled, at most one membership may act; once mended, all are one again. */
+/**
+ * After any faults, at most one membership is quorate once the cluster has settled. After repairs, all nodes form one
+ * membership.
+ */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Fault } from '../../../../src/simulator/hardware/types.ts';
@@ -18,7 +21,7 @@ function faultIn(nodes: number): fc.Arbitrary<Fault> {
   const twoSides = fc.array(fc.nat(2), { minLength: names.length, maxLength: names.length }).map(
     (sides): Fault => ({
       kind: 'partition',
-      // side 2 hears both others
+      // Hosts on side 2 can reach both other sides.
       groups: [0, 1].map((side) => names.filter((_, index) => sides[index] === side || sides[index] === 2)),
     }),
   );
@@ -35,7 +38,7 @@ function faultIn(nodes: number): fc.Arbitrary<Fault> {
   );
 }
 
-/** Do two hosts hear each other although a third hears only one of them? Then memberships never settle. */
+/** False if a node is in both groups, in which case memberships never settle. The witness may be in both. */
 function isTransitive(groups: readonly (readonly string[])[]): boolean {
   const [left = [], right = []] = groups;
   return left.every((name) => name === 'w' || !right.includes(name));
@@ -49,7 +52,7 @@ function quorateRings(world: Parameters<typeof quorumView>[0]): string[] {
   return [...new Set(rings)];
 }
 
-/** Everything is mended, and what had ended is started. */
+/** Repairs all faults and starts the services that have stopped. */
 function repair(actor: Actor): void {
   inject(actor, { kind: 'heal' });
   for (const host of Object.keys(actor.world.hardware.hosts)) {

@@ -6,7 +6,7 @@ import { type ClusterOptions, clusterSpec, inject, nodeName, viewOf, wait } from
 
 const SETTLED_MS = 20_000;
 
-/** For every split of 1..n into two sides: node ids of the quorate ones. */
+/** Returns the ids of the quorate nodes for every split of 1..n into two sides. */
 function quorateBySplit(n: number, options: ClusterOptions): Map<string, number[]> {
   const whole = createWorld(clusterSpec(n, options), 3);
   const result = new Map<string, number[]>();

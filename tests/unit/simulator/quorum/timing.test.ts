@@ -1,4 +1,4 @@
-/** How long things take, over many seeds, against the ranges measured on corosync 3.1.7. */
+/** Compares simulated timings over many seeds with the ranges measured on corosync 3.1.7. */
 import { describe, expect, test } from 'vitest';
 import type { EventType } from '../../../../src/simulator/kernel/types.ts';
 import { killUnit, startUnit, stopUnit } from '../../../../src/simulator/os/units.ts';
@@ -12,7 +12,7 @@ function cluster(nodes: number, options: ClusterOptions, seed: number): Actor {
   return createActor(createWorld(clusterSpec(nodes, options), seed));
 }
 
-/** Seconds from now until node 1 tells of an event of this type; undefined when it does not within a minute. */
+/** Returns the seconds until `host` emits an event of this type, or undefined if it does not within a minute. */
 function secondsUntil(actor: Actor, type: EventType, host = 'n1'): number | undefined {
   const fromMs = actor.world.kernel.nowMs;
   const seen = actor.world.events.length;
@@ -42,7 +42,10 @@ function expectWithin(seconds: readonly number[], least: number, most: number): 
   expect(new Set(seconds).size).toBeGreaterThan(SEEDS.length / 4);
 }
 
-/** Nodes, coefficient (undefined = corosync's own), and the measured range of a new membership. */
+/**
+ * Node count, token coefficient (undefined = corosync's default), and the measured range of seconds until a new
+ * membership.
+ */
 const MEASURED = [
   [2, 125, 6.17, 7.43],
   [2, undefined, 6.25, 6.7],

@@ -1,4 +1,4 @@
-/** Which volumes a job copies, and what becomes of jobs in unusual states. */
+/** Tests which volumes a replication job copies, and jobs in unusual states. */
 import { describe, expect, it } from 'vitest';
 import { MINUTE_MS, pairWithVm } from '../pair-terminal.ts';
 

@@ -6,7 +6,7 @@ import { localJobs } from '../../../../src/simulator/replication/due.ts';
 import { runOf } from '../../../../src/simulator/replication/say.ts';
 import { power, startPair, type, wait } from '../guests-on-zfs.ts';
 
-/** A running VM on PMX1, copied to PMX2. */
+/** Creates a running VM on PMX1 with a replication job to PMX2. */
 function replicated(schedule: string): Simulation<ShellWorld> {
   const simulation = startPair();
   type(simulation, 'PMX1', `pvesr create-local-job 100-0 PMX2 --schedule '${schedule}'`);

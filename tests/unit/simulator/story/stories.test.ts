@@ -1,3 +1,4 @@
+/** Tests stories: the causal chains of steps, from a fault to its effects, that `explain` prints. */
 import { describe, expect, it } from 'vitest';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../../../src/shell/types.ts';
@@ -55,7 +56,7 @@ function find({ faults, steps }: Story, kind: StepKind, about?: string): Step {
   return step;
 }
 
-/** Kinds of the steps that led to this one, itself first. */
+/** Returns the kind of this step, followed by the kinds of its causes. */
 function chain(step: Step): StepKind[] {
   return [step.what.kind, ...(step.because ? chain(step.because) : [])];
 }

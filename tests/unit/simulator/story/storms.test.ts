@@ -1,4 +1,4 @@
-/** Stories of an hour of faults by chance: whatever happens, they must hold together. */
+/** The stories (causal explanations) of a storm, an hour of random faults, must be consistent. */
 import { describe, expect, it } from 'vitest';
 import { guestLabel, outagesOf } from '../../../../src/simulator/story/outages.ts';
 import type { Step } from '../../../../src/simulator/story/step.ts';
@@ -6,7 +6,7 @@ import { storiesOf } from '../../../../src/simulator/story/stories.ts';
 import { obstacleText, type Reader, stepText, waitText } from '../../../../src/simulator/story/telling.ts';
 import { makeStorm, playStorm } from '../../../../tools/storm/storm.ts';
 
-/** A sentence that begins with a capital, a name or an address, and has no hole. */
+/** A sentence that starts with a letter or a path, ends with a full stop, and has no missing value. */
 const SENTENCE = /^[\p{L}/](?:(?!undefined|NaN|null|\[object| {2}| [,.]).)*\.$/u;
 
 describe.each([3, 12, 27])('the stories of storm %i', (seed) => {

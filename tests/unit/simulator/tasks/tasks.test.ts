@@ -48,7 +48,7 @@ describe('the name of a task', () => {
   });
 });
 
-/** The line of the task `startall`, which every boot leaves, in one of the lists. */
+/** Returns the line of the `startall` task, which every boot creates, from a task list file. */
 function bootLine(lab: ReturnType<typeof labOf>, list: string): string {
   return `${fileOf(lab, `/var/log/pve/tasks/${list}`)?.match(/^.*:startall:.*$/m)}\n`;
 }

@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { Console } from '../../shell/programs/system/console.ts';
 
-/** Writes a line a second to data sets with each setting, pulls the plug, and counts the lines afterwards. */
+/**
+ * Writes a line per second to datasets with sync=standard and sync=always, cuts the power, and counts the surviving
+ * lines.
+ */
 function linesAfterCrash(seconds: number): Record<'standard' | 'always', number> {
   const node = new Console();
   node.run('PMX1', 'zpool create tank mirror nvme-A nvme-B');

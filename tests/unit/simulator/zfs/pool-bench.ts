@@ -1,4 +1,4 @@
-/** A pool on a host, with nothing around it: for rules that need neither a shell nor devices. */
+/** Test fixture: an in-memory pool on a bare host, for ZFS logic that needs neither a shell nor devices. */
 import type { Host } from '../../../../src/simulator/hardware/types.ts';
 import { createEngine, emptyKernelWorld } from '../../../../src/simulator/kernel/engine.ts';
 import { newSystemDisk } from '../../../../src/simulator/os/disks/system-disk.ts';
@@ -41,7 +41,7 @@ export function leaf(guid: string): LeafVdev {
 
 export type Shape = 'disk' | 'mirror2' | 'mirror3' | 'raidz1' | 'raidz2' | 'raidz3';
 
-/** Members and failures that are survived for certain. */
+/** For each vdev shape, its number of disks and the number of failures that it is guaranteed to survive. */
 export const SHAPES: Record<Shape, { readonly disks: number; readonly tolerated: number }> = {
   disk: { disks: 1, tolerated: 0 },
   mirror2: { disks: 2, tolerated: 1 },
@@ -153,7 +153,7 @@ export class PoolBench {
     this.#engine.runUntil(this.world.kernel.nowMs + ms);
   }
 
-  /** Adds a file to the pool's root; `isSynced` = it waits until it is on disk. */
+  /** Adds a file to the root dataset. With `isSynced`, the change is synced to disk at once. */
   write(path: string, id: number, sizeBytes: number, isSynced = true): void {
     const change = isSynced ? changeContentNow : changeContent;
     change(this.ctx, HOST, this.pool, (datasets) => {

@@ -1,4 +1,4 @@
-/** What must never be so in a pool, in sentences. */
+/** Checks the invariants of a pool. Each check returns its violations as sentences. */
 import { allReachableRuns } from '../../../../src/simulator/zfs/blocks/owners.ts';
 import type { BlockRun, Dva } from '../../../../src/simulator/zfs/blocks/types.ts';
 import { datasetSpace } from '../../../../src/simulator/zfs/space/dataset-space.ts';
@@ -36,7 +36,7 @@ interface Place {
   readonly end: number;
 }
 
-/** Blocks of two runs may only lie in the same place when they are the same blocks. */
+/** Two block runs may overlap only where they refer to the same blocks. */
 function overlapFaults(pool: Pool): string[] {
   const byVdev = new Map<number, Place[]>();
   for (const run of allReachableRuns(pool))
@@ -100,7 +100,7 @@ function treeFaults(pool: Pool): string[] {
   return faults;
 }
 
-/** Everything that is wrong with a pool; nothing in one that is sound. */
+/** Returns all invariant violations of a pool, or an empty list if it is consistent. */
 export function poolFaults(pool: Pool): readonly string[] {
   return [
     ...spaceFaults(pool),

@@ -1,4 +1,7 @@
-/** Whatever is done to a pool, in whatever order: what is accepted leaves it sound, what is refused leaves it as it was. */
+/**
+ * Applies random operation sequences to a pool: an accepted operation keeps it consistent, a refused one leaves it
+ * unchanged.
+ */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { randomContent } from '../../../../src/simulator/os/files/content.ts';
@@ -21,7 +24,7 @@ import { Bench, HOST } from './pool/bench.ts';
 import { poolFaults } from './pool-faults.ts';
 
 const SEQUENCES = 10_000;
-/** A host and its disks serve for so many sequences, one pool after the other. */
+/** Number of sequences that reuse one test host, each with a new pool. */
 const PER_BENCH = 50;
 
 /** Six disks of 10 GiB, two of another size. */
@@ -41,7 +44,7 @@ const MIB = 2 ** 20;
 
 type Made = Bench;
 type Outcome = { readonly ok: boolean };
-/** One thing that is done; `pick` chooses among its operands. */
+/** One operation on the pool. `pick` chooses its operands. */
 type Step = (made: Made, pick: (from: readonly string[]) => string) => Outcome | undefined;
 
 const done: Outcome = { ok: true };
@@ -148,7 +151,7 @@ const sequence = fc.record({
 
 type Sequence = typeof sequence extends fc.Arbitrary<infer T> ? T : never;
 
-/** What an administrator sees of a pool; not which transaction group it is in, which nobody asked for. */
+/** Returns the state of a pool that an administrator sees, without the current transaction group. */
 function image({ pool, tree }: Made): unknown {
   const { properties, features, spares, caches, scan, removal, expansion, checkpoint, content } = pool;
   const datasets = Object.entries(content.datasets).map(([name, { properties: own, head, snapshots }]) => {

@@ -4,7 +4,7 @@ import type { Layout, TopLevelVdev } from '../../../../src/simulator/zfs/vdev/la
 
 export const [KIB, MIB, GIB] = [2 ** 10, 2 ** 20, 2 ** 30];
 
-/** A vdev of files, or of other devices that are used as they are. */
+/** A vdev of files or other devices that ZFS uses without partitioning them. */
 export function vdevOf(layout: Layout, disks: number, memberBytes: number, ashift = 12): TopLevelVdev {
   return { layout, disks, sectorBytes: 2 ** ashift, memberBytes };
 }

@@ -7,7 +7,7 @@ import {
   preCopy,
 } from '../../../../../src/course/models/cluster/precopy.ts';
 
-/** A guest that changes less than the network carries. */
+/** A guest whose dirty rate is below the network's bandwidth. */
 const converging = fc
   .record({
     ramGiB: fc.double({ min: 0.5, max: 1024, noNaN: true }),

@@ -1,4 +1,4 @@
-/** Random pools, and random selecting and dragging in their drawing. */
+/** Generators of random pools, and of random clicks and drags in the expansion game's drawing. */
 import fc from 'fast-check';
 import { GAME_VERSIONS, type Game, replayGame } from '../../../../../src/course/models/expansion/game.ts';
 import { LEVEL_IDS } from '../../../../../src/course/models/expansion/levels.ts';

@@ -1,10 +1,13 @@
-/** Old backups go: `pvesm prune-backups`, and `vzdump` with its own rule or that of the storage. */
+/**
+ * Tests backup retention with `pvesm prune-backups`, and with `vzdump` using its own or the storage's retention
+ * options.
+ */
 import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 
 const DUMP = '/var/lib/vz/dump';
 
-/** Backups of VM 100 of these moments: what counts is the name. */
+/** Creates empty backups of VM 100 with these timestamps. Pruning reads only the file name. */
 function withBackups(...moments: readonly string[]): Console {
   const lab = new Console('trio');
   const files = moments.map((moment) => `vzdump-qemu-100-${moment}_00_00`);
@@ -15,7 +18,7 @@ function withBackups(...moments: readonly string[]): Console {
   return lab;
 }
 
-/** `02-09 keep` of each backup: day, hour and fate. */
+/** Returns the day, hour and prune mark of each backup in a dry run, such as `02-09 keep`. */
 function fates(lab: Console, options: string): string[] {
   const { text } = lab.run('PMX1', `pvesm prune-backups local --dry-run 1 ${options}`);
   return [...text.matchAll(/-\d{4}_\d\d_(\d\d-\d\d)\S+ +qemu\/100 +(\w+)/g)].map(
@@ -46,7 +49,7 @@ describe('pvesm prune-backups', () => {
       '05-12 keep',
       '06-12 keep',
     ]);
-    // The 5th of January is a Monday; the days before it lie in one week, whatever the year.
+    // 5 January is a Monday. The earlier backups fall in one week, although the year changes.
     const weekly = ['30-09 remove', '30-12 remove', '02-12 keep', '05-12 remove', '06-12 keep'];
     expect(fates(lab, '--keep-weekly 5')).toEqual(weekly);
     expect(fates(lab, '--keep-last 1 --keep-weekly 1')).toEqual(weekly);

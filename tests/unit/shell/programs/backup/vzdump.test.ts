@@ -1,4 +1,4 @@
-/** Backups of guests, and guests from backups. */
+/** Tests backing up and restoring VMs and containers. */
 import { describe, expect, it } from 'vitest';
 import { ContainerLab } from '../guest/container-lab.ts';
 import { Console } from '../system/console.ts';
@@ -217,7 +217,7 @@ INFO: creating vzdump archive '${DUMP}/vzdump-lxc-101-TIME.tar'
     lab.run('PMX1', `pct stop 101; pct destroy 101; pct restore 101 ${id} --start 1`);
     lab.pass(10_000);
     expect(lab.run('PMX1', 'pct exec 101 -- hostname; pct list | grep -c running').text).toBe('dns1\n1\n');
-    // The new files come before the old ones go.
+    // The new volume is allocated before the old one is removed.
     lab.run('PMX1', `pct stop 101; pct restore 101 ${id} --force`);
     expect(lab.run('PMX1', 'ls /var/lib/vz/images/101').text).toBe('vm-101-disk-1.raw\n');
   });

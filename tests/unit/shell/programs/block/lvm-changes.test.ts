@@ -1,4 +1,4 @@
-/** Disks for LVM: groups on them, volumes in those, and what may not go because something uses it. */
+/** Tests creating, changing and removing LVM volume groups and logical volumes, including those in use. */
 import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 

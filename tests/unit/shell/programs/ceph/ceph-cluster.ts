@@ -3,7 +3,7 @@ import type { ClusterSpec } from '../../../../../src/simulator/scenario.ts';
 import { terminalOf } from '../pvecm-terminal.ts';
 
 const NUMBERS = [1, 2, 3];
-/** Half a TB as `ceph osd tree` of the sample has it. */
+/** Half a TB, as in the sample output of `ceph osd tree`. */
 const DISK = { device: 'sdb', byId: 'ata-1', sizeBytes: 500_170_000_000, sectorBytes: 512 };
 export const FSID = '7c1a5f0e-3f0b-4a44-9f6e-6a2b8d1f90aa';
 
@@ -28,7 +28,7 @@ export const sampleSpec: ClusterSpec = {
   },
 };
 
-/** The same with Ceph. */
+/** Starts the cluster of `sampleSpec` with Ceph set up. */
 export function sampleCluster() {
   return terminalOf({
     ...sampleSpec,

@@ -1,4 +1,4 @@
-/** `ceph`: the samples of the command reference, and what a person sees when nodes and disks fail. */
+/** Tests `ceph` against the samples of the command reference, and its output when nodes and disks fail. */
 import { describe, expect, it } from 'vitest';
 import { shellDefinition } from '../../../../../src/shell/simulation.ts';
 import { copiedAtEachStep, inOneGo, type Step } from '../../copied-world.ts';

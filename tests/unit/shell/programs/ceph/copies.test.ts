@@ -1,4 +1,4 @@
-/** Ceph reports the copies that exist, not those that should. */
+/** Ceph reports the replicas that actually exist, rather than the configured number. */
 import { describe, expect, it } from 'vitest';
 import { sampleCluster } from './ceph-cluster.ts';
 

@@ -1,4 +1,4 @@
-/** What can be asked of single OSDs and pools. */
+/** Tests `pveceph osd details` and `ceph osd pool get`. */
 import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 

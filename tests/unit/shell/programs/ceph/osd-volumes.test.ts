@@ -1,4 +1,4 @@
-/** The disks of OSDs as the programs for disks show them. */
+/** Tests how the LVM and block device tools show the disks of OSDs. */
 import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 

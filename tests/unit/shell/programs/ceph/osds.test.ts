@@ -1,4 +1,4 @@
-/** OSDs that are looked at, taken out and in, stopped and removed, with what that does to the data. */
+/** Tests inspecting, marking out and in, stopping and destroying OSDs, and the effects on the data. */
 import { describe, expect, it } from 'vitest';
 import { terminalOf } from '../pvecm-terminal.ts';
 import { sampleCluster } from './ceph-cluster.ts';

@@ -1,4 +1,4 @@
-/** `pveceph`: a Ceph cluster that is built by commands, and what is refused on the way. */
+/** Tests building a Ceph cluster with `pveceph`, including its error messages. */
 import { describe, expect, it } from 'vitest';
 import { terminalOf } from '../pvecm-terminal.ts';
 import { sampleCluster, sampleSpec } from './ceph-cluster.ts';
@@ -164,7 +164,7 @@ starting service 'ceph-mgr@pve2.service'
     ['mon create', 'Could not connect to ceph cluster despite configured monitors', 5],
   ])('waits in vain for monitors to %s', (command, reason, seconds) => {
     const { type, fault, wait } = terminalOf('trio-ceph');
-    // The second network of the nodes: Corosync has another one, the monitors have not.
+    // Cut the nodes' second network. Corosync has another link, but the monitors do not.
     fault({ kind: 'switch-off', switch: 'corosync1' });
     wait(30_000);
     expect(type('PMX1', `pveceph ${command}`)).toMatchObject({

@@ -1,4 +1,4 @@
-/** Big content goes through pipes, redirections and the core programs as any other. */
+/** Large content passes through pipes, redirections and the core utilities like any other content. */
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { Typist } from '../../small-world.ts';

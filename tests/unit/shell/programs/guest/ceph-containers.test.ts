@@ -1,4 +1,4 @@
-/** Containers with their files on an image in a Ceph pool, which every node sees. */
+/** Tests containers whose root file system is an RBD image in a shared Ceph pool. */
 import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 

@@ -1,4 +1,4 @@
-/** Two nodes with a pool each, and a container on the first. */
+/** Test cluster for containers: two nodes, each with a ZFS pool that backs the same storage. */
 import { Console } from '../system/console.ts';
 
 const TEMPLATE = 'local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst';
@@ -6,7 +6,7 @@ const TEMPLATE = 'local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst';
 export class ContainerLab extends Console {
   readonly #storage: string;
 
-  /** @param dataset in which the containers of the storage lie, on each node */
+  /** @param dataset The parent dataset of the storage's container volumes on each node. */
   constructor(dataset = 'tank', storage = 'vmdata') {
     super('pair-qdevice');
     this.#storage = storage;
@@ -18,7 +18,7 @@ export class ContainerLab extends Console {
     this.run('PMX1', `pvesm add zfspool ${storage} --pool ${dataset} --content images,rootdir --sparse 1`);
   }
 
-  /** What is shown for a line typed on the first node. */
+  /** Runs a command line and returns its output. */
   said(line: string, host = 'PMX1'): string {
     return this.run(host, line).text;
   }

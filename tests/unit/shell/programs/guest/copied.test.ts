@@ -1,4 +1,4 @@
-/** Shells and commands in containers go on in a copy of the World as if it had not been copied. */
+/** Shells and commands inside containers continue identically in a copy of the World. */
 import { expect, it } from 'vitest';
 import { shellDefinition } from '../../../../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../../../../src/shell/types.ts';

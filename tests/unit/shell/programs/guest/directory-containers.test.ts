@@ -1,4 +1,4 @@
-/** Containers with their files in an image on `local`, the storage that every node has from the start. */
+/** Tests containers whose root file system is a raw image on the default storage `local`. */
 import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ContainerLab } from './container-lab.ts';
 
 const MINUTE_MS = 60_000;
-/** Prints for each hole in the records: the last one before it, and the first one behind it. */
+/** Prints the timestamps before and after each gap in the heartbeat file. */
 const HOLES = `awk 'NR > 1 && $1 > last + 1 { print last, $1 } { last = $1 }' /root/heartbeat`;
 
 function running(): ContainerLab {
@@ -95,14 +95,14 @@ describe('inside a container', () => {
     const holes = lab.said(`pct exec 101 -- ${HOLES}`, 'PMX2').trim().split('\n');
     expect(holes).toHaveLength(1);
     const [kept = 0, back = 0] = holes[0]?.split(' ').map(Number) ?? [];
-    // Lost: what came after the last replication. Down: fencing, recovery and the start elsewhere.
+    // Writes since the last replication are lost. Downtime covers fencing, recovery and the start on the other node.
     expect(lastSeen - kept).toBeGreaterThan(0);
     expect(lastSeen - kept).toBeLessThanOrEqual(60);
     const [answered] = lab.world.guests.answering['101']?.slice(-1) ?? [];
     const startedS = Math.floor((lab.world.kernel.startEpochMs + (answered?.sinceMs ?? 0)) / 1000);
     expect(back).toBe(startedS + 1);
     expect(back - lastSeen).toBeGreaterThan(120);
-    // What is missing lies on the disks of the node that failed, until the next replication.
+    // The lost data remains on the failed node's disks until the next replication.
     lab.said('pvesr disable 101-0', 'PMX2');
     lab.fault({ kind: 'power-on', host: 'PMX1' });
     lab.pass(3 * MINUTE_MS);

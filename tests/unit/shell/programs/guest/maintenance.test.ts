@@ -1,4 +1,4 @@
-/** What one does with a container beside starting and stopping it. */
+/** Tests the maintenance commands of `pct`: mount, rescan, suspend, resume, fsck, fstrim and console. */
 import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 import { ContainerLab } from './container-lab.ts';

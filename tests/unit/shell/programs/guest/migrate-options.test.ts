@@ -1,4 +1,4 @@
-/** What `qm migrate` may be told besides the target. */
+/** Tests the options of `qm migrate`. */
 import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 

@@ -1,4 +1,4 @@
-/** The sample of a live migration in the command reference, from a cluster that runs the release it was taken from. */
+/** Compares a live migration's log with the sample in the command reference, on the release that the sample is from. */
 import { describe, expect, it } from 'vitest';
 import type { PveRelease } from '../../../../../src/simulator/os/pve-releases.ts';
 import { presets } from '../../../../../src/simulator/scenarios/presets.ts';
@@ -55,7 +55,7 @@ drive-scsi0: mirror-job finished
 2022-11-22 10:31:16 migration finished successfully (duration 00:00:16)
 `;
 
-/** Without what differs from run to run; one line of progress stands for all. */
+/** Masks the values that differ between runs, and collapses the progress lines into one. */
 function plain(text: string): string {
   return plainLog(text)
     .replace(/\d+(\.\d+)?( [KMG]i)?B\b(?! of 2\.0)/g, 'SIZE')

@@ -1,6 +1,9 @@
-/** Logs of migrations and replication without what no two runs share. */
+/** Normalises migration and replication logs for comparison with samples. */
 
-/** What the nodes of the samples are called, their addresses, moments, and snapshots of replication by their order. */
+/**
+ * Renames the nodes as in the samples, masks addresses, times and sizes, and numbers the replication snapshots in
+ * order.
+ */
 export function plainLog(text: string): string {
   const snapshots: string[] = [];
   return text

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ContainerLab } from './container-lab.ts';
 
-/** As recorded; a line without further options ends with a blank. */
+/** Recorded output of `pct help`. In the recording, lines without options end with a space. */
 const USAGE = `USAGE: pct <COMMAND> [ARGS] [OPTIONS]
 
        pct clone <vmid> <newid> [OPTIONS]

@@ -1,4 +1,4 @@
-/** Where guests come from and belong to: pools, other clusters, images, servers in the network. */
+/** Tests resource pools, remote migration, disk import and storage scans. */
 import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 

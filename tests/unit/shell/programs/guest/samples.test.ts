@@ -5,7 +5,9 @@ import { plainLog } from './migration-log.ts';
 
 const MINUTE_MS = 60_000;
 
-/** A restart to where storage replication has a copy already; the state that is handed over was cut in the sample. */
+/**
+ * A restart migration to a node that already has a replica. The sample abbreviates the transferred replication state.
+ */
 const MIGRATION = `2022-11-22 10:40:00 shutdown CT 200
 2022-11-22 10:40:03 starting migration of CT 200 to node 'pve2' (192.168.1.12)
 2022-11-22 10:40:03 found local volume 'local-zfs:subvol-200-disk-0' (in current VM config)
@@ -29,7 +31,7 @@ const MIGRATION = `2022-11-22 10:40:00 shutdown CT 200
 2022-11-22 10:40:09 migration finished successfully (duration 00:00:09)
 `;
 
-/** Without lines of progress, and the files with host keys that ssh has been told of since then. */
+/** Normalises the log and removes progress lines and the ssh known-hosts options that are newer than the sample. */
 function plain(text: string): string {
   return plainLog(text)
     .replace(/^TIME \d\d:\d\d:\d\d .*\n/gm, '')

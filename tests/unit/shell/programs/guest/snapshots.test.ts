@@ -3,7 +3,7 @@ import { terminalOf } from '../pvecm-terminal.ts';
 
 const CONF = '/etc/pve/qemu-server/100.conf';
 
-/** A VM whose disk lies on a pool of its node. */
+/** Creates a cluster with a VM whose disk is on a local ZFS pool. */
 function withVm() {
   const cluster = terminalOf('pair');
   for (const line of [

@@ -5,7 +5,7 @@ import { haCluster, SETTLED_MS } from './ha-cluster.ts';
 
 type Cluster = ReturnType<typeof haCluster>;
 
-/** Type, guest and status of the tasks of a host since its VMs were made, oldest first. */
+/** Returns type, guest and status of a host's tasks, oldest first, without those of the setup. */
 function done({ world }: Cluster, host = 'PMX1'): string[] {
   return tasksOf(world, host)
     .filter(({ type }) => type !== 'qmcreate' && type !== 'startall')

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { haCluster, SETTLED_MS } from './ha-cluster.ts';
 
 const HEAD = '      VMID NAME                 STATUS     MEM(MB)    BOOTDISK(GB) PID       \n';
-/** Lines of a VM's file that are drawn or tell the time. */
+/** Lines of a VM's config that contain random values or timestamps. */
 const DRAWN = /^(?:meta|smbios1|vmgenid): .*\n/gm;
 const BAD = '400 Parameter verification failed.\n';
 

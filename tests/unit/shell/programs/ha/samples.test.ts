@@ -85,7 +85,7 @@ const USAGE = `USAGE: ha-manager <COMMAND> [ARGS] [OPTIONS]
        ha-manager help [<extra-args>] [OPTIONS]
 `;
 
-/** The reference's cluster where pve1 becomes the master and VM 100 lies on a node. */
+/** Creates the reference cluster with pve1 as the HA master and VM 100 on the node `home`. */
 function withMaster(nodes: 2 | 3, home = 'pve1', release: PveRelease = '9.1') {
   const cluster = referenceCluster({ nodes, release });
   const others = ['pve2', 'pve3'].slice(0, nodes - 1);

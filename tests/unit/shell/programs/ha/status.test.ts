@@ -3,7 +3,7 @@ import { haCluster, SETTLED_MS } from './ha-cluster.ts';
 
 const STATUS = 'ha-manager status';
 
-/** Clock times left out: they are tested by themselves. */
+/** Masks the timestamps, which have their own test. */
 function timeless(text: string): string {
   return text.replace(/, \w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}\)/g, ', TIME)');
 }

@@ -1,16 +1,19 @@
-/** A terminal that knows the few sequences a full-screen program needs: places, erasing, colours. */
+/**
+ * A minimal terminal emulator for testing full-screen programs. It handles cursor positioning and erasing, and
+ * ignores colours.
+ */
 
 const ESC = '\u001b';
 const PART = new RegExp(`${ESC}\\[([?\\d;]*)([A-Za-z])|([^${ESC}]+)`, 'gu');
 
 export interface ShownScreen {
-  /** Without blanks at their ends. */
+  /** The screen's lines, without trailing spaces. */
   readonly rows: readonly string[];
   /** Row and column, counted from 0. */
   readonly cursor: readonly [number, number];
 }
 
-/** What stands on the screen of a program after all of its output; `output` may begin with other text. */
+/** Renders the screen after `output`. Text before the last switch to the alternate screen is ignored. */
 export function screenAt(output: string, columns: number, rowCount: number): ShownScreen {
   const rows = Array.from({ length: rowCount }, () => '');
   let [row, column] = [0, 0];

@@ -5,7 +5,7 @@ import { Console } from '../system/console.ts';
 const LIMIT = '/sys/module/zfs/parameters/zfs_arc_max';
 const MIB = 2 ** 20;
 
-/** A host with a pool that files of so many MiB were written to. */
+/** Creates a pool on PMX1 and writes `files` (name to size in MiB) to it. */
 function withFiles(files: Readonly<Record<string, number>>, scenario = 'pair'): Console {
   const on = new Console(scenario);
   on.run('PMX1', 'zpool create tank mirror nvme-A nvme-B');

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 
-/** `1234` of `Main PID: 1234 (corosync)`. */
+/** Returns the main PID of a systemd unit. */
 function mainPid(on: Console, host: string, unit: string): string {
   return on.run(host, `systemctl show -p MainPID --value ${unit}`).text.trim();
 }

@@ -1,9 +1,9 @@
-/** Power goes while pvecm is at work: what it says, and that nothing happens on a host that is off. */
+/** Tests a power loss while pvecm runs: its error messages, and that nothing changes on a host that is off. */
 import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 
 const JOIN = ['pvecm add 192.0.2.11 --link0 10.10.10.12 --link1 10.10.20.12', 'proxmox'];
-/** Certificates: witness 2.8 s, then half a second a node. */
+/** Setting up the certificates takes 2.8 s on the witness, then 0.5 s per node. */
 const SETUP = ['pvecm qdevice setup 192.0.2.20', 'yes', 'proxmox'];
 
 function withPackages(): Console {

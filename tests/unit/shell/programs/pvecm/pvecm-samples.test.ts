@@ -9,7 +9,7 @@ Writing corosync config to /etc/pve/corosync.conf
 Restart corosync and cluster filesystem
 `;
 
-/** What is typed stands behind the questions. */
+/** The typed answers appear after the prompts. */
 const ADD = `Please enter superuser (root) password for '192.168.1.11': ********
 Establishing API connection with host '192.168.1.11'
 The authenticity of host '192.168.1.11' can't be established.
@@ -221,7 +221,7 @@ LINK ID 0 udp
 		nodeid:          2:	connected
 `;
 
-/** A sample as the terminal's output alone: what was typed is its echo. */
+/** Removes the typed answers from a sample, because they are echo and not program output. */
 function withoutAnswers(sample: string): string {
   return sample.replace(/(?<=': )\*+\n|(?<=\(yes\/no\)\? )yes\n/g, '');
 }

@@ -1,4 +1,7 @@
-/** Accounts with certificate authorities, and what becomes of an order from a node that nobody outside can reach. */
+/**
+ * Tests ACME accounts, plugins and certificate orders on a node that is unreachable from the internet, and
+ * authentication realms.
+ */
 import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ContainerLab } from '../guest/container-lab.ts';
 import { haCluster, SETTLED_MS } from '../ha/ha-cluster.ts';
 
-/** As the real one prints it; the certificates of ACME are known by name only. */
+/** The output of the real `pvenode help`. */
 const LISTING = `USAGE: pvenode <COMMAND> [ARGS] [OPTIONS]
 
        pvenode acme account deactivate [<name>]

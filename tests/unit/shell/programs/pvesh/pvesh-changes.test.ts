@@ -1,4 +1,7 @@
-/** `pvesh set`, `create` and `delete`: the API does what the commands of the other tools do. */
+/**
+ * `pvesh set`, `create` and `delete` have the same effects as the equivalent commands of `qm`, `pvesm` and the other
+ * tools.
+ */
 import { describe, expect, it } from 'vitest';
 import { apiPaths } from '../../../../../src/shell/api/path-table.ts';
 import { terminalOf } from '../pvecm-terminal.ts';

@@ -1,4 +1,4 @@
-/** `pvesh get` on what nodes and the cluster are set to. */
+/** Tests reading node and cluster settings with `pvesh get`. */
 import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 

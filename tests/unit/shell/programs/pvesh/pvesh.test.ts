@@ -28,7 +28,7 @@ const NODES = `┌──────┬────────┬────�
 
 const VERSION_JSON = '{"release":"7.3","repoid":"c3928077","version":"7.3-3"}\n';
 
-/** A recorded table without what varies between two clusters: numbers, and the widths that follow from them. */
+/** Masks the parts of a table that vary between clusters: fingerprints, numbers and the resulting column widths. */
 function normalise(table: string): string {
   return table
     .replace(/(?:[0-9A-F]{2}:)+(?:…:)?[0-9A-F]{2}/g, 'FINGERPRINT')
@@ -145,7 +145,7 @@ describe('the API', () => {
         (all, name) => Object.entries(names).find(([key]) => key === name)?.[1] ?? all,
       ),
     )
-    // Groups are refused where rules have taken their place (releases.test.ts).
+    // HA groups are rejected in releases that have replaced them with rules (see `releases.test.ts`).
     .filter((path) => !path.includes('{') && !/\/lxc\/|\/ha\/groups/.test(path))
     .flatMap((path) => findPath(path) ?? [])
     .filter((path) => path.capabilities.includes('r') && endpointOf(path) !== undefined);

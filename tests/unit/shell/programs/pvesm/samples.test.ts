@@ -1,4 +1,7 @@
-/** The complete samples of the command reference, with their numbers. What is left out stands in `../samples-left-out.md`. */
+/**
+ * The complete samples of the command reference for `pvesm`, with their figures. `../samples-left-out.md` lists the
+ * omitted ones.
+ */
 import { describe, expect, it } from 'vitest';
 import { formatStatuses } from '../../../../../src/shell/programs/pvesm/status.ts';
 import type { StorageStatus } from '../../../../../src/simulator/storage/status.ts';

@@ -1,4 +1,4 @@
-/** `pvesm export` and `import`: volumes that go through a file or a pipe. */
+/** Tests transferring volumes through a file or a pipe with `pvesm export` and `pvesm import`. */
 import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 

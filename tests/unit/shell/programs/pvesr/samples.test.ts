@@ -20,7 +20,7 @@ function start(): Console {
   return console;
 }
 
-/** What the job says, without lines of progress. */
+/** Normalises a job's log and removes its progress lines. */
 function plain(text: string): string {
   return plainLog(text).replace(/^\d\d:\d\d:\d\d .*\n/gm, '');
 }
@@ -65,7 +65,7 @@ const STATUS = `JobID      Enabled    Target                           LastSync 
 200-0      Yes        local/pve2                              -              pending          -          0 OK
 `;
 
-/** Times and durations as patterns of the same width. */
+/** Replaces times and durations with placeholders of the same width. */
 function widths(text: string): string {
   return text
     .replace(/\d{4}-\d\d-\d\d_\d\d:\d\d:\d\d/g, 'YYYY-MM-DD_hh:mm:ss')
@@ -134,7 +134,10 @@ describe('samples of pvesr', () => {
   });
 });
 
-/** Commands on a node with guest 100 and its job `100-0`, and what they answer (pve-cli reference, errors of pvesr). */
+/**
+ * Invalid commands on a node with guest 100 and job `100-0`, with their errors (from the pve-cli reference for
+ * pvesr).
+ */
 const ERRORS: readonly (readonly [line: string, text: string])[] = [
   ['pvesr create-local-job 999-0 PMX2', "Guest '999' does not exist."],
   ['pvesr create-local-job 100-1 pve9', "Target 'pve9' does not exist."],

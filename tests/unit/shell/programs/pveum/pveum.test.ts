@@ -1,4 +1,4 @@
-/** `pveum`: users, roles and permissions, as they stand in user.cfg. */
+/** Tests `pveum`: users, roles and permissions as stored in user.cfg. */
 import { describe, expect, it } from 'vitest';
 import { allPrivileges, specialRoles } from '../../../../../src/shell/access/roles.ts';
 import { formatUserConfig, readUserConfig } from '../../../../../src/shell/access/user-config.ts';

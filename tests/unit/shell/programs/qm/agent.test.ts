@@ -1,4 +1,4 @@
-/** Programs that the guest agent starts in a VM, and the files they find there. */
+/** Tests running programs in a VM through the QEMU guest agent. */
 import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 
@@ -9,7 +9,7 @@ function running(): Console {
   return lab;
 }
 
-/** What a command in the VM printed, from the agent's reply. */
+/** Runs a command in VM 100 and returns the agent's parsed reply. */
 function inside(lab: Console, command: string, host = 'PMX1'): unknown {
   const reply: unknown = JSON.parse(lab.run(host, `qm guest exec 100 -- ${command}`).text);
   return reply;

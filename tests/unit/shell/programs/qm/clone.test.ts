@@ -3,7 +3,7 @@ import { vmLab } from './vm-lab.ts';
 
 const CREATE = 'qm create 100 --name web1 --net0 virtio,bridge=vmbr0 --scsi0 local-zfs:1';
 
-/** What `qm config` says of a VM. */
+/** Parses the output of `qm config`. */
 function settings(text: string): Readonly<Record<string, string>> {
   return Object.fromEntries(text.split('\n').map((line) => line.split(/: (.*)/).slice(0, 2)));
 }

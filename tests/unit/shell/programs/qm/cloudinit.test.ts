@@ -1,4 +1,4 @@
-/** A VM whose cloud-init is told by a drive: its settings, what is on the drive, and when that is written. */
+/** Tests cloud-init: its settings, the contents of its drive, and when the drive is regenerated. */
 import { describe, expect, it } from 'vitest';
 import { vmLab } from './vm-lab.ts';
 
@@ -9,7 +9,7 @@ function cloudVm() {
     text('pvesm list local-zfs')
       .split('\n')
       .flatMap((line) => /^local-zfs:(\S+)/.exec(line)?.[1] ?? []);
-  /** What is read from the drive, without the zeros between its files. */
+  /** Reads the drive's contents, without the zero padding between its files. */
   const drive = () =>
     text('dd if=/dev/zvol/tank/vm-100-cloudinit bs=1K skip=32 count=16 status=none').replaceAll('\0', '');
   return { lab, run, text, volumes, drive };

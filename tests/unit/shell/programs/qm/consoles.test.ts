@@ -1,4 +1,4 @@
-/** Talking to a VM past the network: its serial port, QEMU, its agent, its keyboard. */
+/** Tests out-of-band access to a VM: serial port, QEMU monitor, guest agent and keyboard. */
 import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 

@@ -1,4 +1,4 @@
-/** Disks as files on `local`, the storage that every node has from the start. */
+/** Tests VM disks stored as raw files on the default storage `local`. */
 import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 

@@ -1,4 +1,4 @@
-/** The complete samples of the command reference. What is left out stands in `../samples-left-out.md`. */
+/** The complete samples of the command reference for `qm`. `../samples-left-out.md` lists the omitted ones. */
 import { describe, expect, it } from 'vitest';
 import { vmLab } from './vm-lab.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { vmLab } from './vm-lab.ts';
 
-/** Ids that a real one draws: here they are given. */
+/** Fixed values for the ids that are normally random. */
 const IDS =
   '--smbios1 uuid=7b10d7af-b932-4c66-b2c3-3996152ec465 --vmgenid c773c261-d800-4348-9f5d-167fadd53cf8 ' +
   '--net0 virtio=A2:C0:43:77:08:A0,bridge=vmbr0';

@@ -83,7 +83,7 @@ const WORDS = [
   ],
 ];
 
-/** Those that would take the host away under the next command. */
+/** The programs to call with random arguments. */
 const NAMES = [
   ...[catalog.system, catalog.disks, catalog.manual].flatMap(({ names }) => names.split(/\s+/)),
   'bash',

@@ -3,7 +3,7 @@ import { Console } from './console.ts';
 
 const JOIN = ['pvecm add 192.0.2.11 --link0 10.10.10.12 --link1 10.10.20.12', 'proxmox', 'yes'];
 
-/** Mode, owner and size of each line of `ls -l`, and its name: the time is the scenario's. */
+/** Extracts mode, owner, size and name from each line of `ls -l`. The time depends on the scenario and is dropped. */
 function table(text: string): string[] {
   return text.split('\n').flatMap((line) => {
     const found = /^([-dlrwx]{10}) +\d+ (\w+) ([\w-]+) +(\d+) \w+ +\d+ +[\d:]+ (.+)$/.exec(line);

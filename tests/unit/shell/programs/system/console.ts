@@ -1,4 +1,4 @@
-/** A cluster with one login a host, typed into by tests. */
+/** Test helper: a simulated cluster with one terminal session per host. */
 
 import type { ControlKey } from '../../../../../src/shell/session/inputs.ts';
 import { startSimulation } from '../../../../../src/shell/simulation.ts';
@@ -10,10 +10,10 @@ const PATIENCE_MS = 600_000;
 const STEP_MS = 200;
 
 export interface Answer {
-  /** All that was shown, echo and prompts left out. */
+  /** Standard output and standard error, without echo and prompts. */
   readonly text: string;
   readonly exitCode: number;
-  /** The prompt or question it stopped at. */
+  /** The prompt or question at which the terminal is waiting. */
   readonly prompt: string;
   readonly mode: string;
   readonly tookMs: number;
@@ -51,7 +51,7 @@ export class Console {
     );
   }
 
-  /** Types lines one after the other, each when the terminal asks for one; waits at most `limitMs` for the last. */
+  /** Types each line as soon as the terminal is ready for input. Waits at most `limitMs` of simulated time per line. */
   run(host: string, lines: string | readonly string[], limitMs = PATIENCE_MS): Answer {
     const all = typeof lines === 'string' ? [lines] : lines;
     return this.#watch(
@@ -66,7 +66,7 @@ export class Console {
     );
   }
 
-  /** What was shown on a host's terminal since output number `from`. */
+  /** Returns a host's standard output and standard error from output chunk `from` onwards. */
   shown(host: string, from = 0): string {
     return this.world.output
       .slice(from)

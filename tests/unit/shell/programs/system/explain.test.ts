@@ -3,7 +3,7 @@ import { startSimulation } from '../../../../../src/shell/simulation.ts';
 import { presets } from '../../../../../src/simulator/scenarios/presets.ts';
 import { Console } from './console.ts';
 
-/** What `explain …` prints on PMX1 after PMX3, with two HA guests, has lost its power. */
+/** Runs `explain` on PMX1 after PMX3, which hosts two HA guests, has lost power. */
 function explained(lang: 'de' | 'en', columns: number, words = '', seconds = 200) {
   const pveFiles = {
     'nodes/PMX3/qemu-server/100.conf': 'memory: 2048\nname: web1\n',

@@ -139,7 +139,7 @@ describe('the terminal', () => {
     'zpool iostat': 'zpool create tank sda && zpool iostat',
   };
 
-  // These two need OpenZFS 2.4: see short-lists.test.ts.
+  // The two `zarc*` programs need OpenZFS 2.4: see `incomplete-lists.test.ts`.
   const offered = Object.entries(SUBSTITUTES).filter(([substitute]) => !substitute.startsWith('zarc'));
 
   it.each(offered)('offers `%s`, which works, for %s', (substitute, names) => {

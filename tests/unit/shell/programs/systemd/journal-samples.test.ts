@@ -1,4 +1,4 @@
-/** The sample of the command reference for what the journal tells around the loss of a node. */
+/** Compares the journal around the loss of a node with the sample in the command reference. */
 import { expect, it } from 'vitest';
 import { referenceCluster, timeless } from '../reference-cluster.ts';
 
@@ -31,7 +31,7 @@ function linesOf(text: string): string[] {
     .flatMap((line) => /(?:corosync|pmxcfs)\[.*\S/.exec(line)?.[0] ?? []);
 }
 
-/** How both daemons' lines mix is chance; each daemon's own come in their order. */
+/** Checks the order of each daemon's lines separately, because their interleaving is arbitrary. */
 function expectInOrder(journal: string, sample: string): void {
   const wanted = linesOf(sample);
   for (const daemon of ['corosync', 'pmxcfs']) {

@@ -4,7 +4,7 @@ import { Console } from '../system/console.ts';
 const MODIFIED =
   'cannot receive incremental stream: destination tank/copy has been modified\nsince most recent snapshot\n';
 
-/** A data set and its copy, with one more snapshot to send. */
+/** Creates a dataset and a received copy, with one more snapshot left to send. */
 function withCopy(options = ''): Console {
   const on = new Console('pair');
   on.run('PMX1', `zpool create ${options} tank mirror sda sdb; zfs create tank/fs; echo 1 > /tank/fs/a`);

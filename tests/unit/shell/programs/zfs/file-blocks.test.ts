@@ -14,7 +14,7 @@ it('counts the indirect blocks of a file among its blocks, and zeros need less o
   );
   on.run('PMX1', 'zpool sync');
   const blocks = (name: string) => Number(on.run('PMX1', `stat -c %b /tank/${name}`).text);
-  // One block needs nothing above it, two an indirect block in two copies; the dnode itself counts as one.
+  // One record needs no indirect block; two need one, stored in two copies. The dnode counts as one more block.
   expect(blocks('one')).toBe(256 + 1);
   expect(blocks('two')).toBe(512 + 2 * 8 + 1);
   expect(blocks('zeros')).toBeGreaterThan(64 * 2048 + 1);

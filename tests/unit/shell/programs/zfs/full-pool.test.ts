@@ -20,7 +20,7 @@ function poolOf(on: Console) {
 
 const blocksOf = ({ runs }: StoredObject) => runs.reduce((sum, { count }) => sum + count, 0);
 
-/** Every block of every object has its place, and no two the same. */
+/** Asserts that all dirty data can be synced and that the pool has not allocated more than its size. */
 function expectNothingLost(on: Console): void {
   on.run('PMX1', 'zpool sync');
   for (const { head } of Object.values(poolOf(on).content.datasets)) {

@@ -3,7 +3,7 @@ import { Console } from '../system/console.ts';
 
 const FILES = 'for i in 1 2 3 4 5 6 7 8 9 10 11 12; do';
 
-/** A pool of this layout with twelve files, one of whose disks holds something else than was written. */
+/** Creates a pool of this layout with twelve files, then silently corrupts `disks`. */
 function damaged(layout: string, disks = ['sda']): Console {
   const on = new Console('pair');
   on.run('PMX1', `zpool create -O compression=off tank ${layout}`);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 
-/** Classes without what they have in common, as `zpool events -H` shows them. */
+/** Returns the event classes from `zpool events -H`, without the common `.fs.zfs.`, and clears the events. */
 function toldOf(on: Console): string[] {
   const rows = on.run('PMX1', 'zpool events -H; zpool events -c').text.split('\n');
   return rows.flatMap((row) => row.split('\t')[1]?.replace('.fs.zfs.', ' ') ?? []);

@@ -1,4 +1,4 @@
-/** Views of pools for tests of what zpool prints. */
+/** Builders of vdev and pool fixtures for testing the output of `zpool`. */
 
 import { vdevHealth } from '../../../../../src/simulator/zfs/vdev/state.ts';
 import type { ErrorCounts, LeafVdev, Vdev } from '../../../../../src/simulator/zfs/vdev/types.ts';

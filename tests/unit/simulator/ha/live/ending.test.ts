@@ -6,7 +6,7 @@ import { presets } from '../../../../../src/simulator/scenarios/presets.ts';
 const MINUTE_MS = 60_000;
 const groups = [['PMX2'], ['PMX1', 'PMX3']];
 
-/** Three nodes, PMX2 with a guest that HA looks after; somebody restarts its local resource manager. */
+/** Creates three nodes with an HA guest on PMX2, for restarting that node's local resource manager (LRM). */
 function restartLrm() {
   const pveFiles = {
     'nodes/PMX2/qemu-server/100.conf': 'memory: 2048\nname: web1\n',
@@ -55,7 +55,8 @@ describe('systemctl restart pve-ha-lrm', () => {
     expect(world.os.PMX2?.bootCount).toBe(2);
   });
 
-  // Not within the round between: its services are thawed, and it has neither lock nor watchdog yet (LRM.pm as well).
+  // The round in between is not tested: there the services are unfrozen, but the LRM has neither lock nor watchdog
+  // yet (as in LRM.pm).
   it.each([1, 5, 30])('lets no guest run twice when the node is cut off %i s later', (seconds) => {
     const { type, wait, cutOff, runsOn } = restartLrm();
     type('systemctl restart pve-ha-lrm');

@@ -35,7 +35,7 @@ function runsOn(world: World): string[] {
   );
 }
 
-/** Lets time pass second by second and looks each time. */
+/** Advances the time by `ms`, calling `check` after every second. */
 function watch(engine: Engine<World>, ms: number, look: () => void): void {
   const untilMs = engine.world.kernel.nowMs + ms;
   while (engine.world.kernel.nowMs < untilMs) {

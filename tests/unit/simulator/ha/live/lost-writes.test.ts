@@ -1,4 +1,7 @@
-/** The judge of the storms: what a guest may have lost when it starts from a copy of its disk, and what not. */
+/**
+ * Tests the data loss check of the fault storms (random fault sequences): which writes a guest may lose when it
+ * starts from a replica.
+ */
 import { expect, test } from 'vitest';
 import { shellDefinition } from '../../../../../src/shell/simulation.ts';
 import type { EventMap, SimEvent } from '../../../../../src/simulator/kernel/types.ts';

@@ -3,7 +3,7 @@ import { terminalOf } from '../../../shell/programs/pvecm-terminal.ts';
 
 const MINUTE_MS = 60_000;
 
-/** A node with guests that want to start with it, one that does not, and one that HA looks after. */
+/** Creates guests on PMX1: three with `onboot`, one without, and one managed by HA. */
 function withGuests() {
   const cluster = terminalOf('trio');
   cluster.type('PMX1', 'qm create 100 --onboot 1; qm create 101; qm create 102 --onboot 1 --startup order=1');

@@ -9,7 +9,7 @@ import type { LrmStatus, ManagerStatus, ServiceStatus } from '../../../../../src
 
 const name = fc.constantFrom('PMX1', 'PMX2', 'PMX3');
 const state = fc.constantFrom<ServiceStatus['state']>('started', 'migrate', 'error', 'request_stop');
-/** Members in any order, as commands and transitions leave them. */
+/** A service status with its properties in any order, as commands and transitions leave them. */
 const service: fc.Arbitrary<ServiceStatus> = fc
   .record(
     {
@@ -43,7 +43,7 @@ const managerStatus: fc.Arbitrary<ManagerStatus> = fc.record(
   },
   { requiredKeys: ['node_status', 'service_status'] },
 );
-/** Whatever somebody wrote into the file of resources. */
+/** An arbitrary service id, since resources.cfg can contain anything. */
 const sid = fc.string().map((id) => `vm:${id}`);
 const lrmStatus: fc.Arbitrary<LrmStatus> = fc.record({
   timestamp: fc.nat(),

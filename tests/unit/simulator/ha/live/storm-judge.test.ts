@@ -1,4 +1,4 @@
-/** The judge of the storms must not excuse too much. */
+/** The invariant checker of the fault storms (random fault sequences) must not excuse real violations. */
 import { describe, expect, it } from 'vitest';
 import { shellRooms } from '../../../../../src/shell/simulation.ts';
 import type { Fault } from '../../../../../src/simulator/hardware/types.ts';

@@ -1,4 +1,4 @@
-/** A few storms; `npm run storm` plays as many as wanted. */
+/** Plays a few storms: random sequences of faults and commands. `npm run storm` plays any number. */
 import { describe, expect, it } from 'vitest';
 import { makeStorm, playStorm } from '../../../../../tools/storm/storm.ts';
 

@@ -24,7 +24,7 @@ const HOST: Host = {
   systemDisk: newSystemDisk({ name: 'PMX1', role: 'pve', disks: [] }, '9.1'),
 };
 
-/** A context on a world with one host, whose clock stands at 5 seconds. */
+/** Creates a context for a World with one host, at a simulated time of 5 seconds. */
 function context(): Context<OsWorld> {
   const os = {
     hostname: 'PMX1',
@@ -152,7 +152,7 @@ describe('a full disk', () => {
     expect(writeAt(ctx, 'PMX1', '/root/d.img', 40 * gib, randomContent(2, 0, gib))).toMatchObject({
       errno: 'ENOSPC',
     });
-    // What is there already can be written over.
+    // Overwriting allocated data still works.
     expect(writeAt(ctx, 'PMX1', '/root/d.img', gib, randomContent(3, 0, gib))).toMatchObject({ value: gib });
   });
 });

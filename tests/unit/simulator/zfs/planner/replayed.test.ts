@@ -1,4 +1,4 @@
-/** The planner's commands, typed into a shell: they must lead to the pool that was wanted. */
+/** Runs the planner's commands in a shell and checks that they produce the wanted pool. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { puzzleNames, puzzles } from '../../../../../src/course/models/pool-planner/journey.ts';
@@ -25,7 +25,7 @@ function machineWith(disks: readonly PlanDisk[], version: PlanTask['version']): 
   return on;
 }
 
-/** Vdevs as words that do not name disks, sorted: `mirror 4000787030016 4000787030016`. */
+/** Describes each vdev by type and disk sizes, such as `mirror 4000787030016 4000787030016`, and sorts the result. */
 function shape(vdevs: readonly { readonly layout: Layout; readonly sizes: readonly number[] }[]): string[] {
   return vdevs
     .map(({ layout, sizes }) => vdevWords(layout, [...sizes].sort((a, b) => a - b).map(String)))
@@ -45,7 +45,10 @@ function madeShape(on: Console): string[] {
   );
 }
 
-/** Types a plan, each command when the one before has done its work; gives what the pool has become. */
+/**
+ * Runs a plan, waiting for each command's work to finish. Returns the resulting and the wanted layout, or undefined
+ * if there is no plan.
+ */
 function typePlan(task: PlanTask): { readonly made: string[]; readonly wanted: string[] } | undefined {
   const answer = planPool(task);
   if (!answer.ok) return undefined;
@@ -56,7 +59,7 @@ function typePlan(task: PlanTask): { readonly made: string[]; readonly wanted: s
       disks.map(({ name }) => name),
     ),
   );
-  // One after the other: a single disk behind the word "mirror" would be a member of it.
+  // Add the vdevs one at a time: a single disk after "mirror" would become a member of that mirror.
   for (const [at, words] of start.entries()) {
     const command = at === 0 ? 'zpool create -f -o ashift=12' : 'zpool add -f';
     expect(on.run(HOST, `${command} tank ${words}`)).toMatchObject({ text: '' });

@@ -1,4 +1,4 @@
-/** A host with disks on which pools can be made, and a clock. */
+/** Test fixture: a simulated host with 26 disks, for calling pool operations without a shell. */
 import * as z from 'zod/mini';
 import { clusterRooms, type World } from '../../../../../src/simulator/cluster.ts';
 import { plugDisk, pullDisk } from '../../../../../src/simulator/hardware/disks.ts';
@@ -37,7 +37,7 @@ function disk(name: string) {
 
 const LETTERS = [...'abcdefghijklmnopqrstuvwxyz'];
 
-/** `mirror sda sdb`, `sda`, `raidz2 …`, `log sda`, `special mirror …`, `spare …`. */
+/** Parses vdev arguments such as `mirror sda sdb`, `sda`, `raidz2 …`, `log sda`, `special mirror …` or `spare …`. */
 export function spec(text: string): VdevSpec[] {
   const words = text.split(' ');
   const specs: VdevSpec[] = [];
@@ -156,7 +156,7 @@ export class Bench {
     this.do((ctx) => plugDisk(ctx, HOST, name));
   }
 
-  /** Takes everything away, as if pools had never been. */
+  /** Removes all pools, labels and partition tables. */
   forget(): void {
     const zfs = this.world.zfs[HOST];
     if (zfs) Object.assign(zfs, { pools: {}, labels: {} });
@@ -166,7 +166,7 @@ export class Bench {
     }
   }
 
-  /** The tree on one line: `mirror-0[sda sdb] raidz1-1[…]`, states other than online behind a colon. */
+  /** The vdev tree on one line: `mirror-0[sda sdb] raidz1-1[…]`. A state other than online follows a colon. */
   get tree(): string {
     return treeText(this.pool);
   }

@@ -84,7 +84,7 @@ describe('space', () => {
             }
           }
         }
-        // A snapshot may hold the whole of a run of which the head has a part.
+        // A snapshot may reference a whole run of which the head references only a part.
         const blocks = new Map<string, number>();
         for (const { dvas, count } of runs) {
           for (const { vdev, offset, allocatedBytes } of dvas) {

@@ -113,7 +113,7 @@ class Bench {
     });
   }
 
-  /** Everything one can see of a snapshot. */
+  /** Returns the observable contents of a snapshot. */
   seen(name: string) {
     const tree = snapshotOf(this.pool, name)?.tree;
     return Object.entries(tree?.objects ?? {})

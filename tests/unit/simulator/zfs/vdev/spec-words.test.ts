@@ -20,13 +20,13 @@ function recording(name: string): Recording {
   return JSON.parse(readFileSync(file, 'utf8'));
 }
 
-/** Words behind the pool's name of `zpool create [-f] NAME …`; undefined for other commands. */
+/** Extracts the vdev arguments from `zpool create [-f] NAME …`. Returns undefined for other commands. */
 function specOf(cmd: string): { readonly words: readonly string[]; readonly isForced: boolean } | undefined {
   const [, force, rest] = /^zpool create (-f )?(?!-)\S+ (.*)$/.exec(cmd) ?? [];
   return rest === undefined ? undefined : { words: rest.split(' '), isForced: force !== undefined };
 }
 
-/** What our rules say to the words: the program's lines, or nothing. */
+/** Returns the simulator's error output for the vdev arguments, or an empty string if they are valid. */
 function answer(words: readonly string[], isForced: boolean, { needs }: Recording): string {
   const read = readSpecWords(words);
   if (!read.ok) return specText(read.refusal);
@@ -38,7 +38,7 @@ function answer(words: readonly string[], isForced: boolean, { needs }: Recordin
   return refusals.length === 0 ? '' : overridableText(refusals);
 }
 
-/** Answers that are about the devices' present use or names, not about the shape. */
+/** Errors about the use or names of devices rather than the layout. */
 const OTHER = /is in use|cannot open|cannot resolve|same device|pool already exists|at least one general/;
 
 describe('what OpenZFS answered to layouts', () => {

@@ -15,7 +15,7 @@ import { openScene } from '../../workbench/scene/open-scene.ts';
 
 const liveDemo = await loadExercise('live-demo');
 const TICK_MS = 50;
-/** Enough of the demo to see how it is shown. */
+/** The first steps of the demo, which are enough to test playback. */
 const opening = liveDemo.steps.slice(0, 5);
 const POWER_OFF = { kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX2' } } as const;
 

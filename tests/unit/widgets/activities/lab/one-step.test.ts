@@ -8,7 +8,7 @@ const open = (id, mode = 'click') => openClickLab(id, { mode, goesOn: false });
 const reopen = (learner) => openLab(learner.guide.lab, learner.link(), undefined, undefined, false);
 const position = ({ view }) => [view().openIndex, view().stepIndex];
 
-/** Stops at the result of that step. */
+/** Solves the lab up to step `id` and stops at its result. */
 function finish(learner, id) {
   for (const step of learner.guide.lab.steps) {
     learner.solve();

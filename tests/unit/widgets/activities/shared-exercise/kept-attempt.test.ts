@@ -1,4 +1,4 @@
-/** What the page of a task keeps is what the grader needs. */
+/** The attempt saved by a task's page contains everything that grading needs. */
 import { describe, expect, it } from 'vitest';
 import { runStatusOf, runWorkOf } from '../../../../../src/course/assignment/run-work.ts';
 import { runSync } from '../../../../../src/course/base/task.ts';

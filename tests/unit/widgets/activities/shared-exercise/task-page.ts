@@ -1,4 +1,4 @@
-/** The page of a task without a browser. */
+/** Test helper that simulates the page of an assignment task, with in-memory storage instead of a browser. */
 import { runWorkOf } from '../../../../../src/course/assignment/run-work.ts';
 import { runSync } from '../../../../../src/course/base/task.ts';
 import { rightAnswer } from '../../../../../src/course/quiz/right-answer.ts';
@@ -22,7 +22,7 @@ export function browser() {
   const attempt = new KeptAttempt(store, KEY);
   const fields = () => store.get('runs', KEY);
 
-  /** A visit to the page, which saves as `useExercise` does. */
+  /** Opens the page. It saves its state as `useExercise` does. */
   async function visit(lab) {
     let steps: StepsStore;
     const learner = await openLab(lab, attempt.saved(), undefined, (event) => steps.report(event));

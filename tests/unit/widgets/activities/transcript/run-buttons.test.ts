@@ -36,7 +36,8 @@ test.each(LESSONS)(
     for (const spec of sessions) {
       const transcript = recorded(spec, lang);
       const steps = [...transcript.steps.entries()];
-      // Backwards, each button is pressed first. Forwards, each continues from the one before.
+      // In reverse order, each button has to replay from the start. In forward order, each continues from the
+      // previous one.
       for (const [index, { line, host, output }] of [...steps.toReversed(), ...steps]) {
         await player.play(transcript, index, false);
         const expected =

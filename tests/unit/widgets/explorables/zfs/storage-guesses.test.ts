@@ -1,3 +1,4 @@
+/** Each storage explorable asks the reader for a guess. These tests check when it reveals the outcome. */
 import { expect, it } from 'vitest';
 import {
   applyToTree,

@@ -14,7 +14,7 @@ import {
 import { bindingOf } from '../../../../../src/widgets/ui/formula/binding.ts';
 import { binomialTerms, chunksOf } from '../../../../../src/widgets/ui/formula/chunks.ts';
 
-/** The chunks as a line of a programming language, so that a reader of the line gets the formula's value. */
+/** Writes the chunks as an arithmetic expression that `evaluateArithmetic` can evaluate. */
 function written(expression: Expression): string {
   return chunksOf(expression)
     .map(({ operator, open, expression: inner, close }) => {
@@ -37,7 +37,7 @@ const { expression } = fc.letrec<{ expression: Expression; parts: Expression[] }
   parts: fc.array(tie('expression'), { minLength: 1, maxLength: 3 }),
 }));
 
-/** Reads `+ - * ( )` and numbers with the usual precedence. */
+/** Evaluates `+ - * ( )` and numbers with the usual precedence. */
 function readLine(line: string): number {
   const tokens = line.match(/[-+*()]|[\d.e]+(?:e-\d+)?/gu) ?? [];
   let at = 0;
@@ -70,7 +70,7 @@ describe('a formula in chunks', () => {
     fc.assert(
       fc.property(expression, (tree) => {
         const expected = evaluateExpression(tree);
-        // Thirds that cancel each other leave a last bit, in each order another one.
+        // The rounding error of terms that cancel depends on the order of evaluation.
         const size = Math.max(1, Math.abs(expected));
         expect(readLine(written(tree)) / size).toBeCloseTo(expected / size, 6);
       }),

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { ErrorBoundary, guarded } from '../../../../../src/widgets/ui/frame/ErrorBoundary.tsx';
 import { WidgetFrame } from '../../../../../src/widgets/ui/frame/WidgetFrame.tsx';
 
-// The server renderer asks for it; in the browser boundaries are always on.
+// The server renderer needs this option. In the browser, error boundaries are always on.
 Object.assign(options, { errorBoundaries: true });
 
 function Broken(): never {

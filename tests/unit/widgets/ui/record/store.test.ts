@@ -11,7 +11,7 @@ import {
 import { RecordStore } from '../../../../../src/widgets/ui/record/store.ts';
 import { samplesOf } from '../../../../released/samples.ts';
 
-/** Storage whose tabs hear of a change only when `deliver` is called. */
+/** Fake browser storage whose tabs get change events only when `deliver` is called. */
 function browser(text: string | null = null, released = {}) {
   const listeners: (() => void)[] = [];
   const disk = { text, isFull: false, backup: '' };

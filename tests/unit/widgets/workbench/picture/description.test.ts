@@ -13,7 +13,7 @@ import { describeCluster } from '../../../../../src/widgets/workbench/picture/mo
 import { faultActions } from '../../../../../src/widgets/workbench/picture/model/index.ts';
 import { Console } from '../../../shell/programs/system/console.ts';
 
-/** Keys of parts as the picture has them. */
+/** Builders of the keys that identify parts in the cluster picture. */
 const host = (name: string) => `host  ${name}`;
 const port = (name: string, nic: string) => `port ${name} ${nic}`;
 const disk = (name: string, device: string) => `disk ${name} ${device}`;
@@ -68,7 +68,7 @@ describe('the fault model', () => {
       );
     expect(ways.filter(({ isDone }) => isDone)).toEqual([]);
     expect(new Set(ways.map(({ kind }) => kind)).size).toBe(12);
-    // A guest starts only where there is quorum, so what costs that comes after it, and a host's power last.
+    // A guest needs quorum to start, so faults that break quorum come later, and power faults last.
     const LATE: readonly HarmKind[] = ['service', 'power', 'feed'];
     const turn = ({ kind }: { readonly kind: HarmKind }) => LATE.indexOf(kind);
     for (const { key, kind, name } of ways.toSorted((a, b) => turn(a) - turn(b))) {

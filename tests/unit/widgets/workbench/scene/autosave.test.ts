@@ -1,4 +1,4 @@
-/** When a run is saved, and by which of several tabs. */
+/** Tests when a run is saved, and which of several tabs saves it. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Ownership } from '../../../../../src/widgets/ui/record/ownership.ts';
 import { RecordStore } from '../../../../../src/widgets/ui/record/store.ts';

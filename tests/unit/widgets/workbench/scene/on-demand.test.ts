@@ -6,7 +6,10 @@ import { programs } from '../../../../../src/shell/programs/index.ts';
 import { ProgramTable } from '../../../../../src/shell/programs/program-table.ts';
 import { type ClusterScene, openScene } from '../../../../../src/widgets/workbench/scene/page-scenes.ts';
 
-/** Each line needs another family, mostly after a side effect and under a name that no prefetch can see. */
+/**
+ * Each line needs a different program family, mostly after a side effect and with a name quoted so that prefetching
+ * cannot detect it.
+ */
 const LINES = [
   'echo $RANDOM >> f; c""at f',
   's""sh PMX2 z""pool list',

@@ -104,7 +104,7 @@ describe('opening a run', () => {
 describe('a replay that is interrupted', () => {
   const many = Array.from({ length: 12 }, (_, at) => ({ ...entries[0], atMs: at * 1000 }));
 
-  /** The result, and the most inputs that were carried out between two pauses. */
+  /** Replays the run. Returns the result and the largest number of inputs applied between two pauses. */
   async function replay(onInput: (count: number) => void, isCancelled = (_count: number) => false) {
     const applied = vi.fn(onInput);
     const spy: Room<ToyWorld> = {

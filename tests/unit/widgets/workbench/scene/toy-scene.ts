@@ -1,3 +1,4 @@
+/** Creates scenes on the kernel tests' toy simulation, which is much cheaper than a cluster. */
 import { fingerprintOf } from '../../../../../src/course/base/fingerprint.ts';
 import { encodeRun, readRun } from '../../../../../src/course/run/saved-run.ts';
 import { Simulation } from '../../../../../src/simulator/kernel/simulation.ts';

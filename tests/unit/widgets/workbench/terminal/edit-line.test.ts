@@ -5,7 +5,9 @@ import { leave, redraw, type ShownLine } from '../../../../../src/widgets/workbe
 const ESC = String.fromCharCode(27);
 const TOKEN = new RegExp(`${ESC}\\[(\\d*)([ACJ])|[\\s\\S]`, 'g');
 
-/** As much of a terminal as the editing needs: wrapping with a pending wrap at the edge, CR, LF, up, right, erase. */
+/**
+ * A minimal terminal for line editing: wrapping (deferred at the right edge), CR, LF, cursor up and right, and erase.
+ */
 class Grid {
   rows: string[] = [''];
   row = 0;

@@ -32,7 +32,7 @@ import {
 } from '../../../../../src/widgets/workbench/scene/bench-link.ts';
 import { openSessions } from '../../../../../src/widgets/workbench/scene/cluster-scene.ts';
 
-/** The terminal's node after the link's lines were typed there. */
+/** Starts the linked ZFS sandbox and runs the link's commands. Returns the pool, the output and the disks. */
 function begun(start: BenchStart | undefined) {
   if (!start) throw new Error('there is no start');
   expect(decodeBenchStart(encodeBenchStart(start))).toEqual({ ok: true, start });

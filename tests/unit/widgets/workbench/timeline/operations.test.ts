@@ -1,4 +1,4 @@
-/** The timeline shows the work of a cluster, not only its faults. */
+/** The timeline shows a cluster's ordinary operations as well as its faults. */
 import { describe, expect, it } from 'vitest';
 import { ROOT_PASSWORD } from '../../../../../src/simulator/scenarios/root-password.ts';
 import { storyView } from '../../../../../src/widgets/workbench/timeline/story-view.ts';

@@ -7,7 +7,7 @@ import { changesFor, createTwin } from '../../../../../src/widgets/workbench/tim
 
 const MINUTE_MS = 60_000;
 
-/** A guest that HA looks after loses its node after five minutes; ten minutes later somebody looks. */
+/** Cuts the power of an HA guest's node after five minutes, then runs for ten more. */
 function losePower(scenario: string) {
   const simulation = startSimulation(scenario);
   const wait = (ms: number) => simulation.apply({ kind: 'advance', ms });

@@ -1,4 +1,4 @@
-/** A cluster with its terminals, and what a node's web interface shows of it. */
+/** Test helpers that start a cluster and compute what a node's web interface shows. */
 import { NEW_BROWSER, tabOf } from '../../../../../src/course/web-interface/browser.ts';
 import { kindOf } from '../../../../../src/course/web-interface/menus.ts';
 import type { PresetName } from '../../../../../src/simulator/scenarios/presets.ts';
@@ -22,7 +22,7 @@ export function browserOn(scenario: PresetName) {
     const tab = existingPart(picture, { ...wanted, pages: { [kindOf(wanted.resource)]: page } });
     return { ...picture, tab, panel: panelOf(picture, tab, hasShell) };
   };
-  /** The rows of the open page's table of this title, as words. */
+  /** Returns the cell texts of each row in the table with this title. */
   const rows = (title: string, place) =>
     look(place)
       .panel.parts.find((part) => part.title === title)

@@ -22,7 +22,7 @@ const items = [
   item('b1', 3, 'b'),
 ];
 
-/** Where one is after the keys, and what is folded then. */
+/** Presses the keys. Returns the selected item, followed by the collapsed ones. */
 function walk(from: string, ...keys: readonly string[]) {
   const folded = new Set<string>();
   let selected = from;

@@ -24,7 +24,7 @@ const journeyView = (journey: Journey) => runSync(search(journey));
 
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');
 
-/** Commands of the way, or the rules that stand in it. */
+/** Returns the plan's commands, or the rules that make it impossible. */
 function outcome(journey: Journey): readonly string[] {
   const view = journeyView(journey);
   if (view.kind === 'unclear') return ['unclear'];

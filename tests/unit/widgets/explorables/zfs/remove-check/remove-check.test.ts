@@ -20,7 +20,7 @@ import { happened } from '../../../../../../src/widgets/explorables/zfs/remove-c
 
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');
 
-/** The rule that forbids it, or what would happen. */
+/** Returns the rule that forbids the removal, or else the kind of removal. */
 function verdict(preset: RemovePreset, change: Partial<RemoveCase> = {}): string {
   const view = removeView({ ...presets[preset], ...change });
   if (view.kind !== 'pool') return view.kind;

@@ -27,7 +27,7 @@ const anyBytes = fc.oneof(
   fc.integer({ min: 70, max: 100_000 }).map((mega) => mega * 1_000_000),
 );
 
-/** What one can do in the builder, with sensible and with senseless arguments. */
+/** A random edit in the vdev builder, with valid or invalid arguments. */
 const anyChange: fc.Arbitrary<Change> = fc.oneof(
   fc.tuple(anyBytes, fc.integer({ min: 1, max: 120 })).map(
     ([b, n]): Change =>
@@ -67,7 +67,7 @@ const anyChange: fc.Arbitrary<Change> = fc.oneof(
   fc.constant<Change>(addVdev),
 );
 
-/** Whatever some changes make of an empty pool. */
+/** A random design, made by applying random edits to an empty pool. */
 export const anyDesign: fc.Arbitrary<Design> = fc
   .array(anyChange, { maxLength: 14 })
   .map((changes) => changes.reduce((design, change) => change(design), presetDesigns.empty));
