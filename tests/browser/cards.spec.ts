@@ -23,7 +23,7 @@ async function finishDeck(page: Page, button: number): Promise<number> {
   return count;
 }
 
-test('flash cards are turned and answered by keyboard, and a reload goes on with the next one', async ({
+test('flash cards are flipped and graded by keyboard, and a reload continues with the next card', async ({
   page,
 }) => {
   await page.goto('/flash-cards/');
@@ -66,7 +66,7 @@ test('flash cards are turned and answered by keyboard, and a reload goes on with
 
 for (const { lang, root, colorScheme } of LANGUAGES) {
   test.describe(`flash cards in ${lang}`, () => {
-    test('break no rule on either side and at the end, on a narrow window', async ({ page }) => {
+    test('pass axe on the front, the back and the final screen in a narrow window', async ({ page }) => {
       await page.emulateMedia({ colorScheme });
       await page.setViewportSize({ width: 360, height: 740 });
       await page.goto(`${root}flash-cards/`);
@@ -83,7 +83,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
   });
 }
 
-test('a card comes again on its day @main', async ({ page }) => {
+test('a card returns on its due date @main', async ({ page }) => {
   await page.clock.setFixedTime(new Date(2026, 11, 24, 20));
   await page.goto('/flash-cards/');
   await cardsOf(page).getByRole('combobox').first().selectOption('stages');
@@ -133,7 +133,7 @@ test('resetting the cards makes all of them new again', async ({ page }) => {
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('the terms stand there with their explanations', async ({ page }) => {
+  test('the terms are listed with their explanations', async ({ page }) => {
     await page.goto('/flash-cards/');
     await expect(page.locator('.entry')).toHaveCount(62);
     await expect(cardsOf(page)).toBeHidden();

@@ -180,7 +180,7 @@ async function buildAndFailOver(admin: Admin) {
   await test.step('first pool', () => createPool(admin, 'PMX1', { addsStorage: true }));
   await test.step('second pool', () => createPool(admin, 'PMX2', { addsStorage: false }));
   await test.step('create a VM', () => createVm(admin));
-  await test.step('meet the storage trap', () => meetStorageTrap(admin));
+  await test.step('replication fails because the storage is limited to PMX1', () => meetStorageTrap(admin));
   await test.step('repair the storage', () => repairStorage(admin));
   await test.step('add the VM to HA', () => addToHa(admin));
   await test.step('watch the failover', () => watchFailover(admin));

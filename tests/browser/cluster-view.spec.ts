@@ -67,7 +67,7 @@ test('a VM is started from its context menu with the keyboard', async ({ page })
   await expect(tasks).toBeFocused();
 });
 
-test("a dead node's tab stops answering, and the other tab says why", async ({ page }) => {
+test("a powered-off node's tab stops responding, and the other tab shows the error", async ({ page }) => {
   await openSandbox(page, '/');
   await page.locator('.wb-controls select').selectOption('60');
   await typeInShell(page, 'poweroff');

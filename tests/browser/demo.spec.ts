@@ -44,7 +44,9 @@ test('the whole demo plays by keyboard on one screen, and ends with its result b
   expect(complaints).toEqual([]);
 });
 
-test('the failover plays by itself, and the run survives own commands and a reload', async ({ page }) => {
+test("the failover plays automatically, and the run survives the user's commands and a reload", async ({
+  page,
+}) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/en/demo/#live-demo?live-demo=step:arm');
@@ -101,7 +103,7 @@ test('a failed download of the script can be retried', async ({ page, network })
   await expectStep(page, 'look-around', 'ready');
 });
 
-test('a low terminal scrolls back to the deciding line', async ({ page }) => {
+test('a short terminal pane scrolls back to the key line of the output', async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/live-demo/setting-up/#live-demo');
   await expectStep(page, 'look-around', 'ready');

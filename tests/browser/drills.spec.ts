@@ -153,7 +153,9 @@ test('a solution that was shown counts as help after a reset and a reload', asyn
   await expect(page.locator('.drill-clues [data-status=found]')).toHaveCount(1);
 });
 
-test('a choice of Click in the demo reaches the help of a drill, which fits the window', async ({ page }) => {
+test("Click mode chosen in the demo also applies to a drill's help, which fits the window", async ({
+  page,
+}) => {
   const guide = page.locator('.guide');
   const use = async (name: string) => {
     expect(await guide.getByRole('button').count()).toBeLessThanOrEqual(4);

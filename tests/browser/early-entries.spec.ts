@@ -16,7 +16,7 @@ async function openAsleep(page: Page, network: Network, path: string): Promise<(
   return release;
 }
 
-test('settings that are changed before a widget listens lead to its result', async ({ page, network }) => {
+test('settings changed before hydration are applied', async ({ page, network }) => {
   const wake = await openAsleep(page, network, '/en/tools/availability-calculator/');
   const calculator = page.locator('#calculator');
   await calculator.scrollIntoViewIfNeeded();
@@ -28,7 +28,7 @@ test('settings that are changed before a widget listens lead to its result', asy
   await expect(calculator.getByRole('radio', { name: '8,784 h' })).toBeChecked();
 });
 
-test('a button that is pressed before a widget listens does its work', async ({ page, network }) => {
+test('a button pressed before hydration takes effect', async ({ page, network }) => {
   const wake = await openAsleep(page, network, '/en/availability/formula/');
   const calculator = page.locator('#calculator');
   await calculator.getByRole('button', { name: 'Double the MTBF' }).click();
@@ -36,10 +36,7 @@ test('a button that is pressed before a widget listens does its work', async ({ 
   await expect(calculator.locator('.widget-happened')).toContainText('MTBF 6');
 });
 
-test('lines that are entered before the terminal listens run in order, below a picture', async ({
-  page,
-  network,
-}) => {
+test('lines entered before the terminal hydrates run in order', async ({ page, network }) => {
   const wake = await openAsleep(page, network, '/en/terminal/');
   await expect(page.locator('[data-node=PMX1]')).toBeVisible();
   await page.locator('.term-entry input').click();
@@ -51,7 +48,7 @@ test('lines that are entered before the terminal listens run in order, below a p
   await expect(page.locator('.term-panel')).toContainText('<early>');
 });
 
-test('a bet that is placed before the page listens is placed, and the page stays', async ({
+test('a bet form submitted before hydration is validated without leaving the page', async ({
   page,
   network,
 }) => {
@@ -62,7 +59,7 @@ test('a bet that is placed before the page listens is placed, and the page stays
   await expect(page).toHaveURL(/arriving\/$/);
 });
 
-test('a talk that is chosen, and a name, before the page listens are kept', async ({ page, network }) => {
+test('a talk and a name entered before hydration are kept', async ({ page, network }) => {
   const wake = await openAsleep(page, network, '/en/presenter/');
   await page.locator('.prep select').first().selectOption('short');
   await page.getByRole('textbox').first().fill('Erika');
@@ -71,7 +68,7 @@ test('a talk that is chosen, and a name, before the page listens are kept', asyn
   await expect(page.getByRole('textbox').first()).toHaveValue('Erika');
 });
 
-test('years that are begun before the page listens are not called off', async ({ page, network }) => {
+test('a simulation of 1,000 years started before hydration runs', async ({ page, network }) => {
   const wake = await openAsleep(page, network, '/en/stages/same-faults/');
   const begin = page.getByRole('button', { name: 'Simulate 1,000 years' });
   await begin.click();
@@ -80,7 +77,7 @@ test('years that are begun before the page listens are not called off', async ({
   await page.getByRole('button', { name: 'Cancel' }).click();
 });
 
-test('who comes back to the preparation of a talk opens the talk that is shown there', async ({ page }) => {
+test('after Back, the presenter page links to the talk that is selected', async ({ page }) => {
   await page.goto('/en/presenter/');
   const talk = page.locator('.prep select').first();
   const link = page.locator('.prep-go a').first();

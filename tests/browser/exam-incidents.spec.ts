@@ -38,7 +38,10 @@ async function open(page: Page, file: string): Promise<void> {
   await page.goto('/en/exam/final/');
 }
 
-test('an incident has no way back, and a failed one is repeated with another', async ({ page, context }) => {
+test('an incident cannot be undone, and a retry after failing gets a different one', async ({
+  page,
+  context,
+}) => {
   await open(page, examBeforeLastIncident().file);
   await press(page, 'Start incident 2');
   await expect(page.locator('.drill-ticket h2')).toBeFocused(PATIENT);

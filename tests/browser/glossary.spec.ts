@@ -8,7 +8,7 @@ const DEFINITION = 'mehr als die Hälfte';
 const term = (page: Page, id: string) => page.locator('.gloss').filter({ has: page.locator(`#term-${id}`) });
 const tip = (page: Page, id: string) => page.locator(`#term-${id}`);
 
-test('glossary terms show their definition to the keyboard, Escape hides it, Enter leads to the glossary', async ({
+test('a glossary term shows its definition on focus, Escape hides it, and Enter opens the glossary', async ({
   page,
 }) => {
   await page.goto(`/${LESSON}`);
@@ -26,7 +26,7 @@ test('glossary terms show their definition to the keyboard, Escape hides it, Ent
   await expect(page.locator('#quorum')).toBeInViewport();
 });
 
-test('glossary terms show it to the pointer, which may move onto it', async ({ page }) => {
+test('a glossary term shows its definition on hover, and the pointer can move onto it', async ({ page }) => {
   await page.goto(`/${LESSON}`);
   await term(page, 'quorum').getByRole('link').hover();
   await expect(tip(page, 'quorum')).toBeVisible();
@@ -41,7 +41,7 @@ test('glossary terms show it to the pointer, which may move onto it', async ({ p
   await expect(tip(page, 'quorum')).toBeHidden();
 });
 
-test('glossary terms break no rule while one is open, light and dark', async ({ page }) => {
+test('an open definition passes axe in light and dark themes', async ({ page }) => {
   await page.goto(`/${LESSON}`);
   await term(page, 'quorum').getByRole('link').focus();
   await expect(tip(page, 'quorum')).toBeVisible();
@@ -64,7 +64,7 @@ for (const { lang, root } of LANGUAGES) {
       }
     });
 
-    test('stand in the glossary, with the lesson that explains them', async ({ page, request }) => {
+    test('are listed in the glossary with working links to their lessons', async ({ page, request }) => {
       await page.goto(`${root}glossary/`);
       await expect(page.locator('.entry')).toHaveCount(62);
       const hrefs = await page
@@ -76,7 +76,7 @@ for (const { lang, root } of LANGUAGES) {
   });
 }
 
-test('every mark of a lesson leads to a term of the glossary', async ({ page }) => {
+test('every marked term in a lesson links to a glossary entry', async ({ page }) => {
   await page.goto(`/${LESSON}`);
   const hrefs = await page
     .locator('.gloss-word')
@@ -112,7 +112,7 @@ test.describe('without JavaScript', () => {
   });
 });
 
-test('on paper a term is a word like any other', async ({ page }) => {
+test('a printed term has no underline or tooltip', async ({ page }) => {
   await page.goto(`/${LESSON}`);
   await page.emulateMedia({ media: 'print' });
   const word = term(page, 'quorum').getByRole('link');
@@ -132,7 +132,7 @@ test('the errata and the sources link to lessons and to each other', async ({ pa
   }
 });
 
-test('a mark stays in its line, beside a terminal too', async ({ page }) => {
+test('marked terms stay inline on a page with a terminal', async ({ page }) => {
   await page.goto('/clustering/quorum/#quorum');
   await page.locator('.term-log').first().scrollIntoViewIfNeeded();
   const displays = await page

@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test';
 
 for (const storage of ['full', 'denied']) {
-  test(`a lesson works and says so when storage is ${storage}`, async ({ page }) => {
+  test(`a lesson works and shows a notice when storage is ${storage}`, async ({ page }) => {
     const errors: string[] = [];
     page.on('pageerror', ({ message }) => errors.push(message));
     await page.addInitScript((kind) => {

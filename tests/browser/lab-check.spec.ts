@@ -7,7 +7,9 @@ import { complaintsOf } from './support/complaints.ts';
 const PATIENT = { timeout: 60_000 };
 test.describe.configure({ timeout: 180_000 });
 
-test('a pasted build is judged in its own names, and only its verdicts are kept', async ({ page }) => {
+test('pasted output is checked with its own node names, and only the verdicts are saved', async ({
+  page,
+}) => {
   const output = collect(build('ha', 'PMX1# pvesr disable 100-0'))
     .replaceAll('PMX1', 'castor')
     .replaceAll('PMX2', 'pollux');

@@ -86,7 +86,10 @@ test('a paper lab is reached by its old anchor and keeps its answers', async ({ 
   await expectNoViolations(page);
 });
 
-test('a lab begins after a failed download, and no state of it breaks a rule', async ({ page, network }) => {
+test('a lab starts after a failed download is retried, and its states pass axe', async ({
+  page,
+  network,
+}) => {
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   const restore = await network.fail('**/guide-parts.*.js');
   await page.goto('/en/labs/lab-02/');

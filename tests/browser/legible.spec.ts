@@ -33,7 +33,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     test.describe(`${width} × ${height} (${lang})`, () => {
       test.use({ colorScheme, viewport: { width, height } });
 
-      test('every slide of the talk can be read from the last row, with all that lives on it', async ({
+      test('every slide of the talk, including its widgets, can be read from the last row', async ({
         page,
       }) => {
         const scale = Math.min(width / 1280, height / SHEET[format]);

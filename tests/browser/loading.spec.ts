@@ -166,7 +166,7 @@ for (const tool of ['availability-calculator', 'vdev-expansion'] as const) {
   });
 }
 
-test('a hidden picture is left alone, and catches up when it is shown', async ({ page }) => {
+test('a hidden picture is not redrawn, and catches up when it is shown', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/en/sandbox/');
   const panes = page.locator('.wb-pane-tabs');

@@ -103,7 +103,9 @@ test('the report survives Back in the workbench and a switch of language', async
   expect(await page.evaluate(() => JSON.stringify(sessionStorage))).not.toContain('my-cluster-switch');
 });
 
-test('the verdict stays provisional after a cancel, and the fixes print unfolded', async ({ page }) => {
+test('the verdict stays provisional after a cancel, and the fixes are expanded in print', async ({
+  page,
+}) => {
   await page.goto('/en/my-cluster/');
   await expect(page.locator('astro-island[ssr]:has(#my-cluster)')).toHaveCount(0);
   // A worker that gets no request keeps the simulation running.

@@ -40,7 +40,7 @@ for (const [turn, { root, colorScheme }] of LANGUAGES.entries()) {
     // The languages share their markup, so axe scans one. Choosing by the slug keeps the choice when pages are added.
     const isScanned = slug.length % LANGUAGES.length === turn;
     const bothThemes = PAGES.find((other) => other.layout === layout)?.slug === slug;
-    test(`${root}${slug} ${isScanned ? 'breaks no rule' : 'loads'}, fits a phone and asks no other host`, async ({
+    test(`${root}${slug} ${isScanned ? 'breaks no rule' : 'loads'}, fits a phone and makes no third-party requests`, async ({
       visitor: { page, complaints },
     }) => {
       complaints.length = 0;

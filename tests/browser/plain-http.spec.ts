@@ -32,7 +32,10 @@ test('both decks work in two windows on plain http @main', async ({ page, contex
   expect(errors).toEqual([]);
 });
 
-test('copying works on plain http, and the offline copy says why it does not', async ({ page, baseURL }) => {
+test('copying a link works on plain http, and the offline copy reports that it needs HTTPS', async ({
+  page,
+  baseURL,
+}) => {
   await page.goto(insecure('/en/availability/table/', baseURL));
   const copy = page.getByRole('button', { name: /Copy link/ }).first();
   await copy.scrollIntoViewIfNeeded();

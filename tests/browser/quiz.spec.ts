@@ -67,7 +67,7 @@ async function answerByKeyboard(page: Page, lang: 'de' | 'en', isRight: boolean)
 
 for (const { lang, root, colorScheme } of LANGUAGES) {
   test.describe(`a quiz in ${lang}`, () => {
-    test('goes by keyboard through a wrong answer, a reload in the middle and a retry', async ({ page }) => {
+    test('works by keyboard through a wrong answer, a reload and a retry', async ({ page }) => {
       test.setTimeout(120_000);
       await page.goto(root + QUIZ);
       const quiz = quizOf(page);
@@ -123,7 +123,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
       await expect(page.locator('.card-question')).toHaveText(wrong);
     });
 
-    test('breaks no rule in any state', async ({ page }) => {
+    test('passes axe in every state', async ({ page }) => {
       test.setTimeout(180_000);
       await page.emulateMedia({ colorScheme });
       await page.setViewportSize({ width: 320, height: 800 });
@@ -167,9 +167,7 @@ test('steps are moved by buttons and by dragging', async ({ page }) => {
   await expect(words.nth(3)).toHaveText(before[1] ?? '');
 });
 
-test('pairs are matched by dragging, and passing through a list takes nothing away elsewhere', async ({
-  page,
-}) => {
+test('pairs are matched by dragging, and browsing one drop-down does not clear another', async ({ page }) => {
   const quiz = await openRound(page, '/', ['M10-Q1@2']);
   const chip = quiz.locator('.quiz-chip').first();
   const words = await chip.innerText();
@@ -190,7 +188,7 @@ test('a wrong match shows the choice beside the correct entry', async ({ page })
   );
 });
 
-test('a released round opens with its own questions, and a second tab follows it', async ({
+test('a round saved by an earlier release opens with its questions, and a second tab stays in sync', async ({
   page,
   context,
 }) => {
@@ -233,7 +231,7 @@ test('the mixed quiz draws twelve questions from all modules @main', async ({ pa
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('the questions stand there with their solutions', async ({ page }) => {
+  test('the questions are listed with their solutions', async ({ page }) => {
     await page.goto(`/${QUIZ}`);
     const solutions = page.locator('.quiz-list details');
     expect(await solutions.count()).toBe(SIZE);

@@ -81,7 +81,7 @@ function holdHeavyParts(network: Network): Promise<() => void> {
   return network.hold('**/*.js', ({ body }) => body.length > HEAVY_BYTES);
 }
 
-test('a lost guest is said to come back, and when', async ({ page }) => {
+test('the description predicts when a lost guest will be back', async ({ page }) => {
   const text = TEXT.de;
   const panel = await openSandbox(page, '/sandbox/');
   await expect(nodeIn(panel, 'PMX1')).toContainText('VM 100');
@@ -90,7 +90,7 @@ test('a lost guest is said to come back, and when', async ({ page }) => {
   await expectNoViolations(page, { state: 'a guest is away' });
 });
 
-test('a node without quorum is said to reset itself', async ({ page }) => {
+test('the description predicts the watchdog reset of a node without quorum', async ({ page }) => {
   const text = TEXT.de;
   const panel = await openSandbox(page, '/sandbox/');
   for (const host of ['PMX2', 'zeuge']) {
@@ -119,7 +119,7 @@ test('web interface and timeline show the same cluster as the picture', async ({
 });
 
 for (const { lang, root, colorScheme } of LANGUAGES) {
-  test(`a cluster is broken, mended and exchanged by keyboard (${lang})`, async ({ page }) => {
+  test(`a cluster is broken, repaired and replaced by keyboard (${lang})`, async ({ page }) => {
     const text = TEXT[lang];
     const complaints = complaintsOf(page);
     await page.emulateMedia({ colorScheme });
@@ -154,10 +154,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
   });
 }
 
-test('a cluster that is chosen in the moment in which the simulator arrives stays chosen', async ({
-  network,
-  page,
-}) => {
+test('a cluster selected just as the simulator loads stays selected', async ({ network, page }) => {
   const release = await holdHeavyParts(network);
   await openWidget(page, '/en/sandbox/', 'sandbox');
   const nodes = page.locator('.begin').getByLabel('Nodes');
@@ -179,7 +176,7 @@ test('a cluster that is chosen in the moment in which the simulator arrives stay
   await expect(page.locator('[data-node="PMX3"]')).toBeVisible();
 });
 
-test('a window that was chosen before the page listened is opened', async ({ page, network }) => {
+test('a web interface tab selected before hydration opens', async ({ page, network }) => {
   const release = await network.hold('**/_astro/FreeWorkbench.*.js');
   await page.goto('/en/sandbox/', { waitUntil: 'domcontentloaded' });
   const terminal = page.locator('#sandbox');
@@ -189,7 +186,7 @@ test('a window that was chosen before the page listened is opened', async ({ pag
   await expect(terminal.getByRole('button', { name: 'https://pmx2:8006', pressed: true })).toBeVisible();
 });
 
-test('a link brings the chosen cluster back with its faults', async ({ page, context }) => {
+test('a link restores the chosen cluster with its faults', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const panel = await openSandbox(page, '/sandbox/');
   await build(page, 'de', (form) => form.getByLabel('Nodes').selectOption('3').then());
@@ -205,7 +202,7 @@ test('a link brings the chosen cluster back with its faults', async ({ page, con
   await expectMachines(other, 'de', ['PMX1', 'PMX2', 'PMX3']);
 });
 
-test('a reload goes on with the chosen cluster and its faults, and a reset holds too', async ({ page }) => {
+test('a reload keeps the chosen cluster and its faults, and a reset persists too', async ({ page }) => {
   const panel = await openSandbox(page, '/en/sandbox/');
   await build(page, 'en', (form) => form.getByLabel('Nodes').selectOption('3').then());
   await powerButton(panel, TEXT.en.cut, 'PMX3').click();
@@ -224,7 +221,7 @@ test('a reload goes on with the chosen cluster and its faults, and a reset holds
   await expect(panel).not.toContainText('PMX3 has no power.');
 });
 
-test('a key shows before the simulator has arrived, and what was typed goes on in the full terminal', async ({
+test('typing appears before the simulator has loaded, and carries over to the full terminal', async ({
   network,
   page,
 }) => {
@@ -244,7 +241,7 @@ test('a key shows before the simulator has arrived, and what was typed goes on i
   await expect(page.locator('.term-panel [role=log]')).toContainText(/Total votes:\s+3/);
 });
 
-test('a link that is copied before the simulator has arrived leads to the same cluster', async ({
+test("a link copied before the simulator has loaded equals the page's URL", async ({
   network,
   page,
   context,

@@ -7,7 +7,7 @@ const LESSON = 'availability/formula/';
 
 for (const { lang, root } of LANGUAGES) {
   test.describe(`pages in ${lang}`, () => {
-    test('the agenda names all twelve stations and links only what exists', async ({ page, request }) => {
+    test('the agenda lists all twelve modules and has no dead links', async ({ page, request }) => {
       await page.goto(root + LESSON);
       const agenda = page.getByRole('navigation').filter({ has: page.locator('.agenda') });
       for (const module of COURSE) await expect(agenda).toContainText(module.title[lang]);
@@ -18,7 +18,7 @@ for (const { lang, root } of LANGUAGES) {
       for (const href of hrefs) expect((await request.get(href ?? '')).status(), href ?? '').toBe(200);
     });
 
-    test('the whole course map stands on the landing page, with minutes', async ({ page }) => {
+    test('the landing page shows the whole course map with durations', async ({ page }) => {
       await page.goto(root);
       await expect(page.locator('.station')).toHaveCount(COURSE.length);
       const lengths = await page.locator('.station-facts > .num:first-child').allInnerTexts();
@@ -73,7 +73,7 @@ test.describe('reading progress', () => {
     await expect(page.locator('.station').nth(2)).toContainText(/8\s% done/);
   });
 
-  test('notes a lesson by itself after its end was in view for a while, but not at once', async ({
+  test('marks a lesson as read once its end has been in view for a while, but not immediately', async ({
     page,
   }) => {
     await page.clock.install();
@@ -86,7 +86,7 @@ test.describe('reading progress', () => {
     await expect(page.locator('[data-done]')).toContainText('als gelesen vermerkt');
   });
 
-  test('can be taken back and deleted', async ({ page }) => {
+  test('can be undone and deleted', async ({ page }) => {
     await page.goto(`/${LESSON}`);
     await mark(page).click();
     await mark(page).click();
@@ -100,7 +100,7 @@ test.describe('reading progress', () => {
   });
 
   for (const stored of ['{"version":1,"re', '42']) {
-    test(`survives ${stored} in the storage with a sentence`, async ({ page }) => {
+    test(`shows a notice once when storage holds the damaged value ${stored}`, async ({ page }) => {
       const complaints = complaintsOf(page);
       await page.goto('/about/');
       await page.evaluate((text) => localStorage.setItem('quorate.progress', text), stored);
@@ -112,7 +112,7 @@ test.describe('reading progress', () => {
     });
   }
 
-  test('is not needed: without storage the page works', async ({ page }) => {
+  test('can be marked when storage fails, and shows an alert', async ({ page }) => {
     const complaints = complaintsOf(page);
     await page.addInitScript(() => {
       const { setItem } = Storage.prototype;
@@ -161,7 +161,7 @@ test.describe('check questions', () => {
     await expectNoViolations(page);
   });
 
-  test('read numbers in either notation and explain what is no number', async ({ page }) => {
+  test('accept numbers in either notation and explain invalid input', async ({ page }) => {
     await page.goto(`/${LESSON}`);
     const check = page
       .locator('quorate-check')
@@ -186,7 +186,7 @@ test.describe('check questions', () => {
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('text, formulas, agenda, languages and solutions are there', async ({ page }) => {
+  test('text, formulas, agenda, language switch and solutions are available', async ({ page }) => {
     await page.goto(`/${LESSON}`);
     await expect(page.locator('.katex').first()).toBeVisible();
     await expect(page.locator('.agenda')).toBeVisible();
@@ -199,7 +199,7 @@ test.describe('without JavaScript', () => {
   });
 });
 
-test('a missing page helps in the language of its address', async ({ page }) => {
+test('the 404 page uses the language of the URL', async ({ page }) => {
   const answer = await page.goto('/en/no-such-lesson/');
   expect(answer?.status()).toBe(404);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Page not found');
@@ -211,7 +211,7 @@ test('a missing page helps in the language of its address', async ({ page }) => 
   await expect(page.locator('.course-map')).toBeVisible();
 });
 
-test('the search finds a lesson, by keyboard, and loads nothing before @main', async ({ page }) => {
+test('the search finds a lesson by keyboard, and loads only on demand @main', async ({ page }) => {
   const complaints = complaintsOf(page);
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(request.url()));
@@ -249,7 +249,7 @@ test('the search says when it finds nothing, and closes', async ({ page }) => {
   await expect(dialog).toBeHidden();
 });
 
-test('the search tells apart what stands side by side', async ({ page }) => {
+test('search excerpts separate the text of adjacent elements', async ({ page }) => {
   await page.goto('/en/');
   await page.keyboard.press('Control+k');
   await page.keyboard.type('schedule-now');

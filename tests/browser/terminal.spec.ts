@@ -31,7 +31,7 @@ async function type(page: Page, line: string): Promise<void> {
   await field(page).press('Enter');
 }
 
-test('no state of the terminal breaks a rule', async ({ page }) => {
+test('the terminal passes axe after output, an error and a rewind', async ({ page }) => {
   await openPlain(page, '/');
   await expectNoViolations(page);
   await type(page, 'pvecm status');
@@ -44,7 +44,7 @@ test('no state of the terminal breaks a rule', async ({ page }) => {
   await expectNoViolations(page);
 });
 
-test('no question, notice or full terminal breaks a rule', async ({ page }) => {
+test('a prompt, a notice and the full terminal pass axe', async ({ page }) => {
   await openPlain(page, '/');
   await type(page, 'ssh root@192.0.2.20');
   await expect(page.locator('.term-entry')).toContainText(/yes\/no|password/, { timeout: 20_000 });
@@ -58,7 +58,7 @@ test('no question, notice or full terminal breaks a rule', async ({ page }) => {
   await expectNoViolations(page);
 });
 
-test('votes are counted: a node that loses its corosync is missed by the others', async ({ page }) => {
+test('stopping corosync on one node lowers the total votes on the other', async ({ page }) => {
   await openPlain(page);
   await page.getByRole('tab', { name: 'PMX2' }).click();
   await type(page, 'systemctl stop corosync');
@@ -69,14 +69,14 @@ test('votes are counted: a node that loses its corosync is missed by the others'
   }).toPass();
 });
 
-test('an unknown command answers as a shell does', async ({ page }) => {
+test("an unknown command prints bash's error and exits with 127", async ({ page }) => {
   await openPlain(page);
   await type(page, 'nonsense');
   await expect(log(page)).toContainText('-bash: nonsense: command not found');
   await expect(page.locator('.term-status')).toContainText('127');
 });
 
-test('a password question is answered without showing the password', async ({ page }) => {
+test('a password prompt does not echo the password', async ({ page }) => {
   await openPlain(page);
   await type(page, 'ssh root@192.0.2.20');
   await expect(page.locator('.term-status')).toContainText(/Passwort|Antwort/, { timeout: 20_000 });
@@ -88,7 +88,7 @@ test('a password question is answered without showing the password', async ({ pa
   await expect(log(page)).not.toContainText('proxmox');
 });
 
-test('undo takes back what was typed, rewind shows the past and typing there makes a new future', async ({
+test('undo reverts commands, rewind shows an earlier state, and typing there continues from it', async ({
   page,
 }) => {
   await openPlain(page);
@@ -141,7 +141,7 @@ test('everything works with the keyboard alone, and Tab does not trap @main', as
   await expect(field(page)).not.toBeFocused();
 });
 
-test('what is typed before anything has loaded is kept', async ({ page, network }) => {
+test('text typed before the scripts have loaded is kept', async ({ page, network }) => {
   await chooseScreen(page, 'plain');
   const release = await network.hold('**/*.js');
   await page.goto('/terminal/', { waitUntil: 'commit' });
@@ -166,7 +166,7 @@ test('a paste of several lines runs line by line', async ({ page }) => {
   await expect(log(page)).toContainText(/echo one\s*one[\s\S]*echo two\s*two/);
 });
 
-test('a command of the text runs in the tab of its machine', async ({ page }) => {
+test('a Run button in the text runs its command in the terminal', async ({ page }) => {
   await openPlain(page);
   await page.locator('.command').filter({ hasText: 'pvecm status' }).getByRole('button').click();
   await expect(log(page)).toContainText(/Total votes:\s+3/);
@@ -184,7 +184,7 @@ test('a command of a lesson loads and docks a terminal that is out of view', asy
   await expect(field(page)).toBeFocused();
 });
 
-test('a link brings the same run back, a damaged one a sentence and a fresh start', async ({
+test('a link restores the run, and a damaged link shows a notice and starts afresh', async ({
   page,
   context,
 }) => {
@@ -205,7 +205,7 @@ test('a link brings the same run back, a damaged one a sentence and a fresh star
   await expectNoViolations(damaged);
 });
 
-test('the full terminal takes over what is being typed, and gives it back', async ({ page }) => {
+test('unfinished input survives switching between the full and the plain terminal', async ({ page }) => {
   await chooseScreen(page, 'rich');
   await page.goto('/terminal/');
   const rich = page.locator('.xterm-helper-textarea');
@@ -224,7 +224,9 @@ test('the full terminal takes over what is being typed, and gives it back', asyn
   await expect(field(page)).toHaveValue('half');
 });
 
-test('the full terminal says what is printed once, and which command is recalled', async ({ page }) => {
+test('the full terminal announces output once to screen readers, and announces a recalled command', async ({
+  page,
+}) => {
   await chooseScreen(page, 'rich');
   await page.goto('/terminal/');
   await expect(page.locator('.term-twin')).toContainText('root@PMX1');
@@ -290,7 +292,7 @@ test('in the plain field, nano is a text field that needs no special keys', asyn
   await expect(log(page)).toContainText(/cat note\s*one\s*two/);
 });
 
-test('a phone shows the plain field, a dozen lines and the missing keys', async ({ browser }) => {
+test('a phone shows the plain field, a dozen lines and buttons for special keys', async ({ browser }) => {
   const context = await browser.newContext({
     viewport: { width: 320, height: 640 },
     hasTouch: true,
@@ -318,7 +320,7 @@ test('a phone shows the plain field, a dozen lines and the missing keys', async 
   await context.close();
 });
 
-test('without JavaScript the page says what the terminal needs', async ({ browser }) => {
+test('without JavaScript the page says that the terminal needs it', async ({ browser }) => {
   const context = await browser.newContext({ javaScriptEnabled: false });
   const page = await context.newPage();
   await page.goto('/terminal/');

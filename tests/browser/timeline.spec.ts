@@ -53,7 +53,7 @@ async function openStory(page: Page, root: string) {
 }
 
 for (const { lang, root, colorScheme } of LANGUAGES) {
-  test(`another run shows what would have been otherwise, by keyboard (${lang})`, async ({ page }) => {
+  test(`a what-if run shows the alternative outcome, by keyboard (${lang})`, async ({ page }) => {
     const text = TEXT[lang];
     const complaints = complaintsOf(page);
     await page.emulateMedia({ colorScheme });
@@ -83,7 +83,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
   });
 }
 
-test('the release chosen in one terminal holds on other pages', async ({ page }) => {
+test('the version chosen in one terminal applies on other pages', async ({ page }) => {
   await openMenu(await openWidget(page, '/terminal/', 'terminal'));
   const release = page.getByLabel(/^Version/);
   await expect(release).toHaveValue('9.1');
@@ -105,7 +105,7 @@ test('a report of a difference goes to the clipboard', async ({ page, context })
   expect(report).toMatch(/terminal=run/);
 });
 
-test('every label of the timeline is shown whole, at any width', async ({ page }) => {
+test('no timeline label is clipped at any tested width', async ({ page }) => {
   await page.goto('/en/sandbox/');
   await page.getByRole('button', { name: 'Cut power: PMX1' }).click();
   await page.getByLabel('Speed').selectOption('60');

@@ -69,7 +69,7 @@ test('drafts are rescued from a full storage, and open again', async ({ page }) 
   await expect(title).toHaveValue('Day 1');
 });
 
-test('with blocked storage, every page says so and asks only when there is work to lose @main', async ({
+test('with blocked storage, pages show a notice and prompt before leaving only if work would be lost @main', async ({
   page,
 }) => {
   await page.addInitScript(blockStorage);
@@ -96,7 +96,9 @@ test('with blocked storage, every page says so and asks only when there is work 
   await expect(page.locator('.exam-storage')).toContainText('before you start');
 });
 
-test('a record from a newer version gets only that reason', async ({ page }) => {
+test('with a record from a newer version, the notice gives that as the reason for not saving', async ({
+  page,
+}) => {
   await page.addInitScript(() =>
     localStorage.setItem('quorate.record /', '{"format":"quorate-record","version":2}'),
   );

@@ -44,7 +44,7 @@ for (const [at, slug] of [...LESSON_BY_KIND.values()].entries()) {
   });
 }
 
-test('a reader runs a line, types on, shares the result and returns to the text @main', async ({
+test('a reader runs a line, types another, shares the result and returns to the text @main', async ({
   page,
   context,
 }) => {
@@ -108,7 +108,9 @@ test('the sandbox shows a failover on one screen, by keyboard @main', async ({ p
   expect(await height()).toBeGreaterThan(before);
 });
 
-test('the sandbox opens as the learner chose, and a node’s Shell is its terminal @main', async ({ page }) => {
+test('the sandbox opens in the chosen input mode, and a node’s Shell is its terminal @main', async ({
+  page,
+}) => {
   const complaints = complaintsOf(page);
   const control = (name: string) => page.locator(`[data-control="${name}"]`);
   const log = page.locator('.term-log');

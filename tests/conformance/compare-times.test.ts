@@ -26,12 +26,12 @@ describe('memberships after a loss', () => {
   const lasting = at([6.6]);
   const again = at([6.7, 10.46, 14.22]);
 
-  it('agree when each forms in the measured range, or a wait for consensus after the one before', () => {
+  it('match when each forms in the measured range, or one consensus timeout after the previous one', () => {
     expect(agree(cut, lasting, at([7.1]))).toBe(true);
     expect(agree(cut, again, at([6.6, 10.35, 14.1]))).toBe(true);
   });
 
-  it('do not when the first is too early or too late, though the gaps are right', () => {
+  it('differ when the first is too early or too late, even with correct gaps', () => {
     for (const shift of [-1, 1, 3.75]) {
       const shifted = at(again.memberships.map((seconds) => seconds + shift));
       expect(agree(cut, again, shifted)).toBe(false);
@@ -39,14 +39,14 @@ describe('memberships after a loss', () => {
     }
   });
 
-  it('do not when a gap is not the wait for consensus', () => {
+  it('differ when a gap is not the consensus timeout', () => {
     for (const gap of [2.2, 3.6, 4]) {
       expect(agree(cut, again, at([6.7, 6.7 + gap + 1, 6.7 + gap + 4.75]))).toBe(false);
       expect(agree(cut, at([6.7, 10.45, 10.45 + gap]), again)).toBe(false);
     }
   });
 
-  it('are as many, or one more or less where they form again and again', () => {
+  it('must be equal in number, or differ by one if they repeat', () => {
     expect(agree(cut, lasting, at([6.6, 6.7]))).toBe(false);
     expect(agree(cut, lasting, at([]))).toBe(false);
     expect(agree(cut, lasting, again)).toBe(false);
@@ -57,7 +57,7 @@ describe('memberships after a loss', () => {
 });
 
 describe('memberships of nodes that start', () => {
-  it('may be joined in one or in several, but do not form again and again', () => {
+  it('may differ in number, but must not repeat on one side only', () => {
     const start = kind(['start']);
     expect(agree(start, at([0.4, 2.4, 2.6]), at([0.4, 2.6]))).toBe(true);
     expect(agree(start, at([0.4, 2.6]), at([0.4, 2.6, 6.35, 10.1]))).toBe(false);
@@ -65,7 +65,7 @@ describe('memberships of nodes that start', () => {
 });
 
 describe('memberships of an event the README gives no range for', () => {
-  it('go on with the wait for consensus between them', () => {
+  it('must be one consensus timeout apart', () => {
     const stop = kind(['stop-qnetd'], { hasDevice: true, isLastMan: true });
     expect(agree(stop, at([3.75, 7.51]), at([0.05, 3.8, 7.55]))).toBe(true);
     expect(agree(stop, at([3.75, 7.51]), at([0.05, 3.8, 6.5]))).toBe(false);
@@ -73,7 +73,7 @@ describe('memberships of an event the README gives no range for', () => {
 });
 
 describe('quorum', () => {
-  it('has two seconds more only where lms may look again', () => {
+  it('may change two seconds later only when the lms algorithm can retry', () => {
     const late = at([6.4], { quorum_lost: 8.4 });
     const partition = kind(['partition'], { hasDevice: true });
     expect(agree(partition, late, late)).toBe(false);
@@ -82,13 +82,13 @@ describe('quorum', () => {
     expect(agree({ ...partition, isLastMan: true }, late, at([8.4], { quorum_lost: 8.4 }))).toBe(false);
   });
 
-  it('has to change on both sides', () => {
+  it('must change in both the recording and the simulation', () => {
     const stop = kind(['stop']);
     expect(agree(stop, at([0.02], { quorum_lost: 0.02 }), at([0.02]))).toBe(false);
   });
 });
 
-describe('recordings in which memberships form again and again', () => {
+describe('recordings with repeated memberships', () => {
   const shiftedBy: Readonly<Record<string, (at: number) => number>> = {
     'the first membership': (index) => (index === 0 ? 1 : 0),
     'all memberships': () => 3.75,
@@ -97,7 +97,7 @@ describe('recordings in which memberships form again and again', () => {
   const recordings = quorumRecordings().filter(({ name }) => ['q3-lms', 'l3-crossed-links'].includes(name));
 
   it.each(recordings.map((recording) => [recording.name, recording] as const))(
-    'let no shift pass: %s',
+    'fail the comparison when a time is shifted: %s',
     (_name, recording) => {
       const shown = replayQuorum(recording);
       const steps = recording.steps.flatMap((step, index) =>

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { renderReasons } from '../../tools/conformance/known-differences.ts';
 
 describe('scenarios that differ', () => {
-  it('are listed by reason, and one without is called so', () => {
+  it('are grouped by reason, with a fallback text for those without one', () => {
     const step = { step: 1, command: 'x', expected: 'a', actual: 'b', isEqual: false };
     const families = {
       zfs: [

@@ -61,7 +61,7 @@ describe.each([
     for (const kind of DIFFERENCE_KINDS) expect(page).toContain(`<KnownDifferences of="${kind}" />`);
   });
 
-  it('has no typed figure', () => {
+  it('contains no hard-coded numbers', () => {
     expect([page, ...Object.values(texts)].join('\n').match(/\b\d.*/g)).toBeNull();
   });
 });

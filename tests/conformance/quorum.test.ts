@@ -12,7 +12,7 @@ describe('the quorum recordings', () => {
     result: compareQuorum(recording, replayQuorum(recording)),
   }));
 
-  it('agree in every observed state of every node', () => {
+  it('match the simulator in every observed state of every node', () => {
     const wrong = results
       .filter(({ recording }) => recording.name !== MOVING)
       .flatMap(({ result }) =>
@@ -23,7 +23,7 @@ describe('the quorum recordings', () => {
     expect(wrong).toEqual([]);
   });
 
-  it('agree to the line in nearly all outputs', () => {
+  it('match the simulator in more than 95 % of the command outputs', () => {
     const outputs = results.flatMap(({ result }) =>
       result.steps.filter((step) => !/^(observed|log) /.test(step.command)),
     );

@@ -26,12 +26,12 @@ describe('all recordings, replayed', () => {
     families = replayAll({ folder: 'tests/recordings', withUpstream: true }).families;
   }, PATIENCE_MS);
 
-  it('still pass where they passed once', () => {
+  it('pass at least as many steps as the ratchet requires', () => {
     const ratchet = parseRatchet(readFileSync('tests/conformance/ratchet.json', 'utf8'));
     expect(lossesAgainst(ratchet, families)).toEqual([]);
   });
 
-  it('have a reason each where they differ, and no reason is left over', () => {
+  it('differ in exactly the steps listed as known differences', () => {
     const differing = Object.entries(families).flatMap(([family, scenarios]) =>
       familyReport(scenarios).failures.map(({ scenario, step }) => `${family}/${scenario} ${step}`),
     );

@@ -29,7 +29,7 @@ const HA = { name: 'x', description: 'd', files: {}, log: ['a', 'b'], tags: [], 
 const TABLE = 'layout,size,create_spec\nmirror,"1,5",mirror sda sdb\nraidz1,2,raidz1 sda\n';
 
 describe('recordings', () => {
-  it('are known by their shape, in any folder', () => {
+  it('are classified by their structure, in any folder', () => {
     const folder = folderOf({
       'deep/er/one.json': JSON.stringify(ZFS),
       'two.json': JSON.stringify(HA),
@@ -43,7 +43,7 @@ describe('recordings', () => {
     ]);
   });
 
-  it('of an unknown shape, or damaged, are named with the reason', () => {
+  it('are reported as unknown if unrecognised or damaged', () => {
     const folder = folderOf({ 'a.json': '{"name": "a"}', 'b.json': '{', 'c.csv': 'x,y\n1\n' });
     const { unknown, families } = replayAll({ folder, withUpstream: false });
     expect(unknown.map(({ file }) => file)).toEqual(['a.json', 'b.json', 'c.csv']);
@@ -51,7 +51,7 @@ describe('recordings', () => {
     expect(isClean({ families: {}, notPresent: [], unknown })).toBe(false);
   });
 
-  it('that differ, or that nothing can replay yet, count as failed', () => {
+  it('count as failed if they differ or cannot be replayed', () => {
     const folder = folderOf({
       'one.json': JSON.stringify(ZFS),
       't/space.csv': TABLE,
@@ -75,8 +75,8 @@ describe('recordings', () => {
   });
 });
 
-describe('a quorum recording with a step the lab cannot carry out', () => {
-  it('fails there and goes on', () => {
+describe('a quorum recording with a step that cannot be executed', () => {
+  it('fails only that step and continues', () => {
     const [recording] = quorumRecordings().filter(({ name }) => name === 'n1-stop');
     if (recording === undefined) throw new Error('n1-stop is missing');
     const steps = recording.steps.map((step) =>
@@ -90,7 +90,7 @@ describe('a quorum recording with a step the lab cannot carry out', () => {
 });
 
 describe('the report', () => {
-  it('has a line for each family, and says what is not present', () => {
+  it('has a line for each family and lists the missing ones', () => {
     const families = {
       quorum: { scenarios: 50, scenariosPassed: 47, steps: 3180, stepsPassed: 3120, failures: [] },
     };

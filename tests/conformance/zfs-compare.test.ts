@@ -18,7 +18,7 @@ function isSame(
 const HEAD = 'NAME    SIZE  ALLOC   FREE  CKPOINT  EXPANDSZ   FRAG    CAP  DEDUP    HEALTH  ALTROOT\n';
 
 describe('a table', () => {
-  it('may show ALLOC in another width, flush right as before', () => {
+  it('may show ALLOC within its tolerance and in another width, if it stays right-aligned', () => {
     const row = (alloc: string) =>
       `${HEAD}tank    888G${alloc.padStart(7)}   888G        -         -     0%     0%  1.00x    ONLINE  -\n`;
     expect(isSame('zpool list tank', row('112M'), row('111M'))).toBe(true);
@@ -27,7 +27,7 @@ describe('a table', () => {
     expect(isSame('zpool list tank', row('112M'), row('112M ').replace('112M  ', '112M '))).toBe(false);
   });
 
-  it('moves as a whole with its longest random number', () => {
+  it('may shift its columns with the width of a GUID', () => {
     const table = (guid: string) => {
       const line = (name: string, rest: string) =>
         `\t${name.padEnd(Math.max(guid.length + 4, 10))}  ${rest}\n`;
@@ -45,7 +45,7 @@ describe('a table', () => {
     ).toBe(false);
   });
 
-  it('grows with the longest word of a column', () => {
+  it('may widen a column to fit its longest value', () => {
     const list = (used: readonly [string, string]) => {
       const width = Math.max(4, ...used.map((text) => text.length));
       const line = (name: string, text: string) => `${name}  ${text.padStart(width)}  AVAIL\n`;
@@ -58,8 +58,8 @@ describe('a table', () => {
   });
 });
 
-describe('a random number', () => {
-  it('stands for the same thing in all steps', () => {
+describe('a GUID', () => {
+  it('must map one to one across all steps', () => {
     const guids = new GuidPairs();
     const [a, b, c] = ['11111111111111111', '22222222222222222', '33333333333333333'];
     expect(isSame('zpool import', `id: ${a}\n`, `id: ${b}\n`, guids)).toBe(true);
@@ -69,11 +69,11 @@ describe('a random number', () => {
   });
 });
 
-describe('numbers of errors', () => {
+describe('error counts', () => {
   const rows = (count: string) =>
     `config:\n\n\tNAME  STATE     READ WRITE CKSUM\n\tsda   ONLINE       0     0${count.padStart(6)}\n`;
 
-  it('may differ, but not in whether there are any', () => {
+  it('may differ unless only one of them is zero', () => {
     expect(isSame('zpool status', rows('12'), rows('1.2K'))).toBe(true);
     expect(isSame('zpool status', rows('12'), rows('0'))).toBe(false);
   });
@@ -100,7 +100,7 @@ describe('a scrub', () => {
   ].join('\n');
   const done = '  scan: scrub repaired 0B in 00:00:00 with 0 errors on Sun Nov 22 07:53:40 2026\n';
 
-  it('may be over sooner or later when nothing holds it up', () => {
+  it('may be running or finished, unless it is held up or found errors', () => {
     expect(isSame('zpool status', running, done)).toBe(true);
     expect(isSame('zpool status', done, running)).toBe(true);
     expect(isSame('zpool status', running, done, new GuidPairs(), false)).toBe(false);
@@ -116,7 +116,7 @@ it('allows FRAG to differ by ten points and no more', () => {
   expect(isSame(command, '-\n', '0%\n')).toBe(false);
 });
 
-it('tells a scrubbed pool from one that was never scrubbed', () => {
+it('distinguishes a scrubbed pool from one that was never scrubbed', () => {
   const row = (txg: number) => `tank\tlast_scrubbed_txg\t${txg}\t-\n`;
   expect(isSame('zpool get -H last_scrubbed_txg tank', row(7), row(9))).toBe(true);
   expect(isSame('zpool get -H last_scrubbed_txg tank', row(7), row(0))).toBe(false);

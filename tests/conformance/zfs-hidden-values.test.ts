@@ -114,7 +114,7 @@ describe('a changed value in a zfs scenario', () => {
     recording.steps.filter((step) => !isUncompared(step.cmd)),
   );
 
-  it('is not seen where nothing changed', () => {
+  it('is not reported for unchanged output', () => {
     const different = steps.filter((step) => isNoticed(step, {}));
     expect(steps.length).toBeGreaterThan(5000);
     expect(different.map((step) => step.cmd)).toEqual([]);
@@ -133,7 +133,7 @@ describe('a changed value in a zfs scenario', () => {
     expect(steps.filter((step) => !isNoticed(step, { exit: step.exit + 1 }))).toEqual([]);
   });
 
-  it('is noticed: a line more, a line less', () => {
+  it('is noticed: an added or a removed line', () => {
     const more = steps.filter((step) => !isNoticed(step, { stdout: `${step.stdout}more\n` }));
     const withOutput = steps.filter((step) => step.stdout !== '');
     const less = withOutput.filter((step) => !isNoticed(step, { stdout: step.stdout.replace(/.*\n/, '') }));

@@ -28,7 +28,7 @@ describe('recorded pools', () => {
     expect(shareRight('capacities', 'refer')).toBe(1);
   });
 
-  it('reserve for a thick volume what is computed, and data occupies it within 1 %', () => {
+  it('have the computed reservation for a thick volume, and the computed data size within 1 %', () => {
     expect(shareRight('zvol-space', 'refreservation', 'used after creation')).toBe(1);
     expect(shareRight('zvol-space', 'referenced', 'logicalreferenced', 'used after writing')).toBe(1);
     expect(shareRight('zvol-space', 'growth of ALLOC')).toBeGreaterThan(0.99);
@@ -73,7 +73,7 @@ describe('a changed value in a row', () => {
     expect(results.flatMap((column) => unnoticed(table, column, more))).toEqual([]);
   });
 
-  it('is noticed when the disks were others, or the volume', () => {
+  it('is noticed for disk sizes and the volume size', () => {
     const twice = (cell: string) => cell.replaceAll(/\d+/g, (bytes) => String(2 * Number(bytes)));
     expect(unnoticed(tableNamed('capacities'), 'all_disk_sizes', twice)).toEqual([]);
     const space = tableNamed('zvol-space');
@@ -81,7 +81,7 @@ describe('a changed value in a row', () => {
     expect(unnoticed({ ...space, rows: volumes }, 'volsize', twice)).toEqual([]);
   });
 
-  it('is noticed even when it is one block of 512 bytes, where numbers have to be equal', () => {
+  it('is noticed even at 512 bytes in columns that must match exactly', () => {
     const more = (cell: string) => String(Number(cell) + 512);
     for (const column of ['size', 'free', 'used', 'avail', 'refer', 'used_synced', 'avail_synced'])
       expect(unnoticed(tableNamed('capacities'), column, more)).toEqual([]);
@@ -90,13 +90,13 @@ describe('a changed value in a row', () => {
     expect(unnoticed(volumes, 'used_after_create', more)).toEqual([]);
   });
 
-  it('leaves nothing out but what is listed', () => {
+  it('is exempt only in excluded columns that exist in a table', () => {
     for (const column of Object.keys(LEFT_OUT_COLUMNS)) {
       expect(tables.some(({ header }) => header.includes(column))).toBe(true);
     }
   });
 
-  it('that is no layout fails its row alone', () => {
+  it('fails only its own row if it is an invalid layout', () => {
     const table = tableNamed('capacities');
     const [first = [], second = []] = table.rows;
     const rows = [first.with(table.header.indexOf('layout'), 'raidz9'), second];

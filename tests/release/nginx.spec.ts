@@ -43,7 +43,7 @@ test('search, a lesson, a lab and the deck work without a failed request or CSP 
   await expect(page.locator('h1')).toHaveAttribute('lang', 'en');
 });
 
-test('an old browser is told which version it needs', async ({ page, nginx }) => {
+test('an old browser gets a notice with the required version', async ({ page, nginx }) => {
   await page.addInitScript(() => Reflect.deleteProperty(Set.prototype, 'difference'));
   await page.goto(nginx + LESSON);
   await expect(page.locator('#old-browser')).toBeInViewport({ ratio: 1 });

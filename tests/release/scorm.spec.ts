@@ -143,7 +143,7 @@ test('partial progress, resume in a fresh profile, and a pass that the server re
   expect(lms.missing).toEqual([]);
 });
 
-test('the browser keeps its data from an earlier package and across uploads, and presents an own deck', async ({
+test('the browser keeps its data from an earlier package and across uploads, and presents a custom deck', async ({
   context,
   serve,
 }) => {

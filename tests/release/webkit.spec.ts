@@ -98,7 +98,10 @@ for (const page of [`en/${TALK}`, WEBINAR, `en/${WEBINAR}`, MODULES, `en/${MODUL
   });
 }
 
-test('the speaker view shows the current and the next slide whole in WebKit', async ({ nginx, webkit }) => {
+test('the speaker view shows the current and the next slide unclipped in WebKit', async ({
+  nginx,
+  webkit,
+}) => {
   await webkit.resize(1440, 800);
   await webkit.open(`${nginx}en/${TALK}?view=speaker`);
   for (const id of ['slide-7', 'slide-8']) {

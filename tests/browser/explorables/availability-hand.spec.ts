@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { openWidget, showMore, unfold } from '../support/widgets.ts';
 
-test('numbers in the notation of either language, and nothing typed is lost', async ({ page }) => {
+test("the calculator accepts numbers in either language's notation", async ({ page }) => {
   for (const [root, wide] of [
     ['/', 'höchstens 2,62'],
     ['/en/', 'exceed 2.62'],
@@ -25,7 +25,7 @@ test('numbers in the notation of either language, and nothing typed is lost', as
   }
 });
 
-test('what cannot be read stays in the field when its unit is changed', async ({ page }) => {
+test('invalid input stays in the field when its unit is changed', async ({ page }) => {
   const widget = await openWidget(page, '/availability/formula/', 'calculator');
   const field = widget.getByRole('textbox', { name: 'MTTR' });
   await field.fill('acht');
@@ -73,7 +73,7 @@ test('a block is dragged beside another one', async ({ page }) => {
   await expect.poll(names).toEqual(['Gast/App', 'USV', 'Switch', 'Server', 'Hypervisor']);
 });
 
-test('a damaged or newer wager is told and survived', async ({ page }) => {
+test('a damaged or newer stored bet shows a notice and is not overwritten', async ({ page }) => {
   for (const [stored, said] of [
     ['v1|scribble', /beschädigt/],
     ['v9|later', /neueren Version/],
@@ -89,7 +89,7 @@ test('a damaged or newer wager is told and survived', async ({ page }) => {
   }
 });
 
-test('a stored bet on all three architectures opens whole', async ({ page }) => {
+test('a stored bet on all three architectures loads with all six values', async ({ page }) => {
   await page.addInitScript(() =>
     localStorage.setItem('quorate.wager', 'v1|single-node:8h,0s|dual-node:7min,13s|ceph:1min,0s'),
   );
@@ -99,7 +99,7 @@ test('a stored bet on all three architectures opens whole', async ({ page }) => 
   await expect(widget.getByRole('textbox')).toHaveCount(6);
 });
 
-test('a wager where the browser refuses to store lasts as long as the page', async ({ page }) => {
+test('a bet stays on the page when the browser refuses to store it', async ({ page }) => {
   await page.addInitScript(() => {
     Storage.prototype.setItem = () => {
       throw new Error('refused');
@@ -112,7 +112,7 @@ test('a wager where the browser refuses to store lasts as long as the page', asy
   await expect(widget.getByRole('cell', { name: /Ihre Wette: 1.min/ })).toHaveCount(2);
 });
 
-test('the sentence waits until the hand rests', async ({ page }) => {
+test('the live region updates only after input pauses', async ({ page }) => {
   const widget = await openWidget(page, '/availability/table/', 'nines-ruler');
   const live = widget.locator('.widget-happened [aria-live="polite"]');
   const before = await live.innerText();

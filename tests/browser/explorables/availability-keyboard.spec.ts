@@ -1,7 +1,9 @@
 import { expect, test } from '@playwright/test';
 import { awakeWidget, openWidget, showMore, tabTo, typeOver, unfold } from '../support/widgets.ts';
 
-test('calculator: a goal is typed and the needed time read, by keyboard @main', async ({ page }) => {
+test('calculator: a target availability entered by keyboard gives the required MTTR @main', async ({
+  page,
+}) => {
   const widget = await openWidget(page, '/availability/formula/', 'calculator');
   await unfold(widget, /^Andere Ziele/);
   await tabTo(page, widget.getByRole('radio', { name: 'Verfügbarkeit' }));
@@ -21,7 +23,9 @@ test('calculator: a goal is typed and the needed time read, by keyboard @main', 
   await expect(widget).toContainText(/99,9696.%/);
 });
 
-test('calculator: offers, typing and the slider are compared with where they began', async ({ page }) => {
+test('calculator: buttons, typing and the slider each show the previous value for comparison', async ({
+  page,
+}) => {
   const widget = await openWidget(page, '/en/availability/formula/', 'calculator');
   const downtime = widget.locator('.calc-downtime dd');
   for (const name of ['Double the MTBF', 'Halve the MTTR']) {
@@ -44,7 +48,7 @@ test('calculator: offers, typing and the slider are compared with where they beg
   await expect(downtime).toHaveText(['1 s', 'before: 30 min']);
 });
 
-test('ruler: arrows move A, the period follows, the flag jumps', async ({ page }) => {
+test('nines ruler: availability and period can be changed by keyboard', async ({ page }) => {
   const widget = await openWidget(page, '/availability/table/', 'nines-ruler');
   const ruler = widget.getByRole('slider');
   await tabTo(page, ruler);
@@ -59,7 +63,7 @@ test('ruler: arrows move A, the period follows, the flag jumps', async ({ page }
   await expect(widget).toContainText(/99,999.% erlauben im Monat 26,3.s Ausfall/);
 });
 
-test('time line: outages are added, typed and removed by keyboard', async ({ page }) => {
+test('timeline: outages are added, edited and removed by keyboard', async ({ page }) => {
   const widget = await openWidget(page, '/availability/formula/', 'timeline-scale');
   await showMore(widget);
   await tabTo(page, widget.getByRole('button', { name: 'Ausfall hinzufügen' }));
@@ -97,7 +101,7 @@ test('builder: a second switch is built by keyboard alone', async ({ page }) => 
   await expect(widget).toContainText(/zu 99,79.% verfügbar/);
 });
 
-test('wager: placed, found again, changed, deleted by keyboard', async ({ page }) => {
+test('bet: placed, restored after a reload, changed and deleted by keyboard', async ({ page }) => {
   const widget = await openWidget(page, '/en/getting-started/arriving/', 'wager');
   await tabTo(page, widget.getByRole('textbox').first());
   for (const guess of ['2.5 min', 'None']) {

@@ -197,7 +197,7 @@ async function placeWager(widget: Locator): Promise<void> {
 for (const { id, slug, first, states, damaged } of WIDGETS) {
   for (const { lang, root } of LANGUAGES) {
     test.describe(`${id} in ${lang}`, () => {
-      test('each state breaks no rule, light and dark, says what it should and fits 320 pixels', async ({
+      test('each state shows the expected text and fits 320 px, and the German page passes axe', async ({
         page,
       }) => {
         test.setTimeout(120_000);
@@ -220,7 +220,7 @@ for (const { id, slug, first, states, damaged } of WIDGETS) {
     });
   }
 
-  test(`${id} says something without JavaScript`, async ({ browser }) => {
+  test(`${id} shows its initial result without JavaScript`, async ({ browser }) => {
     const context = await browser.newContext({ javaScriptEnabled: false });
     const page = await context.newPage();
     await page.goto(`/en/${slug}`);
@@ -230,7 +230,7 @@ for (const { id, slug, first, states, damaged } of WIDGETS) {
   });
 
   if (damaged !== '')
-    test(`${id}: a damaged link is a sentence and the first values`, async ({ page }) => {
+    test(`${id}: a damaged link shows a notice and the initial values`, async ({ page }) => {
       for (const part of [damaged, 'nonsense', '%E0%A4%A']) {
         await page.goto('about:blank');
         const widget = await openWidget(page, `/${slug}#?${id}=${part}`, id);
@@ -240,7 +240,7 @@ for (const { id, slug, first, states, damaged } of WIDGETS) {
     });
 
   if (damaged !== '')
-    test(`${id}: the link brings every state back`, async ({ page, context }) => {
+    test(`${id}: the link restores every state`, async ({ page, context }) => {
       // One button names the selected block, and a link does not hold the selection.
       const linkedText = async (one) =>
         (await one.locator('.widget-stage').textContent()).replace(/„[^“]+“ verdoppeln/, '');

@@ -39,7 +39,9 @@ const rowOf = (widget: Locator, name: string) =>
 for (const { lang, root, colorScheme } of LANGUAGES) {
   const text = TEXT[lang];
 
-  test(`a fault of the table is played in three worlds, beside the bet (${lang})`, async ({ page }) => {
+  test(`a preset fault runs on all three architectures, with the bet shown beside it (${lang})`, async ({
+    page,
+  }) => {
     const complaints = complaintsOf(page);
     await page.emulateMedia({ colorScheme });
     await page.addInitScript((stored) => localStorage.setItem('quorate.wager', stored), writeWager(wager));
@@ -59,7 +61,9 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     expect(complaints).toEqual([]);
   });
 
-  test(`random years are called off, and fewer of them are seen to the end (${lang})`, async ({ page }) => {
+  test(`a simulation of random years can be cancelled, and a shorter one runs to the end (${lang})`, async ({
+    page,
+  }) => {
     const complaints = complaintsOf(page);
     await page.emulateMedia({ colorScheme });
     const years = await openWidget(page, `${root}stages/same-faults/`, 'years');
@@ -88,9 +92,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
   });
 }
 
-test('a row of faults of one’s own is put together by keyboard, and its link brings it back', async ({
-  page,
-}) => {
+test('a custom fault sequence is built by keyboard and restored from its link', async ({ page }) => {
   const arena = await openWidget(page, '/stages/same-faults/', 'arena');
   const dual = rowOf(arena, 'ZFS Dual Node');
   const add = arena.getByRole('button', { name: 'Fehler hinzufügen' });

@@ -20,7 +20,7 @@ const TRY = { de: 'Im Terminal ausprobieren', en: 'Try it in the terminal' } as 
 
 for (const [turn, { lang, root }] of LANGUAGES.entries()) {
   for (const { id, slug, vdevs, disks } of WIDGETS.filter((_, at) => at % 2 === turn)) {
-    test(`from ${id} to a terminal with its disks and its pool (${lang})`, async ({ page }) => {
+    test(`${id} opens a terminal with its disks and its pool (${lang})`, async ({ page }) => {
       await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
       const widget = await openWidget(page, root + slug, id);
       for (const more of await widget.locator('.widget-more > button').all()) await more.click();
@@ -46,7 +46,7 @@ for (const [turn, { lang, root }] of LANGUAGES.entries()) {
     });
   }
 
-  test(`a foreign link to the terminal is a sentence and a fresh start (${lang})`, async ({ page }) => {
+  test(`an invalid link to the terminal shows a notice and starts afresh (${lang})`, async ({ page }) => {
     await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
     for (const part of ['bench:9.9~1*4000787030016', 'bench:2.4~7*x', 'bench:2.4,type:reboot', '%E0%A4%A']) {
       await page.goto('about:blank');

@@ -150,7 +150,7 @@ async function show(page: Page, widget: Locator, id: string, { link, opens }: St
 for (const { id, slug, first, damaged, states } of WIDGETS) {
   for (const { lang, root } of LANGUAGES) {
     test.describe(`${id} in ${lang}`, () => {
-      test('each state breaks no rule, light and dark, says what it should and fits 320 pixels', async ({
+      test('each state shows the expected text and fits 320 px, and the German page passes axe', async ({
         page,
       }) => {
         test.setTimeout(240_000);
@@ -169,7 +169,7 @@ for (const { id, slug, first, damaged, states } of WIDGETS) {
     });
   }
 
-  test(`${id} says something without JavaScript`, async ({ browser }) => {
+  test(`${id} shows its initial result without JavaScript`, async ({ browser }) => {
     const context = await browser.newContext({ javaScriptEnabled: false });
     const page = await context.newPage();
     await page.goto(`/en/${slug}`);
@@ -179,7 +179,7 @@ for (const { id, slug, first, damaged, states } of WIDGETS) {
     await context.close();
   });
 
-  test(`${id}: a damaged link is a sentence and the first values`, async ({ page }) => {
+  test(`${id}: a damaged link shows a notice and the initial values`, async ({ page }) => {
     for (const part of damaged) {
       await page.goto('about:blank');
       const widget = await openWidget(page, `/${slug}#?${id}=${part}`, id);
@@ -191,7 +191,7 @@ for (const { id, slug, first, damaged, states } of WIDGETS) {
 
 // The game's link holds moves instead of form values; pool-expansion.spec.ts covers it.
 for (const { id, slug } of WIDGETS.filter((widget) => widget.id !== 'expansion-game')) {
-  test(`${id}: what is chosen goes into the link, and the link brings it back`, async ({ page, context }) => {
+  test(`${id}: settings are saved in the link and restored from it`, async ({ page, context }) => {
     const widget = await openWidget(page, `/${slug}`, id);
     await showMore(widget);
     for (const fold of await widget.locator('.widget-fold > summary').all()) await fold.click();
@@ -206,7 +206,7 @@ for (const { id, slug } of WIDGETS.filter((widget) => widget.id !== 'expansion-g
   });
 }
 
-test('vdev builder: a pool is typed, mended and changed by keyboard alone @main', async ({ page }) => {
+test('vdev builder: a pool is typed, corrected and changed by keyboard alone @main', async ({ page }) => {
   const widget = await openWidget(page, '/zfs-limits/usable-capacity/', 'vdev-builder');
   await showMore(widget);
   await unfold(widget, /^Befehl/);
@@ -222,7 +222,7 @@ test('vdev builder: a pool is typed, mended and changed by keyboard alone @main'
   await expect(line).toHaveValue('zpool create -o ashift=12 tank mirror sda sdb mirror sdc sdd');
 });
 
-test('vdev builder: disks are moved, and the kind is changed, by keyboard', async ({ page }) => {
+test('vdev builder: disks are moved and the vdev type is changed by keyboard', async ({ page }) => {
   const widget = await openWidget(page, '/en/zfs-limits/usable-capacity/', 'vdev-builder');
   await showMore(widget);
   const rack = widget.getByRole('list', { name: 'Free disks' });
@@ -255,7 +255,7 @@ test('vdev builder: a disk is dragged into a vdev', async ({ page }) => {
   await expect(widget).toContainText('RAIDZ2 mit 7 Disks');
 });
 
-test('vdev builder: numbers out of range are told, and the rack keeps what it has', async ({ page }) => {
+test('vdev builder: an invalid disk count shows an error and leaves the rack unchanged', async ({ page }) => {
   const widget = await openWidget(page, '/zfs-limits/usable-capacity/', 'vdev-builder');
   await showMore(widget);
   await unfold(widget, /^Disks hinzufügen/);
@@ -278,7 +278,7 @@ test('vdev builder: numbers out of range are told, and the rack keeps what it ha
   ).toHaveCount(2);
 });
 
-test('fill level: filled, emptied and held by keyboard', async ({ page }) => {
+test('fill level: the pool is filled and data is deleted by keyboard', async ({ page }) => {
   const widget = await openWidget(page, '/zfs-limits/utilisation/', 'fill-level');
   await showMore(widget);
   const level = widget.getByRole('slider', { name: /^Füllstand/ });
@@ -314,7 +314,7 @@ test('from A to B: a task is set and its plan read by keyboard', async ({ page }
   await expect(widget).toContainText('Beide Pools brauchen gültige vdevs');
 });
 
-test('removal checker: vdevs and disks are asked about by keyboard', async ({ page }) => {
+test('removal checker: vdevs and disks are checked by keyboard', async ({ page }) => {
   const widget = await openWidget(page, '/en/zfs-limits/shrinking/', 'remove-check');
   await showMore(widget);
   await tabTo(page, widget.getByRole('button', { name: /^sda/ }), 'Shift+Tab');

@@ -74,7 +74,7 @@ test('decks are named, copied, imported and deleted, and none replaces another',
   await expect(deckNames(page)).toHaveText(['Day 1', 'Day 2']);
 });
 
-test('a saved deck of a newer version is left alone', async ({ page }) => {
+test('a saved deck of a newer version is not overwritten', async ({ page }) => {
   const newer = '{"format":"quorate-deck","version":3}';
   await page.goto('/favicon.svg');
   await page.evaluate((deck) => localStorage.setItem('quorate.presenter.deck', deck), newer);
@@ -85,7 +85,7 @@ test('a saved deck of a newer version is left alone', async ({ page }) => {
   expect(await page.evaluate(() => localStorage.getItem('quorate.presenter.deck'))).toBe(newer);
 });
 
-test('own slides show a title, Markdown and an exercise, and load nothing from elsewhere', async ({
+test('custom slides show a title, Markdown and an exercise, and load nothing from other hosts', async ({
   page,
   context,
 }) => {
@@ -140,7 +140,9 @@ test('own slides show a title, Markdown and an exercise, and load nothing from e
   expect([requested, complaints]).toEqual([[], []]);
 });
 
-test('the webinar as a template has the slides, times and presses of its original', async ({ page }) => {
+test("a deck made from the webinar template has the webinar's slides, times and reveals", async ({
+  page,
+}) => {
   const planOf = (talk: Page) =>
     talk.locator('.slide').evaluateAll((slides) =>
       slides

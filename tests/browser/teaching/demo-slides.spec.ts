@@ -10,7 +10,7 @@ const OWN_DECK = '/en/presenter/modules/?deck=own';
 const button = (page: Page, name: string) => page.getByRole('button', { name });
 const pane = (page: Page, name: string) => page.locator(`.slide[data-place="current"] [data-pane="${name}"]`);
 
-test('an own deck shows and prints the chosen steps of the live demo', async ({ page }) => {
+test('a custom deck shows and prints the chosen steps of the live demo', async ({ page }) => {
   test.slow();
   await page.goto('/en/presenter/builder/');
   await page.locator('.builder-library li').first().waitFor();

@@ -34,7 +34,7 @@ function deadLinks(): string[] {
 test.use({ viewport: PAPER });
 
 for (const lang of ['de', 'en'] as const) {
-  test(`the course on paper is whole, its links lead somewhere, solutions stand at the end (${lang})`, async ({
+  test(`the printed course has no clipped content or dead links, and ends with the solutions (${lang})`, async ({
     page,
   }) => {
     await page.emulateMedia({ media: 'print' });
@@ -50,13 +50,13 @@ for (const lang of ['de', 'en'] as const) {
     await expect(page.locator(SCREEN_ONLY).filter({ visible: true })).toHaveCount(0);
   });
 
-  test(`the course on paper can do without solutions (${lang})`, async ({ page }) => {
+  test(`the course can be printed without solutions (${lang})`, async ({ page }) => {
     await showDocument(page, courseDocument(lang), {});
     await expect(page.locator('.check')).not.toHaveCount(0);
     await expect(page.locator(SOLUTION)).toHaveCount(0);
   });
 
-  test(`the talk on paper has every slide with its notes (${lang})`, async ({ page }) => {
+  test(`the printed talk has every slide with its notes (${lang})`, async ({ page }) => {
     await page.emulateMedia({ media: 'print' });
     await showDocument(page, deckDocument(lang), {});
     expect(await page.evaluate(cutPieces)).toEqual([]);

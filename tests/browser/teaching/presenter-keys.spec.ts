@@ -69,7 +69,7 @@ test('the keys darken the screen, enlarge and point in both windows, and lead to
   for (const window of [audience, late]) await expect(current(window)).toHaveAttribute('data-title', third);
 });
 
-test('one window can fill the screen and keeps it awake, and the slides name who speaks', async ({
+test("a window can go full screen and holds a wake lock, and the slides show the speaker's name", async ({
   page,
 }) => {
   await page.addInitScript(() => {
@@ -94,7 +94,7 @@ test('one window can fill the screen and keeps it awake, and the slides name who
   await expect(current(page)).toContainText('ada@example.org');
 });
 
-test('bets from the start of the talk stand beside the result in both windows, and the next talk starts without them', async ({
+test('bets from the start of the talk appear beside the result in both windows, and the next talk starts without them', async ({
   page,
 }) => {
   const { speaker, audience } = await openTalk(page);
@@ -195,7 +195,7 @@ test('both windows show the clicked demo and the speaker’s own clicks, and onl
   await expect(current(audience).locator('.xterm-rows')).toContainText('PMX2 (local)');
 });
 
-test('without motion the picture jumps, a line stands there at once, and slides are read from top to bottom', async ({
+test('with reduced motion there are no transitions or typing animation, and screen readers get each slide title first', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -221,7 +221,7 @@ test('without motion the picture jumps, a line stands there at once, and slides 
   await expect(current(page).locator('.xterm-rows')).toContainText('pve-manager/', { timeout: 3_000 });
 });
 
-test('once the course is in the browser, the whole talk works without a network, also after a reload', async ({
+test('with a saved offline copy, the talk works without a network, also after a reload', async ({
   page,
   context,
 }) => {

@@ -101,7 +101,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
   test.describe(`the talk (${lang})`, () => {
     test.use({ colorScheme });
 
-    test('shows every slide of every module whole', async ({ page }) => {
+    test('shows every slide of every module without clipping', async ({ page }) => {
       test.slow();
       for (let module = 0; module < 12; module++) {
         const format = module % 2 ? '4:3' : '16:9';
@@ -119,7 +119,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
       }
     });
 
-    test('can be read and used by everybody', async ({ page }) => {
+    test('passes axe in both views, the help dialog and the presenter page', async ({ page }) => {
       await openDeck(page, root, 'speaker');
       await expectNoViolations(page);
       await page.keyboard.press('?');
@@ -139,7 +139,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
 test.describe('on a tablet', () => {
   test.use({ hasTouch: true });
 
-  test('a finger turns the slides, but not while it uses what lives on them', async ({ page }) => {
+  test('a swipe changes slides, unless it starts on a widget', async ({ page }) => {
     await openDeck(page, '/en/', 'audience#slide-3');
     const hand = await page.context().newCDPSession(page);
     const swipe = async (fromX: number, toX: number, y: number) => {

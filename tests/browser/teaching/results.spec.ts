@@ -112,7 +112,7 @@ test('hand-ins are graded, opened and exported, and nothing is stored', async ({
   expect(complaints).toEqual([]);
 });
 
-test('a kept assignment is found, and cancelled grading continues', async ({ page, network }) => {
+test('a saved assignment is found, and cancelled grading can be resumed', async ({ page, network }) => {
   await page.addInitScript(
     ([id, file]) => {
       localStorage.setItem('quorate.presenter.assignments', JSON.stringify([id]));

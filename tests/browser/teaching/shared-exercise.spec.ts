@@ -10,7 +10,7 @@ import { changeLanguage } from '../support/workbench.ts';
 
 const PATIENT = { timeout: 60_000 };
 
-test('a shared drill is opened, solved by keyboard and kept', async ({ page }) => {
+test('a shared drill is opened, solved by keyboard and saved', async ({ page }) => {
   test.slow();
   const complaints = complaintsOf(page);
   const press = (name: string) => page.getByRole('button', { name, exact: true }).press('Enter');

@@ -18,7 +18,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     const format = lang === 'de' ? '16:9' : '4:3';
     test.use({ colorScheme, viewport: { width: 1280, height: 720 } });
 
-    test(`shows every slide and stage whole and accessible in ${format}`, async ({ page }) => {
+    test(`shows every slide and reveal unclipped and accessible in ${format}`, async ({ page }) => {
       test.slow();
       const complaints = complaintsOf(page);
       await open(page, `${root}presenter/webinar/?format=${format}`);

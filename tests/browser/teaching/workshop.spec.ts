@@ -41,7 +41,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
   });
 }
 
-test('the timetable opens the day’s deck, whose presses follow the notes, above a whole speaker’s bar', async ({
+test('the timetable opens the workshop deck, whose reveals match the notes, with the speaker’s bar fully visible', async ({
   page,
 }) => {
   await page.goto('/trainer/workshop/');

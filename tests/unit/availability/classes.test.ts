@@ -5,7 +5,7 @@ import { fromAvailability } from '../../../src/availability/step.ts';
 
 const unavailabilityOf = (availability: number) => fromAvailability(availability).unavailability;
 
-describe('classes of the slide', () => {
+describe("availability classes from the talk's slide", () => {
   it('keeps the printed value beside the computed one', () => {
     const table = slideClasses.map((row) => [
       row.availability,
@@ -49,7 +49,7 @@ describe('class of nines', () => {
     );
   });
 
-  it('tells how far it is to the next class', () => {
+  it('computes fractional nines, and infinitely many for no downtime', () => {
     expect(nineness(0.0005)).toBeCloseTo(3.3, 2);
     expect(nineness(1)).toBeCloseTo(0, 8);
     expect(ninesOf(0)).toBe(Number.POSITIVE_INFINITY);

@@ -65,7 +65,7 @@ describe('laws', () => {
     );
   });
 
-  it('needing one more member never helps, another member never harms', () => {
+  it('requiring one more member never raises availability, and adding a member never lowers it', () => {
     fc.assert(
       fc.property(unavailabilities(2), (us) => {
         for (let k = 1; k < us.length; k++) {

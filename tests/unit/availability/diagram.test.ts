@@ -98,7 +98,7 @@ function numbered(diagram: Diagram, next = { id: 0 }): Diagram {
 }
 
 describe('every diagram', () => {
-  it('shows what was computed: each step evaluated again gives its value', () => {
+  it('has steps whose expressions evaluate to their values', () => {
     fc.assert(
       fc.property(trees([0, 0.05, 1]), (diagram) => {
         expect(validateDiagram(diagram)).toEqual([]);
@@ -121,7 +121,7 @@ describe('every diagram', () => {
     );
   });
 
-  it('with independent failures no block is worth a negative gain', () => {
+  it('never loses availability by making a block perfect, if failures are independent', () => {
     fc.assert(
       fc.property(trees([0]), (diagram) => {
         for (const { savedIfPerfectHours } of rankImportance(diagram))

@@ -17,7 +17,7 @@ describe('downtime per period', () => {
     expect(perYear(availability)).toBeCloseTo(hours, 10);
   });
 
-  it('in minutes and seconds as the literature prints them', () => {
+  it('matches the published values in minutes and seconds', () => {
     expect(perYear(0.995) * 60).toBeCloseTo(2_628, 8);
     expect(perYear(0.999) * 60).toBeCloseTo(525.6, 8);
     expect(perYear(0.9999) * 60).toBeCloseTo(52.56, 8);
@@ -48,7 +48,7 @@ describe('downtime per period', () => {
     expect(downtimes(0.5, 'leap').map(({ downtimeHours }) => downtimeHours)).toEqual([4_392, 366, 84, 12]);
   });
 
-  it('0.53 h and 0.08 h would be other availabilities', () => {
+  it('0.53 h and 0.08 h per year do not correspond to exactly four and five nines', () => {
     expect(1 - unavailabilityFromDowntime(0.53, 'year')).toBeCloseTo(0.999_939_5, 8);
     expect(1 - unavailabilityFromDowntime(0.08, 'year')).toBeCloseTo(0.999_990_9, 7);
     expect(0.53 * 60).toBeCloseTo(31.8, 10);

@@ -11,7 +11,7 @@ const outages = fc.array(
   { maxLength: 8 },
 );
 
-describe('a recorded time line', () => {
+describe('an observed timeline', () => {
   it('two outages of 5 h in 110 h', () => {
     const result = observe(
       [
@@ -28,7 +28,7 @@ describe('a recorded time line', () => {
     expect(observe([], 100)).toMatchObject({ availability: 1, failures: 0, mttfHours: undefined });
   });
 
-  it('joins overlapping and touching outages and cuts them to the record', () => {
+  it('merges overlapping and adjacent outages and clips them to the observed period', () => {
     const drawn = [
       { startHours: 90, lengthHours: 50 },
       { startHours: 10, lengthHours: 10 },
@@ -42,7 +42,7 @@ describe('a recorded time line', () => {
     ]);
   });
 
-  it('counts each hour once, whatever is drawn', () => {
+  it('counts each hour once for any set of outages', () => {
     fc.assert(
       fc.property(outages, (drawn) => {
         const isDown = Array.from({ length: 100 }, (_, hour) =>
@@ -56,7 +56,7 @@ describe('a recorded time line', () => {
     );
   });
 
-  it('both conventions give the drawn availability again', () => {
+  it('both MTBF conventions reproduce the observed availability', () => {
     fc.assert(
       fc.property(outages, (drawn) => {
         const { availability, mttfHours, mttrHours, cycleHours } = observe(drawn, 100);

@@ -13,7 +13,7 @@ describe('read errors', () => {
     expect(readErrorProbability(1_000, 1e-7)).toBeCloseTo(1 - (1 - 1e-7) ** 8_000, 9);
   });
 
-  it('never become certain, grow with what is read, and stay below their mean number', () => {
+  it('have a probability that grows with the amount read and stays below 1 and below their expected number', () => {
     const amount = fc.double({ min: 0.01, max: 200, noNaN: true });
     fc.assert(
       fc.property(amount, amount, (one, two) => {

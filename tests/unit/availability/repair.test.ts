@@ -40,7 +40,7 @@ describe('availability from mean times', () => {
     expect(faster.unavailability).toBeCloseTo(sturdier.unavailability, 15);
   });
 
-  it('names what is wrong with the times', () => {
+  it('reports invalid times by field', () => {
     expect(validateRepair(server)).toEqual([]);
     expect(validateRepair({ ...server, mtbfHours: 0 })).toEqual([
       { field: 'mtbfHours', issue: { code: 'too-small', minimum: 0, inclusive: false } },
@@ -68,7 +68,7 @@ describe('required times for a goal', () => {
     expect(Math.round(requiredMtbf('uptime', goal, seconds / 3_600).hours)).toBe(mttfHours);
   });
 
-  it.each(['uptime', 'cycle'] as const)('what is required reaches the goal (%s)', (convention) => {
+  it.each(['uptime', 'cycle'] as const)('the required MTBF and MTTR reach the goal (%s)', (convention) => {
     const goal = 0.9995;
     const mtbf = requiredMtbf(convention, goal, 2);
     const mttr = requiredMttr(convention, goal, 1_000);
@@ -79,7 +79,7 @@ describe('required times for a goal', () => {
     for (const { availability } of back) expect(availability).toBeCloseTo(goal, 13);
   });
 
-  it('refuses goals that nothing or everything reaches', () => {
+  it('rejects goals of 0 and 1, and a fixed time of 0', () => {
     expect(validateGoal(1, 8)).toEqual([
       { field: 'goal', issue: { code: 'too-large', maximum: 1, inclusive: false } },
     ]);

@@ -25,7 +25,7 @@ describe('chi-square quantiles', () => {
     expect(chiSquareQuantile(probability, degrees / 2)).toBeCloseTo(expected, 3);
   });
 
-  it('the quantile of the distribution function is its argument', () => {
+  it('the CDF is the inverse of the quantile function', () => {
     fc.assert(
       fc.property(
         fc.double({ min: 0.001, max: 0.999, noNaN: true }),
@@ -60,7 +60,7 @@ describe('confidence interval of an MTTF', () => {
     expect(upperHours).toBe(Number.POSITIVE_INFINITY);
   });
 
-  it('rule of three: at most 0.6 failures a year after 5 quiet years', () => {
+  it('rule of three: at most 0.6 failures a year after 5 years without one', () => {
     expect(ruleOfThree(5 * year).value * year).toBeCloseTo(0.6, 12);
   });
 
@@ -81,7 +81,7 @@ describe('confidence interval of an MTTF', () => {
     expect(upper).toBe(1);
   });
 
-  it('refuses what cannot be observed', () => {
+  it('rejects invalid observations', () => {
     expect(validateObservation({ failures: 1.5, observedHours: 5 })).toEqual([
       { field: 'failures', issue: { code: 'not-whole', value: 1.5 } },
     ]);
@@ -99,11 +99,11 @@ describe('budgets', () => {
     [0.9999, 190, 16],
     [0.99999, 130, 2],
     [0.99999, 190, 1],
-  ])('%d has room for failovers of %d s: %d', (goal, seconds, count) => {
+  ])('a goal of %d allows this many failovers of %d s: %d', (goal, seconds, count) => {
     expect(interruptionsInBudget(goal, seconds / 3_600).count).toBe(count);
   });
 
-  it('a budget that fits exactly is used up', () => {
+  it('counts an interruption that fits the budget exactly', () => {
     expect(interruptionsInBudget(0.999, 8.76).count).toBe(1);
     expect(interruptionsInBudget(0.999, 1 / 60).count).toBe(525);
   });

@@ -25,7 +25,7 @@ const check = async (content) =>
 
 const lineOf = (text, part) => text.slice(0, text.indexOf(part)).split('\n').length;
 
-describe('a sound exercise passes', () => {
+describe('a valid exercise passes', () => {
   it.each([
     ['as the manual has it', EXAMPLE],
     ['with a BOM and CRLF', `\ufeff${EXAMPLE.replaceAll('\n', '\r\n')}`],
@@ -51,7 +51,7 @@ describe('a sound exercise passes', () => {
     expect(await checkExercise(join(root, 'labs/lose-a-vote'))).toEqual([]);
   });
 
-  it('as the new command writes it', async () => {
+  it('as scaffolded by the `new` command', async () => {
     expect(createLab(root, 'first', 'L1.3')).toContain('<Lab id="first" />');
     expect(await checkExercise(join(root, 'first'))).toEqual([]);
     expect(() => createLab(root, 'first', 'L1.3')).toThrow('exists already');
@@ -60,7 +60,7 @@ describe('a sound exercise passes', () => {
   });
 });
 
-describe('a fault is named with its file, line, step and cause', () => {
+describe('a mistake is reported with its file, line, step and cause', () => {
   it.each([
     [
       'service-runs:',

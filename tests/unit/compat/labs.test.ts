@@ -25,7 +25,7 @@ for (const name of readdirSync(SAMPLES))
   cpSync(join(SAMPLES, name), join(labs, name.replace('.txt', ''), 'lab.ts'));
 const found = findTypeScriptLabs(labs);
 
-it('finds each by its folder, with the lesson that shows its card', () => {
+it('finds each released lab by its folder, with the lesson that shows its card', () => {
   expect(found.map(({ id, lesson }) => `${id} ${lesson}`).sort()).toEqual([
     'L1.4 L1.4',
     'L4.2 L4.2',
@@ -52,7 +52,7 @@ it.each(found)('$folder is solved', async ({ folder }) => {
 });
 
 it.each([imports, checkImports].flatMap(Object.entries))(
-  '%s still has what released labs import',
+  '%s still exports the names that released labs import',
   async (path, names) => {
     expect(Object.keys(await import(resolve(path)))).toEqual(expect.arrayContaining(names));
   },

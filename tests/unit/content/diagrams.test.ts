@@ -16,37 +16,35 @@ function parts(svg: string): Readonly<Record<string, number>> {
 }
 
 describe('diagrams', () => {
-  it('are there', () => expect(names.length).toBeGreaterThanOrEqual(3));
+  it('number at least three', () => expect(names.length).toBeGreaterThanOrEqual(3));
 
-  it('leave no drawing behind whose source has changed or gone', () => expect(staleDrawings()).toEqual([]));
+  it('have no rendered SVG whose source has changed or been removed', () =>
+    expect(staleDrawings()).toEqual([]));
 
-  it.each(both)('%s.%s is drawn as its source says now', (name, lang) => {
+  it.each(both)('%s.%s has an SVG for its current source', (name, lang) => {
     expect(diagramFor(name, lang).svg).toMatch(/^<svg [^>]*role="img"/);
   });
 
-  it.each(names)('%s has the same parts in both languages', (name) => {
+  it.each(names)('%s has the same shapes in both languages', (name) => {
     expect(parts(diagramFor(name, 'en').svg)).toEqual(parts(diagramFor(name, 'de').svg));
     const statements = (lang: 'de' | 'en') => diagramFor(name, lang).drawable.match(/^.*\S.*$/gm)?.length;
     expect(statements('en')).toBe(statements('de'));
     expect(diagramFor(name, 'en').isReconstruction).toBe(diagramFor(name, 'de').isReconstruction);
   });
 
-  it.each(both)(
-    '%s.%s is named and described, and says nothing else to a browser than shapes',
-    (name, lang) => {
-      const { svg, title, desc, caption } = diagramFor(name, lang);
-      expect(svg).toContain(`<title id="diagram-${name}-title">`);
-      expect(svg).toContain(`aria-labelledby="diagram-${name}-title diagram-${name}-desc"`);
-      expect(title.length).toBeGreaterThan(15);
-      expect(desc.length).toBeGreaterThan(60);
-      expect(caption.length).toBeGreaterThan(30);
-      expect(svg).not.toMatch(
-        /<(style|script|foreignObject|image|use|a)\b|\son\w+=|href|class=|style=|font-family/i,
-      );
-    },
-  );
+  it.each(both)('%s.%s has a title and description, and no scripts, styles or links', (name, lang) => {
+    const { svg, title, desc, caption } = diagramFor(name, lang);
+    expect(svg).toContain(`<title id="diagram-${name}-title">`);
+    expect(svg).toContain(`aria-labelledby="diagram-${name}-title diagram-${name}-desc"`);
+    expect(title.length).toBeGreaterThan(15);
+    expect(desc.length).toBeGreaterThan(60);
+    expect(caption.length).toBeGreaterThan(30);
+    expect(svg).not.toMatch(
+      /<(style|script|foreignObject|image|use|a)\b|\son\w+=|href|class=|style=|font-family/i,
+    );
+  });
 
-  it.each(both)('%s.%s says its frames in words of its language, not in Mermaid’s keywords', (name, lang) => {
+  it.each(both)('%s.%s has translated frame labels instead of Mermaid’s keywords', (name, lang) => {
     const { svg, drawable } = diagramFor(name, lang);
     const keywords = [...drawable.matchAll(/^\s*(loop|par|alt|opt|critical|break)\b/gm)].map(
       ([, word = '']) => word,
@@ -63,7 +61,7 @@ describe('diagrams', () => {
     expect(paints.filter((value) => !/^(none|var\(--[a-z-]+\))$/.test(value))).toEqual([]);
   });
 
-  it.each(both)('%s.%s has ids of its own, each once, and points only at them', (name, lang) => {
+  it.each(both)('%s.%s has unique, prefixed ids and no dangling references', (name, lang) => {
     const { svg } = diagramFor(name, lang);
     const ids = [...svg.matchAll(/\bid="([^"]*)"/g)].map(([, id = '']) => id);
     expect(new Set(ids).size).toBe(ids.length);
@@ -85,7 +83,7 @@ describe('a diagram’s source', () => {
     '  a --> b',
   ].join('\n');
 
-  it('says what it shows', () => {
+  it('yields its caption, title and description', () => {
     expect(readDiagram('one-box.de.mmd', text)).toMatchObject({
       name: 'one-box',
       lang: 'de',
@@ -101,11 +99,11 @@ describe('a diagram’s source', () => {
     ['box.fr.mmd', text, /called <name>\.de\.mmd/],
     ['box.de.mmd', text.replace('%% caption: Ein Bild.\n', ''), /first line must be "%% caption/],
     ['box.de.mmd', text.replace('  accTitle: Titel\n', ''), /accTitle and accDescr/],
-  ])('%s is refused with a sentence', (file, source, sentence) => {
+  ])('%s is rejected with an error message', (file, source, sentence) => {
     expect(() => readDiagram(file, source)).toThrow(sentence);
   });
 
-  it('belongs to one drawing: another text or another renderer is another file', () => {
+  it('maps to a different SVG file when its text or the renderer changes', () => {
     const one = readDiagram('box.de.mmd', text);
     const other = readDiagram('box.de.mmd', `${text}\n  b --> c`);
     expect(drawingOf(one, 'r')).toMatch(/^box\.de\.[0-9a-f]{12}\.svg$/);
@@ -113,7 +111,7 @@ describe('a diagram’s source', () => {
     expect(drawingOf(one, 's')).not.toBe(drawingOf(one, 'r'));
   });
 
-  it('that does not exist stops the page that shows it', () => {
+  it('throws if it does not exist', () => {
     expect(() => diagramFor('no-such-picture', 'en')).toThrow(/no-such-picture\.en\.mmd does not exist/);
   });
 });

@@ -22,7 +22,7 @@ describe('figures', () => {
       expect(places(tables.en?.[key] ?? ''), key).toEqual(places(text));
   });
 
-  it.each(drawings)('%s has a title, a description and a caption, and takes its language', (file) => {
+  it.each(drawings)('%s has a title, a description, a caption and a lang prop', (file) => {
     const source = readFileSync(file, 'utf8');
     const [, name = ''] = /<FigureFrame\s+name="(\w+)"/.exec(source) ?? [];
     expect(source).toContain('lang: Lang');
@@ -39,7 +39,7 @@ describe('figures', () => {
     expect(source).not.toMatch(/#[0-9a-f]{3,8}\b|rgb\(|hsl\(|fill="(?!none)|stroke="/i);
   });
 
-  it('fill the places of a description', () => {
+  it('fill in the placeholders of a description', () => {
     expect(fillPlaces(de['chain.desc'], { ups: '99,99', whole: '99,79' })).toContain(
       'USV 99,99, Switch {switch}',
     );

@@ -69,7 +69,7 @@ describe('growing the system pool', () => {
       expect(text).toMatch(/`rpool`.*how-to\/replace-boot-disk/);
   });
 
-  it('leaves a node that boots from the new disks alone', async () => {
+  it('leaves a node that can boot from only the new disks', async () => {
     const { play } = open({ cluster: 'pair-zfs-root' });
     const steps = await Promise.all(
       ['partition', 'resilver', 'boot'].map((step) => shown('replace-boot-disk', step)),
@@ -151,7 +151,7 @@ describe('repairing replication after a failover', () => {
     expect(play(snapshotsOf('PMX1', 'tank/old-replica-100'))).toContain('@unreplicated');
   });
 
-  it('only reads to verify', () => {
+  it('uses only a read-only command in its Verify section', () => {
     for (const text of sectionTexts(GUIDE, 'verify'))
       expect(text.match(/<Played.*/g)).toEqual([expect.stringContaining("{['pvesr status']}")]);
   });

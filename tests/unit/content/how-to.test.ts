@@ -21,7 +21,7 @@ describe.each(['de', 'en'])('the how-to guides in %s', (lang) => {
     expect(exercises.map(guideOf)).toEqual(exercises.map(({ id }) => id));
   });
 
-  it.each(exercises)('$id has the five sections and no typed command block', ({ id }) => {
+  it.each(exercises)('$id has the five sections and no hand-written command block', ({ id }) => {
     const text = readFileSync(`${FOLDERS[lang]}/${id}.mdx`, 'utf8');
     expect([...text.matchAll(/^## (.+)$/gm)].map((match) => match[1]).join()).toMatch(SECTIONS[lang]);
     expect(text.replaceAll(/<NotSimulated[\s\S]*?<\/NotSimulated>/g, '')).not.toContain('```');
@@ -31,7 +31,7 @@ describe.each(['de', 'en'])('the how-to guides in %s', (lang) => {
 describe.each(exercises)('the guide $id', ({ id, source }) => {
   const [de, en] = ['de', 'en'].map((lang) => playedIn(readFileSync(`${FOLDERS[lang]}/${id}.mdx`, 'utf8')));
 
-  it('shows the same commands in both languages, and every step that types any', async () => {
+  it('shows the same commands in both languages, and covers every step that has commands', async () => {
     expect(de).toEqual(en);
     for (const { step, beginnings } of en)
       expect(await playedCommands(id, 'en', step, beginnings)).not.toEqual([]);
@@ -46,7 +46,7 @@ describe('played commands', () => {
     expect(start.output).toBe('VM is locked (snapshot-delete)');
   });
 
-  it('name a step or command that the exercise lacks', async () => {
+  it('throw for a step or command that the exercise lacks', async () => {
     await expect(playedCommands('unlock-guest', 'en', 'nothing')).rejects.toThrow("no step 'nothing'");
     await expect(playedCommands('unlock-guest', 'en', 'unlock', ['qm unlock', 'qm unlock'])).rejects.toThrow(
       "begins with 'qm unlock'",

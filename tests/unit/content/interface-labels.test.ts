@@ -53,7 +53,7 @@ it('recognises an English label', () => {
   expect(englishLabels('unter Datacenter → HA')).toContain('Datacenter is Rechenzentrum');
 });
 
-it('finds none in German lessons, questions, exercises and widgets', () => {
+it('finds no English label in German lessons, questions, exercises and widgets', () => {
   const found = files.flatMap((path) =>
     germanLines(path)
       .flatMap(englishLabels)

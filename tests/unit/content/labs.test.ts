@@ -16,7 +16,7 @@ const lessonPaths = new Map(
 
 describe('the labs', () => {
   it.each(CATALOG.filter(isLessonLab))(
-    '$id stands in the lesson that it names, in both languages',
+    '$id appears in the lesson that it names, in both languages',
     ({ id, lesson }) => {
       const found = pages.filter(({ text }) => hasLab(text, id)).map(({ path }) => path);
       const slug = lessonPaths.get(lesson);

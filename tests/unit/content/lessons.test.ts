@@ -62,7 +62,7 @@ function checkLesson(page: Page, planned: ReturnType<typeof findLesson>) {
     expect(count('Check')).toBeLessThanOrEqual(3);
   });
 
-  it('ends with the summary and, after it, nothing but the way on', () => {
+  it('ends with the summary, followed at most by a Next section', () => {
     const isSummary = (node: MdastNode) => node.type === 'mdxJsxFlowElement' && node.name === 'Summary';
     const all = 'children' in page.tree ? page.tree.children : [];
     const blocks = all.filter((node) => !isComponent(node, 'Slide'));
@@ -72,18 +72,18 @@ function checkLesson(page: Page, planned: ReturnType<typeof findLesson>) {
     expect(rest.flatMap((node) => nodesOf(node, ['link']))).toEqual([]);
   });
 
-  it('has no paragraph that is a wall of text', () => {
+  it('has no paragraph of more than 110 words', () => {
     const lengths = nodesOf(page.tree, ['paragraph']).map((node) => wordCount(textOf(lang, node)));
     expect(Math.max(...lengths)).toBeLessThanOrEqual(110);
   });
 
-  it('shows no picture without words for it', () => {
+  it('has alt text for every image', () => {
     const images = nodesOf(page.tree, ['image']).map((node) => (node.type === 'image' ? node.alt : ''));
     const html = elementsOf(page.tree).filter(({ name }) => name === 'img' || name === 'svg');
     expect([...images, ...html.map(({ attributes }) => attributes.alt)].filter((alt) => !alt)).toEqual([]);
   });
 
-  it('leaves nothing unfinished', () => {
+  it('has no TODOs, placeholder text or comments', () => {
     expect(page.source).not.toMatch(/TODO|FIXME|TBD|lorem|\{\/\*/i);
   });
 
@@ -93,7 +93,7 @@ function checkLesson(page: Page, planned: ReturnType<typeof findLesson>) {
     expect(inside.filter((url) => url.startsWith('/en/') !== (lang === 'en'))).toEqual([]);
   });
 
-  it('tells its figures and widgets the language of the page', () => {
+  it('passes the language of the page to its figures and widgets', () => {
     const told = elementsOf(page.tree).flatMap(({ attributes }) => attributes.lang ?? []);
     expect(told.filter((one) => one !== lang)).toEqual([]);
   });
@@ -134,7 +134,7 @@ describe.each(['de', 'en'] as const)('the example in the manual (%s)', (lang) =>
 describe.each(['de', 'en'] as const)('overviews of the modules (%s)', (lang) => {
   const opened = COURSE.filter(({ slug }) => slugsOf(lang).includes(`${slug}/index`));
 
-  it('are there', () => expect(opened.length).toBeGreaterThanOrEqual(2));
+  it('exist for at least two modules', () => expect(opened.length).toBeGreaterThanOrEqual(2));
 
   it.each(opened)('$id lists its lessons', ({ slug }) => {
     expect(readPage(lang, `${slug}/index`).source).toContain('<ModuleLessons />');
@@ -145,12 +145,12 @@ describe('the lessons together', () => {
   const pages = lessonSlugs().map((slug) => readPage('de', slug));
   const isDrawn = (page: Page): boolean => elementsOf(page.tree).some(({ name }) => PICTURES.has(name));
 
-  it('have a picture at least in every second one', () => {
+  it('have a picture in at least half of all lessons', () => {
     const bare = pages.filter((page) => !isDrawn(page)).map(({ slug }) => slug);
     expect(bare.length, `without a picture: ${bare.join(', ')}`).toBeLessThanOrEqual(pages.length / 2);
   });
 
-  it('have a picture or a widget at least in every second one of a module', () => {
+  it('have a picture or a widget in at least half of each module', () => {
     const shows = (page: Page): boolean =>
       isDrawn(page) || /src\/widgets\/|<(?:Terminal|LiveDemo)\b/.test(page.source);
     for (const { slug } of COURSE) {
@@ -159,7 +159,7 @@ describe('the lessons together', () => {
     }
   });
 
-  it('have the length of a lesson, in both languages', () => {
+  it('are within the length limits in both languages', () => {
     expect(lessonLengths().flatMap(lengthProblems)).toEqual([]);
   });
 
@@ -168,17 +168,17 @@ describe('the lessons together', () => {
     ['a wall', { de: 1201, en: 1000 }],
     ['a German one alone', { de: 900, en: undefined }],
     ['English that leaves half out', { de: 1000, en: 700 }],
-  ])('%s is noticed', (_, words) => {
+  ])('the length check rejects %s', (_, words) => {
     expect(lengthProblems({ id: 'L1.1', slug: 'probe/probe', words })).not.toEqual([]);
   });
 
-  it('short and long ones pass', () => {
+  it('the length check accepts lessons at the limits', () => {
     const probe = { id: 'L1.1', slug: 'probe/probe' };
     expect(lengthProblems({ ...probe, words: { de: 450, en: 470 } })).toEqual([]);
     expect(lengthProblems({ ...probe, words: { de: 1200, en: 1190 } })).toEqual([]);
   });
 
-  it('are read as a reader sees them', () => {
+  it('are counted by their visible prose', () => {
     const page = parsePage(
       'de',
       'probe/probe',

@@ -60,14 +60,14 @@ describe.each(['de', 'en'] as const)('the module decks (%s)', (lang) => {
     );
   });
 
-  it('read only bold type as markup in a takeaway', () => {
+  it('treat only bold text as markup in a takeaway', () => {
     const point = '**Check** <name> and {id} in local_zfs_*';
     const module = { ...COURSE[1], takeaways: [{ de: point, en: point }] };
     expect(pointsOf(closingSlides(lang, module))).toEqual(['Check <name> and {id} in local_zfs_*']);
   });
 });
 
-it('an overview gives its prose and its last list, without links and components', () => {
+it('readOverview returns the introduction and the last list, without links and components', () => {
   const overview = [
     "import Map from './Map.astro';",
     'Try the [sandbox](/sandbox/).',

@@ -24,7 +24,7 @@ describe('the lab on your own hardware', () => {
     expect(read('create-witness.sh')).toContain(`ip=${witness?.addresses.lan}/24`);
   });
 
-  it('makes, saves and brings back its nodes with commands that qm takes', () => {
+  it('creates, snapshots and rolls back its nodes with valid qm commands', () => {
     const host = new Console('pair');
     host.run('PMX1', 'zpool create tank mirror sda sdb');
     host.run('PMX1', 'pvesm add zfspool local-lvm --pool tank --content images');

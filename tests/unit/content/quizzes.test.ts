@@ -18,7 +18,7 @@ describe.each(['de', 'en'] as const)('the question bank in %s', (lang) => {
   const bank = BANKS[lang];
   const variants = [...byKey(bank).values()];
 
-  it('breaks no rule', () => expect(bankProblems(bank)).toEqual([]));
+  it('passes all bank checks', () => expect(bankProblems(bank)).toEqual([]));
 
   it('accepts the right answer to every variant', () => {
     const rejected = variants.filter((one) => grade(one, rightAnswer(one, lang), lang).verdict !== 'right');
@@ -85,7 +85,7 @@ it.each(COURSE.map(({ id }) => id))(
   },
 );
 
-it('says where a file is no YAML', () => {
+it('reports the line of a YAML syntax error', () => {
   expect(readQuiz('raid', '- id: M4-Q1\n  type: single\n  id: M4-Q2\n')).toEqual({
     problem: 'content/quizzes/raid.yaml: this is no YAML: line 3: duplicated mapping key',
   });

@@ -32,7 +32,7 @@ describe.each(['de', 'en'] as const)('the deck (%s)', (lang) => {
     expect(spokenS).toBeLessThanOrEqual(130);
   });
 
-  it.each(slides)('$lesson, $title: the script fits its time and says what to show', (slide) => {
+  it.each(slides)('$lesson, $title: the notes fit the planned time and have cues', (slide) => {
     expect(isOnTime(slide), `${slide.spokenS} s instead of ${slide.targetS} s`).toBe(true);
     expect(slide.cues.length).toBeGreaterThanOrEqual(1);
     expect(slide.cues.filter((cue) => cue.length < 10)).toEqual([]);

@@ -81,8 +81,8 @@ function failuresOf({ start, lines, answers }: Sitting): readonly string[] {
 
 const sittings = new Map(PAGES.flatMap((page) => sittingsOf(page).map((one) => [JSON.stringify(one), one])));
 
-describe('lines of lessons', () => {
-  it('end well, or are refused for a reason that is known', { timeout: 120_000 }, () => {
+describe('commands in lessons', () => {
+  it('succeed unless they are listed as expected failures', { timeout: 120_000 }, () => {
     const refused = new Set([...sittings.values()].flatMap(failuresOf));
     expect([...refused].sort()).toEqual(Object.keys(REFUSED).sort());
   });

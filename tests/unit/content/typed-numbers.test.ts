@@ -5,12 +5,12 @@ import { typedNumbersAllowed } from '../../../tools/content/typed-numbers-table.
 
 const found = (source: string) => suspiciousNumbers(parsePage('de', 'probe/probe', source));
 
-describe('numbers that come from a formula are computed, not typed', () => {
+describe('results of formulas are computed, not hard-coded', () => {
   for (const lang of ['de', 'en'] as const)
     for (const slug of slugsOf(lang))
       it(`${lang} ${slug}`, () => expect(typedNumbers(readPage(lang, slug))).toEqual([]));
 
-  it('no exception is left over', () => {
+  it('the allow list has no stale entries', () => {
     const stale = typedNumbersAllowed.filter(
       ({ slug, number }) =>
         !(['de', 'en'] as const).some(
@@ -35,5 +35,5 @@ describe('numbers that come from a formula are computed, not typed', () => {
     '<TalkSlide n={6}>\n\n99,99\u202f% = 0,53\u00a0h\n\n</TalkSlide>\n',
     'Formeln: $A = 99{,}9696\\,\\%$.',
     'Ein Jahr hat 8.760\u00a0h.',
-  ])('%s is not', (text) => expect(found(text)).toEqual([]));
+  ])('%s is not suspicious', (text) => expect(found(text)).toEqual([]));
 });

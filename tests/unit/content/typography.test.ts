@@ -3,7 +3,7 @@ import { dataTexts, stringsOfLanguage } from '../../../tools/content/data-texts.
 import { readPage, slugsOf, wordsOnPage } from '../../../tools/content/lesson-page.ts';
 import { fillerIn, typographySlips } from '../../../tools/content/typography.ts';
 
-describe('notation of the lessons', () => {
+describe('typography of the lessons', () => {
   for (const lang of ['de', 'en'] as const)
     for (const slug of slugsOf(lang))
       it(`${lang} ${slug}`, () => {
@@ -13,12 +13,12 @@ describe('notation of the lessons', () => {
       });
 });
 
-describe('notation of interface texts, questions and glossary', () => {
+describe('typography of interface texts, questions and glossary', () => {
   it.each(dataTexts())('$lang $file', ({ lang, words }) => {
     expect(typographySlips(lang, words)).toEqual([]);
   });
 
-  it('knows the languages of a file that holds both', () => {
+  it('separates the languages of a bilingual file', () => {
     const data = { title: { de: 'Ja', en: 'Yes' }, options: [{ text: { de: ['Nein'], en: ['No'] } }] };
     expect(stringsOfLanguage(data, 'de')).toEqual(['Ja', 'Nein']);
     expect(stringsOfLanguage(data, 'en')).toEqual(['Yes', 'No']);
@@ -69,7 +69,7 @@ describe('the rules themselves', () => {
     expect(typographySlips('en', 'It’s 8,760\u00a0h at “99.99\u202f%”.')).toEqual([]);
   });
 
-  it('finds announcements', () => {
+  it('finds filler phrases', () => {
     expect(fillerIn('In dieser Lektion werden wir rechnen.')).not.toEqual([]);
     expect(fillerIn('In this lesson we will compute.')).not.toEqual([]);
   });

@@ -54,7 +54,7 @@ describe.each(['de', 'en'] as const)('the webinar (%s)', (lang) => {
     );
   });
 
-  it.each(rehearsed)('$title: the notes fit the time and say what to do', (slide) => {
+  it.each(rehearsed)('$title: the notes fit the planned time and have cues', (slide) => {
     expect(isOnTime(slide), `${slide.spokenS} s instead of ${slide.targetS} s`).toBe(true);
     expect(slide.cues).not.toEqual([]);
   });
@@ -72,7 +72,7 @@ describe.each(['de', 'en'] as const)('the webinar (%s)', (lang) => {
   });
 
   it.each(['webinar', 'talk', 'short'] as const)(
-    'the deck %s keeps the bet open until the demo',
+    'the deck %s does not reveal the answer to the bet before the demo',
     (choice) => {
       const sources = new Map(slideSources(lang).map((source) => [plannedSlide(source).id, source]));
       const ids = chosenSlides(planned, choice).map(({ id }) => id);

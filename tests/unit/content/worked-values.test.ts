@@ -7,7 +7,7 @@ import { elementsOf, lessonSlugs, readPage } from '../../../tools/content/lesson
 const DRAWN = ['chain/chain.a', 'chain/chain-two-switches.a'];
 
 describe('computed numbers of the lessons', () => {
-  it('are each named by a lesson', () => {
+  it('are each used by a lesson', () => {
     const named = lessonSlugs().flatMap((slug) =>
       elementsOf(readPage('de', slug).tree).flatMap(({ name, attributes }) =>
         name === 'Value' ? attributes.of : [],

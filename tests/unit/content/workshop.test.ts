@@ -76,7 +76,7 @@ describe('the workshop’s deck', () => {
   });
 
   it.each(['de', 'en'] as const)(
-    'has no other answer to the bet, and speaks of no other event (%s)',
+    'does not spoil the bet or mention the webinar, talk or modules (%s)',
     (lang) => {
       const sources = new Map(slideSources(lang).map((source) => [plannedSlide(source).id, source]));
       for (const id of ids.filter((one) => !isGenerated(one))) {

@@ -14,7 +14,7 @@ function table(area: string, lang: string): ReadonlyMap<string, string> {
 const placesOf = (text = '') => [...text.matchAll(/\{(\w+)\}/g)].map(([, place]) => place).sort();
 
 describe('interface texts', () => {
-  it('fill their places and leave those without a value visible', () => {
+  it('fill their placeholders and leave those without a value visible', () => {
     expect(fillPlaces('{done} of {all}', { done: 2 })).toBe('2 of {all}');
   });
 
@@ -41,7 +41,7 @@ describe.each(areas)('the texts of %s', (area) => {
     expect([...english.keys()].sort()).toEqual([...german.keys()].sort());
   });
 
-  it('have the same places in both languages', () => {
+  it('have the same placeholders in both languages', () => {
     for (const [key, text] of german)
       expect([key, placesOf(english.get(key))]).toEqual([key, placesOf(text)]);
   });

@@ -21,7 +21,7 @@ async function openAt(id: string, stepId: string) {
   return learner;
 }
 
-describe('the tab in front', () => {
+describe('the active tab', () => {
   it('is the web interface of the step’s node, or the terminal if the step has only Shell moves', async () => {
     expect((await openClickLab('L1.4')).browser().front).toBe('PMX2');
     const { browser, desk } = await openClickLab('LAB-08');
@@ -54,14 +54,14 @@ describe('the hints', () => {
   });
 });
 
-describe('what the dialogs send', () => {
+describe('a request sent from a dialog', () => {
   it('passes LAB-01 with any name and both links, without counting as help', async () => {
     const learner = await openClickLab('LAB-01');
     learner.click({ ...CLUSTER, values: { clustername: 'office', ...LINKS } });
     expect([learner.view().stepIndex, learner.help()]).toEqual([1, []]);
   });
 
-  it('gets advice for a single link that works in the dialog', async () => {
+  it('gets advice on adding the second link in the dialog if it has only one', async () => {
     const learner = await openClickLab('LAB-01');
     learner.click({ ...CLUSTER, values: { clustername: 'office' } });
     expect(learner.warnings()).toEqual([expect.stringContaining('“Add” provides link 1')]);
@@ -129,7 +129,7 @@ describe('Show me where', () => {
     expect(learner.follow()).toEqual(['Select “Disconnect PMX1” in the guide.', 'Select “Let time run”.']);
   });
 
-  it('leaves out a move whose result the learner has reached in another way', async () => {
+  it('skips a move whose result the learner has reached in another way', async () => {
     const learner = await openAt('LAB-02', 'lose');
     learner.press({ kind: 'power-off', host: 'PMX2' });
     expect(learner.follow().join(' ')).not.toContain('PMX2');

@@ -85,7 +85,7 @@ describe('a wrong action', () => {
   });
 });
 
-describe('the command in a warning gets the learner out', () => {
+describe('the command in a warning repairs the mistake', () => {
   it.each<[lab: string, step: string, mistake: string, command: string, wayOut: string]>([
     [
       'LAB-08',

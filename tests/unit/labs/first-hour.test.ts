@@ -52,7 +52,7 @@ const MISTAKES = [
 ] as const;
 
 describe('the first hour', { timeout: 120_000 }, () => {
-  it('answers the usual mistakes, goes on after a reset, and ends with a measurement', async () => {
+  it('gives advice on the usual mistakes, continues after a reset, and ends with a measurement', async () => {
     const learner = await openLab('first-hour');
     for (const [step, make, advice] of MISTAKES) {
       solveUntil(learner, step);
@@ -68,7 +68,7 @@ describe('the first hour', { timeout: 120_000 }, () => {
     expect(lostMs).toBeLessThan(330_000);
   });
 
-  it('plays its incident once and unseen, also after an undo, a reset or a reload', async () => {
+  it('injects its incident only once and hides it, also after an undo, a reset or a reload', async () => {
     const learner = await openLab('first-hour');
     solveUntil(learner, 'find');
     learner.untilPaused();

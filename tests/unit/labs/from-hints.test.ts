@@ -86,7 +86,7 @@ it.each(['L2.4', 'LAB-11', 'LAB-12'])(
   },
 );
 
-it('takes an answer wherever a task asks a question', () => {
+it('every task that asks a question lets the learner enter an answer', () => {
   const steps = allLabs.flatMap((lab) => [...lab.steps]);
   const unanswered = steps.filter(
     ({ task, questions, prediction }) => task.includes('?') && questions.length === 0 && !prediction,

@@ -27,7 +27,7 @@ describe.each(written)('$id', ({ kind, folder, source }) => {
     expect(places).toEqual(LANGUAGES.map((lang) => [lang, places[0][1]]));
   });
 
-  it('is written as the rest of the course', () => {
+  it('follows the typography of the course', () => {
     const prose = (text) => text.replace(/`[^`]*`/g, '');
     expect(
       texts.flatMap(([lang, found]) => found.flatMap(([, text]) => typographySlips(lang, prose(text)))),

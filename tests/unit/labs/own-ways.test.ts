@@ -25,7 +25,7 @@ async function missingAfter(
   );
 }
 
-describe('other ways that count', () => {
+describe('alternative solutions', () => {
   it.each<[string, string, string[]]>([
     ['LAB-01', 'create', ['PMX1# pvecm create c1 --link1 10.10.20.11 --link0 10.10.10.11']],
     [

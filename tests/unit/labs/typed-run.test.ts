@@ -58,7 +58,7 @@ describe.each(allLabs)('$id', async ({ id, start, steps }) => {
   }
 
   if (!start) {
-    test('tells right from wrong answers', () => {
+    test('grades right and wrong answers', () => {
       for (const index of steps.keys()) expectSoundQuestions(index);
     });
     return;
@@ -70,11 +70,11 @@ describe.each(allLabs)('$id', async ({ id, start, steps }) => {
     expect(Object.values(world.shell.sessions).flatMap(({ history }) => history)).toEqual([]);
   });
 
-  test('tells right from wrong answers, and runs alike from its prepared World', () =>
+  test('grades right and wrong answers, and runs identically from its prepared World', () =>
     playBothWays(start, steps, expectSoundQuestions));
 });
 
 test.each([
   ['terminal', { cluster: 'pair-qdevice' }],
   ['sandbox', DUAL_NODE],
-])('the %s runs alike from its prepared World', (_, start) => playBothWays(start, []));
+])('the %s runs identically from its prepared World', (_, start) => playBothWays(start, []));

@@ -54,18 +54,18 @@ describe('/cluster/resources', () => {
     get('/cluster/resources --type node', RESOURCES.slice(3, 5)),
     get('/cluster/resources', RESOURCES).replace('json', "json | jq 'map(select(.name))'"),
     JSON.stringify(RESOURCES.slice(0, 2)),
-  ])('does not show all guests when it is filtered', (text) => {
+  ])('does not count as a complete guest list when it is filtered', (text) => {
     expect(inventory(text).nodes.flatMap(({ read }) => read)).not.toContain('guests');
   });
 
-  it('tells which guests a backup job of a pool covers', () => {
+  it('determines which guests a backup job of a pool covers', () => {
     const jobs = get('/cluster/backup', [
       { id: 'b', type: 'vzdump', pool: 'web', storage: 'pbs', enabled: true },
     ]);
     expect(inventory(`${compact}\n${jobs}`).guests.map(({ backups }) => backups)).toEqual([['pbs'], []]);
   });
 
-  it('has a flaw with its line when it is broken, until a whole answer follows', () => {
+  it('is reported with its line when broken, unless a complete response follows', () => {
     const whole = get('/cluster/resources', RESOURCES);
     const before = corosyncConf(['elm', 'oak']);
     const line = before.split('\n').length + 1;
@@ -81,7 +81,7 @@ describe('/cluster/resources', () => {
   });
 });
 
-it('refuses broken JSON on its own with that cause', () => {
+it('refuses input that consists only of broken JSON', () => {
   const compact = JSON.stringify(RESOURCES);
   expect([facts(compact.slice(0, 90)), facts(compact.replace(/]$/, ',]'))]).toEqual(['json', 'json']);
 });
@@ -91,7 +91,7 @@ it('ignores JSON that is not from the API', () => {
   expect([inventory.flaws, paste.ignored.length]).toEqual([undefined, 1]);
 });
 
-it('takes an empty list for none', () => {
+it('counts an empty list as read', () => {
   const text = corosyncConf(['elm']) + get('/cluster/replication', []) + get('/cluster/backup', []);
   expect(inventory(text).read).toEqual(['corosync', 'replication', 'backups']);
 });
@@ -128,9 +128,9 @@ describe('a long line', () => {
       `root@elm:~# qm list\n399 last running 512\nroot@elm:~# cat /etc/pve/jobs.cfg\nvzdump: a\n\tvmid ${list}\n`,
     );
 
-  it('is read whole if it is a list', () => expect(job(ids.join()).guests[0]?.backups).toEqual(['local']));
+  it('is read in full if it is a list', () => expect(job(ids.join()).guests[0]?.backups).toEqual(['local']));
 
-  it('is a flaw otherwise', () => {
+  it('is otherwise reported as cut off', () => {
     expect(job(ids.join(', ')).flaws).toMatchObject([{ kind: 'cutOff', topic: 'backups', line: 5 }]);
   });
 });

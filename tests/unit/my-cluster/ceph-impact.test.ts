@@ -32,7 +32,7 @@ const TWO_EACH = [
 ];
 const HDD_RULE = [take('default~hdd'), choose('host')];
 
-describe('what a failure does to Ceph', () => {
+describe('the impact of a failure on Ceph', () => {
   it.each<[string, CephDesign, Partial<CephLoss>, string]>([
     ['no failure', {}, {}, 'works'],
     ['one copy on a failed node', { size: 1, minSize: 1 }, { nodes: ['b'] }, 'lost'],
@@ -143,7 +143,7 @@ describe('the simulated copy', () => {
     ['size 2 and min_size 2', { size: 2 }, { 'node:b': 'stalled', 'osd:b': 'stalled' }],
     ['one monitor', { monitors: ['a'] }, { 'node:a': 'stalled', 'node:b': PAUSED }],
     ['a down monitor', { monitors: ['a', 'b', '-c'] }, { 'node:b': 'stalled', 'node:c': PAUSED }],
-  ])('agrees about %s', (_, design, states) => {
+  ])('agrees with the prediction for %s', (_, design, states) => {
     const cluster = clusterOf(cephPaste(design));
     const base = build(cluster);
     for (const failure of failuresOf(cluster).filter(({ id }) => id in states)) {
@@ -158,7 +158,7 @@ describe('the simulated copy', () => {
     expect.assertions(Object.keys(states).length);
   });
 
-  it('prints the Ceph and the network that it was built from', () => {
+  it('reproduces the Ceph and network configuration that it was built from', () => {
     const design = {
       ...ONE_DOWN,
       osds: [['hdd'], UP, ['up', 'down']],

@@ -123,7 +123,7 @@ describe('Ceph’s output', () => {
     expect(cephOf(cluster, broken.status).osds).toEqual([{ id: 0 }, { id: 1 }, { id: 2, isDown: true }]);
   });
 
-  it('reads flags, inactive groups and checks that it does not know', () => {
+  it('includes flags, inactive placement groups and unknown health checks', () => {
     const messages = ['noout,norecover flag(s) set', '1 nearfull osd(s)', '2 daemons have recently crashed'];
     expect(cephOf(cephPaste({ messages, groups: 'undersized+peered' }))).toMatchObject({
       health: 'WARN',
@@ -156,7 +156,7 @@ describe('Ceph’s output', () => {
     });
   });
 
-  it('takes Ceph on two nodes for the cluster’s own', () => {
+  it('marks Ceph on two nodes as internal only if the OSD tree is present', () => {
     const pair = cephOutputs({ osds: [['up'], ['up']], monitors: ['a', 'b'], size: 2 });
     expect(imported(pair.cluster + pair.tree).inventory.storages).toMatchObject([{ kind: 'ceph' }]);
     expect(imported(pair.cluster).inventory.storages).toMatchObject([{ kind: 'external' }]);

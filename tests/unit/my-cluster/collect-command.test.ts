@@ -161,7 +161,7 @@ it('prints no secret of any file or error message', () => {
   expect(run.text).not.toContain('HIDDEN');
 });
 
-it('leaves the shell as it was', () => {
+it('leaves the variables and functions of the shell unchanged', () => {
   expect(run.after).toBe(run.before);
   expect(COLLECT_COMMAND).not.toContain('\t');
 });
@@ -226,7 +226,7 @@ describe('a paste that is cut off', () => {
     expect(guests.find(({ id }) => id === 101)?.isConfigRead).toBeUndefined();
   });
 
-  it('is mended by a whole one', () => {
+  it('is superseded by a complete one', () => {
     expect(cuts(`${run.text.split('lxc.mount.entry')[0]}\n${run.text}`)).toEqual([]);
   });
 });

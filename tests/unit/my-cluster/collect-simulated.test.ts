@@ -24,7 +24,7 @@ function collect(base: ShellWorld, lines: readonly string[] = [COLLECT_COMMAND])
 it.each([
   ['ZFS', () => simulationOf(DUAL_NODE).world, CLUSTER_TOPICS.filter((topic) => topic !== 'ceph')],
   ['Ceph', () => buildWorld('ceph', 1), CLUSTER_TOPICS],
-])('shows every topic of a cluster with %s from one node', (_, worldOf, topics) => {
+])('collects every topic of a cluster with %s from one node', (_, worldOf, topics) => {
   const text = collect(worldOf());
   const { inventory, paste } = imported(text);
   expect([inventory.flaws, paste.notes]).toEqual([undefined, []]);
@@ -33,7 +33,7 @@ it.each([
   expect(inventory.guests.map(({ isConfigRead }) => isConfigRead)).toEqual(inventory.guests.map(() => true));
 });
 
-describe('the answers of the API', () => {
+describe('API responses', () => {
   const PATHS = [
     ...[
       'resources',
@@ -50,7 +50,7 @@ describe('the answers of the API', () => {
     ),
   ];
 
-  it.each(['json', 'json-pretty', 'yaml'])('say the same as the commands: %s', (format) => {
+  it.each(['json', 'json-pretty', 'yaml'])('give the same inventory as the commands: %s', (format) => {
     const { world } = simulationOf(DUAL_NODE);
     const expected = imported(collect(world)).inventory;
     const lines = PATHS.map((path) => `pvesh get ${path} --output-format ${format}`);

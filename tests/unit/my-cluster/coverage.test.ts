@@ -30,7 +30,7 @@ describe('an empty output', () => {
       'haResources',
     ],
     ['cat /etc/pve/jobs.cfg', '\n==== info about disks ====', 'backups'],
-  ])('of %s shows that there is nothing', (command, output, topic) => {
+  ])('of %s counts as read', (command, output, topic) => {
     expect(inventory(run(command, output))).toMatchObject({ read: ['corosync', topic], flaws: undefined });
   });
 
@@ -39,15 +39,15 @@ describe('an empty output', () => {
     (output) => expect(onNodes(run('zpool status', output))).toEqual([['pools', 'poolUsage'], []]),
   );
 
-  it('shows the guests only with both lists', () => {
+  it('counts the guests as read only with both qm list and pct list', () => {
     expect(onNodes(run('qm list') + run('pct list') + run('qm list', '', 'oak'))).toEqual([['guests'], []]);
   });
 
-  it('shows nothing for commands that were only listed or typed ahead', () => {
+  it('does not count for commands that were only listed or typed ahead', () => {
     expect(onNodes('root@elm:~# zpool status\npvesr status\nzpool list -v\n')).toEqual([[], []]);
   });
 
-  it('shows the HA rules only in the file that the version uses', () => {
+  it('counts the HA rules as read only for the file that the version uses', () => {
     const old = run('pveversion', 'pve-manager/8.4.1/abc (running kernel: 6.8.12-9-pve)');
     expect(inventory(old + run('cat /etc/pve/ha/rules.cfg')).read).not.toContain('haRules');
     expect(inventory(old + run('cat /etc/pve/ha/groups.cfg')).read).toContain('haRules');
@@ -57,7 +57,7 @@ describe('an empty output', () => {
 
 describe('the pools of a node', () => {
   it.each(['zpool status tank', 'zpool status -x', 'zpool status | head -20'])(
-    'are not all shown by %s',
+    'do not count as read with the partial output of %s',
     (command) => {
       expect(onNodes(run(command, POOL))).toEqual([[], []]);
     },
@@ -69,7 +69,7 @@ describe('the pools of a node', () => {
     expect(onNodes(run('ssh 192.0.2.7 zpool status', POOL))).toEqual([[], []]);
   });
 
-  it('are on an assumed node without a prompt', () => {
+  it('are assigned to an assumed node if the paste has no prompt', () => {
     expect(inventory(POOL).pools).toMatchObject([{ node: 'elm', isNodeAssumed: true }]);
   });
 
@@ -78,12 +78,12 @@ describe('the pools of a node', () => {
     ['unclear', `${POOL}something new`],
     ['unclear', POOL.replace('sda ONLINE', 'sda SLEEPING')],
     ['cutOff', POOL.split('\t    sdb')[0]?.replace('mirror-0', 'sdc')],
-  ])('have a flaw: %s', (kind, output) => {
+  ])('are reported with the input problem %s', (kind, output) => {
     const { flaws, nodes } = inventory(run('zpool status', output));
     expect([flaws, nodes[0]?.read]).toMatchObject([[{ kind, topic: 'pools', node: 'elm' }], []]);
   });
 
-  it('are mended by a later output on the same node only', () => {
+  it('are taken from the latest output on the same node', () => {
     const [failed, whole] = [run('zpool status', '^C'), run('zpool status', POOL)];
     expect(inventory(failed + whole).flaws).toBeUndefined();
     expect(onNodes(whole + failed)).toEqual([[], []]);
@@ -109,7 +109,7 @@ describe('corosync.conf', () => {
     'auto_tie_breaker_node: 2',
     'device {\nheuristics {\nmode: on\n}\n}',
     'device {\nnet {\ntie_breaker: highest\n}\n}',
-  ])('has a flaw with %j', (option) => {
+  ])('is reported as unclear with %j', (option) => {
     expect(withOption(option)).toMatchObject({ read: [], flaws: [{ kind: 'unclear', topic: 'corosync' }] });
   });
 
@@ -117,7 +117,7 @@ describe('corosync.conf', () => {
     expect(withOption(option).read).toEqual(['corosync']);
   });
 
-  it('may be missing on a node of its own', () => {
+  it('may be missing on a standalone node', () => {
     const missing = run(
       'cat /etc/pve/corosync.conf',
       'cat: /etc/pve/corosync.conf: No such file or directory',
@@ -128,7 +128,7 @@ describe('corosync.conf', () => {
   });
 });
 
-it('takes the date from the newest timestamp of the present', () => {
+it('takes the date from the newest clock reading in the paste', () => {
   const status = 'Quorum information\nDate: Mon Mar  2 23:59:58 2026\n';
   expect(inventory(status).date).toBe('2026-03-02');
   expect(inventory(status + run('date', 'Tue Mar  3 12:00:01 AM CET 2026')).date).toBe('2026-03-03');
@@ -143,7 +143,7 @@ it.each([
   expect(nodes[0]).toMatchObject({ memoryMib: 65536, usedMemoryMib: 16384, read: ['memory'] });
 });
 
-it('leaves out what does not fit the schema, and says so', () => {
+it('drops values that do not fit the schema, and reports that', () => {
   const whole = inventory(POOL);
   const pools = whole.pools.map((pool) => ({ ...pool, name: 'a b' }));
   const result = conforming({ ...whole, tokenMs: 1, pools });

@@ -45,7 +45,7 @@ describe('a cluster that already lacks a node', () => {
     expect(rowsOf(clusterOf(status(3, [1]))).map(({ impact }) => impact.quorum)).not.toContain('holds');
   });
 
-  it('tells a missing node from a missing QDevice', () => {
+  it('distinguishes a missing node from a missing QDevice', () => {
     const pair = corosyncConf(['a', 'b']);
     expect(offline(pair + status(3, [1, 2], '0 Qdevice (votes 1)'))).toEqual([]);
     expect(offline(pair + status(3, [2], '1 Qdevice'))).toEqual(['a']);

@@ -52,7 +52,7 @@ describe('the state of HA', () => {
     expect(reportOf({ 'ha-manager status': status({ state: 'migrate' }) }).outcome?.kind).toBe('back');
   });
 
-  it('does not count on a node that the status leaves out', () => {
+  it('reports a node that the status omits as not checked', () => {
     const cluster = clusterWith({ 'ha-manager status': status({ oak: '' }) });
     expect(gapsOf(cluster, [])).toContainEqual({ kind: 'lrm', nodes: ['oak'] });
   });
@@ -124,8 +124,8 @@ describe('the choice of a node', () => {
   });
 });
 
-describe('what a guest needs', () => {
-  it('has not checked a job that pvesr status leaves out', () => {
+describe('the requirements of a guest', () => {
+  it('reports a job that pvesr status omits as not checked', () => {
     const gaps = gapsOf(
       clusterWith({ 'pvesr status': 'JobID Enabled Target LastSync NextSync Duration FailCount State' }),
       [],
@@ -167,7 +167,7 @@ describe('what a guest needs', () => {
     ['lvm: data\n\tvgname pve', 'local'],
     ['lvm: data\n\tvgname san', 'external'],
     ['dir: data\n\tpath /mnt/san', 'external'],
-  ])('takes %j with `shared 1` as %s', (section, kind) => {
+  ])('classifies %j with `shared 1` as %s', (section, kind) => {
     const { inventory } = clusterWith({
       'cat /etc/pve/storage.cfg': `${STORAGES}\n${section}\n\tcontent images\n\tshared 1`,
     });
@@ -182,7 +182,7 @@ describe('what a guest needs', () => {
     expect(inventory.guests[0]?.ties).toMatchObject([{ kind: 'usb' }]);
   });
 
-  it('does not pass over a VM that has halted with an error', () => {
+  it('reports a VM that has halted with an error', () => {
     const { inventory } = clusterWith({ 'qm list --full': '100 erp io-error 8192 8.00 4711' });
     expect(inventory.flaws).toMatchObject([{ guest: 100 }]);
   });
@@ -191,7 +191,7 @@ describe('what a guest needs', () => {
     { 'cat /etc/pve/replication.cfg': undefined },
     { 'cat /etc/pve/corosync.conf': undefined },
     { 'cat /etc/pve/replication.cfg': 'local: 100-0\n\ttarget oak' },
-  ])('reports a local ISO image and too little RAM beside another doubt (%#)', (outputs) => {
+  ])('reports a local ISO image and too little RAM even if other facts are unknown (%#)', (outputs) => {
     const nodes = ['elm', 'oak', 'ash'].map((node) => ({
       id: `node/${node}`,
       type: 'node',

@@ -14,11 +14,11 @@ it('reads an excerpt of a configuration, which leaves earlier settings alone', (
   expect(guest(text)).toMatchObject({ startsOnBoot: true, ties: [{ kind: 'pci' }] });
 });
 
-it('ends a configuration at a storage', () => {
+it('ends a guest configuration where a storage section begins', () => {
   expect(facts(config('nfs: filer\n content images')).storages).toEqual([{ id: 'filer', type: 'nfs' }]);
 });
 
-it('drops a remark after a storage property', () => {
+it('drops a comment after a storage property', () => {
   const { storages } = imported('lvm: san\n shared 1 # all nodes\n nodes elm # for now').paste;
   expect(storages.get('san')).toMatchObject({ isShared: true, nodes: ['elm'] });
 });
@@ -26,7 +26,7 @@ it('drops a remark after a storage property', () => {
 it.each([
   ['', 'ceph'],
   [' monhost 10.9.0.1', 'external'],
-])('tells Ceph on the nodes from an external cluster: %j', (line, kind) => {
+])('distinguishes Ceph on the nodes from an external cluster: %j', (line, kind) => {
   const text = `${corosyncConf(['elm', 'oak', 'ash'])}${config('')}rbd: fast\n content images\n${line}`;
   expect(imported(text).inventory.storages[0]?.kind).toBe(kind);
 });

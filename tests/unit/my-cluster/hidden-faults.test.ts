@@ -45,7 +45,7 @@ function reportOf(text: string) {
 }
 
 describe('a QDevice that does not help', () => {
-  it('is silent if its daemon runs nowhere, in either order and without a contradiction', () => {
+  it('gives no vote if its daemon runs on no node, in either order of the outputs and without a reported conflict', () => {
     const parts = [withQdevice(), status(3, 2, 'Quorate', '10.0.0.1 (local)', '10.0.0.2')];
     for (const text of [parts.join(''), parts.toReversed().join('')]) {
       const { cluster, quorums } = reportOf(text);
@@ -83,7 +83,7 @@ describe('corosync', () => {
     expect(riskOf('missingVotes').findings.map(({ node }) => node)).toEqual(['b', 'c']);
   });
 
-  it('names a token timeout that outlasts the watchdog', () => {
+  it('reports a token timeout that is longer than the watchdog timeout', () => {
     const { codesAfterFix } = reportOf(`${THREE}totem {\ntoken: 60000\n}\n${HA}`);
     expect(codesAfterFix('longToken')).not.toContain('longToken');
   });
@@ -105,19 +105,19 @@ describe('a connection that is already down', () => {
     `Local node ID 1, transport knet\nLINK ID 0 udp\nnodeid: 2: connected\nnodeid: 3: connected\nLINK ID 1 udp\n${states.map((state, at) => `nodeid: ${at + 2}: ${state}\n`).join('')}`;
   const deadLinks = (text: string) => imported(THREE + text).inventory.nodes.map((node) => node.deadLinks);
 
-  it('belongs to the peer, or to the node that reaches nobody', () => {
+  it('is attributed to the peer, or to the local node if it reaches no peer', () => {
     expect(deadLinks(linkStatus('connected', 'disconnected'))).toEqual([undefined, undefined, [1]]);
     expect(deadLinks(linkStatus('disconnected', 'disconnected'))).toEqual([[1], undefined, undefined]);
   });
 
-  it('is not the link of a node that is off', () => {
+  it('is not reported for a node that is off', () => {
     const peer = (id: number, state: string) =>
       `nodeid: ${id} reachable\nLINK: 0 udp (x->y) enabled ${state} mtu: 1397\nLINK: 1 udp (x->y) enabled ${state} mtu: 1397\n`;
     const text = `Local node ID 1, transport knet\n${peer(2, 'connected')}${peer(3, 'disconnected')}`;
     expect(deadLinks(text)).toEqual([undefined, undefined, undefined]);
   });
 
-  it('lets the other cable fence the node, also in the workbench', () => {
+  it('gets the node fenced when its other cable fails, and is also unplugged in the workbench', () => {
     const { cluster, row, riskOf, codesAfterFix } = reportOf(
       THREE + HA + linkStatus('disconnected', 'disconnected'),
     );
@@ -136,7 +136,7 @@ describe('a connection that is already down', () => {
     expect(JSON.stringify(anonymise(cluster.inventory))).not.toContain('eno2');
   });
 
-  it('does not take the QDevice in the same network with it', () => {
+  it('does not affect a QDevice on the same network', () => {
     const text =
       'Local node ID 1\nLINK ID 0 udp\nnodeid: 2: connected\nLINK ID 1 udp\nnodeid: 2: disconnected\n';
     expect(reportOf(withQdevice() + text).quorums).toEqual(['holds', 'holds']);
@@ -210,7 +210,7 @@ describe('Ceph excerpts', () => {
     ]);
   });
 
-  it('does not assume size 3 against ceph.conf', () => {
+  it('does not assume size 3 if ceph.conf sets another default', () => {
     const stateWith = (size: number) =>
       reportOf(`${THREE}rbd: vms\n\tcontent images\n\n[global]\nosd_pool_default_size = ${size}\n`).row(
         'node:a',
@@ -218,7 +218,7 @@ describe('Ceph excerpts', () => {
     expect([stateWith(2), stateWith(3)]).toEqual(['unknown', 'paused']);
   });
 
-  it('takes the monitors of a lone `ceph status` for nodes', () => {
+  it('derives the nodes from the monitors if only `ceph status` is pasted', () => {
     const { cluster, riskOf } = reportOf(
       'health: HEALTH_WARN\nmon: 3 daemons, quorum a,b,c (age 2d)\nosd: 6 osds: 5 up (since 1h), 6 in (since 9d)\n',
     );

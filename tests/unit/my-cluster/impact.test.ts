@@ -85,7 +85,7 @@ describe('node failures', () => {
     expect(rows['switch:lan']?.fenced).toEqual([]);
   });
 
-  it('add to the failures that are present', () => {
+  it('combine with existing failures', () => {
     const oneOff = table(cluster({ nodes: nodes(3, (at) => ({ isOffline: at === 2 })), missingVotes: 1 }));
     expect(oneOff['node:n3']).toBeUndefined();
     expect(oneOff['node:n1']).toMatchObject({ quorum: 'lost', fenced: ['n2'] });
@@ -94,7 +94,7 @@ describe('node failures', () => {
     expect(silent['node:n2']?.quorum).toBe('lost');
   });
 
-  it('tell nodes with more votes and the tie breaker from the others', () => {
+  it('account for weighted votes and the tie breaker', () => {
     const weighted = table(cluster({ nodes: nodes(3, (at) => ({ votes: at === 2 ? 3 : 1 })) }));
     expect([weighted['node:n2']?.quorum, weighted['node:n3']?.quorum]).toEqual(['holds', 'lost']);
     const tied = table(cluster({ nodes: nodes(2), autoTieBreaker: true, guests: [] }));
@@ -118,7 +118,7 @@ describe('quorum', () => {
     expect(quorumAfter({ nodes: nodes(4), hasQdevice: undefined })).toBe('holds');
   });
 
-  it('is unknown without a node count, or with missing votes that belong to nobody', () => {
+  it('is unknown without a node count, or with missing votes that cannot be attributed', () => {
     expect(quorumAfter({ links: undefined, hasQdevice: undefined })).toBe('unknown');
     expect(quorumAfter({ missingVotes: 1 })).toBe('unknown');
   });
@@ -141,7 +141,7 @@ describe('quorum', () => {
 describe('cables', () => {
   const onePort = { links: 2, nodes: cabled(uplink('eno1', { ...LAN, links: [0, 1] })) };
 
-  it('take all links on their port with them', () => {
+  it('take down all links on their port when they fail', () => {
     const own = cluster(onePort);
     const row = table(own)['cable:n2:eno1'];
     expect(row).toMatchObject({ fenced: ['n2'], failure: { port: 'eno1', links: [0, 1], isAssumed: false } });
@@ -244,7 +244,7 @@ describe('storage', () => {
     ]);
   });
 
-  it('leaves each pool in the state that the full copy reaches', () => {
+  it('leaves each pool in the same state as the fully simulated cluster', () => {
     let count = 0;
     const vdev = (type: Vdev['type'], width: number, failed = 0, kind: Vdev['class'] = 'data'): Vdev => ({
       class: kind,
@@ -270,7 +270,7 @@ describe('storage', () => {
   });
 });
 
-it('gives the copy the RAM that was read', () => {
+it('gives the simulated hosts the RAM that was read', () => {
   const { hosts } = hardwareOf(cluster({ nodes: nodes(3, () => ({ memoryMib: 65_536 })) }));
   expect(hosts[0]?.memoryBytes).toBe(2 ** 36);
 });

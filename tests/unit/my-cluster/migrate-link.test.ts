@@ -44,7 +44,7 @@ function openVersion1(settings = {}, guest = {}) {
   return decodeCluster({ v: '1', data: Buffer.from(packed).toString('base64url') });
 }
 
-it('opens the released link with what it showed', () => {
+it('opens the link of 0.2.0 with its original results', () => {
   const sample = SECOND_RELEASE.find(({ id }) => id === 'my-cluster');
   const cluster = decodeCluster({ v: '1', data: sample.link.split('data:')[1] });
   const shown = JSON.stringify(tableOf(text, cluster, rowsOf(cluster), []));
@@ -59,7 +59,7 @@ it('opens the link of 0.3.0 with its names and findings', () => {
   for (const pattern of [...says, ...matches]) expect(shown).toMatch(new RegExp(pattern, 'i'));
 });
 
-it('never calls a cluster from version 1 ok', () => {
+it('gives a healthy cluster from version 1 the verdict incomplete', () => {
   const cluster = openVersion1();
   expect(cluster.assumptions).toEqual(ASSUMPTIONS);
   expect(assess(text, cluster, rowsOf(cluster)).verdict).toBe('incomplete');

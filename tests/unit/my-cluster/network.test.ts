@@ -37,7 +37,7 @@ function cabling(text: string, rest = TRIO) {
 
 const read = (...uplinks: string[]) => ({ uplinks, isRead: true, flaw: undefined });
 
-describe('which port carries what', () => {
+describe('the mapping of links and bridges to ports', () => {
   it.each([
     ['separate ports', PLAIN, ['eno1: 0 vmbr0', 'eno2: 1']],
     ['a VLAN on the port', file(lan('eno1'), stanza('eno1.20', RING)), ['eno1: 0 1 vmbr0']],
@@ -136,7 +136,7 @@ describe('which port carries what', () => {
     expect(imported(TRIO + text).inventory.nodes[0]?.bridges).toEqual(['vmbr0', 'vmbr1', 'vmbr2']);
   });
 
-  it('gives each file to the node that has its addresses', () => {
+  it('assigns each interfaces file to the node that has its addresses', () => {
     const second = PLAIN.replace(/.*\n/, '')
       .replace(/\.1\/24/g, '.2/24')
       .replaceAll('eno', 'eth');
@@ -151,7 +151,7 @@ describe('which port carries what', () => {
   });
 });
 
-describe('what cannot be placed', () => {
+describe('networks that cannot be mapped to a port', () => {
   const meshPort = (port: string, peer: number) =>
     stanza(port, RING, `up ip route add 10.0.1.${peer}/32 dev ${port}`);
   const broadcast = stanza('bond0', RING, 'bond-slaves eno2 eno3', 'bond-mode broadcast');
@@ -173,7 +173,7 @@ describe('what cannot be placed', () => {
       'up ip link set eno3 master vmbr0',
     ],
     ['a masked address', PLAIN.replace('10.0.1.1', '10.0.x.x'), 'iface eno2'],
-  ])('leaves the uplinks open for %s', (_, text, flaw) => {
+  ])('leaves the uplinks unknown for %s', (_, text, flaw) => {
     expect(cabling(text)).toEqual({ uplinks: undefined, isRead: false, flaw });
   });
 
@@ -191,7 +191,7 @@ describe('what cannot be placed', () => {
     });
   });
 
-  it('does not call a bridge missing that a sourced file may define', () => {
+  it('does not report a bridge as missing if a sourced file may define it', () => {
     const guest = guestOn('local', 'dmz').replace('nodes/a', 'nodes/b');
     const text = `${PLAIN}source /etc/network/interfaces.d/*\n${guest}`;
     expect(cabling(text)).toMatchObject({ isRead: false, flaw: 'iface dmz' });
@@ -207,11 +207,11 @@ describe('storage networks', () => {
   it.each([
     ['public_network = 10.0.2.0/24\ncluster network = 10.0.3.7/24\n', ['eno3: vms', 'eno4: vms']],
     ['mon_host = [v2:10.0.2.1:3300/0,v1:10.0.2.1:6789/0] 10.0.2.2\n', ['eno3: vms']],
-  ])('places Ceph by %s', (settings, uplinks) => {
+  ])('finds the ports of Ceph from %s', (settings, uplinks) => {
     expect(cabling(text + rbd + conf(settings))).toEqual(read('eno1: 0 vmbr0', 'eno2: 1', ...uplinks));
   });
 
-  it('places external storage by its server', () => {
+  it('finds the port of external storage from its server address', () => {
     const nfs = storageFile('nfs: nas\n\tserver 10.0.3.9\n\texport /vms\n') + guestOn('nas');
     expect(cabling(text + nfs)).toEqual(read('eno1: 0 vmbr0', 'eno2: 1', 'eno4: nas'));
   });

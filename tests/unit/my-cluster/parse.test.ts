@@ -40,7 +40,7 @@ describe('pvereport', () => {
     expect(notes(REPORT)).toEqual([]);
   });
 
-  it('joins what several commands say about one thing', () => {
+  it('merges facts about the same object from several commands', () => {
     const { inventory } = imported(REPORT);
     expect(inventory).toMatchObject({ hasBonds: true, isQdeviceSilent: true, missingVotes: 1 });
     expect(inventory.guests).toMatchObject([
@@ -74,13 +74,13 @@ f1 1T 1G 1T - - 0% 0% - ONLINE`;
     ]);
   });
 
-  it('tells a lone disk after a RAIDZ from a member, in the old notation too', () => {
+  it('distinguishes a single-disk vdev after a RAIDZ from a member, also in the old notation', () => {
     const text =
       'tank ONLINE 0 0 0\n  raidz ONLINE 0 0 0\n    a ONLINE 0 0 0\n    spare DEGRADED 0 0 0\n      b FAULTED 1.2K 0 0\n      s ONLINE 0 0 0\n  c ONLINE 0 0 0';
     expect(layout(text)).toEqual(['tank: data raidz1 2, data disk 1']);
   });
 
-  it('keeps pools of one name apart by their prompts', () => {
+  it('distinguishes pools of the same name by their prompts', () => {
     const pool = (host: string, disks: string) => `root@${host}:~# zpool status\ntank ONLINE 0 0 0\n${disks}`;
     const { inventory } = imported(
       `${pool('a', ' x ONLINE 0 0 0')}\n${pool('b', ' y ONLINE 0 0 0\n z ONLINE 0 0 0')}`,
@@ -170,7 +170,7 @@ describe('refusals', () => {
   });
 });
 
-it('makes a valid Start or a refusal of any mutated or truncated paste', () => {
+it('turns any mutated or truncated paste into a valid Start or a refusal', () => {
   const junk = fc.constantFrom(
     '',
     '\n',

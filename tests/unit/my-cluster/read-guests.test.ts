@@ -11,7 +11,7 @@ const BASE = 'memory: 512\nscsi0: fast:vm-100-disk-0';
 const guest = (lines: string) => read(run('qm config 100', `${BASE}\n${lines}`)).guests[0];
 const REPLICATED = '\nlocal: 100-0\n source elm\n target oak';
 
-describe('ties', () => {
+describe('local resources of a guest', () => {
   it.each([
     ['hostpci0: 0000:01:00,pcie=1', 'pci'],
     ['hostpci0: mapping=gpu', 'mapping'],
@@ -62,7 +62,7 @@ describe('ties', () => {
   });
 });
 
-describe('a whole configuration', () => {
+describe('a complete configuration', () => {
   const grep = (command: string) =>
     run(command, BASE.replace(/^/gm, '/etc/pve/nodes/oak/qemu-server/100.conf:'));
 
@@ -77,7 +77,7 @@ describe('a whole configuration', () => {
     [run('qm config 100', 'boot: order=scsi0\nmemory: 512'), undefined],
     [run('pct config 100', 'memory: 512'), undefined],
     [run('', `name: web\n${BASE}`), undefined],
-  ])('is told from an excerpt: %j', (text, isConfigRead) => {
+  ])('is distinguished from an excerpt: %j', (text, isConfigRead) => {
     expect(read(text).guests).toMatchObject([{ id: 100, isConfigRead }]);
   });
 
@@ -106,7 +106,7 @@ describe('a whole configuration', () => {
     [run('qm list'), []],
     [grep('grep -H . /etc/pve/nodes/*/{qemu-server,lxc}/*.conf'), ['elm', 'oak', 'ash']],
     [grep('grep -H . /etc/pve/nodes/*/qemu-server/*.conf'), []],
-  ])('knows whose guests are all listed by %j', (text, names) => {
+  ])('determines which nodes have all their guests listed by %j', (text, names) => {
     const listed = read(text).nodes.filter((node) => node.read?.includes('guests'));
     expect(listed.map(({ name }) => name)).toEqual(names);
   });

@@ -37,7 +37,7 @@ describe('ha-manager status', () => {
     [{ master: `(idle, ${NOW})`, state: 'ignored' }, undefined],
     [{ master: `(detected time drift!, ${NOW})` }, 'unknown'],
     [{ fencing: 'fencing paused (CRM watchdog active)' }, 'unknown'],
-  ])('takes %j as the fault %s', (lines, fault) => {
+  ])('maps %j to the fault %s', (lines, fault) => {
     const { haFault, flaws } = read(status(lines));
     expect([haFault, flaws !== undefined]).toEqual([fault, fault === 'unknown']);
   });
@@ -52,7 +52,7 @@ describe('ha-manager status', () => {
     ['unable to read lrm status', 'unknown'],
     ['detected time drift!', 'unknown'],
     ['dozing', 'unknown'],
-  ])('takes the LRM state %s as %s', (word, lrm) => {
+  ])('maps the LRM state %s to %s', (word, lrm) => {
     const { nodes, flaws } = read(status({ oak: `${word}, ${NOW}` }));
     expect([nodes[1]?.lrm, flaws !== undefined]).toEqual([lrm, lrm === 'unknown']);
   });
@@ -69,7 +69,7 @@ describe('ha-manager status', () => {
     ['recovery', 'recovery', undefined],
     ['relocate', 'busy', undefined],
     ['dozing', 'unknown', undefined],
-  ])('takes the resource state %s as %s', (state, haState, isStopped) => {
+  ])('maps the resource state %s to %s', (state, haState, isStopped) => {
     const { guests, flaws } = read(`${status({ state })}vm: 100\n state started`);
     expect(guests).toMatchObject([{ haState, isStopped, isHa: haState !== 'ignored' || undefined }]);
     expect(flaws !== undefined).toBe(haState === 'unknown');
@@ -84,7 +84,7 @@ describe('ha-manager status', () => {
     }
   });
 
-  it('tells a stopped LRM from a node that is offline', () => {
+  it('distinguishes a stopped LRM from a node that is offline', () => {
     const oak = 'old timestamp - dead?, Tue Mar  3 08:00:00 2026';
     const isOffline = (text: string) => read(text).nodes[1]?.isOffline;
     expect(isOffline(status({ oak, state: 'fence' }))).toBe(true);
@@ -93,7 +93,7 @@ describe('ha-manager status', () => {
     expect(isOffline(`${status({ oak })}Nodeid Votes Name\n2 1 oak`)).toBeUndefined();
   });
 
-  it('misses a master only in a complete output with resources', () => {
+  it('reports a missing master only for a complete output with resources', () => {
     const outputs = ['quorum OK\nservice vm:100 (oak, queued)', 'quorum OK', 'service vm:100 (oak, queued)'];
     const results = outputs.map((output) => read(run('ha-manager status', output)));
     expect(results.map(({ haFault, read }) => [haFault, read?.includes('haStatus')])).toEqual([
@@ -108,7 +108,7 @@ describe('ha-manager status', () => {
     `${status()}...`,
     status().replace('quorum OK', ''),
     status().replace(/master.*/, ''),
-  ])('does not list all resources from an excerpt', (text) => {
+  ])('does not count the resources as read from an excerpt', (text) => {
     expect(read(text).read).toEqual(['corosync']);
   });
 
@@ -137,7 +137,7 @@ describe('groups and rules', () => {
     expect(read(GROUPED).guests[0]?.isGroupUnknown).toBe(true);
   });
 
-  it('turns nodes to avoid into the other nodes', () => {
+  it('converts a negative node affinity into a list of the other nodes', () => {
     const rule = 'node-affinity: away\n affinity negative\n nodes oak\n resources vm:100';
     expect(read(status() + rule).guests[0]?.rule?.nodes.map(({ name }) => name)).toEqual(['elm', 'ash']);
   });
@@ -163,7 +163,7 @@ describe('groups and rules', () => {
     expect(read(status() + text).read?.includes('haRules')).toBe(isRead);
   });
 
-  it('learns from the table of rules only that there is one', () => {
+  it('marks the placement of a guest as unknown if the rules table shows an enabled rule', () => {
     const table = (enabled: number) =>
       run('ha-manager rules config', `│ ${enabled} │ in use │ near │ node-affinity │ vm:100 │ │`);
     const unknown = [1, 0].map((enabled) => read(status() + table(enabled)).guests[0]?.isGroupUnknown);

@@ -22,7 +22,7 @@ describe('storages', () => {
     expect(pools).toEqual([]);
   });
 
-  it('knows where a storage is inactive or disabled', () => {
+  it('reads where a storage is inactive or disabled', () => {
     const status = run('pvesm status', 'filer nfs inactive 0 0 0 0.00%');
     const config = run('qm config 100', 'scsi0: filer:100/vm-100-disk-0.raw');
     expect(read(status + config).storages).toMatchObject([{ kind: 'external', inactiveOn: ['elm'] }]);
@@ -71,14 +71,14 @@ describe('replicas', () => {
     expect(states).toEqual(['ok', 'overdue', 'ok']);
   });
 
-  it("takes the time from the job's own node, and claims nothing without one", () => {
+  it("uses the clock of the job's own node, and leaves the state unknown without one", () => {
     const row = job() + status('Yes 2026-03-03_12:58:00 pending 2.5 0 OK');
     const elsewhere = 'root@oak:~# date\nTue Mar  3 21:00:00 JST 2026';
     expect(replica(CLOCK + row + elsewhere)).toMatchObject({ state: 'ok', ageS: 120 });
     expect(replica(row)?.state).toBeUndefined();
   });
 
-  it('takes pvesr status for one node only', () => {
+  it('counts pvesr status as read only for its own node', () => {
     const inventory = read(status('Yes - pending - 0 OK'));
     expect(inventory.read).not.toContain('replication');
     expect(inventory.nodes.map((node) => node.read)).toEqual([['replicationStatus'], [], []]);
@@ -109,7 +109,7 @@ describe('backups', () => {
     expect(backups(jobs(lines))).toEqual(expected);
   });
 
-  it('tells an empty jobs.cfg from a missing one', () => {
+  it('distinguishes an empty jobs.cfg from a missing one', () => {
     expect(backups(run('cat /etc/pve/jobs.cfg'))).toEqual([[], []]);
     expect(backups('')).toEqual([undefined, undefined]);
   });

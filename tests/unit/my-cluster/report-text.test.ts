@@ -25,7 +25,7 @@ describe('the verdict', () => {
     );
   });
 
-  it('names the reservations of an all-clear', () => {
+  it('adds caveats to an all-clear if there are notes', () => {
     expect(sentence([])).not.toContain('but');
     expect(sentence([finding('evenVotes', 'note'), finding('clientNetwork', 'note')])).toMatch(
       /but .* unreachable until it is repaired, and the report points out “Even number of votes/,
@@ -39,11 +39,11 @@ describe('the verdict', () => {
   });
 });
 
-describe('what was not checked', () => {
+describe('the list of unchecked topics', () => {
   const about = (paste: string, words: string) =>
     assess(text, clusterOf(paste)).notChecked.filter((each) => each.includes(words));
 
-  it('calls an excerpt incomplete, but not what is absent', () => {
+  it('describes an excerpt as incomplete, but not an absent output', () => {
     const excerpt = 'lrm a (idle)\nlrm b (active)\nservice vm:100 (b, started)';
     expect(about(excerpt, 'Whether HA is working')).toEqual([expect.stringContaining('is incomplete')]);
     expect(about(excerpt, 'storage.cfg')).toEqual([expect.not.stringContaining('incomplete')]);
@@ -60,7 +60,7 @@ describe('what was not checked', () => {
   });
 });
 
-it('tells the collecting command from its output', () => {
+it('recognises when the collecting command is pasted instead of its output', () => {
   expect(facts(COLLECT_COMMAND)).toBe('command');
   expect(facts(`root@a:~# ${COLLECT_COMMAND}\n`)).toBe('command');
   expect(facts(`${COLLECT_COMMAND}\n==== Quorate: start ====\nhello`)).toBe('unrecognised');

@@ -97,7 +97,7 @@ describe('a failover', () => {
     expect(failover(EXAMPLE.replace(before, after))).toMatchObject(outcome);
   });
 
-  it('cannot tell what rests on missing output', () => {
+  it('reports results that depend on missing output as unknown', () => {
     expect(failover('service vm:100 (atlas, started)')).toEqual({ kind: 'unknown', doubt: 'quorum' });
     expect(failover(without('pvesr status'))).toEqual({
       kind: 'back',

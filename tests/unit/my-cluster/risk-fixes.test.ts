@@ -206,7 +206,7 @@ it.each(CASES.map((each) => ({ shape: 'dualNode' as const, release: '9.1' as con
 );
 
 it.each(['dualNode', 'ceph'] as const)(
-  'a sound %s has only notes',
+  'a healthy %s has only notes',
   (shape) => {
     const cluster = soundCluster(shape).read();
     expect(risksOf(cluster, rowsOf(cluster)).filter(({ severity }) => severity !== 'note')).toEqual([]);

@@ -118,7 +118,7 @@ describe('the failure table', () => {
     ]);
   });
 
-  it('raises nothing for what is merely unknown', () => {
+  it('raises no risk for unknown outcomes', () => {
     const doubts = ['quorum', 'ha', 'storage', 'replication', 'group', 'target'] as const;
     const rows = doubts.map((doubt) =>
       row({ kind: 'unknown', doubt }, {}, { quorum: 'unknown', fenced: ['a'] }),
@@ -152,7 +152,7 @@ describe('the failure table', () => {
     ['usb', 'usbDevice', 'warning'],
     ['path', 'hostPath', 'warning'],
     ['mapping', 'hostDevice', 'note'],
-  ] as const)('explains a tie of the kind %s', (kind, code, severity) => {
+  ] as const)('explains a local resource of the kind %s', (kind, code, severity) => {
     const tie = { kind, key: 'key0', value: 'x' };
     const rows = [row({ kind: 'unknown', doubt: 'tie', tie })];
     expect(first(cluster({ guests: [guest(100, { ties: [tie], storages: ['rbd'] })] }), rows)).toMatchObject({
@@ -184,7 +184,7 @@ describe('the failure table', () => {
     ]);
   });
 
-  it('keeps the weighted vote of a node apart from a missing QDevice', () => {
+  it('distinguishes the weighted vote of a node from a missing QDevice', () => {
     const { nodes } = cluster().inventory;
     const heavy = cluster({
       nodes: nodes.map((node) => ({ ...node, votes: node.name === 'a' ? 3 : 1 })),
@@ -211,7 +211,7 @@ describe('a guest with several obstacles', () => {
     expect(found(more)).toEqual(expect.arrayContaining(expected));
   });
 
-  it('has none for what was not read', () => {
+  it('has no risk for topics that were not read', () => {
     expect(found({ ties }, { read: ['haStatus', 'haResources'] })).not.toContain('noReplica');
   });
 
@@ -222,7 +222,7 @@ describe('a guest with several obstacles', () => {
   });
 });
 
-describe('what is copied at once', () => {
+describe('the grouping of commands into copyable blocks', () => {
   const blocks = (...args: Parameters<typeof first>) =>
     commandBlocks(first(...args)).map(({ lines }) => lines);
   const pair = (more: Partial<Guest>) => cluster({ guests: [guest(100, more)] }, ['a', 'b']);
@@ -248,7 +248,7 @@ describe('what is copied at once', () => {
     expect(blocks(cluster({ pools }), [], 'diskErrors')).toEqual([["zpool status -v 'tank'"]]);
   });
 
-  it('activates corosync.conf on its own, and never with a placeholder in it', () => {
+  it('activates corosync.conf in a separate block, and never with a placeholder in it', () => {
     const rows = [row(undefined, { kind: 'switch', links: [0] }, { quorum: 'lost' })];
     const [edit = [], activate = []] = blocks(cluster({ links: 1 }, ['a']), rows, 'oneLink');
     const folder = mkdtempSync(join(tmpdir(), 'corosync-'));
@@ -333,7 +333,7 @@ describe('commands', () => {
     expect(execFileSync('bash', ['-c', sh`printf %s ${name}`], { encoding: 'utf8' })).toBe(name);
   });
 
-  it('ask for a name that was made safe, which an anonymous link does not keep', () => {
+  it('use a placeholder for a sanitised name, which an anonymised link omits', () => {
     const each = clusterOf(
       '  pool: my:pool\n state: ONLINE\nconfig:\nmy:pool ONLINE 0 0 0\n  sda ONLINE 3 0 0\n',
     );
@@ -343,7 +343,7 @@ describe('commands', () => {
     expect(JSON.stringify(anonymise(each.inventory))).not.toContain('my-pool');
   });
 
-  it('do not hand HA a guest that cannot start elsewhere', () => {
+  it('do not add a guest to HA that cannot start elsewhere', () => {
     const plain = { isHa: undefined, haState: undefined };
     const guests = [
       guest(100, { ...plain, storages: ['local'] }),

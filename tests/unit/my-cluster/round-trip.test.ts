@@ -122,7 +122,7 @@ function withoutSections(text: string, seed: number): string {
 }
 
 it.each([...SOUND, ...fc.sample(brokenDesign, { seed: SEED, numRuns: RUNS, unbiased: true })])(
-  'reports what the original does: $shape, $faults, seed $seed',
+  'predicts the behaviour of the source cluster: $shape, $faults, seed $seed',
   (design) => {
     const { world: base } = simulationOf(startOf(design));
     const text = collect(base);

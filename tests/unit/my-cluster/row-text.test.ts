@@ -50,7 +50,7 @@ const merged = (inventory: Inventory, rows: Row[]) =>
   );
 
 describe('a row', () => {
-  it('calls a pause of disk I/O a pause', () => {
+  it('describes a pause of disk I/O without a restart', () => {
     expect(words(rowOf('n0', { 101: { kind: 'paused', downtimeS: 20 } }))).toMatchObject({
       effects: [{ guests: 'g1 (101)', text: 'No restart; disk I/O pauses for 20 s' }],
       downtime: 'I/O pause of 20 s',
@@ -165,7 +165,7 @@ describe('merging', () => {
   });
 });
 
-it('lists the rows that a fix changes or adds, but not those with other times', () => {
+it('lists the rows that a fix changes or adds, but not those that differ only in timing', () => {
   const before = [rowOf('n0', { 100: NOT_HA }), rowOf('n2', { 102: BACK })];
   const after = [
     rowOf('n0', { 100: BACK }),

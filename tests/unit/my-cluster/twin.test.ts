@@ -83,7 +83,7 @@ const onlyOn = (...names: string[]) => ({
   isStrict: true,
 });
 
-describe('the copy', () => {
+describe('the simulated copy of a pasted cluster', () => {
   it.each<[string, Partial<Inventory>, string | undefined]>([
     ['external storage', {}, 'c'],
     ['disarmed HA', { haFault: 'disarmed' }, undefined],
@@ -116,7 +116,7 @@ describe('the copy', () => {
     expect(disagreements(cluster, row)).toEqual([]);
   });
 
-  it('hangs the guests of a storage server that fails, or whose own cable does', () => {
+  it('hangs guests when their storage server or their storage cable fails', () => {
     const uplinks = [
       { name: 'eno1', ports: ['eno1'], links: [0], bridges: ['vmbr0'], storages: [] },
       { name: 'eno2', ports: ['eno2'], links: [], bridges: [], storages: ['nas'] },

@@ -12,7 +12,7 @@ it.each([
     ['10.0.0.5', '172.31.0.1', '192.168.1.9:80', '[fd00::1]', 'laptop', 'laptop.local', 'pc.fritz.box'],
   ],
   ['anyone', ['example.org', '172.32.0.1', '10.example.org', 'localhost.example.org', '[2001:db8::1]']],
-])('knows the addresses with the reach "%s"', (reach, hosts) => {
+])('classifies addresses as reachable by "%s"', (reach, hosts) => {
   for (const host of hosts) expect(reachOf(`http://${host}/`), host).toBe(reach);
 });
 

@@ -22,7 +22,7 @@ beforeEach(() => {
 });
 afterEach(() => vi.unstubAllGlobals());
 
-it('keeps the deck of the last release as the one that an address without an id opens', () => {
+it('opens the deck stored by the last release when the URL has no deck id', () => {
   stored.set('quorate.presenter.deck', released);
   const added = addDeck({ slides: [slide] }, 'Mine');
   expect(names()).toEqual(['Mine', 'Mine (2)']);
@@ -35,7 +35,7 @@ it('keeps the deck of the last release as the one that an address without an id 
   expect([names(), deckInAddress()]).toEqual([['Mine (2)'], added.id]);
 });
 
-it('never replaces a deck, and recognises one that it has', () => {
+it('never replaces a deck, and recognises duplicates', () => {
   const [first, second] = [
     { name: 'Day 1', slides: [] },
     { name: 'Day 1', slides: [slide] },
@@ -50,7 +50,7 @@ it('never replaces a deck, and recognises one that it has', () => {
   expect(deckFileName('Tag 1: Büro')).toBe('quorate-deck-tag-1-büro.json');
 });
 
-it('gives each image a short name of its own', () => {
+it('gives each image a short, unique name', () => {
   let deck = { slides: [slide] };
   const files = ['Netz Büro.PNG', 'netz_büro.jpg', '!.png', 'Screenshot 2026-1 at 10.00.png', 'İstanbul.png'];
   for (const [index, file] of files.entries())

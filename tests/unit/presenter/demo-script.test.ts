@@ -20,7 +20,7 @@ it('prints commands, faults, results and notes', () => {
   expect(powerOn.actions).toContainEqual({ host: 'PMX2', text: expect.stringMatching(/^pvecm status/) });
 });
 
-it('leaves the answers of a recorded step out', () => {
+it('omits the answers to prompts from a recorded step', () => {
   const actions = ['pvecm add PMX1', 'secret'].map((text) => ({
     afterMs: 0,
     input: { kind: 'shell.line', session: 'PMX2', text },

@@ -4,14 +4,14 @@ import { commandOf } from '../../../src/presenter/keys.ts';
 const press = (key: string, more: object = {}, isTyping = false) =>
   commandOf({ key, ctrlKey: false, altKey: false, metaKey: false, shiftKey: false, ...more }, isTyping);
 
-describe('the keys of a presenter', () => {
-  it('move as presentation programs do', () => {
+describe('presenter keyboard shortcuts', () => {
+  it('navigate as in other presentation programs', () => {
     expect(['ArrowRight', ' ', 'PageDown', 'N'].map((key) => press(key))).toEqual(Array(4).fill('next'));
     expect(['ArrowLeft', 'PageUp', 'Backspace'].map((key) => press(key))).toEqual(Array(3).fill('back'));
     expect([press('b'), press('.'), press('G'), press('?')]).toEqual(['dark', 'dark', 'go-to', 'help']);
   });
 
-  it('leave the keyboard to whoever types, except those of a clicker', () => {
+  it('are ignored while the user types, except the keys of a clicker', () => {
     expect(['b', ' ', 'ArrowRight', '?'].map((key) => press(key, {}, true))).toEqual(
       Array(4).fill(undefined),
     );
@@ -23,7 +23,7 @@ describe('the keys of a presenter', () => {
     expect(press('ArrowLeft', { altKey: true })).toBeUndefined();
   });
 
-  it('pass over the rest of a demo with Shift', () => {
+  it('skip the rest of a demo with Shift', () => {
     expect(press('ArrowRight', { shiftKey: true })).toBe('skip');
     expect(press('PageUp', { shiftKey: true }, true)).toBe('skip-back');
   });

@@ -31,7 +31,7 @@ function slowWindows(ids) {
 it.each([
   [1, 2],
   [2, 1],
-])('a busy window that reloads does not take the lead from the one in use (%i, %i)', (...ids) => {
+])('a busy window that reloads does not replace the window in use as the leader (%i, %i)', (...ids) => {
   const deliver = slowWindows(ids);
   const speaker = new Lead('talk');
   vi.advanceTimersByTime(1000);

@@ -35,11 +35,11 @@ describe('the slides of a talk', () => {
     expect(ids(chosenSlides(SLIDES, 'M2'))).toEqual(['two', 'extra']);
   });
 
-  it('are never none: a module without slides shows the whole talk', () => {
+  it('fall back to the whole talk for a module without slides', () => {
     expect(ids(chosenSlides(SLIDES, 'M9'))).toEqual(['one', 'two', 'three']);
   });
 
-  it('are chosen by the address, whatever stands there', () => {
+  it('are selected by a URL parameter, with the whole talk for an invalid value', () => {
     expect(['short', 'M2', 'M07', 'm2', '', null].map(toChoice)).toEqual([
       'short',
       'M2',
@@ -51,7 +51,7 @@ describe('the slides of a talk', () => {
   });
 });
 
-describe('a show', () => {
+describe('a slide show', () => {
   it('stays on its first and last slide', () => {
     const show = new Show(TALK, '16:9', () => 0);
     show.move(-1);
@@ -61,7 +61,7 @@ describe('a show', () => {
     expect(show.state.value.slide).toBe('three');
   });
 
-  it('starts its clock with the first move and counts each slide anew', () => {
+  it('starts its clock with the first move and times each slide separately', () => {
     let nowMs = 1000;
     const show = new Show(TALK, '16:9', () => nowMs);
     expect(show.state.value.startedAtMs).toBeUndefined();
@@ -71,7 +71,7 @@ describe('a show', () => {
     expect(show.state.value).toMatchObject({ startedAtMs: 1000, slideSinceMs: 61_000 });
   });
 
-  it('becomes light again when it goes on', () => {
+  it('ends the black screen on the next move', () => {
     const show = new Show(TALK, '16:9', () => 0);
     show.toggleDark();
     expect(show.state.value.isDark).toBe(true);
@@ -79,7 +79,7 @@ describe('a show', () => {
     expect(show.state.value.isDark).toBe(false);
   });
 
-  it('enlarges a spot and shows the whole sheet again', () => {
+  it('zooms in on a point and out again', () => {
     const show = new Show(TALK, '16:9', () => 0);
     show.toggleZoom({ x: 0.2, y: 0.8 });
     expect(show.state.value.zoomedTo).toEqual({ x: 0.2, y: 0.8 });
@@ -97,7 +97,7 @@ describe('the clock of a talk', () => {
     slideSinceMs: 90_000,
   } as const;
 
-  it('compares with what the slides before may have taken', () => {
+  it('compares the elapsed time with the time planned for the previous slides', () => {
     // One slide of 60 s took 90 s; the second has been there for 10 s.
     expect(timingOf(TALK, 1, state, 100_000)).toEqual({
       talkMs: 100_000,

@@ -3,12 +3,12 @@ import { swipeOf } from '../../../src/presenter/swipe.ts';
 
 const from = { x: 500, y: 300 };
 
-it('a finger to the left turns to the next slide, one to the right back', () => {
+it('a swipe to the left goes to the next slide, a swipe to the right goes back', () => {
   expect(swipeOf(from, { x: 400, y: 320 })).toBe('next');
   expect(swipeOf(from, { x: 600, y: 290 })).toBe('back');
 });
 
-it('a tap and a scroll turn nothing', () => {
+it('a tap or a scroll does not change the slide', () => {
   expect(swipeOf(from, { x: 480, y: 300 })).toBeUndefined();
   expect(swipeOf(from, { x: 420, y: 100 })).toBeUndefined();
 });

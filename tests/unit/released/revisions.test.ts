@@ -99,7 +99,7 @@ describe('an edit', () => {
   });
 });
 
-it('takes work without a revision for the oldest, and new work for the newest', () => {
+it('uses the oldest revision for saved work that names none, and the newest for new work', () => {
   const pick = (wanted) => pickRevision([{ revision: 3 }, { revision: 2 }], wanted)?.revision;
   expect([{}, { revision: '3' }, { revision: '4' }].map(revisionIn).map(pick)).toEqual([2, 3, undefined]);
   expect([{}, { run: '{}' }, { run: '{}', revision: 3 }].map(revisionOfPart).map(pick)).toEqual([3, 2, 3]);

@@ -38,7 +38,7 @@ describe('a shell on a cluster', () => {
     expect(type('cat /etc/pve/probe.txt', 'PMX2')).toBe('hello\n');
   });
 
-  it('is refused by a cluster file system without quorum as recorded', () => {
+  it('gets the recorded errors from a cluster file system without quorum', () => {
     const { simulation, type } = run();
     type('echo a > /etc/pve/f');
     powerOff(simulation, 'PMX2');
@@ -59,7 +59,7 @@ describe('a shell on a cluster', () => {
     );
   });
 
-  it('hangs in a write while the token is lost, and fails when quorum went with it', () => {
+  it('blocks in a write during token loss, and fails once quorum is lost', () => {
     const { simulation, type } = run();
     powerOff(simulation, 'PMX2');
     simulation.apply({ kind: 'advance', ms: 500 });
@@ -74,7 +74,7 @@ describe('a shell on a cluster', () => {
     expect(shown).toContain("touch: cannot touch '/etc/pve/x': Operation not permitted\ndone\n");
   });
 
-  it('is lost with its host and can be opened again when the host is up', () => {
+  it('closes when its host loses power and can be reopened when the host is up', () => {
     const { simulation, type } = run();
     type('sleep 1000', 'PMX2');
     powerOff(simulation, 'PMX2');

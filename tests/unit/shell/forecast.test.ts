@@ -19,7 +19,7 @@ function clusterWithGuest(): Console {
 }
 
 describe('the forecast', () => {
-  it('names the millisecond and the node at which a lost guest answers again', () => {
+  it('predicts the millisecond and the node at which a failed guest responds again', () => {
     const terminal = clusterWithGuest();
     terminal.fault({ kind: 'power-off', host: 'PMX1' });
     terminal.pass(12_345);
@@ -35,7 +35,7 @@ describe('the forecast', () => {
     expect(back.host).not.toBe('PMX1');
   });
 
-  it('leaves out a guest that nobody starts again', () => {
+  it('omits a guest that is never restarted', () => {
     const terminal = clusterWithGuest();
     for (const host of ['PMX1', 'PMX2']) terminal.fault({ kind: 'power-off', host });
     expect(foretold(terminal, '100').size).toBe(0);

@@ -34,8 +34,8 @@ function fresh({ entries, endMs }: Journal): Simulation<ShellWorld> {
   return simulation;
 }
 
-describe('random work with programs in the foreground', () => {
-  it('goes on in a copy of the World, taken at any moment, as if it had not been copied', () => {
+describe('a random run with foreground programs', () => {
+  it('continues identically in a copy of the World taken at any moment', () => {
     let copies = 0;
     let chances = 0;
     fc.assert(
@@ -51,7 +51,7 @@ describe('random work with programs in the foreground', () => {
     expect(copies / chances).toBeGreaterThan(0.5);
   }, 240_000);
 
-  it('rewound to any position or moment is as a fresh replay, to the byte, and goes on as that does', () => {
+  it('equals a fresh replay byte for byte after a rewind to any position or time, and continues identically', () => {
     fc.assert(
       fc.property(fc.array(work, STEPS), fc.nat(40), fc.nat(1_000), (inputs, position, perMille) => {
         const simulation = played(inputs);

@@ -56,7 +56,7 @@ describe('editing a line', () => {
     expect(shown(press(keys).line)).toBe(expected);
   });
 
-  it('gives the line away on Enter, also out of a search', () => {
+  it('submits the line on Enter, also during a history search', () => {
     expect(press(['ls', 'Enter'])).toMatchObject({
       line: { text: '' },
       effect: { kind: 'line', text: 'ls' },
@@ -64,7 +64,7 @@ describe('editing a line', () => {
     expect(press(['Ctrl-R', 'etc', 'Enter']).effect).toEqual({ kind: 'line', text: 'ls /etc' });
   });
 
-  it('shows what is searched for, and that nothing fits', () => {
+  it('shows the search term, and marks a failed search', () => {
     expect(searchLabel(press(['Ctrl-R', 'stat']).line)).toBe("(reverse-i-search)`stat': pvecm status");
     expect(searchLabel(press(['Ctrl-R', 'zzz']).line)).toBe("(failed reverse-i-search)`zzz': ");
   });
@@ -100,7 +100,7 @@ describe('completion', () => {
     expect(complete(text)).toBe(expected);
   });
 
-  it('lists what there is when all agree no further', () => {
+  it('lists the candidates when they have no longer common prefix', () => {
     const { candidates } = completeLine(typist.simulation.world, typist.session(), 'cat /etc/host');
     expect(candidates.map((candidate) => candidate.label)).toEqual(['hostname', 'hosts']);
   });

@@ -45,8 +45,8 @@ function typeAll(simulation: Simulation<ShellWorld>, strokes: readonly Stroke[])
   }
 }
 
-describe('random command lines on a living cluster', () => {
-  it(`run ${RUNS * LINES_PER_RUN} lines without a crash or a trace of JavaScript`, () => {
+describe('random command lines on a running cluster', () => {
+  it(`run ${RUNS * LINES_PER_RUN} lines without crashing or leaking JavaScript internals`, () => {
     let commands = 0;
     fc.assert(
       fc.property(fc.array(keystroke, { minLength: LINES_PER_RUN, maxLength: LINES_PER_RUN }), (strokes) => {

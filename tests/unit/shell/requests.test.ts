@@ -39,7 +39,7 @@ describe('requests of the web interface', () => {
     expect(requestText({ host: 'PMX1', line })).toBe('PMX1# pct create 101 t --password ******** --cores 1');
   });
 
-  test('know the task that their command starts', async () => {
+  test('record the task that their command starts', async () => {
     const { send, wait, request } = await open('pair', 'PMX1# qm create 100');
     send({ line: 'qm start 100' });
     wait(10_000);

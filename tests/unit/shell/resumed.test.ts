@@ -116,7 +116,7 @@ const RESUMABLE = [
 ];
 
 describe('a command in the foreground', () => {
-  it.each(RESUMABLE)('goes on in a copy: %s', (command) => {
+  it.each(RESUMABLE)('resumes in a copy of the World: %s', (command) => {
     const steps = commandRun(command);
     const { world, copies, chances } = copiedAtEachStep(definition, steps, PIECE_MS);
     const expected = inOneGo(definition, steps);
@@ -242,7 +242,7 @@ const KEYS: Readonly<Record<string, readonly Step[]>> = {
 };
 
 describe('keys and logins', () => {
-  it.each(Object.entries(KEYS))('go on in a copy: %s', (_, steps) => {
+  it.each(Object.entries(KEYS))('resume in a copy of the World: %s', (_, steps) => {
     const { world, copies, chances } = copiedAtEachStep(definition, steps, PIECE_MS);
     const expected = inOneGo(definition, steps);
     expect(shown(world)).toBe(shown(expected));

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { shellDefinition } from '../../../src/shell/simulation.ts';
 import { copiedAtEachStep, inOneGo, type Step } from './copied-world.ts';
 
-test('a pool that was rewound is written to as if it had not been', () => {
+test('a rewound pool allocates the same blocks as an uninterrupted one', () => {
   const type = (text: string): Step[] => [
     { kind: 'shell.line', session: 'PMX1', text },
     { kind: 'advance', ms: 7000 },

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Typist } from './small-world.ts';
 
 describe('a session', () => {
-  it('greets and prompts as a node does', () => {
+  it('shows the login banner and prompt of a real node', () => {
     const screen = new Typist().screen();
     expect(screen).toContain('Linux PMX1 6.17.2-1-pve');
     expect(screen).toContain('The programs included with the Debian GNU/Linux system are free software;');
@@ -25,7 +25,7 @@ describe('a session', () => {
     expect(typist.type('done')).toBe('a\nb\n');
   });
 
-  it('is busy while virtual time has to pass, and takes lines typed ahead afterwards', () => {
+  it('is busy while a command waits, and then runs the lines typed ahead', () => {
     const typist = new Typist();
     typist.type('sleep 2; echo late');
     expect(typist.session().mode).toBe('busy');
@@ -34,7 +34,7 @@ describe('a session', () => {
     expect(typist.advance(1)).toBe('late\nnext\n');
   });
 
-  it('ends what runs on Ctrl-C with 130', () => {
+  it('interrupts the running command on Ctrl-C with exit code 130', () => {
     const typist = new Typist();
     typist.type('sleep 100; echo never');
     expect(typist.key('ctrl-c')).toBe('');
@@ -42,7 +42,7 @@ describe('a session', () => {
     expect(typist.type('echo $?')).toBe('130\n');
   });
 
-  it('does not hang on a loop without end', () => {
+  it('does not hang on an infinite loop', () => {
     const typist = new Typist();
     typist.type('while true; do :; done');
     typist.advance(60_000);
@@ -51,14 +51,14 @@ describe('a session', () => {
     expect(typist.session().mode).toBe('prompt');
   });
 
-  it('runs the stages of a pipeline side by side', () => {
+  it('runs the stages of a pipeline concurrently', () => {
     const typist = new Typist();
     typist.type('for i in 1 2 3; do echo line $i; sleep 1; done | grep 2', 0);
     expect(typist.advance(999)).toBe('');
     expect(typist.advance(2)).toBe('line 2\n');
   });
 
-  it('gives an answer to a program that asks, unseen when it is secret', () => {
+  it('passes the answer to a password prompt without echoing it', () => {
     const typist = new Typist();
     typist.type('read -s -p "Password: " p; echo; echo "got $p"');
     expect(typist.session()).toMatchObject({ mode: 'secret', promptText: 'Password: ' });
@@ -78,7 +78,7 @@ describe('a session', () => {
     expect(typist.type('history | head -1')).toBe('    1  cat > f\n');
   });
 
-  it('knows its jobs', () => {
+  it('supports job control', () => {
     const typist = new Typist();
     expect(typist.type('sleep 5 &')).toMatch(/^\[1\] \d+\n$/);
     expect(typist.type('jobs')).toBe('[1]+  Running                 sleep 5 &\n');
@@ -92,14 +92,14 @@ describe('a session', () => {
     expect(typist.advance(7000)).toContain('waited\n');
   });
 
-  it('ends a line that starts ever more processes, and hears only of jobs of its own', () => {
+  it('stops a fork bomb, and reports only its own jobs', () => {
     const typist = new Typist();
     typist.type('f() { f | f & }; f');
     expect(typist.type('echo on')).toMatch(/^on\n(\[1\].*\n)?$/);
     expect(typist.type('jobs')).toBe('');
   });
 
-  it('stops a job that was brought back, not the shell that waits for it', () => {
+  it('suspends a job after fg on Ctrl-Z, but not the shell during wait', () => {
     const typist = new Typist();
     typist.type('sleep 9');
     typist.key('ctrl-z');
@@ -114,14 +114,14 @@ describe('a session', () => {
     expect(typist.simulation.world.shell.strands).toEqual([]);
   });
 
-  it('leaves with the exit code of exit in a subshell only', () => {
+  it('closes on exit with the given code, but not on exit in a subshell', () => {
     const typist = new Typist();
     expect(typist.type('(exit 3); echo $?')).toBe('3\n');
     expect(typist.type('exit 4')).toBe('logout\n');
     expect(typist.session()).toMatchObject({ mode: 'closed', lastExit: 4 });
   });
 
-  it('takes earlier commands back with !', () => {
+  it('expands history references with !', () => {
     const typist = new Typist();
     typist.type('echo one');
     expect(typist.type('!!')).toBe('echo one\none\n');

@@ -53,7 +53,7 @@ describe('on a node with a pool', () => {
     'man -k snapshot',
     'man 7 signal',
     'apt install cowsay',
-  ])('`%s` says that it knows only a part', (line) => {
+  ])('`%s` says that its list is incomplete', (line) => {
     expect(on.run('PMX1', line).text).toMatch(/Quorate: .*rest is not simulated\.\n$/);
   });
 

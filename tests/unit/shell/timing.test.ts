@@ -32,7 +32,7 @@ describe('time', () => {
     expect(new Typist().type(line, 100_000)).toBe(printed);
   });
 
-  it('also says how long what was interrupted took', () => {
+  it('also reports the duration of an interrupted command', () => {
     const typist = new Typist();
     typist.type('time sleep 100', 4_500);
     expect(typist.key('ctrl-c')).toBe(took('0m4.500s'));

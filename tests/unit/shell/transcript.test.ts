@@ -39,7 +39,7 @@ describe('a script for the shell', () => {
     ['@ fault power-off PMX9', /no host/],
     ['@ advance soon', /no span/],
     ['NOHOST# ls', /no host/],
-  ])('refuses %s with a sentence', (line, reason) => {
+  ])('rejects %s with an explanation', (line, reason) => {
     expect(() => playScript(startSimulation('pair'), line, 'PMX1')).toThrow(reason);
   });
 

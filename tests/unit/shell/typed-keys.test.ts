@@ -6,7 +6,7 @@ const key = (name: string, held: { ctrl?: boolean; alt?: boolean } = {}) => ({
   key: { name, ctrl: held.ctrl ?? false, alt: held.alt ?? false },
 });
 
-describe('what a terminal sends', () => {
+describe('decoding terminal input', () => {
   it.each([
     ['text', 'pvecm ü', [{ kind: 'text', text: 'pvecm ü' }]],
     ['Enter', '\r', [key('Enter')]],
@@ -33,7 +33,7 @@ describe('what a terminal sends', () => {
   });
 });
 
-describe('what a key sends', () => {
+describe('encoding a key', () => {
   it.each(['\r', '\t', '\x7f', '\x1b', '\x03', '\x0f', '\x1b[A', '\x1b[H', '\x1bb', 'ü'])('%j', (data) => {
     const [typed] = typedIn(data);
     expect(typed?.kind === 'key' ? bytesOf(typed.key) : typed?.text).toBe(data);

@@ -32,7 +32,7 @@ async function broken(files: Record<string, string>): Promise<string[]> {
 
 const leaf = 'export const x = 1;\n';
 
-test('an arrow down is fine', async () => {
+test('an import from a lower layer is allowed', async () => {
   expect(
     await broken({
       'src/shell/a.ts': "export { x } from '../simulator/cluster.ts';\n",
@@ -41,7 +41,7 @@ test('an arrow down is fine', async () => {
   ).toEqual([]);
 });
 
-test('a room that imports a higher room is found', async () => {
+test('a subsystem that imports a higher one is reported', async () => {
   expect(
     await broken({
       'src/simulator/quorum/a.ts': "export { x } from '../pmxcfs/b.ts';\n",
@@ -50,7 +50,7 @@ test('a room that imports a higher room is found', async () => {
   ).toEqual(['arrow-up-from-quorum']);
 });
 
-test('the zfs room stands on the operating system, beside the quorum', async () => {
+test('the zfs subsystem may import os, but not quorum', async () => {
   const zfs = (room: string) => ({
     'src/simulator/zfs/a.ts': `export { x } from '../${room}/b.ts';\n`,
     [`src/simulator/${room}/b.ts`]: leaf,
@@ -59,7 +59,7 @@ test('the zfs room stands on the operating system, beside the quorum', async () 
   expect(await broken(zfs('quorum'))).toEqual(['arrow-up-from-zfs']);
 });
 
-test('a type-only import that runs up is found too', async () => {
+test('a type-only import from a higher layer is reported too', async () => {
   expect(
     await broken({
       'src/simulator/kernel/a.ts': "import type { X } from '../../widgets/b.ts';\nexport type Y = X;\n",
@@ -68,7 +68,7 @@ test('a type-only import that runs up is found too', async () => {
   ).toEqual(['arrow-up-from-kernel']);
 });
 
-test('a circle is found', async () => {
+test('an import cycle is reported', async () => {
   const found = await broken({
     'src/shell/a.ts': "export { y as x } from './b.ts';\n",
     'src/shell/b.ts': "export { x as y } from './a.ts';\n",
@@ -76,7 +76,7 @@ test('a circle is found', async () => {
   expect(new Set(found)).toEqual(new Set(['circle']));
 });
 
-test('an import that leads nowhere is found', async () => {
+test('an unresolved import is reported', async () => {
   expect(await broken({ 'src/shell/a.ts': "export { x } from './gone.ts';\n" })).toEqual(['not-found']);
 });
 

@@ -62,7 +62,7 @@ describe.runIf(process.platform !== 'win32')('the Node of a checkout', () => {
     expect(readFileSync(join(root, 'node_modules/.node/package-lock.json'), 'utf8')).toContain('"integrity"');
   });
 
-  it('is asked for when no replacement can be installed', () => {
+  it('must be installed by the user when no replacement can be installed', () => {
     const root = checkout({ npm: 'exit 0' });
     expect(() => ensureNode({ root, version: '20.20.2' })).toThrow('Install Node 22.19');
   });

@@ -13,7 +13,7 @@ it('lists source files outside a git checkout', () => {
   expect(filesBelow([root], /\.ts$/).map((path) => path.slice(root.length))).toEqual(['/a.ts', '/sub/c.ts']);
 });
 
-it('names the outside data only when it is missing', () => {
+it('prints a notice about external test data only when it is missing', () => {
   expect(skippedDataNotices({ HA_RECORDINGS: 'no/such/folder' })).toEqual([
     expect.stringMatching(/pve-ha-manager.*HA_RECORDINGS names 'no\/such\/folder'/),
     expect.stringContaining('PASTE_SAMPLES is not set'),

@@ -84,7 +84,7 @@ describe('the spelling check', () => {
 });
 
 describe('the word lists', () => {
-  it('are told when a word stands too late or twice', () => {
+  it('are checked for unsorted and duplicate words', () => {
     expect(outOfOrder('Corosync\nZFS\npmxcfs\n')).toEqual([]);
     expect(outOfOrder('ZFS\nCorosync\npmxcfs\n')).toEqual(['Corosync']);
     expect(outOfOrder('ZFS\nZFS\n')).toEqual(['ZFS']);

@@ -58,7 +58,7 @@ describe.skipIf(process.platform === 'win32')('.ci/run', () => {
     expect(run().commands).toEqual([INSTALL, 'npm test', 'npm run test:slow', 'npm run test:release']);
   });
 
-  it('runs each part of the workflow, which leaves none out', () => {
+  it('runs each part of the CI workflow, which covers all parts', () => {
     const parts: string[] = parse(readFileSync('.github/workflows/ci.yml', 'utf8')).jobs.test.strategy.matrix
       .part;
     const shards = parts.filter((part) => part.startsWith('browser'));

@@ -8,7 +8,7 @@ const lang = fc.constantFrom<Lang>('de', 'en');
 const unit = fc.constantFrom(...timeUnits);
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');
 
-describe('reading', () => {
+describe('parsing durations', () => {
   it.each([
     ['8 h', 8, 'h'],
     ['8h', 8, 'h'],
@@ -61,7 +61,7 @@ describe('reading', () => {
   });
 });
 
-describe('writing', () => {
+describe('formatting durations', () => {
   it.each([
     [0.876, '52,6 min', '52.6 min'],
     [0.0876, '5,26 min', '5.26 min'],
@@ -75,7 +75,7 @@ describe('writing', () => {
     expect(plain(formatHours(hours, 'en'))).toBe(english);
   });
 
-  it('what is written is read as the same time in the same unit', () => {
+  it('a formatted duration parses back to the same value and unit', () => {
     const value = fc.double({ min: 1e-6, max: 1e9, noNaN: true });
     fc.assert(
       fc.property(value, unit, lang, (x, unitName, language) => {

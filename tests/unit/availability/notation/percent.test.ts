@@ -12,7 +12,7 @@ import type { Lang } from '../../../../src/i18n/language.ts';
 const lang = fc.constantFrom<Lang>('de', 'en');
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');
 
-describe('reading', () => {
+describe('parsing percentages', () => {
   it.each([
     ['99,99 %', 0.9999],
     ['99.99%', 0.9999],
@@ -31,7 +31,7 @@ describe('reading', () => {
     expect(readPercent(text, 'en')).toEqual({ ok: true, value: share });
   });
 
-  it('tells the limits in per cent', () => {
+  it('reports the limits in per cent', () => {
     expect(readPercent('100,1', 'de')).toEqual({
       ok: false,
       issue: { code: 'too-large', maximum: 100, inclusive: true },
@@ -44,7 +44,7 @@ describe('reading', () => {
   });
 });
 
-describe('writing', () => {
+describe('formatting percentages', () => {
   it.each([
     [0.995, '99,5 %', '99.5 %'],
     [0.9999, '99,99 %', '99.99 %'],
@@ -59,7 +59,7 @@ describe('writing', () => {
     expect(plain(formatAvailability(unavailability, 'en'))).toBe(english);
   });
 
-  it('shows a class or another nine exactly if it is reached', () => {
+  it('never rounds across the boundary of an availability class', () => {
     const limit = fc.constantFrom(0.9, 0.99, 0.995, 0.999, 0.9999, 0.99999, 0.999999);
     const offset = fc.integer({ min: -20_000, max: 20_000 });
     fc.assert(
@@ -78,7 +78,7 @@ describe('writing', () => {
     );
   });
 
-  it('never shows 100 % for what can fail', () => {
+  it('never shows 100 % for an unavailability above zero', () => {
     fc.assert(
       fc.property(fc.double({ min: 1e-20, max: 1, noNaN: true }), lang, (u, language) => {
         expect(plain(formatAvailability(u, language))).not.toBe('100 %');
@@ -86,7 +86,7 @@ describe('writing', () => {
     );
   });
 
-  it('what is written exactly is read as the same share', () => {
+  it('an exactly formatted percentage parses back to the same value', () => {
     const share = fc.tuple(fc.integer({ min: 0, max: 10 ** 14 })).map(([n]) => n / 10 ** 14);
     fc.assert(
       fc.property(share, lang, (x, language) => {

@@ -43,12 +43,12 @@ describe('ambiguous numbers', () => {
     ['26.280', 26_280, 26.28],
     ['26,280', 26.28, 26_280],
     ['99.999', 99_999, 99.999],
-  ])('%s is read as the language has it', (text, german, english) => {
+  ])('%s follows the convention of the language', (text, german, english) => {
     expect(readNumber(text, 'de')).toEqual({ ok: true, value: german });
     expect(readNumber(text, 'en')).toEqual({ ok: true, value: english });
   });
 
-  it('but as the field allows if only one reading fits', () => {
+  it('use the other convention if only that fits the allowed range', () => {
     const percent = { minimum: 0, maximum: 100 };
     expect(readNumber('99.999', 'de', percent)).toEqual({ ok: true, value: 99.999 });
     expect(readNumber('99,999', 'en', percent)).toEqual({ ok: true, value: 99.999 });
@@ -59,7 +59,7 @@ describe('ambiguous numbers', () => {
   });
 });
 
-describe('what is no number', () => {
+describe('invalid numbers', () => {
   it.each([
     ['', 'empty'],
     ['   ', 'empty'],
@@ -93,7 +93,7 @@ describe('what is no number', () => {
   });
 });
 
-describe('writing', () => {
+describe('formatting numbers', () => {
   it('uses the separators of the language', () => {
     expect(formatNumber(1234.5, 'de')).toBe('1.235');
     expect(formatNumber(1234.5, 'de', exact)).toBe('1.234,5');
@@ -104,7 +104,7 @@ describe('writing', () => {
     expect(formatNumber(52.56, 'de', upToDecimals(1))).toBe('52,6');
   });
 
-  it('what is written exactly is read as the same number', () => {
+  it('an exactly formatted number parses back to the same value', () => {
     const value = fc
       .double({ min: -1e15, max: 1e15, noNaN: true })
       .filter((v) => v === 0 || Math.abs(v) > 1e-9);
@@ -116,7 +116,7 @@ describe('writing', () => {
     );
   });
 
-  it('what is written with fewer digits is read as the rounded number', () => {
+  it('a number formatted with fewer digits parses back to the rounded value', () => {
     const value = fc.double({ min: 1e-6, max: 1e12, noNaN: true });
     fc.assert(
       fc.property(value, lang, fc.integer({ min: 1, max: 12 }), (x, language, digits) => {

@@ -51,7 +51,7 @@ it('assesses nothing for a newcomer, or from unknown ids', () => {
   expect(levels.map(({ level }) => level)).toEqual(Array(12).fill('unassessed'));
 });
 
-it('gives an admin who began with the exam credit for it, and names what was missed', () => {
+it('credits an exam taken without any lessons, and lists the missed lessons as gaps', () => {
   const levels = assess([exam((lesson) => lesson === 'L6.3' || lesson === 'L6.4'), PASS]);
   expect([levels[2].level, levels[7].level]).toEqual(['good', 'good']);
   expect(levels.flatMap(({ gaps }) => gaps).toSorted()).toEqual(['L6.3', 'L6.4']);
@@ -69,7 +69,7 @@ describe('a level', () => {
     expect(levelOf(LABS.map((id) => lab(id)))).toBe('good');
   });
 
-  it('follows the later evidence', () => {
+  it('weighs recent evidence more heavily', () => {
     expect(levelOf(quiz(early, false), quiz(late, true))).toBe('fair');
     expect(levelOf(quiz(early, true), quiz(late, false))).toBe('weak');
     expect(levelOf(quiz(early, false), quiz(early, true))).toBe('good');
@@ -91,11 +91,11 @@ describe('a level', () => {
     expect(levelOf([drill('reboot-1', result)])).toBe(level);
   });
 
-  it('is not good while harm stands', () => {
+  it('is not good while a drill result records harm', () => {
     expect(levelOf([drill('reboot-1', { isHarmless: false })], quiz(ids, true))).toBe('fair');
   });
 
-  it('takes in the incidents and open tasks of the exam', () => {
+  it('includes the incidents and unfinished tasks of the exam', () => {
     const result = { isSolved: true, isHarmless: false, isCauseRight: true, answer: 'a', finishedAt: HOUR };
     const met = TASKS.filter((task) => task !== 'qdevice');
     const incidents = [

@@ -78,7 +78,7 @@ describe('the next step', () => {
     );
   });
 
-  it('follows from the results that an LMS has kept', () => {
+  it('can be derived from the summary stored in an LMS', () => {
     const record = withSummary(EMPTY_RECORD, summarize(recordOf(read('L0.1', 'L0.2', 'L1.1'))));
     expect(nextStep(record, path).id).toBe('L1.2');
   });
@@ -104,7 +104,7 @@ describe('the button', () => {
     ['zfs', read('L5.1'), 'Continue: 5.2'],
     ['zfs/quiz', [], 'Skip the quiz'],
     ['exam/summary-and-exam', [score('exam', 8)], 'Continue: 0.1'],
-  ])('ends %s (%#)', (page, entries, label) => {
+  ])('has the expected label at the end of %s (%#)', (page, entries, label) => {
     expect(nextLink('en', recordOf(entries), path, page).label).toContain(label);
   });
 
@@ -116,7 +116,7 @@ describe('the button', () => {
     expect(hrefWith(read('L0.1'))).toBe('/en/getting-started/route-map/');
   });
 
-  it('does not end the first hour with the first hour', () => {
+  it('leads from the end of the first hour to lesson 0.1', () => {
     expect(linkAfterActivity('en', EMPTY_RECORD, path, '/en/first-hour/').label).toContain('0.1');
   });
 });

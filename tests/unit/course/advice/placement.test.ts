@@ -30,7 +30,7 @@ const seeds = (count: number) => Array.from({ length: count }, (_, seed) => seed
 const choose = (option: number) => ({ kind: 'choice', chosen: [option] });
 const lessonsOf = (id: string) => MODULES.find((module) => module.id === id).lessons;
 
-describe('the questions', () => {
+describe('the placement questions', () => {
   it('cover each lesson, include calculations, and have at most 51 words on average', () => {
     const tested = LESSONS.map(({ id }) => id).filter((id) => id !== 'L9.1' && id !== 'L11.1');
     for (const seed of seeds(50)) {
@@ -62,7 +62,7 @@ describe('the questions', () => {
   });
 });
 
-describe('the result', () => {
+describe('the placement result', () => {
   it('skips the lessons of known modules, and no others', () => {
     expect(placedIn('M1', 'M10').skipped).toEqual([...lessonsOf('M1'), ...lessonsOf('M10')]);
     expect(placedIn()).toMatchObject({ skipped: [], wrong: [], right: [] });
@@ -89,7 +89,7 @@ describe('the result', () => {
     expect(parseRound(result.round)).toEqual({ kind: 'found', round });
   });
 
-  it('does not hold a few slips against an expert', () => {
+  it('does not treat an expert with a few mistakes as guessing', () => {
     let count = 0;
     const result = takePlacement((question) =>
       question.options && count++ < 6
@@ -100,7 +100,7 @@ describe('the result', () => {
     expect(result.skipped).toEqual(expect.arrayContaining(lessonsOf('M7')));
   });
 
-  it('changes nothing that an LMS is told', () => {
+  it('does not affect the data reported to an LMS', () => {
     const record = recordOf([['placement', 'result', takePlacement(knowing)]]);
     expect(
       completion(

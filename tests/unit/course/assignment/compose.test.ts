@@ -65,7 +65,7 @@ describe('a choice', () => {
     expect(tasks.map(drillOf)).toEqual(drills);
   });
 
-  it('takes a case number as people copy it', async () => {
+  it('accepts a case number with a hash sign and a space', async () => {
     const task = await resolve({ kind: 'drill', ticket: 'join' });
     const typed = String(task.case).replace(/^(\d{3})/, '#$1 ');
     expect(await resolve({ kind: 'case', number: typed })).toEqual(task);
@@ -109,7 +109,7 @@ it.each([
 });
 
 describe('a draft', () => {
-  it('refuses a task twice, and more tasks than a file holds', () => {
+  it('refuses a duplicate task, and more tasks than the limit', () => {
     expect(withTask(draftOf(lesson(1)), lesson(1))).toBe('duplicate');
     const full = draftOf(...Array.from({ length: ASSIGNMENT_LIMITS.tasks }, (_, at) => lesson(at)));
     expect(withTask(full, lesson(99))).toBe('full');

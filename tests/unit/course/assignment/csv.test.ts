@@ -9,7 +9,7 @@ import { ASSIGNMENT, gradesOf, handInOf, resultOf } from './class-results.ts';
 const readBack = (cell: string) =>
   Papa.parse(writeCsv([[cell, 1]], 'de'), { delimiter: ';', newline: '\r\n' }).data[0];
 
-it('begins with a byte order mark and separates as the language does', () => {
+it('begins with a byte order mark and uses the delimiter of the language', () => {
   const rows = [['Jürgen Weiß', 3, undefined]];
   expect(writeCsv(rows, 'de')).toBe('\ufeff"Jürgen Weiß";3;\r\n');
   expect(writeCsv(rows, 'en')).toBe('\ufeff"Jürgen Weiß",3,\r\n');
@@ -22,9 +22,12 @@ it.each(['=', '+', '-', '@', '＝'])('keeps a cell that begins with %s as text',
   }
 });
 
-it.each(['3/5', '1.2', '007', '1e3', '9:30', 'Mai 3', '1-Dec'])('keeps %s from becoming a value', (cell) => {
-  expect(readBack(cell)).toEqual([`'${cell}`, '1']);
-});
+it.each(['3/5', '1.2', '007', '1e3', '9:30', 'Mai 3', '1-Dec'])(
+  'keeps a spreadsheet from converting %s to a number or date',
+  (cell) => {
+    expect(readBack(cell)).toEqual([`'${cell}`, '1']);
+  },
+);
 
 it.each(['Anne-Marie', 'PC 2', 'May', "O'Neil", 'a";"=1', 'a,b\r\nc'])('leaves %j as it is', (cell) => {
   expect(readBack(cell)).toEqual([cell, '1']);

@@ -20,7 +20,7 @@ describe('a quiz', () => {
   const questions = [...questionsOf('M0', 2), ...questionsOf('M4', 8)];
   const quiz = taskOf('quiz', questions);
 
-  it('is passed from 70 %, and an open question earns nothing', async () => {
+  it('is passed from 70 %, and an unanswered question earns nothing', async () => {
     const wrong = { answers: { ...knowing(questions.slice(0, 6)).answers, [questions[6].id]: WRONG } };
     const results = await grade(quiz, knowing(questions.slice(0, 7)), wrong, {});
     expect(statuses(results)).toEqual(['passed', 'not-passed', 'not-begun']);
@@ -49,7 +49,7 @@ describe('a quiz', () => {
     ]);
   });
 
-  it('leaves out unknown questions and says so', async () => {
+  it('skips unknown questions and adds a note', async () => {
     const unknown = ['M4-Q999', 'M99-Q1', '../other'];
     const [some] = await grade({ ...quiz, questions: [...quiz.questions, ...unknown] }, knowing(questions));
     expect(some).toMatchObject({ status: 'passed', note: { reason: 'unknown-questions', count: 3 } });
@@ -82,7 +82,7 @@ it.each(allLabs.filter(({ start }) => !start))(
   },
 );
 
-it('only reports a lesson', async () => {
+it('marks a read lesson as reported instead of grading it', async () => {
   const results = await grade({ kind: 'lesson', lesson: 'L1.1' }, { isRead: true }, {});
   expect(statuses(results)).toEqual(['reported', 'not-begun']);
 });

@@ -11,7 +11,7 @@ const DAY_MS = 86_400_000;
 const outage = own([off, back]);
 
 describe('steps', () => {
-  it('count in their order, even if a goal held for no time at all', async () => {
+  it('count in order, even if a goal held only for an instant', async () => {
     const results = await grade(
       outage.task,
       await play(outage.start, OFF, ON, START_VM),
@@ -34,13 +34,13 @@ describe('steps', () => {
     expect(await grade(outage.task, work)).toMatchObject([{ status: 'passed', note: undefined }]);
   });
 
-  it('see a goal that holds only in the middle of a long wait', async () => {
+  it('detect a goal that holds only in the middle of a long wait', async () => {
     const { task, start } = own([{ ...off, goals: [{ id: 'gone', not: { quorate: 'PMX1' } }] }]);
     const work = await play(start, '@ advance 1h\nPMX2# reboot\n@ advance 1h');
     expect(statuses(await grade(task, work))).toEqual(['passed']);
   });
 
-  it('see a goal that is reached early in an endless wait', async () => {
+  it('detect a goal that is reached early in an endless wait', async () => {
     const { task, start } = own([{ ...off, goals: [{ id: 'gone', not: { quorate: 'PMX1' } }] }]);
     const { journal } = await play(start, OFF);
     expect(statuses(await grade(task, { journal: { ...journal, endMs: 8e15 } }))).toEqual(['passed']);
@@ -129,7 +129,7 @@ describe('a question', () => {
     expect(itemStates(results[1])).toMatchObject({ 'off/quorum': 'missed', 'back/up': 'unreached' });
   });
 
-  it('counts at any moment of its step if its own was cut off', async () => {
+  it('is checked at any moment of its step if the time of its answer is missing from the journal', async () => {
     const work = await play(start, OFF, '@ advance 1m', ON);
     const results = await grade(task, { ...work, ...answered(1) }, { ...work, ...answered(1, 9, 40) });
     expect(statuses(results)).toEqual(['passed', 'passed']);
@@ -166,7 +166,7 @@ describe('a journal', async () => {
       withPowerOn({ input: { kind: 'hardware.fault', fault: { kind: 'heal' } } }).journal,
       { reason: 'forbidden-input', position: 4 },
     ],
-  ])('is graded as far as it goes (%#)', async (broken, note) => {
+  ])('is graded up to its end or its first invalid input (%#)', async (broken, note) => {
     const [result] = await grade(outage.task, { journal: broken });
     expect(result).toMatchObject({ status: 'not-passed', note });
     expect(itemStates(result)).toEqual({ 'off/down': 'met', 'back/up': 'missed', 'back/vm': 'missed' });
@@ -178,7 +178,7 @@ describe('a journal', async () => {
       { kind: 'hardware.fault', fault: { kind: 'power-on', host: name } },
       { kind: 'guests.kill', host: name, vmid: '100' },
     ]),
-  )('cannot affect the next one through a reserved name (%#)', async (input) => {
+  )('cannot pollute prototypes or the next hand-in through a reserved name (%#)', async (input) => {
     expect(await grade(outage.task, withPowerOn({ input }), { journal })).toMatchObject([
       { status: 'not-passed', note: { reason: 'bad-input', position: 4 } },
       { status: 'passed' },
@@ -207,7 +207,7 @@ describe('a journal', async () => {
 });
 
 describe('a built-in lab', () => {
-  it('is replayed from the Start of the assignment, and an error leaves the other tasks alone', async () => {
+  it('is replayed from the Start of the assignment, and an error does not affect the other tasks', async () => {
     const lab = await loadExercise('LAB-02');
     const learner = await openLab(lab);
     const { answer, work } = recorder(learner);
@@ -229,7 +229,7 @@ describe('a built-in lab', () => {
   });
 });
 
-describe('an own drill', () => {
+describe('a custom drill', () => {
   const setup = 'PMX1# qm create 100\nPMX1# qm start 100\nPMX2# systemctl stop corosync\n@ advance 1m';
   const drill = (solution: string, kind = 'drill') =>
     own([{ id: 'fix', solution, goals: [{ id: 'quorum', quorate: 'PMX1' }] }], {
@@ -266,7 +266,7 @@ describe('an own drill', () => {
     ]);
   });
 
-  it('lets the page pause while its solution is played', async () => {
+  it('yields to the page regularly while its solution is played', async () => {
     const { exercise, start } = drill(`${RESTART}\n@ advance 10m`);
     const run = await loadSimulation(start);
     const pauses = [...stepBaseline(exercise, run.world, {}).sample()];

@@ -33,12 +33,12 @@ describe('a drill', async () => {
     expect(harms.map(({ id }) => id)).toContain(trap.harm);
   });
 
-  it('is judged where its journal ends', async () => {
+  it('is graded on the state at the end of its journal', async () => {
     const work = await play(start, fix, `@ fault power-off ${names.a}\n@ advance 1m`);
     expect(statuses(await grade(task, work))).toEqual(['not-passed']);
   });
 
-  it('is not passed if the end of its journal is out of reach', async () => {
+  it('cannot be graded if its journal is too long to replay', async () => {
     const { entries, endMs } = solved.journal;
     const loop = {
       atMs: endMs,
@@ -71,7 +71,7 @@ it('does not let a dead node be switched on', async () => {
   ]);
 });
 
-it('lists a part of the cause that is left', async () => {
+it('lists an unrepaired part of the cause as a missed item', async () => {
   const { task, incident } = await openDrill('storage-2');
   const [{ items }] = await grade(task, await play(incident.start));
   const left = items.filter(({ id }) => id.includes('/remains.'));

@@ -33,7 +33,7 @@ const drop = (files: Record<string, string>, before = EMPTY_INBOX) =>
 const shownNames = (inbox) => handInsFor(inbox, shownId(inbox)).map(({ name }) => name);
 
 describe('dropped files', () => {
-  it('wait for their assignment', () => {
+  it('show hand-ins only once their assignment has been added', () => {
     const waiting = drop({ ada });
     expect(shownId(waiting)).toBeUndefined();
     expect(shownNames(drop({ assignment }, waiting))).toEqual(['Ada']);
@@ -68,7 +68,7 @@ describe('dropped files', () => {
       expect(await readFile(new File([bytes], 'a.json'))).toMatchObject({ received: { name: 'Jürgen' } });
   });
 
-  it('are the same with decomposed umlauts', () => {
+  it('are recognised as duplicates when umlauts are decomposed', () => {
     const german = { ...ASSIGNMENT, title: 'Übungen für Tag 1' };
     const handIn = writeHandIn(handInOf('Jürgen', {}, german));
     const saved = writeAssignment(german).normalize('NFD');
@@ -126,7 +126,7 @@ describe('the gradebook', () => {
     expect(book.ungraded([received], ASSIGNMENT.tasks)).toEqual([]);
   });
 
-  it('limits a batch by number and size, but never to nothing', () => {
+  it('limits a batch by count and size, but includes at least one hand-in', () => {
     const sized = (workBytes: number, length: number) =>
       Array(length).fill({ ...received, workBytes, journalCount: 0 });
     expect(nextBatch(sized(10, 500))).toHaveLength(50);

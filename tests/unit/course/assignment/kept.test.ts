@@ -67,7 +67,7 @@ const WORK = [
 ];
 const progress = (record) => assignment.tasks.map((task) => progressOf(record, ID, task));
 
-describe('a kept assignment', () => {
+describe('a saved assignment', () => {
   it('is read back, and opening it again changes nothing', () => {
     const record = withEntries(...WORK);
     expect(keptAssignment(record, ID)).toEqual(assignment);
@@ -89,13 +89,13 @@ describe('a kept assignment', () => {
     expect(progress(withEntries(...WORK, ['lessons', 'L1.1', true]))).toEqual(['done', 'done', 'started']);
   });
 
-  it('leaves the course progress and the summary for an LMS alone', () => {
+  it('does not affect the course progress or the summary for an LMS', () => {
     const record = withEntries(...WORK);
     expect(summarize(record)).toBe('{}');
     expect(labStatus(record, 'LAB-01')).toBe('new');
   });
 
-  it('tells the final exam which questions the learner has seen', () => {
+  it('marks its answered questions as seen for the final exam', () => {
     expect([...seenQuestions(withEntries(...WORK)).keys()]).toEqual(['M2-Q1']);
   });
 
@@ -116,7 +116,7 @@ describe('the answers to a quiz', () => {
     expect([again.isFinished, answered(again, 'M2-Q2', 0).isFinished]).toEqual([false, true]);
   });
 
-  it('start again if they are damaged', () => {
+  it('are reset if they are damaged', () => {
     expect(readQuestionWork({ answers: '{"M2-Q1":', at: '-1' })).toEqual(readQuestionWork());
   });
 });

@@ -19,16 +19,16 @@ describe('the rows', () => {
       'de',
     ).map(({ received, hasNamesake }) => `${received.name}${hasNamesake ? '!' : ''}`);
 
-  it('are sorted as in a phone book', () => {
+  it('are sorted by name, using the locale and numeric order', () => {
     expect(rows('Zoe', 'PC 10', 'Özlem', 'PC 2', 'ada')).toEqual(['ada', 'Özlem', 'PC 2', 'PC 10', 'Zoe']);
   });
 
-  it('keep and mark all hand-ins with one name, the earliest first', () => {
+  it('keep and mark hand-ins with the same name, the earliest first', () => {
     const again = 'ju\u0308rgen  WEISS\u200b';
     expect(rows('Jürgen Weiß', 'Jurgen Weiß', again)).toEqual(['Jurgen Weiß', 'Jürgen Weiß!', `${again}!`]);
   });
 
-  it('show no name that is invisible or reverses the text around it', () => {
+  it('strip invisible and bidirectional control characters from names', () => {
     expect(['\u202eAda', '\u200b'].map(plainText)).toEqual(['Ada', '\ufffd']);
   });
 });
@@ -53,7 +53,7 @@ describe('a class', () => {
     expect(totalOf(tasks[0], all)).toMatchObject({ graded: 1, passed: 1 });
   });
 
-  it('misses a goal only where someone got as far as it', () => {
+  it('counts a goal as missed only for learners who reached it', () => {
     expect(missedItems(tasks, all)).toMatchObject([
       { id: 'g2', missed: 2, of: 3 },
       { id: 'g1', missed: 1, of: 3 },

@@ -42,14 +42,14 @@ function finish(memory: Memory, grade: Grade, nowMs: number): { memory: Memory; 
 }
 
 describe('the schedule of a card', () => {
-  it('brings back the same day what was not known, and the rest later, the better it was known', () => {
+  it('repeats a failed card on the same day, and a known card later the better its grade', () => {
     const days = GRADES.map((grade) => daysBetween(NOON, withGrade(undefined, grade, NOON).due));
     expect(days[0]).toBe(0);
     expect(days[2]).toBeGreaterThanOrEqual(1);
     expect(days[3]).toBeGreaterThan(days[2] ?? 0);
   });
 
-  it('never asks sooner after a better answer, and leaves what can be stored and read', () => {
+  it('is never sooner for a better grade, and survives serialisation', () => {
     fc.assert(
       fc.property(answers, (steps) => {
         const { learned, nowMs } = learn(steps);
@@ -60,7 +60,7 @@ describe('the schedule of a card', () => {
     );
   });
 
-  it('waits longer each time that a card is known', () => {
+  it('has a longer interval after each correct answer', () => {
     let learned = withGrade(undefined, 3, NOON);
     let before = 0;
     for (let time = 0; time < 5; time++) {
@@ -80,13 +80,13 @@ describe('the cards of a day', () => {
     expect(today(DECK, memory, NOON, 2 * NEW_A_DAY).queue).toEqual(DECK.slice(10, 20));
   });
 
-  it('put a card that was not known behind the others, and ask it again when its minutes are over', () => {
+  it('put a failed card last, and first again once it is due', () => {
     const memory = { 'term/0': withGrade(undefined, 1, NOON) };
     expect(today(DECK, memory, NOON).queue.at(-1)).toBe('term/0');
     expect(today(DECK, memory, NOON + 11 * MINUTE).queue[0]).toBe('term/0');
   });
 
-  it('end with what the next day with cards really brings', () => {
+  it('correctly predict the next day with due cards', () => {
     fc.assert(
       fc.property(fc.array(fc.constantFrom<Grade>(2, 3, 4), { minLength: 1, maxLength: 6 }), (known) => {
         let memory: Memory = {};
@@ -109,11 +109,11 @@ describe('the cards of a day', () => {
 
 describe('a stored card', () => {
   it.each([undefined, 'x', { due: NOON }, { ...withGrade(undefined, 3, NOON), stability: -1 }])(
-    'without a readable history (%j) starts anew',
+    'is treated as new if its history is unreadable (%j)',
     (stored) => expect(parseLearned(stored)).toBeUndefined(),
   );
 
-  it('of a missed question is due at once and is none of the day’s new cards', () => {
+  it('of a missed question is due at once and does not count towards the day’s new cards', () => {
     const card = { due: NOON, key: 'M4-Q2@2~3' };
     expect(missedKeyOf(card)).toBe(card.key);
     const { queue } = today([...DECK, 'question/M4-Q2'], { 'question/M4-Q2': card }, NOON);

@@ -14,12 +14,12 @@ describe('prefersNode', () => {
     return prefersNode(cluster.simulation.world, 'PMX2', 'vm:100', 'PMX1');
   }
 
-  it('is true of a higher priority, and of the only node of a rule that leaves a way out', () => {
+  it('is true for the highest priority, and for the only node of a non-strict rule', () => {
     expect(isPreferred('--nodes PMX1:2,PMX2:1')).toBe(true);
     expect(isPreferred('--nodes PMX1')).toBe(true);
   });
 
-  it('is false without such a rule, or when the rule leaves no way out', () => {
+  it('is false without an enabled rule that prefers the node, or if a strict rule allows no other', () => {
     expect(isPreferred()).toBe(false);
     expect(isPreferred('--nodes PMX1,PMX2')).toBe(false);
     expect(isPreferred('--nodes PMX1:1,PMX2:2')).toBe(false);

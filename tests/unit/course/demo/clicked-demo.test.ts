@@ -65,7 +65,7 @@ describe('the clicked live demo', () => {
     expect(world.shell.requests.filter(({ exitCode }) => exitCode !== 0)).toEqual([]);
   });
 
-  it('opens the Shell only where the web interface has no way, and says why', () => {
+  it('opens the Shell only for commands that the web interface lacks, and gives the reason', () => {
     const reasons: Record<string, string[]> = {};
     for (const { step, instruction } of frames)
       if (instruction.kind === 'shell')
@@ -88,7 +88,7 @@ describe('the clicked live demo', () => {
     expect(new Set(typed.map(({ browser }) => placeOf(browser)))).toEqual(new Set(['terminal']));
   });
 
-  it('ends each step where its result is, whether it was played or jumped over', () => {
+  it('ends each step on the page that shows its result, whether played or skipped', () => {
     expect(results).toEqual({
       'look-around': 'terminal',
       create: 'PMX1 datacenter cluster task',
@@ -145,7 +145,7 @@ describe('the clicked live demo', () => {
     expect(new Set(waits.map(({ browser }) => placeOf(browser)))).toEqual(new Set(['PMX2 datacenter ha']));
   });
 
-  it('gives no password to the dialogs of another window', () => {
+  it('masks passwords in the dialogs sent to another window', () => {
     const entries = (browser: Browser) =>
       Object.values(browser.tabs).flatMap(({ dialog }) => Object.values(dialog?.entered ?? {}));
     expect(frames.flatMap(({ browser }) => entries(browser))).toContain('proxmox');
@@ -153,7 +153,7 @@ describe('the clicked live demo', () => {
     expect(masked.filter((value) => ['proxmox', 'example'].includes(value))).toEqual([]);
   });
 
-  it('keeps the VM from its clients once, and loses what was written since the migration', () => {
+  it('has one VM outage, and loses the writes since the migration', () => {
     const { downtimeMs, lostMs } = measurePowerCut(world);
     expect(downtimeMs).toBeGreaterThan(120_000);
     expect(downtimeMs).toBeLessThan(260_000);
@@ -165,7 +165,7 @@ describe('the clicked live demo', () => {
   });
 });
 
-it.each([0, 1])('finishes when the form changes with every step (offset %i)', (offset) => {
+it.each([0, 1])('finishes when the input mode alternates with every step (offset %i)', (offset) => {
   const { player, click } = open();
   for (const [index, { id }] of steps.entries()) {
     player.clickedForm = (index + offset) % 2 === 0 ? click : undefined;

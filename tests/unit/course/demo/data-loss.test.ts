@@ -30,7 +30,7 @@ it.each([
   ["pvesr update 100-0 --schedule '*/30'", 30 * MINUTE_MS],
   ["pvesr update 101-0 --schedule '*/30'", 5 * MINUTE_MS],
   ['pvesr disable 100-0', undefined],
-])('the worst case follows the job at the power cut: %s', (text, worstLossMs) => {
+])('the worst-case loss depends on the job at the time of the power cut: %s', (text, worstLossMs) => {
   const simulation = simulationOf(DUAL_NODE);
   openSessions(simulation, 'en');
   simulation.apply({ kind: 'shell.line', session: 'PMX1', text });
@@ -47,7 +47,7 @@ it('the bet has a worst case only where there is replication', () => {
   expect(betAnswer('single-node', 'en').worstLossMs).toBeUndefined();
 }, 60_000);
 
-it('the demo’s picture follows the data of VM 100, and shows at the power cut what is then lost', async () => {
+it('the demo’s picture tracks the unreplicated data of VM 100, which matches the loss at the power cut', async () => {
   const { start, steps } = await loadExercise('live-demo');
   const simulation = simulationOf(start);
   const player = new DemoPlayer(steps, simulationStage(simulation));

@@ -44,7 +44,7 @@ describe.each([
   const { world, player, instructions } = play(seed, lang);
   const shown = world.output.map((chunk) => chunk.text).join('');
 
-  it('plays every step, and every check comes true', () => {
+  it('plays every step and meets every goal', () => {
     expect(player.state).toEqual({ kind: 'finished' });
     const done = instructions.flatMap((one) => (one.kind === 'step-done' ? [one.step] : []));
     expect(done).toEqual(liveDemo.steps.map((step) => step.id));
@@ -81,7 +81,7 @@ describe.each([
   }
 
   it.each(liveDemo.steps)(
-    'ends step $id with its deciding lines and their command on the screen',
+    'ends step $id with its highlighted lines and their command on the screen',
     ({ id, show: highlight }) => {
       const visible = visibleLines(id);
       const lines = visible.filter((_, at) => visible.slice(0, at).some((line) => line.startsWith('root@')));
@@ -124,14 +124,14 @@ describe.each([
     expect(shown).not.toMatch(/\bproxmox\n/);
   });
 
-  it('has no command that fails; what is only watched ends by Ctrl-C', () => {
+  it('has no failing command, and ends watch commands with Ctrl+C', () => {
     const endings = world.events.flatMap((event) =>
       event.type === 'shell.command-ended' && 'exitCode' in event.data ? [event.data.exitCode] : [],
     );
     expect(endings).toEqual(commands.map(({ stopWhen }) => (stopWhen ? INTERRUPTED : 0)));
   });
 
-  it('shows what the captions speak of', () => {
+  it('prints the output that the captions refer to', () => {
     expect(shown).toContain('Flags:            Quorate Qdevice');
     const states = ["to 'fence'", 'fencing: acknowledged', "to 'recovery'", "to 'started'  (node = PMX2)"];
     const places = states.map((text) => shown.indexOf(text));
@@ -139,7 +139,7 @@ describe.each([
     expect(places).toEqual(places.toSorted((a, b) => a - b));
   });
 
-  it('keeps the VM from its clients once: for two to four minutes', () => {
+  it('has one VM outage of about two to four minutes', () => {
     const gaps = downtimes(world.guests.answering['100'] ?? []).map(
       ({ sinceMs, untilAtMs = Number.POSITIVE_INFINITY }) => (untilAtMs - sinceMs) / 1000,
     );
@@ -149,7 +149,7 @@ describe.each([
     expect(others.every((seconds) => seconds <= 0.1)).toBe(true);
   });
 
-  it('loses what was written after the last run of replication, and has it still on PMX1', () => {
+  it('loses the writes after the last replication, and rescues them on PMX1', () => {
     const [lost] = world.guests.lostData['100'] ?? [];
     expect(lost?.untilMs).toBeGreaterThan(lost?.fromMs ?? Number.POSITIVE_INFINITY);
     expect(shown).toMatch(/^tank\/rescue-100 /m);

@@ -79,7 +79,7 @@ describe('jumping', () => {
 });
 
 describe('pausing', () => {
-  it('holds in the middle of a line and goes on with the next character', () => {
+  it('stops in the middle of a line and resumes with the next character', () => {
     const { player } = setUp();
     player.play();
     const before = [player.next(), player.next(), player.next()];
@@ -91,7 +91,7 @@ describe('pausing', () => {
     expect(text).toBe('pveve');
   });
 
-  it('stops behind the step in hand when asked to', () => {
+  it('stops after the current step when asked to', () => {
     const scene = setUp();
     scene.player.play(true);
     for (let look = 0; look < 5_000 && scene.player.state.kind === 'playing'; look++) {
@@ -102,7 +102,7 @@ describe('pausing', () => {
 });
 
 describe('taking over', () => {
-  it('is undone by a jump: the run is again what the demo made it', () => {
+  it('is undone by a jump', () => {
     const { player, type, simulation, indexOf } = setUp();
     player.jump(indexOf('join'));
     player.takeOver();
@@ -111,7 +111,7 @@ describe('taking over', () => {
     expect(memberCount(simulation.world, 'PMX1')).toBe(2);
   });
 
-  it('does nothing by itself while the learner has the terminals', () => {
+  it('keeps the player idle while the learner is in control', () => {
     const { player } = setUp();
     player.play();
     player.next();
@@ -120,7 +120,7 @@ describe('taking over', () => {
     expect(player.next()).toEqual({ kind: 'idle' });
   });
 
-  it('goes on behind a step that the learner has done', () => {
+  it('resumes after a step that the learner has completed', () => {
     const scene = setUp();
     const { player, type, indexOf } = scene;
     player.jump(indexOf('create'));
@@ -130,7 +130,7 @@ describe('taking over', () => {
     expect(playAll(scene).at(-1)?.kind).toBe('finished');
   });
 
-  it('goes on behind the furthest step that the learner has done, in the middle of the play', () => {
+  it('resumes after the furthest step that the learner has completed, also from the middle of a step', () => {
     const scene = setUp();
     const { player, type, indexOf } = scene;
     player.jump(indexOf('join'));
@@ -143,7 +143,7 @@ describe('taking over', () => {
     expect(playAll(scene).at(-1)?.kind).toBe('finished');
   });
 
-  it('offers the way back when the run is not where the step leads, and plays on from there', () => {
+  it('reports when the learner has left the script, and resumes after a jump back', () => {
     const scene = setUp();
     const { player, simulation, type, indexOf } = scene;
     player.jump(indexOf('create'));
@@ -159,7 +159,7 @@ describe('taking over', () => {
     expect(playAll(scene).at(-1)?.kind).toBe('finished');
   });
 
-  it('brings terminals back to the prompt that were left inside ssh or a program', () => {
+  it('returns terminals to their prompt if they were left inside ssh or a program', () => {
     const scene = setUp();
     const { player, simulation, type, indexOf } = scene;
     player.jump(indexOf('two-of-two'));
@@ -172,8 +172,8 @@ describe('taking over', () => {
   });
 });
 
-describe('a step that goes wrong', () => {
-  it('stops with the sentence of the check that is not met', () => {
+describe('a failing step', () => {
+  it('stops with the text of the unmet goal', () => {
     const { player, simulation, indexOf } = setUp();
     player.jump(indexOf('two-of-two'));
     simulation.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX2' } });
@@ -203,7 +203,7 @@ describe('a step that goes wrong', () => {
     });
   });
 
-  it('stops at a question nobody prepared an answer for', () => {
+  it('stops at a prompt that the script has no answer for', () => {
     const simulation = startSimulation('empty-pair', 1);
     const [first] = liveDemo.steps;
     if (!first) throw new Error('no steps');

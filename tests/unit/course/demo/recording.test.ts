@@ -63,7 +63,7 @@ describe('a recorded failover', () => {
     expect(steps.map(({ exitCode }) => exitCode)).toEqual([127, undefined, 0]);
   });
 
-  it('waits for the failover, but not for the presenter', () => {
+  it('keeps the wait for the failover, but drops the presenter’s idle time', () => {
     expect(steps[0].waitMs).toBeLessThan(3000);
     expect(steps[1].waitMs).toBeGreaterThan(120_000);
     expect(steps[1].waitMs).toBeLessThan(400_000);
@@ -224,7 +224,7 @@ describe('a highlighted line', () => {
     expect(check(marked)).toEqual([]);
   });
 
-  it('is named by the check once it no longer appears', () => {
+  it('is reported by the check once it no longer appears', () => {
     const edited = marked.slice(1);
     expect(changedText('en', edited, check(edited))).toContain('the highlighted line “Total votes: 2”');
   });

@@ -3,7 +3,7 @@ import { simulationStage } from '../../../../src/course/script/stage.ts';
 import { tidySession } from '../../../../src/course/script/tidy.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 
-describe('a terminal that somebody left in the middle of something', () => {
+describe('a terminal that the user left busy', () => {
   it.each([
     ['a program that runs', 'ping PMX2', ''],
     ['half a command', 'for i in 1 2; do', ''],
@@ -12,7 +12,7 @@ describe('a terminal that somebody left in the middle of something', () => {
     ['an editor with a text', 'nano note', 'text'],
     ['an editor that asks something', 'nano note', 'text\u0018'],
     ['an editor that shows its help', 'nano note', 'text\u0007'],
-  ])('is tidied: %s', (_, line, typed) => {
+  ])('is reset to its prompt: %s', (_, line, typed) => {
     const simulation = startSimulation('pair', 1);
     simulation.apply({ kind: 'shell.open', session: 'PMX1', host: 'PMX1' });
     simulation.apply({ kind: 'shell.line', session: 'PMX1', text: line });

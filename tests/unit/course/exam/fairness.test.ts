@@ -126,7 +126,9 @@ function takeExam(plan: Plan) {
   return { wasMaster: one.last()?.wasMaster, node, isBeforeFirstWrite: replicaAgeS > lostS + 2 };
 }
 
-it('passes whoever measures as the task says, and nobody else', { timeout: RUNS * 15_000 }, () => {
+it('passes figures that were measured as the task describes, and fails wrong ones', {
+  timeout: RUNS * 15_000,
+}, () => {
   const seen = new Set<string>();
   fc.assert(
     fc.property(plans, (plan) => {

@@ -69,14 +69,14 @@ function played(attempt: Attempt, verdict = CLEAN, answer = 'right'): Attempt {
 }
 
 describe('the draw of incidents', () => {
-  it('follows the seed, reaches every drill but the blind ones, and takes two tickets', () => {
+  it('is seeded, reaches every drill that cannot be fixed blindly, and uses two different tickets', () => {
     const pairs = SEEDS.map((seed) => incidentsOf(played(played(built(seed)))).map(({ drill }) => drill));
     expect(pairs.filter(([a, b]) => ticketOf(a) === ticketOf(b))).toEqual([]);
     expect(new Set(pairs.flat())).toEqual(new Set(DRAWABLE));
     expect(opened(built(7))).toEqual(opened(built(7)));
   });
 
-  it('prefers a cause that was never met, then one that was only begun', () => {
+  it('prefers a cause that the learner has never seen, then one that was only begun', () => {
     const known = DRILLS.filter((drill) => !['space-1', 'join-2'].includes(drill));
     const shown = known.reduce(
       (record, drill, at) =>
@@ -131,7 +131,7 @@ describe('an incident', () => {
     expect(nameCause(answered, 'right', 'right', 9)).toEqual(answered);
   });
 
-  it('ends without counting if its drill has left the course', () => {
+  it('is discarded if its drill has been removed from the course', () => {
     const open = opened(built());
     expect(withoutRemovedIncident(open, TICKETS)).toBe(open);
     const ended = withoutRemovedIncident(open, []);

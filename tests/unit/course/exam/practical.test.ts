@@ -25,7 +25,7 @@ function openAttempt(seed: number): Attempt {
 const stored = (attempt: Attempt) => readAttempts(withAttempt(EMPTY_RECORD, attempt, 0))[0];
 
 describe('the practical part', () => {
-  it('has the tasks that results count, and is checked on the cluster that attempts start with', () => {
+  it('has the graded tasks and the same Start as the exam exercise', () => {
     expect(compiledExam.steps.map(({ id }) => id)).toEqual(TASKS);
     expect(practicalStart(4)).toEqual({ ...compiledExam.start, seed: 5, isExam: true });
   });
@@ -184,7 +184,7 @@ describe('the practical part', () => {
     expect(reopened.practical?.revealedUntilS).toBeUndefined();
   });
 
-  it('does not take a migration, a short power cut or a stale copy for the real thing', () => {
+  it('does not count a migration or a short power cut as a failover, or a late copy as a rescue', () => {
     const { build, power, type, wait, open, last, pool, vmid } = candidate(5);
     build();
     power('power-off', 'PMX1', 1);

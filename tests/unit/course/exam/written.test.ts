@@ -76,7 +76,7 @@ describe('a drawn exam', () => {
     }
   });
 
-  it('then takes unseen variants, and then what was seen longest ago', () => {
+  it('falls back to unseen variants, and then to the least recently seen questions', () => {
     const [first, old] = [BANKS.en.map(({ variants }) => variants[0].id), EXAMS[1]];
     const variants = drawExam(BANKS.en, 9, new Map(first.map((key) => [key, 1])));
     expect(variants.filter((key) => entryOf(key).variants.length > 1 && first.includes(key))).toEqual([]);
@@ -85,7 +85,7 @@ describe('a drawn exam', () => {
     expect(drawExam(BANKS.en, 9, all).filter((key) => old.includes(key)).length).toBeGreaterThanOrEqual(38);
   });
 
-  it('knows what was seen in checks, quizzes, cards, the placement test and earlier attempts', () => {
+  it('counts questions from checks, quizzes, cards, the placement test and earlier attempts as seen', () => {
     const round = { ...startRound(['M3-Q1', 'M3-Q2'], 1), queue: ['M3-Q1', 'M3-Q2'] };
     const entries = [
       ['answers', 'M1-Q1', { isRight: true, key: 'M1-Q1@2' }],

@@ -39,7 +39,7 @@ describe('a check', () => {
       'a has no quorum or b has quorum',
       'a hat kein Quorum oder b hat Quorum',
     ],
-  ])('%j is put into words', (written, english, german) => {
+  ])('%j is described in both languages', (written, english, german) => {
     const check = readCheck(written);
     expect([
       sentenceOf(check, { lang: 'en', sentences: en }),
@@ -99,7 +99,7 @@ it.each([
     `${ZFS}; qm create 100 --scsi0 vmdata:4; qm disk unlink 100 --idlist scsi0 --force`,
     true,
   ],
-])('says whether a guest %s has lost data', (_, cluster, command, hasLost) => {
+])('detects whether a guest %s has lost data', (_, cluster, command, hasLost) => {
   const { world } = simulationOf({ cluster, setup: command.split('; ').map((part) => `PMX1# ${part}`) });
   expect(predicateOf(readCheck({ 'guest-lost-data': 100 }), {})(world)).toBe(hasLost);
 });
@@ -136,7 +136,7 @@ describe('an attempt', () => {
     expect(exercise).toMatchObject({ title: 'Deutsch', intro: 'Only here' });
   });
 
-  it('responds to the wrong node, but not to one that was off before', () => {
+  it('warns when the wrong node is powered off, unless it was off before', () => {
     expect(stateAfter('', '@ fault power-off PMX3').warnings).toEqual([
       { id: 'off', host: 'PMX2', other: 'PMX3' },
     ]);
@@ -179,7 +179,7 @@ describe('stored progress', () => {
   });
 });
 
-it('no drill and at most a third of the cluster labs have a check of their own', () => {
+it('no drill and at most a third of the cluster labs use a custom check', () => {
   const hasOwn = ({ source }) =>
     checksOf(source.file).some(({ check }) => leavesOf(readCheck(check)).some(({ kind }) => kind === 'own'));
   const labs = CATALOG.filter(({ kind, source }) => kind === 'lab' && source?.file.start);

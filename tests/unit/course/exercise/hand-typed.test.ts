@@ -45,11 +45,11 @@ it.each([
   ['kind: lab # or drill', 'kind: lab'],
   ['setup: | # remark\n    PMX1# echo ready\n', SETUP],
   ['setup:', SETUP],
-])('does not warn of %j', (typed, original) => {
+])('gives no warning for %j', (typed, original) => {
   expect(readYaml(EXAMPLE.replace(original, typed)).warnings()).toEqual([]);
 });
 
-it('does not warn of a built-in exercise', () => {
+it('gives no warning for any built-in exercise', () => {
   expect(CATALOG.flatMap(({ source }) => source?.warnings() ?? [])).toEqual([]);
 });
 
@@ -103,7 +103,7 @@ describe('editing the texts', () => {
       expect(edited).toContain(comment);
   });
 
-  it('leaves a text that repeated the edited one', () => {
+  it('keeps the old text of a YAML alias when its anchor is edited', () => {
     const source = EXAMPLE.replace('task: Stop', 'task: &same Stop').replace(TASK, 'task: *same');
     expect(edit(source, 0, { task: 'New' })).toContain('task: Stop `corosync-qnetd`');
   });

@@ -18,7 +18,7 @@ const changed = (from: string, to: string) => PASSED_DRILL.replace(from, to);
 const bound = (text: string, lang = 'en') =>
   bindPassed(readPassedExercise(text).file, lang, checkSentences(lang));
 
-describe('reading a passed-around exercise', () => {
+describe('reading a shared exercise', () => {
   it('gives the same for YAML and JSON', () => {
     expect(readPassedExercise(PASSED_DRILL).file.id).toBe('dark-node');
     expect(readPassedExercise(JSON_TEXT)).toEqual(readPassedExercise(PASSED_DRILL));
@@ -74,7 +74,7 @@ describe('reading a passed-around exercise', () => {
     expect(bindPassed(file, 'en', {}).start).toEqual(en.start);
   });
 
-  it('knows which texts come from another language', () => {
+  it('identifies texts that fall back to another language', () => {
     const { file } = readPassedExercise(PASSED_PAPER);
     expect(bound(PASSED_PAPER, 'de')).toMatchObject({
       title: 'Stimmen zählen',
@@ -86,7 +86,7 @@ describe('reading a passed-around exercise', () => {
   });
 });
 
-describe('the setup of a passed-around exercise', { timeout: 60_000 }, () => {
+describe('the setup of a shared exercise', { timeout: 60_000 }, () => {
   it.each([
     ['@ advance 30s', undefined],
     ['PMX1# qm start 999', 'command'],
@@ -96,7 +96,7 @@ describe('the setup of a passed-around exercise', { timeout: 60_000 }, () => {
     expect((await runAsync(trySetup(buildCluster(bound(text).start))))?.cause).toBe(cause);
   });
 
-  it('is given up when it computes for too long', () => {
+  it('is aborted when it takes too long', () => {
     let nowMs = 0;
     function* endless() {
       for (; ; nowMs += 1000) yield 0;
@@ -105,18 +105,18 @@ describe('the setup of a passed-around exercise', { timeout: 60_000 }, () => {
   });
 });
 
-describe('the other jobs of a drill', () => {
+describe('the additional hardware jobs that a drill offers', () => {
   const jobsFor = (fault: string) =>
     otherJobs(bound(changed('power-on PMX2', fault)), specOf('pair')).map(faultWords);
 
-  it('are the same whichever usual repair is the solution', () => {
+  it('are the same for every common repair, so they do not reveal the solution', () => {
     for (const fault of ['heal', 'switch-on lan', 'reset PMX2', 'latency corosync0 0']) {
       expect(jobsFor(fault)).toContain(fault);
       expect(jobsFor(fault)).toEqual(jobsFor('power-on PMX2'));
     }
   });
 
-  it('do not say which disk an unusual repair is for', () => {
+  it('do not reveal which disk an unusual repair is for', () => {
     expect(jobsFor('disk-slow PMX1 sda 0')).toContain('disk-slow PMX1 sda 0');
     expect(jobsFor('disk-slow PMX1 sda 0')).toEqual(jobsFor('disk-slow PMX2 sdc 0'));
   });

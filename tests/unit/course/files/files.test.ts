@@ -14,7 +14,7 @@ describe('a file with a version', () => {
     });
   });
 
-  it('opens in an earlier version', () => {
+  it('opens if it has an earlier version', () => {
     expect(readVersioned(writeVersioned({ ...FORMAT, version: 1 }, {}), FORMAT).version).toBe(1);
   });
 
@@ -40,7 +40,7 @@ describe('a file in a link', () => {
     expect(unpackFile(packed.replace(/.{20}/g, '$&\r\n '), 1000)).toEqual({ text: file });
   });
 
-  it('is refused wherever it is cut', () => {
+  it('is refused when truncated at any position', () => {
     for (let length = 0; length < packed.length; length++)
       expect(unpackFile(packed.slice(0, length), 1000), `${length}`).toEqual({ problem: 'damaged-link' });
   });

@@ -70,7 +70,7 @@ async function handIn(task, work) {
   return result;
 }
 
-it('agrees on tickets', { timeout: 300_000 }, async () => {
+it('page and grader agree on tickets', { timeout: 300_000 }, async () => {
   const seen = new Set();
   const drill = fc.constantFrom(...tickets.flatMap(({ drills }) => drills));
   const property = fc.asyncProperty(drill, moves, async (id, played) => {
@@ -102,7 +102,7 @@ it('agrees on tickets', { timeout: 300_000 }, async () => {
 });
 
 it.each(['maintenance', 'two-warnings'])(
-  'agrees on the own exercise %s',
+  'page and grader agree on the custom exercise %s',
   { timeout: 300_000 },
   async (name) => {
     const file = readFileSync(`tests/released/trainer-17908dc5/exercise-${name}.yaml`, 'utf8');

@@ -57,13 +57,13 @@ describe('a recorded exercise', () => {
     },
   );
 
-  it('leaves out idle time, and lets a command of the setup fail again', async () => {
+  it('drops idle time, and marks a failed setup command as allowed to fail', async () => {
     const { start, steps } = await record(...SCENARIOS.service);
     expect(start.setup).toBe('PMX1# systemctl stop pveproxy\n? PMX1# ls /missing\n');
     expect(steps[0].solution).toBe('PMX1# systemctl start pveproxy\n');
   });
 
-  it('keeps the time that had to pass', SLOW, async () => {
+  it('keeps a wait that the setup needs', SLOW, async () => {
     const { start } = await record(
       DUAL_NODE,
       fault('power-off PMX1'),
@@ -89,14 +89,14 @@ describe('the usual mistakes', () => {
     expect(steps[0].offers).toEqual([]);
   });
 
-  it('a goal that waiting reaches is marked, and refused by the check', SLOW, async () => {
+  it('a goal reached by waiting alone is marked, and refused by the check', SLOW, async () => {
     const recorded = await record(DUAL_NODE, fault('power-off PMX1'), MARK, type('PMX2', 'uptime', 400));
     expect(sentences(recorded.steps[0])).toContain('VM 100 responds (waiting)');
     const { problems } = await check(fileOf(recorded, { goals: [[recorded.steps[0].offers[0].check]] }));
     expect(problems).toMatchObject([{ cause: 'too-easy', step: 1 }]);
   });
 
-  it('the check tells a goal that is already true from one that is never reached', async () => {
+  it('the check distinguishes a goal that is already true from one that is never reached', async () => {
     const recorded = await record(...SCENARIOS.service);
     const causeWith = async (goal) => (await check(fileOf(recorded, { goals: [[goal]] }))).problems[0].cause;
     expect(await causeWith({ quorate: 'PMX1' })).toBe('too-easy');
@@ -113,7 +113,7 @@ describe('the usual mistakes', () => {
     expect(await record(DUAL_NODE, MARK, ...actions)).toEqual({ problem, host: 'PMX1', step: 1 });
   });
 
-  it('an undo takes the later marks with it', () => {
+  it('an undo removes the later marks', () => {
     const marks = [
       { position: 1, afterMs: 10 },
       { position: 2, afterMs: 30 },

@@ -33,7 +33,7 @@ describe('the texts of a recorded exercise', () => {
     expect(readPassedExercise(renamed).file.texts.en.steps['step-1'].title).toBe('New');
   });
 
-  it('are changed in their own language, and nothing else is', () => {
+  it('are edited in their original language, without other changes to the file', () => {
     const source = fileOf(recorded);
     const { file } = readPassedExercise(source);
     const words = { title: 'New', steps: [{ title: 'One', task: 'First\n\n  second', hints: 'a\nb' }] };

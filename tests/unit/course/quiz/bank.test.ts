@@ -15,7 +15,7 @@ const single = (id: string) => ({
 const check = (...questions: unknown[]) => checkBank([{ module: 'raid', data: questions }], plan).problems;
 
 describe('checkBank', () => {
-  it('lets a sound bank pass', () => {
+  it('accepts a valid bank', () => {
     expect(check(single('M4-Q1'), single('M4-Q2'))).toEqual([]);
   });
 
@@ -66,7 +66,7 @@ describe('checkBank', () => {
     expect(check(single('M4-Q1'), single('M4-Q1'))).toEqual(['M4-Q1: there are two questions with this id']);
   });
 
-  it('finds a file that no module owns and one that is no list', () => {
+  it('reports a file that belongs to no module and one that is not a list', () => {
     const { problems } = checkBank([{ module: 'raids', data: [] }], plan);
     expect(problems.join()).toMatch(/no module of the course has the slug “raids”/);
     expect(checkBank([{ module: 'raid', data: { id: 1 } }], plan).problems.join()).toMatch(

@@ -18,11 +18,11 @@ describe('a typed answer', () => {
     expect(gradeNumber(typed, hours, 'de')).toBe('wrong');
   });
 
-  it.each(['', '   ', 'viel', 'h', '1,2,3,4'])('%j is no number', (typed) => {
+  it.each(['', '   ', 'viel', 'h', '1,2,3,4'])('%j is not a number', (typed) => {
     expect(gradeNumber(typed, hours, 'de')).toBe('not-a-number');
   });
 
-  it('takes either sign for percent, with or without its sign', () => {
+  it('accepts a percentage with either decimal separator, with or without the percent sign', () => {
     for (const typed of ['99,9696', '99.9696 %', '99,9696%'])
       expect(gradeNumber(typed, percent, 'de')).toBe('right');
     expect(gradeNumber('99,97', percent, 'de')).toBe('wrong');
@@ -40,7 +40,7 @@ describe('a typed answer', () => {
     expect(gradeNumber('26,280', grouped, 'de')).toBe('right');
   });
 
-  it('counts an answer exactly on the border, and none beyond', () => {
+  it('accepts an answer exactly at the tolerance, and none beyond', () => {
     fc.assert(
       fc.property(fc.double({ min: 0.01, max: 1e6, noNaN: true }), (answer) => {
         const expected: ExpectedNumber = { value: answer, tolerance: answer / 100, unit: '' };
@@ -71,7 +71,7 @@ describe('a typed answer', () => {
     expect(gradeNumber(typed, { value, unit, tolerance: 0.02 }, 'de')).toBe(verdict);
   });
 
-  it('reads bytes as they are written', () => {
+  it('accepts hexadecimal bytes', () => {
     expect(gradeNumber('0xD4', { value: 212, tolerance: 0, unit: '' }, 'de')).toBe('right');
     expect(gradeNumber('0x5C', { value: 212, tolerance: 0, unit: '' }, 'de')).toBe('wrong');
   });

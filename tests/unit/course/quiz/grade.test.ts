@@ -66,7 +66,7 @@ describe('a number', () => {
     expect(grade(numeric, { kind: 'number', typed }, 'de').verdict).toBe('right'),
   );
 
-  it('names a slip that people make', () => {
+  it('explains a typical mistake', () => {
     expect(grade(numeric, { kind: 'number', typed: '31,8' }, 'de')).toMatchObject({ why: 'that is 0.53 h' });
     expect(grade(numeric, { kind: 'number', typed: '0,53 h' }, 'de')).toMatchObject({
       why: 'that is 0.53 h',
@@ -77,7 +77,7 @@ describe('a number', () => {
     });
   });
 
-  it('says what it cannot read', () => {
+  it('reports why an input cannot be read', () => {
     expect(grade(numeric, { kind: 'number', typed: ' ' }, 'de')).toMatchObject({ reason: 'nothing' });
     expect(grade(numeric, { kind: 'number', typed: 'viel' }, 'de')).toMatchObject({ reason: 'not-a-number' });
     expect(grade(numeric, { kind: 'number', typed: '5 TB' }, 'de')).toMatchObject({ reason: 'other-unit' });
@@ -85,7 +85,7 @@ describe('a number', () => {
 });
 
 describe('an order', () => {
-  it('is right in the right order only; each place is told', () => {
+  it('is right only in the correct order, with feedback on each position', () => {
     expect(grade(order, { kind: 'order', order: [0, 1, 2] }, 'de').verdict).toBe('right');
     const graded = grade(order, { kind: 'order', order: [0, 2, 1] }, 'de');
     expect(graded.verdict !== 'unclear' && graded.notes.map(({ isRight }) => isRight)).toEqual([
@@ -109,7 +109,7 @@ describe('a match', () => {
   });
 });
 
-it('an answer of another kind is an error of the program', () => {
+it('an answer of the wrong kind throws a TypeError', () => {
   expect(() => grade(order, choice(1), 'de')).toThrow(TypeError);
 });
 
@@ -138,7 +138,7 @@ describe('the shown order', () => {
   });
 });
 
-it('tells a skipped question from a wrong answer', () => {
+it('distinguishes a skipped question from a wrong answer', () => {
   expect(isSkipped(single, undefined)).toBe(true);
   expect(isSkipped(single, { kind: 'choice', chosen: [] })).toBe(true);
   expect(isSkipped(single, { kind: 'choice', chosen: [2] })).toBe(false);

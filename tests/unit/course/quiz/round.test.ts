@@ -60,7 +60,7 @@ function play(start: Round, isRight: (id: string) => boolean): Round {
 const seeds = fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 });
 
 describe('a round', () => {
-  it('asks again only what was wrong, until nothing is', () => {
+  it('repeats only the wrongly answered questions, until none are left', () => {
     fc.assert(
       fc.property(seeds, fc.subarray(ids), (seed, wrong) => {
         const first = play(startRound(ids, seed), (id) => !wrong.includes(id));
@@ -80,7 +80,7 @@ describe('a round', () => {
     );
   });
 
-  it('neither counts an empty answer nor goes on without one', () => {
+  it('neither counts an empty answer nor advances without one', () => {
     const round = startRound(['M2-Q1'], 1);
     const empty = withAnswer(round, present(round), { kind: 'number', typed: ' ' });
     expect(empty).toBe(round);
@@ -113,7 +113,7 @@ describe('a round', () => {
 });
 
 describe('a saved round', () => {
-  it('comes back as it was, at any point', () => {
+  it('is restored unchanged at any point', () => {
     fc.assert(
       fc.property(seeds, fc.nat(40), fc.subarray(ids), (seed, steps, wrong) => {
         let round = startRound(ids, seed);
@@ -139,7 +139,7 @@ describe('a saved round', () => {
     ['no version', whole.replace('"version":1', '"v":1'), 'damaged'],
     ['a place after the end', whole.replace('"at":2', '"at":3'), 'damaged'],
     ['an answer that was never given', whole.replace('"at":2', '"at":0'), 'damaged'],
-  ])('%s is told', (_, text, kind) => {
+  ])('is recognised as unusable: %s', (_, text, kind) => {
     expect(parseText(text).kind).toBe(kind);
   });
 

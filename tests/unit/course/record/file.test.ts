@@ -30,7 +30,7 @@ it.each([
   ['foreign', '{"name":"package"}'],
   ['foreign', '%PDF-1.7'],
   ['newer', text.replace('"version":1', '"version":2')],
-])('calls a file %s: %s', (kind, content) => {
+])('classifies a file as %s: %s', (kind, content) => {
   expect(readRecordFile(Buffer.from(content))).toEqual({ kind });
 });
 
@@ -47,6 +47,6 @@ it('finds no record in arbitrary bytes', () => {
 it.each([
   ['hand-in', '{"format":"quorate-hand-in","version":1,"name":"A'],
   ['assignment', '{"format":"quorate-assignment","tasks":[{"file":"format: quorate-exercise"}]}'],
-])('names a file that is of the kind %s', (found, content) => {
+])('recognises a file of the kind %s', (found, content) => {
   expect(readRecordFile(Buffer.from(content))).toEqual({ kind: 'other-kind', found });
 });

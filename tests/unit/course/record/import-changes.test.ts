@@ -32,7 +32,7 @@ it('counts each kind before and after, and what the file would replace', () => {
   });
 });
 
-it('finds no change in later times, older work or deletions', () => {
+it('reports no change for newer timestamps alone, older work or deletions', () => {
   const own = record(5, ['lessons', 'L1.1', true], ['bet', 'bet', 'mine']);
   expect(importChanges(own, record(9, ['lessons', 'L1.1', true], ['bet', 'bet', null])).kinds).toEqual([]);
   expect(importChanges(own, record(1, ['bet', 'bet', 'older'])).kinds).toEqual([]);

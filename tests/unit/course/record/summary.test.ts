@@ -57,17 +57,20 @@ function completed(growth: number) {
   ]);
 }
 
-it.each([0, 0.4])('carries all results of the completed course, grown by a share of %s', (growth) => {
-  const record = completed(growth);
-  const summary = summarize(record);
-  const restored = withSummary(EMPTY_RECORD, summary);
-  expect(summary.length).toBeLessThan(SUMMARY_LENGTH);
-  for (const section of ['lessons', 'labs', 'scores', 'drills', 'measurements', 'place', 'bet'] as const)
-    expect(readSection(restored, section)).toEqual(readSection(record, section));
-  expect(bestExam(restored)).toEqual({ id: 'passed', finishedAt: time(1), percent: 77.5, isPassed: true });
-  expect(completion(restored, ['L1.1', 'L99.9'])).toBe(0.5);
-  expect(withSummary(record, summary)).toEqual(record);
-});
+it.each([0, 0.4])(
+  'preserves all results of the completed course when the course grows by a share of %s',
+  (growth) => {
+    const record = completed(growth);
+    const summary = summarize(record);
+    const restored = withSummary(EMPTY_RECORD, summary);
+    expect(summary.length).toBeLessThan(SUMMARY_LENGTH);
+    for (const section of ['lessons', 'labs', 'scores', 'drills', 'measurements', 'place', 'bet'] as const)
+      expect(readSection(restored, section)).toEqual(readSection(record, section));
+    expect(bestExam(restored)).toEqual({ id: 'passed', finishedAt: time(1), percent: 77.5, isPassed: true });
+    expect(completion(restored, ['L1.1', 'L99.9'])).toBe(0.5);
+    expect(withSummary(record, summary)).toEqual(record);
+  },
+);
 
 it('keeps the exam and the lessons when not everything fits', () => {
   const summary = summarize(completed(5));

@@ -13,7 +13,7 @@ const FAULTS: readonly Fault[] = [
 ];
 
 describe('a report of a difference', () => {
-  it('names faults in the words that scripts understand', () => {
+  it('formats faults in script syntax', () => {
     for (const fault of FAULTS)
       expect(parseDirective(`fault ${faultWords(fault)}`)).toEqual({ kind: 'fault', fault });
   });
@@ -29,7 +29,7 @@ describe('a report of a difference', () => {
     ],
   };
 
-  it('lists what a person did, with its time', () => {
+  it('lists the inputs with their times', () => {
     expect(journalLines(run)).toEqual(['+1.500 s  PMX1# pvecm status', '+2.000 s  @ fault power-off PMX2']);
   });
 
@@ -45,7 +45,7 @@ describe('a report of a difference', () => {
     ]);
   });
 
-  it('holds what is needed to see it again', () => {
+  it('includes the expected output, version, recent lines, seed and link', () => {
     const lines = Array.from({ length: 100 }, (_, at) => `line ${at}`);
     const report = reportText({
       run,

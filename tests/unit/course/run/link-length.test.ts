@@ -13,7 +13,7 @@ describe.each([
   ['everything was typed that the live demo and the labs show', courseRun],
   ['somebody looks around, with names and slips of their own', ownRun],
 ])('a run with 200 inputs, when %s', (_, make) => {
-  test('makes a link of at most 2,000 characters that leads to the same World', async () => {
+  test('makes a link of at most 2,000 characters that replays to the same World', async () => {
     const { scenario, entries } = await make();
     expect(entries).toHaveLength(200);
     const endMs = (entries.at(-1)?.atMs ?? 0) + 4_350;

@@ -25,7 +25,7 @@ const savedRun: fc.Arbitrary<SavedRun> = fc
   });
 
 describe('a saved run', () => {
-  test('is read back as it was, and needs no escaping in a link', () => {
+  test('survives encoding and decoding, and needs no escaping in a link', () => {
     fc.assert(
       fc.property(savedRun, (run) => {
         const text = encodeRun(run);
@@ -36,7 +36,7 @@ describe('a saved run', () => {
     );
   });
 
-  test('is still read when its link is older than the newest course', () => {
+  test('is still decoded from a link of an earlier version', () => {
     const text = 'wInTetsz9P3vpw5CGQfHDfvLKTxCcyrcrS-16i0fEeiPwIlPJ6D4AOS6RK0b9pLcQ65bN3BgPg';
     const entries = [
       { atMs: 1500, input: { kind: 'toy.count', name: 'Zähler' } },
@@ -45,7 +45,7 @@ describe('a saved run', () => {
     expect(decodeRun(text)).toEqual({ ok: true, run: { scenario: 'toy', seed: 7, entries, endMs: 9000 } });
   });
 
-  test('damaged in any way is refused with a reason, never with an exception', () => {
+  test('never throws when damaged, and is refused with a known reason', () => {
     fc.assert(
       fc.property(savedRun, fc.nat(), fc.string({ maxLength: 3 }), (run, at, noise) => {
         const text = encodeRun(run);

@@ -16,19 +16,19 @@ describe('a line of a script', () => {
     ['@ key ctrl-c', { kind: 'key', key: 'ctrl-c' }],
   ])('%s', (text, line) => expect(parseScriptLine(text)).toEqual(line));
 
-  it('may be empty or a remark', () => {
+  it('may be empty or a comment', () => {
     expect(parseScriptLine('  ')).toBeUndefined();
     expect(parseScriptLine('// why')).toBeUndefined();
   });
 
   it.each(['pvecm status', '@ advance soon', '@ fault power-off', '@ key f1', '@ sing'])(
-    '%s is refused with a sentence',
+    '%s throws a RangeError',
     (text) => expect(() => parseScriptLine(text)).toThrow(RangeError),
   );
 });
 
 describe('playing', () => {
-  it('shows what the terminal shows after the command, and what changes after a fault', () => {
+  it('returns the output of each command, which reflects earlier faults', () => {
     const simulation = startSimulation('pair');
     const view = { session: 'PMX1' };
     const play = (text: string) => {
@@ -44,7 +44,7 @@ describe('playing', () => {
     expect(play('PMX2# hostname')).toContain('PMX2 is powered off');
   });
 
-  it('names a host that does not exist', () => {
+  it('throws for a host that does not exist', () => {
     const line = parseScriptLine('PMX9# ls');
     expect(() => line && playLine(startSimulation('pair'), line, { session: 'PMX1' })).toThrow(/PMX9/);
   });

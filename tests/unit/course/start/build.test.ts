@@ -57,7 +57,7 @@ describe('a setup', () => {
     expect(withSetup({ line: 'PMX1# false', exit: 1 }, 'PMX1# sleep 300').startMs).toBe(300_000);
   });
 
-  it('is out of reach of history, scrollback, undo, rewind and the story', () => {
+  it('is hidden from history, scrollback, undo, rewind and explain', () => {
     const simulation = withSetup(
       'PMX1# echo secret',
       'PMX2# echo secret',
@@ -74,7 +74,7 @@ describe('a setup', () => {
     expect([simulation.nowMs, isQuorate(simulation.world, 'PMX1')]).toEqual([30_000, false]);
   });
 
-  it('stays in the story of a transcript that calls explain', () => {
+  it('stays visible to explain in a transcript that calls it', () => {
     const start = sessionStart({
       start: 'pair',
       before: ['@ fault power-off PMX2'],
@@ -99,7 +99,7 @@ describe('a setup', () => {
   }, 30_000);
 });
 
-describe('a cluster with its own names', { timeout: 30_000 }, () => {
+describe('a cluster with custom names', { timeout: 30_000 }, () => {
   it('fails over', () => {
     const simulation = simulationOf(SEVEN_NODES);
     simulation.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: 'hv-muc-c' } });
@@ -113,7 +113,7 @@ describe('a cluster with its own names', { timeout: 30_000 }, () => {
     expect(answeredSpans(simulation.world, '4711').at(-1)?.untilAtMs).toBe(simulation.nowMs);
   });
 
-  it('runs in the arena and in the simulated years', () => {
+  it('runs in the architecture comparison and in the simulated years', () => {
     const run = runTimeline('dual-node', faultPresets.F5, ownNames(3));
     expect(run?.world.guests.answering['100']?.map(({ host }) => host)).toEqual(['hv-muc-a', 'hv-muc-b']);
     const rates = { mttfHours: 100, repairHours: 1, commonShare: 0.1, unnoticedHours: 0 };

@@ -7,7 +7,7 @@ const repacked = <Extra extends object>(extra: Extra) =>
   unpackWorld(packWorld({ ...world, ...extra })) as typeof world & Extra;
 
 describe('a packed World', () => {
-  it('keeps one object in several places one, and equal objects apart', () => {
+  it('preserves shared references and keeps equal objects distinct', () => {
     const shared = { list: [1] };
     const { one, two, equal, list } = repacked({
       one: shared,
@@ -20,20 +20,20 @@ describe('a packed World', () => {
     expect(equal).not.toBe(one);
   });
 
-  it('keeps what JSON cannot express, and the order of keys', () => {
+  it('preserves values that JSON cannot express, and the order of keys', () => {
     const odd = { gone: undefined, list: [undefined, -0, Number.NaN, Number.NEGATIVE_INFINITY], last: null };
     const copy = repacked({ odd }).odd;
     expect(copy).toStrictEqual(odd);
     expect(Object.keys(copy)).toEqual(['gone', 'list', 'last']);
   });
 
-  it('holds a long text once', () => {
+  it('stores a repeated long string once', () => {
     const texts = Array.from({ length: 3 }, () => 'key '.repeat(100));
     expect(packWorld({ ...world, ...{ texts } }).match(/(key ){100}/g)).toHaveLength(1);
     expect(repacked({ texts }).texts).toEqual(texts);
   });
 
-  it('names the place of a value that is not plain data', () => {
+  it('throws with the path of a value that is not plain data', () => {
     expect(() => repacked({ odd: [new Map()] })).toThrow('not plain data at odd.0');
   });
 });

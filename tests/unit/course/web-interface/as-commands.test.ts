@@ -16,7 +16,7 @@ function dualNode() {
   };
 }
 
-it('is no login', () => {
+it('a click does not appear as a login', () => {
   const { click, print } = dualNode();
   const logins = () =>
     print('PMX1', "who | wc -l; uptime | grep -o '[0-9]* user'; ps aux | grep -c -- '-bas[h]'");
@@ -26,7 +26,7 @@ it('is no login', () => {
   expect(print('PMX1', 'w; last; ps aux; history')).not.toMatch(/web:\d|sleep 600/);
 });
 
-it('is quoted by explain as the cause of a fault', () => {
+it('a click is quoted by explain as the cause of a fault', () => {
   const { simulation, click, print } = dualNode();
   click('systemctl stop corosync');
   simulation.apply({ kind: 'advance', ms: 30_000 });
@@ -35,7 +35,7 @@ it('is quoted by explain as the cause of a fault', () => {
   expect(story).not.toMatch(/web:\d/);
 });
 
-it('gives the timeline the same operations as typing', () => {
+it('a click gives the timeline the same operations as typing', () => {
   const line = 'ha-manager set vm:100 --max_restart 3';
   const operations = (act: (run: ReturnType<typeof dualNode>) => unknown) => {
     const run = dualNode();

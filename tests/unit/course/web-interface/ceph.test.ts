@@ -75,7 +75,7 @@ describe('Ceph by clicking', () => {
     expect(pool(clicker, 'vm_nvme')).toMatchObject({ size: 3, minSize: 1 });
   });
 
-  test('each dialog goes to its command and back', async () => {
+  test('each dialog round-trips through its command', async () => {
     const clicker = await openClicker({ cluster: 'trio-ceph' });
     for (const action of [createMonitor, createManager, osds.createOsd, osds.manageFlags, createCephPool])
       expectRoundTrip(clicker, { action, ...NODE });

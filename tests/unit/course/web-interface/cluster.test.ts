@@ -44,7 +44,7 @@ describe('creating a cluster by clicking', () => {
     );
   });
 
-  test('goes to its command and back', async () => {
+  test('round-trips through its command', async () => {
     expectRoundTrip(await openClicker({ cluster: 'empty-pair' }), { ...DATACENTER, action: createCluster });
   });
 });
@@ -60,7 +60,7 @@ describe('joining by clicking', () => {
     expect(fill({ information: copied, password: 'proxmox' }).isValid).toBe(true);
   });
 
-  test('takes information that was wrapped, and refuses information that was cut', async () => {
+  test('accepts wrapped join information and refuses truncated information', async () => {
     const { copied, fill } = await beforeJoin();
     expect(fill({ information: ` ${copied.replace(/.{60}/g, '$&\r\n')}` }).values.hostname).toBe(
       '192.0.2.11',
@@ -69,7 +69,7 @@ describe('joining by clicking', () => {
       expect(fill({ information }).problems.information).toMatch(/valid encoded Cluster Information/);
   });
 
-  test('a wrong password fails the task, and the dialog comes back without it', async () => {
+  test('a wrong password fails the task, and the dialog reopens with the password cleared', async () => {
     const { clicker } = await beforeJoin();
     clicker.clickThrough(`${JOIN}\n@ answer "password" reboot`);
     expect(clicker.error()).toContain('401 authentication failure');
@@ -79,7 +79,7 @@ describe('joining by clicking', () => {
     expect(configuredNodes(clicker.stage.world, 'PMX1')).toHaveLength(2);
   });
 
-  test('goes to its command and back', async () => {
+  test('round-trips through its command', async () => {
     const { clicker, copied } = await beforeJoin();
     const values = { assisted: fc.constant('1'), information: fc.constant(copied) };
     expectRoundTrip(clicker, { ...DATACENTER, host: 'PMX2', action: joinCluster, values, copied });

@@ -8,7 +8,7 @@ import {
 } from '../../../../src/course/web-interface/command-line.ts';
 
 describe('command lines of dialogs', () => {
-  test('any text comes back as one word', () => {
+  test('any text is quoted as a single argument', () => {
     fc.assert(
       fc.property(fc.string({ minLength: 1, unit: 'grapheme' }), (comment) => {
         const [statement, ...others] = statementsOf(commandLine(['pvesr', 'update'], { comment }));
@@ -29,7 +29,7 @@ describe('command lines of dialogs', () => {
     });
   });
 
-  test('an option without a field is not dropped', () => {
+  test('a command with an unknown option is rejected instead of losing the option', () => {
     expect(readArguments(['qm', 'start', '100', '--skiplock'], 'qm start')).toBeUndefined();
   });
 

@@ -117,7 +117,7 @@ PMX2# qm create 102 --name web1`);
     expect(moves.map(({ kind }) => kind)).toEqual(lines.map(() => 'shell'));
   });
 
-  test('take a VM to its command and back', async () => {
+  test('round-trip a VM through its command', async () => {
     const clicker = await openClicker({ cluster: 'pair' }, STORAGE);
     const storage = fc.constant('vmdata');
     expectRoundTrip(clicker, {
@@ -127,7 +127,7 @@ PMX2# qm create 102 --name web1`);
     });
   });
 
-  test('take a container to its command and back', async () => {
+  test('round-trip a container through its command', async () => {
     const clicker = await openClicker({ cluster: 'pair' }, STORAGE);
     const password = fc.constant("it's $(secret)");
     expectRoundTrip(clicker, {

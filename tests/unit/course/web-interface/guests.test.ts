@@ -130,7 +130,7 @@ describe('snapshots', () => {
 });
 
 describe('settings', () => {
-  test('show a change that waits for the next start', async () => {
+  test('show a pending change', async () => {
     const clicker = await open(RUNNING);
     clicker.clickThrough('PMX1# qm set 100 --memory 1024 --onboot 1');
     expect(rows(clicker, 'hardware')[0].cells[1].text).toBe('512.00 MiB (pending: 1.00 GiB)');
@@ -177,7 +177,7 @@ describe('settings', () => {
   });
 });
 
-test('each dialog of a guest goes to its command and back', async () => {
+test('each guest dialog round-trips through its command', async () => {
   const clicker = await open(`${GUESTS}\nPMX1# qm snapshot 100 first`);
   const roundTrip = (id: string, more = {}) =>
     expectRoundTrip(clicker, { ...VM, action: findAction(id), ...more });

@@ -111,7 +111,7 @@ describe('affinity rules by clicking', () => {
     expect(rules()).toEqual([]);
   });
 
-  test('a rule that cannot be followed is refused at its field', async () => {
+  test('an infeasible rule is refused at its field', async () => {
     const clicker = await openClicker(PAIR, MANAGED);
     const add = 'PMX1# ha-manager rules add resource-affinity apart --affinity negative --resources';
     clicker.clickThrough(`${add} vm:100`);
@@ -149,7 +149,7 @@ test.each(['7.3', '8.4'] as const)('Proxmox VE %s has groups in place of rules',
   expect(haGroupRows(clicker.stage.world, 'PMX1')).toEqual([]);
 });
 
-test('each dialog of Proxmox VE 9 goes to its command and back', async () => {
+test('each dialog of Proxmox VE 9 round-trips through its command', async () => {
   const clicker = await openClicker(
     PAIR,
     `${MANAGED}

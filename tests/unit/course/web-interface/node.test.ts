@@ -55,7 +55,7 @@ describe('a node by clicking', () => {
     expect(isEnabled(stopService, clicker.context({ ...NODE, row: 'pve-cluster' }))).toBe(false);
   });
 
-  test('what the real pages do not offer stays in the Shell', async () => {
+  test('commands that the real pages do not offer fall back to the Shell', async () => {
     const { stage } = await openClicker(PAIR);
     const script = `
       PMX1# systemctl stop pve-cluster
@@ -69,13 +69,13 @@ describe('a node by clicking', () => {
     );
   });
 
-  test('each button goes to its command and back', async () => {
+  test('each button round-trips through its command', async () => {
     const clicker = await openClicker(PAIR);
     for (const action of [rebootNode, shutDownNode, stopService, restartService])
       expectRoundTrip(clicker, { action, ...NODE, row: 'pve-ha-crm' });
   });
 
-  test('the System Log ends as the journal does', async () => {
+  test('the System Log ends with the same lines as journalctl', async () => {
     const clicker = await openClicker(PAIR, 'PMX2# systemctl restart corosync\n@ advance 1m');
     const { length } = clicker.stage.world.output;
     clicker.type('PMX2# journalctl -n 20 --no-pager');

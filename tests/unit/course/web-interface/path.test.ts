@@ -37,7 +37,7 @@ describe('a read-only command', () => {
     expect(outline(`PMX1# ${command}`)).toEqual([`PMX1 ${place}`]);
   });
 
-  it('zpool status opens every pool that there is', () => {
+  it('zpool status opens the details of each existing pool', () => {
     const { world } = simulationOf({ cluster: 'pair', setup: ['PMX1# zpool create tank nvme0n1'] });
     expect(outline('PMX1# zpool status', world)).toEqual(['PMX1 node/PMX1 zfs tank zfs.detail']);
   });
@@ -57,7 +57,7 @@ describe('a command without a click path', () => {
     ['PMX1', 'pvesr status > /root/jobs', 'unknown'],
     ['zeuge', 'journalctl -n 20', 'no-interface'],
     ['zeuge', 'apt install corosync-qnetd', 'qdevice'],
-  ])('%s# %s stays whole and has its reason', (host, command, reason) => {
+  ])('%s# %s stays a shell command, with the reason', (host, command, reason) => {
     expect(outline(`${host}# ${command}`)).toEqual([`${reason}: ${command}`]);
   });
 

@@ -47,7 +47,7 @@ describe('gestures', () => {
     expect(request().line).toBe("pvesr create-local-job 100-0 PMX2 --schedule '*/5' --rate 2.5");
   });
 
-  test('the command’s complaint about a parameter is shown at its field', async () => {
+  test('the command’s error about a parameter is shown at its field', async () => {
     const { make, tab } = await inJobDialog();
     make(field('guest', '100'), field('comment', 'x'.repeat(5000)), SUBMIT);
     expect(tab().dialog.refusals.comment).toBe('value may only be 4096 characters long');

@@ -78,7 +78,7 @@ describe('replication by clicking', () => {
     ]);
   });
 
-  test('each dialog goes to its command and back', async () => {
+  test('each dialog round-trips through its command', async () => {
     const clicker = await openClicker({ cluster: 'pair' }, JOB);
     expectRoundTrip(clicker, { action: addJob, resource: 'datacenter' });
     expectRoundTrip(clicker, { action: addJob, resource: 'qemu/100' });

@@ -17,7 +17,7 @@ function lines({ rows }): string[] {
 }
 
 describe('disk and storage pages', () => {
-  test('Disks lists partitions below their disk, and a failing disk says so', async () => {
+  test('Disks lists partitions below their disk and marks a failing disk', async () => {
     const clicker = await openClicker({ cluster: 'pair' }, `${POOL}\n@ fault disk-errors PMX1 sda 60 0`);
     const disks = lines(STORAGE_AREA.pages.node.disks(clicker.context(NODE))[0]).join('\n');
     expect(disks).toMatch(

@@ -196,7 +196,7 @@ describe('freeing disks', () => {
   });
 });
 
-test('each dialog goes to its command and back', async () => {
+test('each dialog round-trips through its command', async () => {
   const clicker = await openClicker(PAIR, `${POOLS}\nPMX1# pvesm add zfspool tank --pool tank --nodes PMX1`);
   const node = { resource: 'node/PMX1' };
   const devices = fc

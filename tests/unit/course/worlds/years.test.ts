@@ -8,8 +8,8 @@ const RATES = { mttfHours: 26_280, repairHours: 8, commonShare: 0.05, unnoticedH
 const YEAR_HOURS = 8760;
 const SECONDS = 1 / 3600;
 
-describe('drawn failures', () => {
-  it('come as often as the rates say', () => {
+describe('randomly drawn failures', () => {
+  it('occur at the given rates', () => {
     const years = 30_000;
     const failures = drawFailures('dual-node', RATES, years * YEAR_HOURS, 1);
     const perYear = (hosts: string) => failures.filter((one) => one.hosts.join() === hosts).length / years;
@@ -18,7 +18,7 @@ describe('drawn failures', () => {
     expect(perYear('zeuge')).toBeCloseTo(1 / 3, 1);
   });
 
-  it('belong to one episode exactly when something is still broken', () => {
+  it('share an episode exactly when they overlap', () => {
     const lengths = fc.record({
       from: fc.integer({ min: 0, max: 500 }),
       for: fc.integer({ min: 1, max: 50 }),
@@ -75,7 +75,7 @@ describe('an episode', () => {
 
   const waiting = { settleMs: 4 * 3_600_000, wholeMs: 1_200_000 };
 
-  it('comes out the same when the waiting is not cut short, but for the rounds of the HA daemons', () => {
+  it('has the same downtime without shortened waits, apart from the rounds of the HA daemons', () => {
     fc.assert(
       fc.property(failures, (drawn) => {
         const episode = drawn
@@ -97,7 +97,7 @@ describe('an episode', () => {
 });
 
 describe('simulated years', () => {
-  it('are as many as were asked for, and the same each time', () => {
+  it('match the requested number and are deterministic', () => {
     const play = () => [...simulateYears('single-node', RATES, 30, 1)];
     const parts = play();
     expect(parts.length).toBeGreaterThan(5);
@@ -105,7 +105,7 @@ describe('simulated years', () => {
     expect(play()).toEqual(parts);
   });
 
-  it('hold for a single node a repair and a boot for each failure', () => {
+  it('count one repair and one boot per failure of a single node', () => {
     const years = 60;
     const failures = drawFailures('single-node', RATES, years * YEAR_HOURS, 1);
     const sum = [...simulateYears('single-node', RATES, years, 1)].flat().reduce((a, b) => a + b, 0);

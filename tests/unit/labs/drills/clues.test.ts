@@ -35,7 +35,7 @@ it.each([
   expect(clue.script.endsWith(`# ${clue.typed}`)).toBe(true);
 });
 
-it('takes an abbreviated subcommand', () => {
+it('accepts an abbreviated subcommand', () => {
   const run = begin(incidentFor('red-node-2'));
   run.play('{c}# ip a');
   expect(run.debrief().clues[0]).toMatchObject({ typed: 'ip a', isFound: true });

@@ -24,7 +24,7 @@ function panelAt(viewer, { host, resource, page }: Click) {
 }
 
 describe.each(['de', 'en'] as const)('in %s', (lang) => {
-  it.each(DRILLS)('%s names a place for every hint, clue and step', (id) => {
+  it.each(DRILLS)('%s gives a click path for every hint, clue and step', (id) => {
     const { ticket, cause, seed } = caseOf(id);
     const incident = incidentOf(LOADED_IN[lang][TICKETS.indexOf(ticket)], cause, seed);
     const { hints, clues, solution } = clickDirections(incident, lang);

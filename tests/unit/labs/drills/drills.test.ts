@@ -17,7 +17,7 @@ describe.each(LOADED)('$path', ({ path, summary, compiled }) => {
     expect(await checkExercise(path)).toEqual([]);
   }, 180_000);
 
-  it('has several causes, each with an existing lesson, and no check of its own', () => {
+  it('has several causes, each with an existing lesson, and no custom check', () => {
     expect(summary.drills.length).toBeGreaterThan(1);
     for (const { lesson } of compiled.variants ?? []) expect(LESSONS.map(({ id }) => id)).toContain(lesson);
     expect(JSON.stringify(compiled)).not.toContain('"own"');

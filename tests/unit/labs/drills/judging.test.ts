@@ -87,7 +87,7 @@ it('lets the technician switch on a node, unless it is dead', () => {
   }
 });
 
-it('gives every drill six-digit case numbers whose remainders do not single it out', () => {
+it('gives every drill six-digit case numbers whose remainders do not reveal the drill', () => {
   for (const drillId of TICKETS.flatMap(({ drills }) => drills)) {
     const numbers = Array.from({ length: 200 }, (_, variant) =>
       caseNumberOf(TICKETS, drillId, variant * 34 + 33),
@@ -133,7 +133,7 @@ it.each([
   });
 });
 
-it('opens only the goal that names HA when the VM is taken out of HA', () => {
+it('leaves only the HA goal unmet when the VM is removed from HA', () => {
   const incident = incidentFor('reboot-2');
   const { play, simulation } = begin(incident);
   play('@ fault plug {a} eno3\n{a}# ha-manager remove vm:{vm}\n@ advance 2m');

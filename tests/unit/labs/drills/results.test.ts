@@ -59,7 +59,7 @@ it.each([hinted, gaveUp])('remembers earlier help on a computer that has only th
   expect(tally(closed(summarized(record), 2000))).toEqual(HELPED);
 });
 
-it('does not take a try after a released result for the first', () => {
+it('does not count an attempt as the first if a released version has stored a result', () => {
   const harmed = withEntry(EMPTY_RECORD, 'drills', ID, { isSolved: true, isHarmless: false }, 500);
   expect(drillResult(closed(harmed, 2000), ID)).toMatchObject({ isHarmless: true, isUnaided: false });
 });

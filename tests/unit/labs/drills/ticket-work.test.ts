@@ -97,7 +97,7 @@ describe('the work on a ticket', { timeout: 60_000 }, () => {
     expect(fourth.store.get('drills', ID)?.isSolved).toBe(true);
   });
 
-  it('is a first try, unaided, across a reload and after only reading another case', async () => {
+  it('counts as an unaided first try after a reload and after only viewing another case', async () => {
     const visit = browser();
     await visit(2);
     (await visit()).type('zfs list');
@@ -137,7 +137,7 @@ describe('the work on a ticket', { timeout: 60_000 }, () => {
     expect(next.work.closing.value?.help.resets).toBe(1);
   });
 
-  it('claims neither for a compressed attempt that began in a released version', async () => {
+  it('marks a compressed attempt from a released version as neither aided nor unaided', async () => {
     const visit = browser();
     const { store, scene, type } = await visit();
     type('zfs list');

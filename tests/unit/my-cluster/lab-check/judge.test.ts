@@ -45,14 +45,14 @@ it('has rules only for checks that exist', () => {
 });
 
 describe('the solution', () => {
-  it.each(STEP_IDS.slice(0, -1))('is judged as far as it has got after “%s”', (last) => {
+  it.each(STEP_IDS.slice(0, -1))('meets exactly the goals up to the step “%s”', (last) => {
     const { met, unmet, unseen, byHand } = judgeTruly(build(last));
     const isDone = (key: string) => STEP_IDS.indexOf(key.split('/')[0]) <= STEP_IDS.indexOf(last);
     expect([unseen, byHand]).toEqual([[], NEVER_SEEN]);
     expect([met.filter((key) => !isDone(key)), unmet.filter(isDone)]).toEqual([[], []]);
   });
 
-  it('has met nothing on a standalone node', () => {
+  it('meets no goal on a standalone node', () => {
     const { met, unmet, goals } = judgeTruly(build(undefined));
     expect(met).toEqual([]);
     expect(unmet).toContain('cluster/members');
@@ -119,7 +119,7 @@ describe('a wrong build', () => {
     expect(unmet).toEqual(['guest/started', 'ha/started']);
   });
 
-  it('gets no credit for a job that only the copy has run', () => {
+  it('gets no credit for a job that has only run in the simulated copy', () => {
     const world = build(
       'guest',
       "PMX1# systemctl stop pvescheduler\nPMX1# pvesr create-local-job 100-0 PMX2 --schedule '*/5'",

@@ -73,7 +73,7 @@ test('timeouts take effect on a reload', () => {
   );
 });
 
-test('nodes with different ciphers do not understand each other', () => {
+test('nodes with different ciphers cannot communicate', () => {
   play(
     'pair',
     `

@@ -49,7 +49,7 @@ test.each([
   );
 });
 
-test('a node without pve-cluster has no authorized keys, but takes the password', () => {
+test('a node without pve-cluster has no authorized keys, but accepts the password', () => {
   play(
     'pair',
     `

@@ -130,7 +130,7 @@ test('proxmox-boot-tool inspects the partition and keeps its boot loader', () =>
   );
 });
 
-test('real syntax, options, files and units are not called wrong', () => {
+test('real syntax, options, files and units are not reported as invalid', () => {
   const lines = [
     'diff <(hostname) <(ssh PMX2 hostname)',
     'while read x; do :; done < <(qm list)',

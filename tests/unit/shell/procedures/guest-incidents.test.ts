@@ -24,7 +24,7 @@ describe('a refused migration', () => {
     );
   });
 
-  it('stops when the space on the target ends', () => {
+  it('stops when the target runs out of space', () => {
     play(
       'pair',
       VM,

@@ -15,7 +15,7 @@ describe('daemons of Proxmox VE', () => {
     });
   });
 
-  it('the firewall is on as soon as the cluster says so', () => {
+  it('the firewall is enabled as soon as cluster.fw enables it', () => {
     const lab = new Console('pair');
     expect(lab.run('PMX2', 'pve-firewall status').text).toBe('Status: disabled/running\n');
     lab.run(

@@ -30,7 +30,7 @@ describe('samples of the command reference', () => {
     return cluster;
   }
 
-  it('what lies in /etc/pve', () => {
+  it('the contents of /etc/pve', () => {
     const { shown } = replicated();
     const [, ...lines] = TREE.split('\n').map((line) => line.trim());
     const there = shown('ls -1AF /etc/pve').split('\n');
@@ -57,7 +57,7 @@ describe('files below /etc/pve', () => {
     expect(shown('cat /etc/pve/datacenter.cfg', 'pve2')).toBe(`keyboard: en-us\n${line}`);
   });
 
-  it('are what the tools go by', () => {
+  it('are read by the tools after a manual edit', () => {
     const { shown } = referenceCluster({ nodes: 2 });
     shown('qm create 100 --name web1 --memory 2048');
     shown("sed -i 's/^memory: .*/memory: 4096/' /etc/pve/qemu-server/100.conf");
@@ -71,7 +71,7 @@ describe('files below /etc/pve', () => {
     expect(shown('pvecm status', 'pve2')).toContain('Config Version:   3\n');
   });
 
-  it('can be read without quorum, and not be changed until there is one again', () => {
+  it('are read-only until quorum is restored', () => {
     const { shown, type, fault, wait } = referenceCluster({ nodes: 2 });
     type('pve2', 'qm create 101 --name far');
     fault({ kind: 'power-off', host: 'pve2' });
@@ -87,7 +87,7 @@ describe('files below /etc/pve', () => {
     expect(shown(`${take}; qm list`)).toContain('101 far ');
   });
 
-  it('are not to be written where pmxcfs makes them itself', () => {
+  it('cannot be written if pmxcfs generates them', () => {
     const { shown } = referenceCluster({ nodes: 2 });
     expect(shown('cat /etc/pve/.members')).toContain('"pve2": { "id": 2, "online": 1, "ip": "192.168.1.12"}');
     expect(shown('echo x > /etc/pve/.members')).toBe('-bash: /etc/pve/.members: Permission denied\n');

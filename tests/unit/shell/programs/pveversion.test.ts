@@ -21,7 +21,7 @@ describe('pveversion', () => {
     expect(lines).toContainEqual(expect.stringMatching(/^pve-cluster: 9\.1\.6$/));
   });
 
-  it('knows no other option', () => {
+  it('rejects an unknown option', () => {
     expect(type('PMX1', 'pveversion --all')).toMatchObject({
       stderr: 'USAGE: pveversion [--verbose]\n',
       exit: 255,
@@ -31,13 +31,13 @@ describe('pveversion', () => {
   it.each([
     ['pair-8.4', 'pve-manager/8.4.1/'],
     ['pair-7.3', 'pve-manager/7.3-3/'],
-  ] as const)('tells the release of the scenario %s', (scenario, version) => {
+  ] as const)('prints the release of the scenario %s', (scenario, version) => {
     const older = terminalOf(scenario);
     expect(older.type('PMX2', 'pveversion').stdout).toContain(version);
     expect(older.type('PMX2', 'cat /etc/pve/corosync.conf').stdout).not.toContain('token_coefficient');
   });
 
-  it('is not there on a host without Proxmox VE', () => {
+  it('is not installed on a host without Proxmox VE', () => {
     expect(type('zeuge', 'pveversion').exit).toBe(127);
   });
 });

@@ -17,7 +17,7 @@ describe.each([
 ] as const)('Proxmox VE %s', (release, version, debian, openZfs) => {
   const { type, stdout, stderr, wait, fault } = clusterOn(release);
 
-  it('says so, and runs on its own Debian and OpenZFS', () => {
+  it('reports its version and the matching Debian and OpenZFS', () => {
     expect(stdout('pveversion')).toBe(version);
     expect(stdout('cat /etc/os-release')).toContain(`(${debian})`);
     expect(stdout('zpool version')).toMatch(new RegExp(`^zfs-${openZfs}`));
@@ -44,14 +44,14 @@ describe.each([
     expect(stdout('ha-manager status')).toContain('service vm:100 (PMX1, started)\n');
   });
 
-  it('has what its /etc/pve had', () => {
+  it('has the files of that release in /etc/pve', () => {
     const isOld = release === '7.3';
     expect(stdout('ls /etc/pve').includes('mapping')).toBe(!isOld);
     expect(stdout('ls /etc/pve/local').includes('ssh_known_hosts')).toBe(!isOld);
     expect(stdout('cat /etc/pve/storage.cfg')).not.toContain('import');
   });
 
-  it('writes its QEMU into a new VM, and draws addresses as it did', () => {
+  it('uses the QEMU version and MAC address scheme of that release for a new VM', () => {
     const isOld = release === '7.3';
     stdout('qm create 105 --net0 virtio,bridge=vmbr0');
     const config = stdout('qm config 105');
@@ -66,12 +66,12 @@ describe.each([
     expect(exit).toBe(release === '7.3' ? 255 : 0);
   });
 
-  it('begins a cluster without a token coefficient of its own', () => {
+  it('has no --token-coefficient option in pvecm create', () => {
     expect(stdout('pvecm help create --verbose')).not.toContain('token-coefficient');
   });
 });
 
-describe('a cluster on its way from 8 to 9', () => {
+describe('a cluster being upgraded from 8 to 9', () => {
   it('keeps its groups while one node runs 8', () => {
     const hosts = presets.trio.hosts.map((host, at) =>
       at === 2 ? { ...host, release: '8.4' as const } : host,
@@ -82,7 +82,7 @@ describe('a cluster on its way from 8 to 9', () => {
     expect(type('PMX1', 'ha-manager groupconfig').stdout).toContain('group: here\n');
   });
 
-  it('refuses new groups afterwards', () => {
+  it('refuses groups once all nodes run 9', () => {
     const { stderr } = clusterOn('9.1');
     expect(stderr('ha-manager groupadd prefer --nodes PMX1')).toBe(
       'cannot create group: ha groups have been migrated to rules\n',

@@ -5,7 +5,7 @@ import { Console } from './system/console.ts';
 const TWELVE = 'debian-12-standard_12.12-1_amd64.tar.zst';
 
 describe('pveam', () => {
-  it('downloads a template, of which a container is made', () => {
+  it('downloads a template from which a container can be created', () => {
     const lab = new Console('pair');
     const said = (line: string) => lab.run('PMX1', line).text;
     expect(said('pveam update; pveam available --section system')).toContain(`system          ${TWELVE}\n`);
@@ -19,7 +19,7 @@ describe('pveam', () => {
     expect(said('pveam list local')).not.toContain('debian-12');
   });
 
-  it('needs the way out', () => {
+  it('needs internet access', () => {
     const lab = new Console('pair');
     lab.fault({ kind: 'unplug', host: 'PMX1', nic: 'eno1' });
     expect(lab.run('PMX1', 'pveam update')).toMatchObject({
@@ -31,8 +31,8 @@ describe('pveam', () => {
   });
 });
 
-describe('a card on a bridge that is not there', () => {
-  it('keeps a VM from starting, and is not plugged into one that runs', () => {
+describe('a NIC on a missing bridge', () => {
+  it('prevents a VM from starting, and cannot be hot-plugged', () => {
     const lab = new Console('trio-ceph');
     const said = (line: string) => lab.run('PMX1', line).text;
     expect(said('qm set 100 --net0 virtio,bridge=vmbr9')).toContain(
@@ -46,8 +46,8 @@ describe('a card on a bridge that is not there', () => {
   });
 });
 
-describe('settings with parts', () => {
-  it('have no others than those of their bus', () => {
+describe('disk property strings', () => {
+  it('accept only the properties of their bus', () => {
     const lab = new Console('trio-ceph');
     const { text } = lab.run('PMX1', 'qm set 100 --ide0 vm_nvme:1,iothread=1');
     expect(text).toContain('ide0: invalid format - format error\nide0.iothread: property is not defined');
@@ -56,7 +56,7 @@ describe('settings with parts', () => {
 });
 
 describe('pvesm add', () => {
-  it('of a server that does not answer leaves no entry', () => {
+  it('adds no entry if the server or volume is unavailable', () => {
     const lab = new Console('pair');
     expect(lab.run('PMX1', 'pvesm add nfs nas --server 192.0.2.99 --export /srv')).toMatchObject({
       text: "create storage failed: storage 'nas' is not online\n",
@@ -70,7 +70,7 @@ describe('pvesm add', () => {
 });
 
 describe('options', () => {
-  it('are those of the release', () => {
+  it('depend on the release', () => {
     const [old, now] = [new Console('pair-7.3'), new Console('pair')];
     for (const line of ['qm create 100 --allow-ksm 1', 'pvesm add dir usb --path /a --create-base-path 1']) {
       expect(old.run('PMX1', line).text).toMatch(/^Unknown option: /);
@@ -79,7 +79,7 @@ describe('options', () => {
     expect(old.run('PMX1', 'qm help').text).not.toMatch(/enroll-efi-keys|qm import /);
   });
 
-  it('of a restore go before what was saved, and keys let root of a new container in', () => {
+  it("override the backup on restore, and install root's SSH keys in a new container", () => {
     const lab = new Console('pair');
     const keys = '/root/.ssh/id_rsa.pub';
     lab.run(

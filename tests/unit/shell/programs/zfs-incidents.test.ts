@@ -62,7 +62,7 @@ describe('a single disk added by mistake', () => {
 
 describe('a pool that is out of space', () => {
   it.each(['zfs destroy tank@old', 'zpool add tank mirror sdc sdd', `echo 6 > ${SLOP_SHIFT}`])(
-    'gets room from %s',
+    'gains free space from %s',
     (fix) => {
       const { ok, run, available } = poolOf('mirror sda sdb');
       ok(

@@ -32,16 +32,16 @@ describe('a table of the Proxmox VE tools', () => {
   const [titles = [], ...rows] = cellsOf(NODES);
   const columns = titles.map((title) => ({ title, isNumber: NUMBERS.includes(title) }));
 
-  it('is drawn as the real one', () => {
+  it('matches the real output', () => {
     expect(formatTable(columns, rows, STYLE)).toBe(NODES);
   });
 
-  it('is cut at the width of the terminal', () => {
+  it('is truncated to the terminal width', () => {
     const cut = NODES.split('\n').map((line) => [...line].slice(0, 80).join(''));
     expect(formatTable(columns, rows, { ...STYLE, width: 80 })).toBe(cut.join('\n'));
   });
 
-  it('does without border and header, and without Unicode', () => {
+  it('can be drawn without border and header, and in ASCII', () => {
     const [first = []] = rows;
     expect(formatTable(columns, [first], { ...STYLE, hasBorder: false, hasHeader: false })).toBe(
       'pve1 online 1.27%            4 15.62 GiB 3.11 GiB A1:B2:…:F0      1h 12m 5s\n',
@@ -51,7 +51,7 @@ describe('a table of the Proxmox VE tools', () => {
     );
   });
 
-  it('gives a cell with several lines as many', () => {
+  it('spreads a multi-line cell over several lines', () => {
     const table = formatTable(
       [
         { title: 'a', isNumber: false },
@@ -67,12 +67,12 @@ describe('a table of the Proxmox VE tools', () => {
     ]);
   });
 
-  it('has nothing to show without rows', () => {
+  it('is empty without rows', () => {
     expect(formatTable(columns, [], STYLE)).toBe('');
   });
 });
 
-describe('values for people', () => {
+describe('human-readable values', () => {
   it('are rounded and get their unit', () => {
     expect([0, 1023, 1024, 16_772_034_888, 2 ** 60].map((bytes) => bytesText(bytes))).toEqual([
       '0.00 B',
@@ -93,10 +93,10 @@ describe('values for people', () => {
   });
 });
 
-describe('data for scripts', () => {
+describe('machine-readable output', () => {
   const data = fc.jsonValue({ maxDepth: 3, stringUnit: 'grapheme-ascii' });
 
-  it('is JSON that others read the same', () => {
+  it('round-trips through JSON.parse', () => {
     fc.assert(
       fc.property(data, (value) => {
         const plain: unknown = JSON.parse(JSON.stringify(value));
@@ -106,7 +106,7 @@ describe('data for scripts', () => {
     );
   });
 
-  it('has its keys in order', () => {
+  it('has sorted keys in JSON and YAML', () => {
     expect(compactJson({ b: 1, a: [{ d: 'x', c: undefined }] })).toBe('{"a":[{"d":"x"}],"b":1}');
     expect(yamlText([{ version: '9.1', nodes: ['a'], none: [] }])).toBe(
       "---\n- nodes:\n  - a\n  none: []\n  version: '9.1'\n",

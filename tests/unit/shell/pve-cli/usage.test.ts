@@ -25,7 +25,7 @@ const LISTING = `USAGE: pvecm <COMMAND> [ARGS] [OPTIONS]
 describe('a declared tool', () => {
   const { type } = terminalOf('pair');
 
-  it('lists its commands, group by group and class by class', () => {
+  it('lists its commands by group and class', () => {
     expect(type('PMX1', 'pvecm help')).toMatchObject({ stdout: LISTING, exit: 0 });
     expect(type('PMX1', 'pvecm')).toMatchObject({
       stderr: `ERROR: no command specified\n${LISTING}`,
@@ -35,21 +35,21 @@ describe('a declared tool', () => {
     expect(type('PMX1', 'pvecm --help').stderr).toBe(`ERROR: unknown command 'pvecm --help'\n${LISTING}`);
   });
 
-  it('lists a group alone when its second word is missing', () => {
+  it("lists only a group's commands when its subcommand is missing", () => {
     expect(type('PMX1', 'pvecm qdevice').stderr).toBe(
       "ERROR: incomplete command 'pvecm qdevice'\nUSAGE: pvecm <COMMAND> [ARGS] [OPTIONS]\n\n" +
         '       pvecm qdevice remove \n       pvecm qdevice setup <address> [OPTIONS]\n',
     );
   });
 
-  it('explains one command, in short and in full', () => {
+  it('prints short and verbose help for one command', () => {
     expect(type('PMX1', 'pvecm help create').stdout).toBe('USAGE: pvecm create <clustername> [OPTIONS]\n');
     const full = type('PMX1', 'pvecm help create --verbose').stdout;
     expect(full).toContain('<clustername> <string>');
     expect(full).toContain('-link[n]   [address=]<IP> [,priority=<integer>]');
   });
 
-  it('takes options with one dash or two, shortened, with a blank or an equals sign', () => {
+  it('accepts options with one or two dashes, abbreviated, and with a space or an equals sign', () => {
     const wanted = type('PMX1', 'pvecm help create --verbose').stdout;
     for (const words of ['create -verbose', 'create -verb', '--verbose=1 create', '--verbose yes create']) {
       expect(type('PMX1', `pvecm help ${words}`).stdout).toBe(wanted);

@@ -30,14 +30,14 @@ function cephLab() {
 }
 
 describe('Ceph on three nodes', () => {
-  it('is healthy once all are up, and then does nothing by itself', () => {
+  it('is healthy once all nodes are up, and then schedules no further checks', () => {
     const { world, ceph, wait } = cephLab();
     expect([ceph.told, ioState(ceph)]).toEqual([[], 'flows']);
     wait(600);
     expect(world.kernel.timers.filter(({ kind }) => kind === 'ceph.review')).toEqual([]);
   });
 
-  it('lets writes pause until a lost node is known to be down, for 25 to 30 seconds', () => {
+  it('pauses writes for 25 to 30 seconds, until a failed node is marked down', () => {
     const { ceph, fault, wait } = cephLab();
     fault({ kind: 'power-off', host: 'PMX3' });
     wait(25);
@@ -46,7 +46,7 @@ describe('Ceph on three nodes', () => {
     expect(ioState(ceph)).toBe('flows');
   });
 
-  it('stops with the second node, and is whole again some time after both are back', () => {
+  it('blocks I/O when a second node fails, and recovers after both are back', () => {
     const { ceph, fault, wait, told } = cephLab();
     const lost = ['PMX2', 'PMX3'];
     fault({ kind: 'power-off', host: 'PMX3' });
@@ -60,7 +60,7 @@ describe('Ceph on three nodes', () => {
     expect(told().at(-1)).toEqual({ checks: [] });
   });
 
-  it('takes a lost node out after ten minutes and has no place for the third copy', () => {
+  it("marks a failed node's OSD out after ten minutes, and stays degraded", () => {
     const { ceph, fault, wait } = cephLab();
     fault({ kind: 'power-off', host: 'PMX3' });
     wait(700);
@@ -68,7 +68,7 @@ describe('Ceph on three nodes', () => {
     expect(ceph.told).toContain('PG_DEGRADED');
   });
 
-  it('catches up with the rest too when a disk fails again before it had everything', () => {
+  it('keeps the outstanding recovery when a disk fails again before it has caught up', () => {
     const { world, ceph, fault, wait } = cephLab();
     const disk = { host: 'PMX3', disk: 'nvme0n1' } as const;
     const leftS = () => copyCounts(world, ceph).degraded / RECOVERY_OBJECTS_PER_SECOND;
@@ -109,7 +109,7 @@ describe('Ceph on three nodes', () => {
     expect(ceph.told).not.toContain('SLOW_OPS');
   });
 
-  it('goes by the networks, not by the power alone', () => {
+  it('treats a node that is cut off from the network as down', () => {
     const { ceph, fault, wait } = cephLab();
     fault({ kind: 'unplug', host: 'PMX1', nic: 'eno3' });
     wait(30);
@@ -123,8 +123,8 @@ describe('Ceph on three nodes', () => {
   });
 });
 
-describe('the place of copies', () => {
-  it('is never the same host twice, and moves little when a fifth host comes', () => {
+describe('replica placement', () => {
+  it('never uses a host twice, and moves little data when a fifth host is added', () => {
     const { ceph } = cephLab();
     const [first] = ceph.osds;
     if (first === undefined) throw new Error('no OSD');

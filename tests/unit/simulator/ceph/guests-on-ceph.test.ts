@@ -19,14 +19,14 @@ function power(terminal: Console, state: 'on' | 'off', ...hosts: readonly string
 }
 
 describe('a VM on an RBD storage', () => {
-  it('hangs until a lost node is known to be down, and then goes on with two copies', () => {
+  it('hangs until a failed node is marked down, then continues with two copies', () => {
     const terminal = new Console('trio-ceph');
     power(terminal, 'off', 'PMX3');
     terminal.pass(MINUTE_MS);
     expect(gaps(terminal.world, '100')).toEqual([26]);
   });
 
-  it('does not notice a disk that dies, nor a node that shuts down in good order: nobody waits for their OSDs', () => {
+  it('is not interrupted by a failed disk or a clean node shutdown', () => {
     const terminal = new Console('trio-ceph');
     terminal.fault({ kind: 'pull-disk', host: 'PMX2', disk: 'nvme0n1' });
     terminal.pass(MINUTE_MS);
@@ -53,7 +53,7 @@ describe('a VM on an RBD storage', () => {
     expect(terminal.world.guests.running.PMX1?.['100']).toMatchObject({ isHanging: true });
   });
 
-  it('hangs as long as two of three nodes are away, and goes on without losing anything', () => {
+  it('hangs while two of three nodes are down, then continues without data loss', () => {
     const terminal = new Console('trio-ceph');
     power(terminal, 'off', 'PMX2', 'PMX3');
     terminal.pass(30 * MINUTE_MS);
@@ -69,7 +69,7 @@ describe('a VM on an RBD storage', () => {
     expect(gap).toBeLessThan(32 * 60);
   });
 
-  it('starts on another node with all that its clients were told is safe', () => {
+  it('fails over without losing acknowledged writes', () => {
     const terminal = new Console('talk-screenshot');
     power(terminal, 'off', 'PMX1');
     terminal.pass(5 * MINUTE_MS);
@@ -81,7 +81,7 @@ describe('a VM on an RBD storage', () => {
     expect(gaps(terminal.world, '100')).toHaveLength(1);
   });
 
-  it('moves while it runs without a copy of its disk', () => {
+  it('migrates live without copying its disk', () => {
     const terminal = new Console('trio-ceph');
     const { text, exitCode } = terminal.run('PMX1', 'qm migrate 100 PMX2 --online');
     expect(exitCode).toBe(0);
@@ -92,7 +92,7 @@ describe('a VM on an RBD storage', () => {
     expect([gaps(terminal.world, '100'), terminal.world.guests.lostData]).toEqual([[0], {}]);
   });
 
-  it('boots on only when its disk answers', () => {
+  it('pauses its boot while its disk does not respond', () => {
     const terminal = new Console('trio-ceph');
     terminal.run('PMX1', 'qm reset 100');
     terminal.pass(10 * SECOND_MS);
@@ -103,7 +103,7 @@ describe('a VM on an RBD storage', () => {
     expect(terminal.world.guests.running.PMX1?.['100']?.phase).toBe('up');
   });
 
-  it('hangs alone on a node that Ceph does not reach, while the others go on', () => {
+  it('keeps hanging on a node that is cut off from Ceph, while VMs on other nodes resume', () => {
     const terminal = new Console('trio-ceph');
     terminal.run('PMX2', 'qm create 102 --name web2 --scsi0 vm_nvme:32 --ostype l26');
     terminal.run('PMX2', 'qm start 102');
@@ -115,7 +115,7 @@ describe('a VM on an RBD storage', () => {
 });
 
 describe('storage replication', () => {
-  it('has nothing to do with a disk that all nodes see', () => {
+  it('is refused for a disk on shared storage', () => {
     const terminal = new Console('trio-ceph');
     const { text, exitCode } = terminal.run('PMX1', 'pvesr create-local-job 100-0 PMX2');
     expect(exitCode).not.toBe(0);

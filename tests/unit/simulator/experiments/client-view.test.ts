@@ -28,7 +28,7 @@ function cable(
 }
 
 describe('a client in the LAN', () => {
-  it('misses a guest that is gone, and one whose host has no cable to the LAN', () => {
+  it('sees an outage while the guest is down or its host is unplugged from the LAN', () => {
     const away = seen(
       [
         { host: 'PMX1', sinceMs: -S, untilAtMs: 40 * S },
@@ -45,12 +45,12 @@ describe('a client in the LAN', () => {
     expect(away.isAnswered).toBe(true);
   });
 
-  it('does not mind a cable of another network', () => {
+  it('is unaffected by an unplugged cable of another network', () => {
     const { outages } = seen([{ host: 'PMX1', sinceMs: 0 }], [], [cable(1, 10, 'unplugged', 'corosync0')]);
     expect(outages).toEqual([]);
   });
 
-  it('does not notice a pause between two of its records', () => {
+  it('does not notice a pause that falls between two of its writes', () => {
     const moved = seen([
       { host: 'PMX1', sinceMs: 0, untilAtMs: 20_100 },
       { host: 'PMX2', sinceMs: 20_120 },
@@ -58,7 +58,7 @@ describe('a client in the LAN', () => {
     expect(moved.outages).toEqual([]);
   });
 
-  it('has lost only what had been acknowledged: nothing that was written while no client got through', () => {
+  it('counts only acknowledged writes as lost, not the time in which the guest was unreachable', () => {
     const client = seen(
       [{ host: 'PMX1', sinceMs: 0, untilAtMs: 80 * S }],
       [{ foundAtMs: 90 * S, fromMs: 30 * S, untilMs: 80 * S }],

@@ -28,8 +28,8 @@ function withGuest(): Simulation<ShellWorld> {
   return simulation;
 }
 
-describe('what a client saw', () => {
-  it('is a gap between two spans; one that joins the next is none', () => {
+describe('downtime as seen by a client', () => {
+  it('is the gap between two spans, and none where they adjoin', () => {
     const spans = [
       { host: 'a', sinceMs: 0, untilAtMs: 5000 },
       { host: 'b', sinceMs: 5000, untilAtMs: 9000 },
@@ -38,7 +38,7 @@ describe('what a client saw', () => {
     expect(downtimes(spans)).toEqual([{ sinceMs: 9000, untilAtMs: 12_500 }]);
   });
 
-  it('lacks a record for each second that began in the gap', () => {
+  it('costs one record for each second that begins in the gap', () => {
     expect(lostRecords({ sinceMs: 9000, untilAtMs: 12_500 }, 99_000)).toBe(4);
     expect(lostRecords({ sinceMs: 9001, untilAtMs: 9999 }, 99_000)).toBe(0);
     expect(lostRecords({ sinceMs: 9500 }, 12_000)).toBe(2);
@@ -57,7 +57,7 @@ describe('a VM', () => {
     expect(simulation.world.guests.answering['100']?.[0]?.host).toBe('PMX1');
   });
 
-  it('moves while it runs: its file is on the other node, and it was silent for the pause alone', () => {
+  it('migrates live with its config file, and is down only for the final pause', () => {
     const simulation = withGuest();
     type(simulation, 'PMX1', 'qm migrate 100 PMX2 --online');
     wait(simulation, 30_000);
@@ -71,7 +71,7 @@ describe('a VM', () => {
     );
   });
 
-  it('stays where it is when the target goes while its memory is copied', () => {
+  it('keeps running on the source if the target fails during the memory copy', () => {
     const simulation = withGuest();
     type(simulation, 'PMX1', 'qm migrate 100 PMX2 --online');
     wait(simulation, 2000);
@@ -81,7 +81,7 @@ describe('a VM', () => {
     expect(downtimes(simulation.world.guests.answering['100'] ?? [])).toEqual([]);
   });
 
-  it('is gone with the power of its host, and stays away without HA', () => {
+  it('stops when its host loses power, and stays down without HA', () => {
     const simulation = withGuest();
     simulation.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX1' } });
     wait(simulation, 600_000);

@@ -26,7 +26,7 @@ describe.each([
     expect(run(`cat /etc/pve/nodes/PMX1/*/${vmid}.conf`)).not.toMatch(/old|lock/);
   });
 
-  it('neither rolls back nor clones what is gone, and is not locked by the attempt', () => {
+  it('cannot roll back to a missing snapshot or clone a missing volume, and leaves no lock', () => {
     const { run } = withSnapshot();
     expect(run(`zfs destroy tank/${name}@old; ${tool} rollback ${vmid} old`)).toBe(
       `can't rollback, snapshot 'old' does not exist on 'vmdata:${name}'\n`,
@@ -54,7 +54,7 @@ it('a rollback keeps a disk that was added later as unused', () => {
   expect(run('qm config 100')).toContain('unused0: vmdata:vm-100-disk-1');
 });
 
-it('a half-deleted snapshot has lost the disks that were done, and cannot be rolled back to', () => {
+it('a half-deleted snapshot lists only its remaining disks, and cannot be rolled back to', () => {
   const { run } = pairWithVm();
   run('qm set 100 --scsi1 vmdata:1; qm snapshot 100 old; zfs hold keep tank/vm-100-disk-1@old');
   expect(run('qm delsnapshot 100 old')).toContain('cannot destroy snapshot tank/vm-100-disk-1@old');

@@ -63,14 +63,14 @@ function sorted({ config }: GuestText) {
 }
 
 describe('changes of a VM', () => {
-  it('end the same whether they were made while it ran, and then it was started again, or while it was off', () => {
+  it('give the same config whether made while it is stopped, or while it runs and then restarted', () => {
     for (let seed = 1; seed <= 500; seed++) {
       const changes = drawChanges(seed);
       expect(sorted(play(changes, true)), `seed ${seed}`).toEqual(sorted(play(changes, false)));
     }
   });
 
-  it('lose no volume, and call none unused that is attached', () => {
+  it('lose no volume, and never list an attached one as unused', () => {
     for (let seed = 1; seed <= 500; seed++) {
       const changes = drawChanges(seed);
       const named = changes.flatMap(({ settings }) => attachedDisks(settings)).map(({ volume }) => volume);

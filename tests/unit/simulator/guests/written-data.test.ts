@@ -4,8 +4,8 @@ import { begin, power, startPair, type, wait } from '../guests-on-zfs.ts';
 const COPY =
   'zfs snapshot tank/vm-100-disk-0@a && zfs send tank/vm-100-disk-0@a | ssh PMX2 zfs recv tank/vm-100-disk-0';
 
-describe('what a VM writes', () => {
-  it('grows its disk though nothing ran meanwhile', () => {
+describe('a VM that writes to its disk', () => {
+  it('grows the volume as time passes', () => {
     const simulation = startPair();
     const list = 'zfs list -Hpo used tank/vm-100-disk-0';
     const before = Number(type(simulation, 'PMX1', list));
@@ -19,7 +19,7 @@ describe('what a VM writes', () => {
     ['after a while', 'true'],
     ['just after somebody looked', 'zfs list tank'],
     ['while it shuts down', 'qm shutdown 100'],
-  ])('is all there when its own node has power again, cut %s', (_, last) => {
+  ])('loses no data when it restarts on its own node after a power cut %s', (_, last) => {
     const simulation = startPair();
     type(simulation, 'PMX1', 'zpool sync');
     begin(simulation, 'PMX1', last);
@@ -32,7 +32,7 @@ describe('what a VM writes', () => {
     expect(simulation.world.guests.lostData).toEqual({});
   });
 
-  it('waits when its pool loses its last disk, and nothing of it is lost', () => {
+  it('hangs without losing data when its pool loses its last disk', () => {
     const simulation = startPair();
     const disks = simulation.world.hardware.hosts.PMX1?.disks.filter(({ byId = '' }) =>
       /^nvme-[AB]$/.test(byId),
@@ -56,7 +56,7 @@ describe('what a VM writes', () => {
     expect(simulation.world.guests.lostData).toEqual({});
   });
 
-  it('waits as soon as the only disks left refuse it', () => {
+  it('hangs as soon as all disks have write errors', () => {
     const simulation = startPair();
     for (const disk of simulation.world.hardware.hosts.PMX1?.disks ?? [])
       simulation.apply({
@@ -67,7 +67,7 @@ describe('what a VM writes', () => {
     expect(simulation.world.guests.running.PMX1?.['100']?.isHanging).toBe(true);
   });
 
-  it('waits as soon as it is up when the disks refused writes before', () => {
+  it('hangs right after booting if the disks already have write errors', () => {
     const simulation = startPair();
     type(simulation, 'PMX1', 'qm reset 100');
     for (const { device: disk } of simulation.world.hardware.hosts.PMX1?.disks ?? [])
@@ -79,7 +79,7 @@ describe('what a VM writes', () => {
     expect(simulation.world.guests.running.PMX1?.['100']?.isHanging).toBe(true);
   });
 
-  it('is lost from its first write after the copy, not from the time in which it was off', () => {
+  it('counts the loss from its first write after the copy, excluding the time it was stopped', () => {
     const simulation = startPair();
     type(simulation, 'PMX1', 'qm shutdown 100');
     type(simulation, 'PMX1', COPY);
@@ -97,7 +97,7 @@ describe('what a VM writes', () => {
     ]);
   });
 
-  it('is not lost a second time when it goes back to the same snapshot again', () => {
+  it('does not count a loss twice when it is rolled back to the same snapshot again', () => {
     const simulation = startPair();
     type(simulation, 'PMX1', 'qm snapshot 100 before');
     for (const minutes of [5, 2]) {
@@ -112,7 +112,7 @@ describe('what a VM writes', () => {
     });
   });
 
-  it('is lost from the last copy on when it starts from that', () => {
+  it('loses the writes since the last copy when it starts from that copy', () => {
     const simulation = startPair();
     const copiedAtMs = simulation.nowMs;
     type(simulation, 'PMX1', COPY);
@@ -128,7 +128,7 @@ describe('what a VM writes', () => {
     expect(Math.abs((lost?.fromMs ?? 0) - copiedAtMs)).toBeLessThanOrEqual(1000);
   });
 
-  it('is not copied to a pool that takes nothing', () => {
+  it('cannot be copied to a suspended pool', () => {
     const simulation = startPair();
     for (const { device: disk } of simulation.world.hardware.hosts.PMX2?.disks ?? [])
       simulation.apply({

@@ -78,7 +78,7 @@ function expectInvariants(cluster: TesterCluster): void {
   }
 }
 
-describe('a cluster of the tester, whatever happens', () => {
+describe('the HA tester with random commands', () => {
   it.each([
     ['faults', cmdlist],
     ['disarming and maintenance', batches(disarming, ...withoutWatchdog, ...others)],
@@ -101,7 +101,7 @@ describe('a cluster of the tester, whatever happens', () => {
     );
   });
 
-  it('says so when a command is none of its own', () => {
+  it('rejects unknown commands, nodes and states', () => {
     expect(() => runCase(filesOf([['explode node1']], 'freeze', false))).toThrow(
       "'explode node1' is no command",
     );

@@ -41,12 +41,12 @@ const PINNED = 'node-affinity: p\n\tresources vm:1\n\tnodes pve2:2,pve3:1\n';
 const APART = 'resource-affinity: n\n\tresources vm:1,vm:2\n\taffinity negative\n';
 const TOGETHER = 'resource-affinity: t\n\tresources vm:1,vm:2\n\taffinity positive\n';
 
-describe('the node of a service', () => {
-  it('stays where it may be', () => {
+describe('node selection for a service', () => {
+  it('keeps the current node if it is allowed', () => {
     expect(choose(view({ 'vm:1': on('pve3') }, '', NODES, { pve3: 9 }), 'vm:1')).toBe('pve3');
   });
 
-  it('is the one of the highest priority that is online', () => {
+  it('picks the online node with the highest priority', () => {
     const services = { 'vm:1': on('pve1') };
     expect(choose(view(services, PINNED), 'vm:1')).toBe('pve2');
     expect(choose(view(services, PINNED, ['pve1', 'pve3']), 'vm:1')).toBe('pve3');
@@ -54,24 +54,24 @@ describe('the node of a service', () => {
     expect(choose(view(services, `${PINNED}\tstrict 1\n`, ['pve1']), 'vm:1')).toBeUndefined();
   });
 
-  it('does not change back without failback', () => {
+  it('does not move back without failback', () => {
     const services = { 'vm:1': on('pve3') };
     expect(choose(view(services, PINNED), 'vm:1', 'none', false)).toBe('pve3');
     expect(choose(view(services, PINNED), 'vm:1', 'none', true)).toBe('pve2');
   });
 
-  it('is not one with an enemy, even one that is on its way there', () => {
+  it('avoids the node and migration target of a service with negative affinity', () => {
     expect(choose(view({ 'vm:1': on('pve1'), 'vm:2': on('pve1') }, APART), 'vm:1')).toBe('pve2');
     const coming = { 'vm:1': on('pve2'), 'vm:2': on('pve1', { state: 'migrate', target: 'pve2' }) };
     expect(choose(view(coming, APART), 'vm:1')).toBe('pve3');
   });
 
-  it('is the one its companion is on, or goes to', () => {
+  it('follows a service with positive affinity to its migration target', () => {
     const going = { 'vm:1': on('pve1'), 'vm:2': on('pve1', { state: 'migrate', target: 'pve3' }) };
     expect(choose(view(going, TOGETHER), 'vm:1')).toBe('pve3');
   });
 
-  it('is the next one after failures, until none is left', () => {
+  it('tries the next node after each failure, until none is left', () => {
     const failed = (...nodes: string[]) =>
       view({ 'vm:1': on(nodes.at(-1) ?? 'pve1', { failed_nodes: nodes }) });
     expect(choose(failed('pve1'), 'vm:1', 'try-next')).toBe('pve2');
@@ -81,7 +81,7 @@ describe('the node of a service', () => {
 });
 
 describe('TOPSIS', () => {
-  it('gives 1 to what is best in everything, 0 to what is worst', () => {
+  it('scores the best alternative in all criteria 1, and the worst 0', () => {
     expect(
       topsisScores(
         [
@@ -94,7 +94,7 @@ describe('TOPSIS', () => {
     ).toEqual([1, expect.any(Number), 0]);
   });
 
-  it('gives no score where there is nothing to choose', () => {
+  it('scores identical alternatives 0', () => {
     expect(
       topsisScores(
         [
@@ -132,12 +132,12 @@ describe('imbalance', () => {
     used: { cpu, memBytes: cpu * 10 },
   });
 
-  it('is nothing when all nodes are loaded alike, or idle', () => {
+  it('is 0 when all nodes are equally loaded or idle', () => {
     expect(imbalance([load(3), load(3), load(3)])).toBe(0);
     expect(imbalance([load(0), load(0)])).toBe(0);
   });
 
-  it('is √(n − 1) when one node of n does everything', () => {
+  it('is √(n − 1) when one of n nodes has all the load', () => {
     expect(imbalance([load(5), load(0), load(0)])).toBeCloseTo(Math.SQRT2, 12);
   });
 });

@@ -36,24 +36,24 @@ describe('rules.cfg', () => {
     ]);
   });
 
-  it('loses nothing behind a section of an unknown type', () => {
+  it('is read past a section of an unknown type', () => {
     expect(readRules(`moon-affinity: x\n\tnodes pve1\n\n${pin('a', 'pve1', 'vm:1')}`)).toHaveLength(1);
     expect(readRules('rubbish\n\tnodes pve1\n')).toEqual([]);
   });
 });
 
-describe('a rule that cannot be followed', () => {
-  it('is one with more services to be kept apart than nodes', () => {
+describe('a rule is infeasible', () => {
+  it('if it keeps more services apart than there are nodes', () => {
     const text = affinity('apart', 'negative', 'vm:1', 'vm:2', 'vm:3', 'vm:4');
     expect(reasons(text)).toEqual([['apart', 'rule defines more resources than available nodes']]);
   });
 
-  it('is one with a single service', () => {
+  it('if it sets a resource affinity for a single service', () => {
     const reason = 'rule is ineffective as there are less than two resources';
     expect(reasons(affinity('lonely', 'positive', 'vm:1'))).toEqual([['lonely', reason]]);
   });
 
-  it('names a service that two node affinity rules claim, in both', () => {
+  it('if it shares a service with another node affinity rule, as is that rule', () => {
     const reason = "resource 'vm:1' is already used in another node affinity rule";
     const text = pin('b', 'pve1', 'vm:1') + pin('a', 'pve2', 'vm:1', 'vm:2');
     expect(reasons(text)).toEqual([
@@ -62,14 +62,14 @@ describe('a rule that cannot be followed', () => {
     ]);
   });
 
-  it('contradicts another: together and apart', () => {
+  it('if another rule sets the opposite affinity for the same services', () => {
     const text = affinity('t', 'positive', 'vm:1', 'vm:2') + affinity('a', 'negative', 'vm:1', 'vm:2');
     expect(reasons(text).map(([rule]) => rule)).toEqual(['a', 't']);
   });
 });
 
 describe('compiled rules', () => {
-  it('join bundles that share a service, and pin a whole bundle', () => {
+  it('merge positive affinity sets that share a service, and apply node affinity to the whole set', () => {
     const text =
       affinity('x', 'positive', 'vm:1', 'vm:2') +
       affinity('y', 'positive', 'vm:2', 'vm:3') +
@@ -79,7 +79,7 @@ describe('compiled rules', () => {
     expect(compiled.nodeAffinity['vm:1']).toEqual({ nodes: { pve2: 0 }, isStrict: false });
   });
 
-  it('keep an enemy apart from the whole bundle, and go no step further', () => {
+  it('extend negative affinity to a whole positive affinity set, but not transitively', () => {
     const text =
       affinity('a', 'positive', 'vm:1', 'vm:2') +
       affinity('b', 'positive', 'vm:3', 'vm:4') +
@@ -90,7 +90,7 @@ describe('compiled rules', () => {
     expect(apart['vm:4']).toEqual(['vm:1']);
   });
 
-  it('leave a disabled rule out and say nothing of it', () => {
+  it('ignore a disabled rule without reporting it', () => {
     const text = affinity('lonely', 'positive', 'vm:1').replace('\taffinity', '\tdisable 1\n\taffinity');
     expect(compileRules(readRules(text), NODES).dropped).toEqual([]);
   });
@@ -100,7 +100,7 @@ describe('groups', () => {
   const groups = readGroups('group: g\n\tnodes pve1:2,pve2\n\trestricted 1\n\tnofailback 1\n');
   const config = { node: 'pve1', state: 'started', failback: true, max_restart: 1, max_relocate: 1 } as const;
 
-  it('are rules for the services that name them', () => {
+  it('are converted to rules for their services', () => {
     const configs = { 'vm:1': { ...config, group: 'g' }, 'vm:2': config };
     expect(groupRules(groups, configs)).toMatchObject([
       { id: 'ha-group-g', resources: ['vm:1'], nodes: { pve1: 2, pve2: 0 }, isStrict: true },
@@ -111,7 +111,7 @@ describe('groups', () => {
 });
 
 describe('versions', () => {
-  it('order what comes before a release before it', () => {
+  it('sort pre-releases before their release', () => {
     expect(isVersionAtLeast('9.0.0~16', '9.0.0~16')).toBe(true);
     expect(isVersionAtLeast('9.0.0~2', '9.0.0~16')).toBe(false);
     expect(isVersionAtLeast('9.0.0', '9.0.0~16')).toBe(true);

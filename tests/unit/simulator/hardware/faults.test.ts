@@ -24,7 +24,7 @@ function inject(actor: Actor, ...faults: Fault[]): void {
 }
 
 describe('a packet', () => {
-  test('gets through a whole network, in both directions', () => {
+  test('is delivered on an intact network, in both directions', () => {
     const { world } = lab();
     expect(canSend(world, 'PMX1', 'PMX2', NET)).toBe(true);
     expect(canReach(world, 'PMX1', 'PMX3', NET)).toBe(true);
@@ -65,7 +65,7 @@ describe('a packet', () => {
 });
 
 describe('a partition', () => {
-  test('leaves hosts it does not name, and those in several groups, in reach of all', () => {
+  test('leaves a host that is in several groups reachable from all of them', () => {
     const actor = lab();
     inject(actor, {
       kind: 'partition',
@@ -79,7 +79,7 @@ describe('a partition', () => {
     expect(canReach(actor.world, 'PMX3', 'PMX2', NET)).toBe(true);
   });
 
-  test('replaces the one before', () => {
+  test('replaces the previous partition', () => {
     const actor = lab();
     inject(actor, { kind: 'partition', groups: [['PMX1'], ['PMX2', 'PMX3']] });
     inject(actor, { kind: 'partition', groups: [['PMX1', 'PMX2'], ['PMX3']] });
@@ -110,21 +110,21 @@ describe('a fault', () => {
     expect(actor.world).toEqual(before);
   });
 
-  test('that is already there tells nothing new', () => {
+  test('that changes nothing emits no event', () => {
     const actor = lab();
     const events = actor.world.events.length;
     inject(actor, { kind: 'power-on', host: 'PMX1' }, { kind: 'plug', host: 'PMX1', nic: 'eno1' });
     expect(actor.world.events.length).toBe(events);
   });
 
-  test('from outside is checked by its shape', () => {
+  test('is validated by its schema', () => {
     expect(faultSchema.safeParse({ kind: 'power-off', host: 'PMX1' }).success).toBe(true);
     expect(faultSchema.safeParse({ kind: 'power-off' }).success).toBe(false);
     expect(faultSchema.safeParse({ kind: 'earthquake' }).success).toBe(false);
     expect(faultSchema.safeParse({ kind: 'latency', network: NET, ms: -1 }).success).toBe(false);
   });
 
-  test('of the network can slow it down', () => {
+  test('can add latency to a network', () => {
     const actor = lab();
     inject(actor, { kind: 'latency', network: NET, ms: 12 });
     expect(actor.world.hardware.latencyMs).toEqual({ [NET]: 12 });

@@ -18,8 +18,8 @@ const running = ({ hosts, switches }: HardwareState) =>
 const FAILS: Fault = { kind: 'feed-off', feed: 'ups' };
 const RETURNS: Fault = { kind: 'feed-on', feed: 'ups' };
 
-describe('a feed that fails', () => {
-  test('takes all nodes and switches with it, but not the witness in another room', () => {
+describe('a power feed that fails', () => {
+  test('powers off all nodes and switches, but not the witness in another server room', () => {
     const actor = createActor(createWorld(presets['pair-qdevice'], 1));
     const before = running(actor.world.hardware);
     inject(actor, FAILS);
@@ -35,7 +35,7 @@ describe('a feed that fails', () => {
     expect(running(actor.world.hardware)).toEqual(['PMX1', 'PMX3', 'corosync0', 'corosync1']);
   });
 
-  test('lets nothing on it be switched on', () => {
+  test('prevents its hosts and switches from being powered on', () => {
     const actor = createActor(createWorld(presets.trio, 1));
     inject(actor, FAILS);
     expect(faultRefusal(actor.world, { kind: 'power-on', host: 'PMX1' })).toBe(
@@ -47,7 +47,7 @@ describe('a feed that fails', () => {
     expect(faultRefusal(actor.world, { kind: 'feed-off', feed: 'x' })).toBe("There is no feed 'x'.");
   });
 
-  test('is the cause of every loss that follows', () => {
+  test('is recorded as the cause of each power-off event', () => {
     const actor = createActor(createWorld(presets.trio, 1));
     inject(actor, FAILS);
     const { events } = actor.world;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { drawInt, drawInts } from '../../../../src/simulator/kernel/random.ts';
 import { remembering } from '../../../../src/simulator/kernel/remembering.ts';
 
-test('a text is read once while it is among the latest ones, and again after many others', () => {
+test('a memoised function caches recent texts and evicts older ones', () => {
   const read: string[] = [];
   const length = remembering((text) => {
     read.push(text);
@@ -16,7 +16,7 @@ test('a text is read once while it is among the latest ones, and again after man
   expect(read).toHaveLength(6);
 });
 
-test('numbers drawn together are those drawn one by one, and the stream goes on behind them', () => {
+test('drawInts yields the same numbers and stream state as repeated drawInt', () => {
   const [one, other] = [
     { seed: 7, streams: {} },
     { seed: 7, streams: {} },

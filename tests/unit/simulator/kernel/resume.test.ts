@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 import { NotLoaded } from '../../../../src/simulator/kernel/not-loaded.ts';
 
-it('replays the past of a resumed run only when it goes back there, and not before its code has loaded', () => {
+it('replays the history of a resumed run only on a rewind, and only once its code has loaded', () => {
   const [played, resumed] = [startSimulation('empty-pair'), startSimulation('empty-pair')];
   played.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX1' } });
   played.apply({ kind: 'advance', ms: 5000 });

@@ -29,7 +29,7 @@ describe('a run', () => {
     );
   });
 
-  test('does not care in how many pieces time passes', () => {
+  test('does not depend on how time advances are split', () => {
     fc.assert(
       fc.property(run, (inputs) => {
         const pieces = inputs.flatMap((one): Input[] =>
@@ -66,7 +66,7 @@ describe('a run', () => {
     );
   });
 
-  test('played again from the past by time alone ends in the same World', () => {
+  test('reaches the same World when rewound and advanced to its end', () => {
     fc.assert(
       fc.property(run, fc.nat(100), (inputs, position) => {
         const simulation = played(inputs);
@@ -106,7 +106,7 @@ describe('a copy of a World', () => {
 });
 
 describe('an input in the past', () => {
-  test('cuts the future off', () => {
+  test('discards the later journal entries', () => {
     const simulation = played([
       { kind: 'toy.count', name: 'a' },
       { kind: 'advance', ms: 5 },
@@ -119,7 +119,7 @@ describe('an input in the past', () => {
     expect(simulation.endMs).toBe(3);
   });
 
-  test('leaves a fork alone', () => {
+  test('applied to a fork does not affect the original', () => {
     const simulation = played([{ kind: 'toy.count', name: 'a' }]);
     const fork = simulation.fork();
     fork.apply({ kind: 'toy.count', name: 'a' });
@@ -127,7 +127,7 @@ describe('an input in the past', () => {
     expect(fork.world.counters).toEqual({ a: 2 });
   });
 
-  test('is taken back by undo, the time before it included', () => {
+  test('is reverted by undo, which keeps the time that passed before it', () => {
     const simulation = played([
       { kind: 'toy.count', name: 'a' },
       { kind: 'advance', ms: 9 },
@@ -143,7 +143,7 @@ describe('an input in the past', () => {
 });
 
 describe('events', () => {
-  test('carry the event that led to them', () => {
+  test('record the event that caused them', () => {
     const { world } = played([
       { kind: 'toy.start', name: 'a', times: 3 },
       { kind: 'advance', ms: 20_000 },
@@ -156,7 +156,7 @@ describe('events', () => {
   });
 });
 
-describe('inputs from outside', () => {
+describe('untrusted inputs', () => {
   const simulation = new Simulation(toyDefinition);
   test.each([
     ['toy.count', { name: 4 }],
@@ -168,7 +168,7 @@ describe('inputs from outside', () => {
     const parsed = simulation.parseInput(kind, data);
     expect(parsed).toMatchObject({ ok: false, reason: expect.stringContaining(kind) });
   });
-  test('are given back typed when they fit', () => {
+  test('are parsed into typed inputs when valid', () => {
     expect(simulation.parseInput('toy.count', { name: 'a', extra: 1 })).toEqual({
       ok: true,
       input: { kind: 'toy.count', name: 'a' },
@@ -176,6 +176,6 @@ describe('inputs from outside', () => {
   });
 });
 
-test('time never runs back', () => {
+test('a negative time advance throws', () => {
   expect(() => new Simulation(toyDefinition).apply({ kind: 'advance', ms: -1 })).toThrow(/-1 ms/);
 });

@@ -5,7 +5,7 @@ import { PAUSE_LIMIT_MS, precopy } from '../../../../src/simulator/migration/mem
 const GIB = 2 ** 30;
 const memory = fc.integer({ min: 1, max: 512 });
 
-describe('the copy of a memory that goes on changing', () => {
+describe("the pre-copy of a running VM's memory", () => {
   it('ends in a pause within the limit, also when the VM writes faster than can be sent', () => {
     fc.assert(
       fc.property(memory, fc.integer({ min: 0, max: 20 }), (gib, dirtyGibPerSecond) => {
@@ -30,7 +30,7 @@ describe('the copy of a memory that goes on changing', () => {
     expect(rounds.every(({ throttle }) => throttle === 0)).toBe(true);
   });
 
-  it('slows a VM down that changes its memory as fast as it is sent', () => {
+  it('throttles a VM that dirties its memory as fast as it is sent', () => {
     const { rounds } = precopy(16 * GIB, GIB, GIB);
     expect(rounds[0]?.throttle).toBe(0);
     expect(rounds[1]?.throttle).toBe(0.2);

@@ -32,8 +32,8 @@ function expectNoGap(simulation: Simulation<ShellWorld>, host: string): void {
 const VOLUMES = 'zfs list -H -o name -t volume';
 const LIVE = '--online --with-local-disks';
 
-describe('a VM that moves while it runs', () => {
-  it('takes a disk along that lies on its node alone, and leaves nothing behind', () => {
+describe('a live migration', () => {
+  it('copies a local disk and removes it from the source', () => {
     const simulation = startPair();
     const log = migrate(simulation, 'PMX1', `PMX2 ${LIVE}`);
     expect(log).toContain("found local disk 'vmdata:vm-100-disk-0' (attached)");
@@ -47,7 +47,7 @@ describe('a VM that moves while it runs', () => {
     expect(simulation.world.guests.lostData['100']).toBeUndefined();
   });
 
-  it('brings over only what has changed when it is replicated, and turns its job round', () => {
+  it('transfers only the changes of a replicated disk, and reverses the replication job', () => {
     const simulation = startPair();
     type(simulation, 'PMX1', 'pvesr create-local-job 100-0 PMX2');
     wait(simulation, 3);
@@ -65,7 +65,7 @@ describe('a VM that moves while it runs', () => {
     expect(type(simulation, 'PMX2', 'cat /var/log/pve/replicate/100-0')).toContain('incremental sync');
   });
 
-  it('stays when its target goes in the middle of it, and can move later', () => {
+  it('aborts when the target fails midway, and can be retried', () => {
     const simulation = startPair();
     type(simulation, 'PMX1', `qm migrate 100 PMX2 ${LIVE} > /tmp/log 2>&1 &`);
     wait(simulation, 0.5);
@@ -81,7 +81,7 @@ describe('a VM that moves while it runs', () => {
     expect(migrate(simulation, 'PMX1', `PMX2 ${LIVE}`).at(-2)).toBe('exit 0');
   });
 
-  it('writes on where it arrives before its node has heard of it', () => {
+  it('loses no writes when the target learns of the moved config late', () => {
     const simulation = startPair();
     const inject = (fault: Fault) => simulation.apply({ kind: 'hardware.fault', fault });
     begin(simulation, 'PMX1', `qm migrate 100 PMX2 ${LIVE} > /tmp/log 2>&1`);
@@ -98,7 +98,7 @@ describe('a VM that moves while it runs', () => {
     expect(simulation.world.guests.lostData['100']).toBeUndefined();
   });
 
-  it('stays when the command is interrupted', () => {
+  it('leaves the VM on the source when the command is interrupted', () => {
     const simulation = startPair();
     type(simulation, 'PMX1', `timeout 5 qm migrate 100 PMX2 ${LIVE}`);
     wait(simulation, 1);
@@ -107,7 +107,7 @@ describe('a VM that moves while it runs', () => {
     expect(type(simulation, 'PMX2', VOLUMES)).toBe('');
   });
 
-  it('stays when there is no room for what is on its disk, and writes on', () => {
+  it('leaves the VM running on the source when the target lacks space', () => {
     const simulation = startPair();
     type(simulation, 'PMX1', 'qm stop 100');
     const disk = '/dev/zvol/tank/vm-100-disk-0';
@@ -133,7 +133,7 @@ describe('a VM that moves while it runs', () => {
 });
 
 describe('a stopped VM', () => {
-  it('is copied with its disk', () => {
+  it('migrates with its disk', () => {
     const simulation = startPair();
     type(simulation, 'PMX1', 'qm stop 100');
     const log = migrate(simulation, 'PMX1', 'PMX2');
@@ -147,7 +147,7 @@ describe('a stopped VM', () => {
     expect(simulation.world.guests.lostData['100']).toBeUndefined();
   });
 
-  it('keeps no snapshot when the copy is broken off, and can move then', () => {
+  it('keeps no snapshot after an aborted copy, and can migrate afterwards', () => {
     const simulation = startPair();
     type(simulation, 'PMX1', 'qm stop 100');
     const disk = '/dev/zvol/tank/vm-100-disk-0';
@@ -167,7 +167,7 @@ describe('a stopped VM', () => {
 });
 
 describe('a container', () => {
-  it('that is still booting moves too', () => {
+  it('can migrate while it is still booting', () => {
     const simulation = startPair();
     const template = 'local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst';
     type(simulation, 'PMX1', `pct create 101 ${template} --rootfs vmdata:8 > /dev/null`);
@@ -176,7 +176,7 @@ describe('a container', () => {
     expect(type(simulation, 'PMX2', 'pct list')).toContain('running');
   });
 
-  it('ends here and starts there, with all that it had written', () => {
+  it('is stopped on the source and started on the target, without data loss', () => {
     const simulation = startPair();
     const template = 'local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst';
     type(simulation, 'PMX1', `pct create 101 ${template} --rootfs vmdata:8 > /dev/null`);
@@ -214,7 +214,7 @@ const BLOCKERS: readonly (readonly [setting: string, error: string])[] = [
   ],
 ];
 
-describe('what keeps a VM on its node', () => {
+describe('a live migration is blocked by', () => {
   it.each(BLOCKERS)('%s', (setting, error) => {
     const simulation = startPair();
     type(simulation, 'PMX1', `echo '${setting}' >> /etc/pve/qemu-server/100.conf`);
@@ -223,14 +223,14 @@ describe('what keeps a VM on its node', () => {
     expect(log.slice(-3)).toEqual(['migration aborted', 'exit 255', '']);
   });
 
-  it('a local disk, unless it may come along', () => {
+  it('a local disk without --with-local-disks', () => {
     const log = migrate(startPair(), 'PMX1', 'PMX2 --online');
     expect(log).toContain(
       "can't migrate local disk 'vmdata:vm-100-disk-0': can't live migrate attached local disks without with-local-disks option",
     );
   });
 
-  it('a storage that the target has not, and a target that is no replica', () => {
+  it('a storage that is not available on the target', () => {
     const simulation = startPair();
     type(
       simulation,

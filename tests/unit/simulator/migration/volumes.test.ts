@@ -31,7 +31,7 @@ describe('a running VM', () => {
     expect(datasets('PMX2')).toEqual(['tank/vm-100-disk-0']);
   });
 
-  it('is not held back by a ZFS snapshot that Proxmox VE does not know, and loses it', () => {
+  it('migrates despite a manual ZFS snapshot, which is not copied', () => {
     const { run } = pairWithVm();
     run('zfs snapshot tank/vm-100-disk-0@own; qm start 100');
     expect(run(LIVE)).toContain(DONE);
@@ -39,7 +39,7 @@ describe('a running VM', () => {
   });
 });
 
-describe('the scan', () => {
+describe('the volume scan', () => {
   it.each([
     [
       'qm snapshot 100 before',
@@ -67,21 +67,21 @@ describe('the scan', () => {
     expect(run('qm config 100')).not.toContain('lock');
   });
 
-  it('reports a volume that ZFS has lost', () => {
+  it('reports a volume that is missing in ZFS', () => {
     const { run } = pairWithVm();
     expect(run('zfs destroy tank/vm-100-disk-0; qm migrate 100 PMX2')).toContain(
       "can't migrate local disk 'vmdata:vm-100-disk-0': zfs error: cannot open 'tank/vm-100-disk-0': dataset does not exist",
     );
   });
 
-  it('takes along a volume that only a snapshot refers to', () => {
+  it('includes a volume that only a snapshot refers to', () => {
     const { run, datasets } = pairWithVm();
     run('qm snapshot 100 old; qm set 100 --delete scsi0; sed -i /^unused0/d /etc/pve/qemu-server/100.conf');
     expect(run('qm migrate 100 PMX2')).toContain("'vmdata:vm-100-disk-0' (referenced by snapshot(s))");
     expect(datasets('PMX2')).toEqual(['tank/vm-100-disk-0']);
   });
 
-  it('lets a container go with a bind mount only if that is marked as shared', () => {
+  it("accepts a container's bind mount only if it is marked as shared", () => {
     const { run, addContainer } = pairWithVm();
     addContainer();
     run('mkdir /srv/data; pct set 101 --mp0 /srv/data,mp=/data');

@@ -46,7 +46,7 @@ describe('a service', () => {
     expect(after).toBeGreaterThan(before ?? Number.POSITIVE_INFINITY);
   });
 
-  test('takes those that need it down with it, and brings them back on a restart', () => {
+  test('stops and restarts its dependants with it', () => {
     const actor = lab('pair-qdevice');
     actor.act((ctx) => restartUnit(ctx, 'PMX1', 'corosync'));
     expect(isUnitActive(actor.world, 'PMX1', 'corosync-qdevice')).toBe(true);
@@ -68,7 +68,7 @@ describe('a service', () => {
     expect(unitState(actor.world, 'PMX1', 'corosync')?.active).toBe('failed');
   });
 
-  test('is known with and without its ending', () => {
+  test('can be named with or without .service', () => {
     expect(unitName('corosync.service')).toBe('corosync');
     expect(unitName('corosync')).toBe('corosync');
   });
@@ -105,7 +105,7 @@ describe('a host', () => {
     expect(isUnitActive(actor.world, 'PMX2', 'corosync')).toBe(false);
   });
 
-  test('shuts down service by service, then the power is gone', () => {
+  test('stops its services one by one, then powers off', () => {
     const actor = lab();
     const from = actor.world.events.length;
     actor.act((ctx) => expect(shutDown(ctx, 'PMX2')).toBe(true));
@@ -139,7 +139,7 @@ describe('a host', () => {
 });
 
 describe('a package', () => {
-  test('brings its service, enabled and started', () => {
+  test('installs its service, enabled and started', () => {
     const actor = lab();
     actor.act((ctx) => installPackage(ctx, 'zeuge', 'corosync-qnetd', '3.0.3-2'));
     expect(unitState(actor.world, 'zeuge', 'corosync-qnetd')).toMatchObject({
@@ -151,7 +151,7 @@ describe('a package', () => {
     expect(actor.world.os.zeuge?.packages).not.toHaveProperty('corosync-qnetd');
   });
 
-  test('of the quorum device waits for its configuration', () => {
+  test('for the QDevice installs a disabled service that fails without configuration', () => {
     const actor = lab();
     actor.act((ctx) => installPackage(ctx, 'PMX1', 'corosync-qdevice', '3.0.3-2'));
     const state = unitState(actor.world, 'PMX1', 'corosync-qdevice');
@@ -163,7 +163,7 @@ describe('a package', () => {
 });
 
 describe('the log', () => {
-  test('tells a loss of quorum as corosync does', () => {
+  test('reports a loss of quorum as corosync does', () => {
     const actor = lab();
     actor.act((ctx) => injectFault(ctx, { kind: 'power-off', host: 'PMX2' }));
     wait(actor, 10_000);
@@ -192,7 +192,7 @@ describe('the log', () => {
     expect(new Set(journalOf(actor.world, 'PMX1').map((line) => line.boot))).toEqual(new Set([1]));
   });
 
-  test('lets systemd say that a service has stopped after the last words of the service', () => {
+  test("has systemd's stop messages after the service's own last lines", () => {
     const actor = lab();
     const from = actor.world.events.length;
     actor.act((ctx) => stopUnit(ctx, 'PMX1', 'corosync'));
@@ -219,7 +219,7 @@ describe('the log', () => {
     }
   });
 
-  test('of an event stays what it was, whatever happens later', () => {
+  test('renders an event the same regardless of later changes', () => {
     const actor = lab();
     const line = (index: number) => {
       const event = actor.world.events[index];

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { breakDown, DEFAULT_TIMEZONE, stampText } from '../../../../src/simulator/os/wall-clock.ts';
 
 describe('the computed default time zone', () => {
-  it('agrees with the time zone database around every change of the clocks', () => {
+  it('agrees with the time zone database around every daylight saving transition', () => {
     const moments = Array.from({ length: 105 }, (_, at) => 1996 + at).flatMap((year) =>
       [2, 9].flatMap((month) =>
         [24, 25, 26, 27, 28, 29, 30, 31].flatMap((day) =>

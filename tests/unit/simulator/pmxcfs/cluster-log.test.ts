@@ -37,14 +37,14 @@ function digest(name: string): bigint {
 }
 
 describe('.clusterlog', () => {
-  it('goes to all members at once and tells who said it', () => {
+  it('sends an entry to all members at once, with its node', () => {
     const lab = labOf('trio');
     say(lab, 'PMX2', 'hello');
     const lines = ['PMX1', 'PMX2', 'PMX3'].map((host) => logOf(lab, host)[0]);
     for (const line of lines) expect(line).toMatchObject({ node: 'PMX2', msg: 'hello', pri: 5, uid: 4 });
   });
 
-  it('has the start of every node after they met, the same on each', () => {
+  it('has the start entry of every node, identically on all', () => {
     const lab = labOf('trio');
     const starts = logOf(lab, 'PMX1');
     expect(starts.flatMap((line) => (line.uid === 1 ? [line.node] : [])).sort()).toEqual([
@@ -55,7 +55,7 @@ describe('.clusterlog', () => {
     for (const host of ['PMX2', 'PMX3']) expect(logOf(lab, host)).toEqual(starts);
   });
 
-  it('a node that was cut off hears afterwards what it missed, and the others what it said', () => {
+  it('is merged in both directions when an isolated node rejoins', () => {
     const lab = labOf('trio');
     isolate(lab, 'PMX3', 'unplug');
     lab.wait(15_000);
@@ -71,7 +71,7 @@ describe('.clusterlog', () => {
     for (const host of ['PMX2', 'PMX3']) expect(logOf(lab, host)).toEqual(merged);
   });
 
-  it('whatever is said on which side: after the meeting each line is there once, by time, node and number', () => {
+  it('has each entry once after any merge, ordered by time, node and uid', () => {
     const said = fc.array(
       fc.record({ host: fc.constantFrom('PMX1', 'PMX2', 'PMX3'), afterMs: fc.nat(1500) }),
       { maxLength: 12 },
@@ -100,7 +100,7 @@ describe('.clusterlog', () => {
     );
   });
 
-  it('begins anew with each start of pmxcfs and is told again by the others', () => {
+  it('restarts with pmxcfs, and gets the earlier entries from the other nodes', () => {
     const lab = labOf('trio');
     say(lab, 'PMX1', 'before');
     lab.fault({ kind: 'kill-unit', host: 'PMX2', unit: 'pve-cluster' });

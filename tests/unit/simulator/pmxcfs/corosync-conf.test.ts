@@ -27,7 +27,7 @@ describe('corosync.conf in /etc/pve', () => {
     expect(lab.read('PMX3', '/etc/pve/.members')).toContain('"version": 9, "nodes": 3');
   });
 
-  it('with a lower version stays in /etc/pve and is not taken over', () => {
+  it('with a lower version stays in /etc/pve and is not applied', () => {
     const lab = labOf('trio');
     edit(lab, 1);
     lab.wait(3000);

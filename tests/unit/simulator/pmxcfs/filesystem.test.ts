@@ -44,13 +44,13 @@ describe('/etc/pve', () => {
     });
   });
 
-  it('can always be written on a node that stands alone', () => {
+  it('is writable on a standalone node', () => {
     const lab = labOf('empty-pair');
     expect(lab.write('PMX1', '/etc/pve/f', 'x').ok).toBe(true);
     expect(lab.read('PMX2', '/etc/pve/f')).toBeUndefined();
   });
 
-  it('takes one mode, no symbolic links, and no file above 1 MiB', () => {
+  it('rejects other modes, symbolic links and files above 1 MiB', () => {
     const lab = labOf('pair');
     lab.write('PMX1', '/etc/pve/f', 'x');
     const chmod = (path: string, mode: number) =>
@@ -66,7 +66,7 @@ describe('/etc/pve', () => {
     expect(lab.read('PMX2', '/etc/pve/big')?.length).toBe(MEBIBYTE);
   });
 
-  it('has each VMID once in the whole cluster, whatever its kind', () => {
+  it('keeps VMIDs unique across nodes and guest types', () => {
     const lab = labOf('pair');
     expect(lab.write('PMX1', '/etc/pve/nodes/PMX1/qemu-server/100.conf', 'a').ok).toBe(true);
     const exists = { ok: false, errno: 'EEXIST' };
@@ -85,7 +85,7 @@ describe('/etc/pve', () => {
     expect(lab.read('PMX1', '/etc/pve/qemu-server/100.conf')).toBeUndefined();
   });
 
-  it.each(['constructor', '__proto__', 'toString'])('takes a file called %s', (name) => {
+  it.each(['constructor', '__proto__', 'toString'])('accepts a file called %s', (name) => {
     const lab = labOf('pair');
     expect(lab.read('PMX1', `/etc/pve/${name}`)).toBeUndefined();
     expect(lab.write('PMX1', `/etc/pve/${name}`, 'x').ok).toBe(true);
@@ -106,7 +106,7 @@ describe('/etc/pve', () => {
     expect(lab.read('PMX1', '/etc/pve/g')).toBe('y');
   });
 
-  it('says who is a member, and which guests there are', () => {
+  it('lists the members in .members and the guests in .vmlist', () => {
     const lab = labOf('pair');
     lab.write('PMX1', '/etc/pve/nodes/PMX1/qemu-server/100.conf', 'a\n');
     expect(lab.read('PMX2', '/etc/pve/.vmlist')).toContain(

@@ -20,7 +20,7 @@ const path = fc.constantFrom(
 const step = fc.record({ kind: fc.constantFrom('put', 'delete', 'move'), path, to: path });
 const change = { writer: 1, atMs: 0 };
 
-test('whatever is written, removed and moved, the guests are those of the paths that are there', () => {
+test('the guest index matches the database after any writes, deletions and moves', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
       const database = emptyDatabase();

@@ -80,7 +80,7 @@ function expectEqualReplicas(lab: Lab): void {
 }
 
 describe('replicas of /etc/pve', () => {
-  it('are equal in one partition, and take no write without quorum', () => {
+  it('are identical within a partition, and reject writes without quorum', () => {
     fc.assert(
       fc.property(
         fc.array(step, { minLength: 1, maxLength: 25 }),
@@ -96,7 +96,7 @@ describe('replicas of /etc/pve', () => {
     );
   });
 
-  it('meet again after any cut: everyone has what the winner has', () => {
+  it('replicate writes again after a network split has healed', () => {
     const lab = labOf('pair');
     for (const network of NETWORKS) {
       lab.fault({ kind: 'switch-off', switch: network });

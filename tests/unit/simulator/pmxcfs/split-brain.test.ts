@@ -54,7 +54,7 @@ describe('after a split in which both sides wrote', () => {
     expect(outcome(lab)).toEqual(['one', 'one']);
   });
 
-  it('the log says who led and how many inodes went over', () => {
+  it('the log names the leader and the number of inodes transferred', () => {
     const lab = splitBrain();
     lab.write('PMX1', '/etc/pve/conflict', 'one');
     lab.write('PMX1', '/etc/pve/only-one', 'x');
@@ -71,7 +71,7 @@ describe('after a split in which both sides wrote', () => {
 });
 
 describe('a write while the token is lost', () => {
-  it('does not go through on either side, though both still show quorum', () => {
+  it('fails with EPERM on both sides', () => {
     const lab = labOf('pair');
     for (const name of ['corosync0', 'corosync1']) lab.fault({ kind: 'switch-off', switch: name });
     lab.wait(1000);

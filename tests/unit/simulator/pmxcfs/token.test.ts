@@ -3,7 +3,7 @@ import { startSimulation } from '../../../../src/shell/simulation.ts';
 import type { Fault } from '../../../../src/simulator/hardware/types.ts';
 import { isTokenLost } from '../../../../src/simulator/pmxcfs/token.ts';
 
-it('does not let a node write that looks for a membership, though it hears everybody again', () => {
+it('blocks writes on a node that is still forming a membership, even if it reaches all others again', () => {
   const simulation = startSimulation('trio');
   const apply = (fault: Fault) => simulation.apply({ kind: 'hardware.fault', fault });
   const hanging = () => ['PMX1', 'PMX2', 'PMX3'].filter((host) => isTokenLost(simulation.world, host));
@@ -18,7 +18,7 @@ it('does not let a node write that looks for a membership, though it hears every
   expect(hanging()).toEqual([]);
 });
 
-it('does not let a node write before the new members are in step', () => {
+it('blocks writes until the new membership is synchronised', () => {
   const simulation = startSimulation('pair-qdevice');
   const advance = (ms: number) => simulation.apply({ kind: 'advance', ms });
   simulation.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX2' } });

@@ -69,15 +69,15 @@ function parsed(text: string): CorosyncConfig {
   return result.config;
 }
 
-describe('the text', () => {
-  test('is the one Proxmox VE writes', () => {
+describe('corosync.conf', () => {
+  test('is formatted as Proxmox VE writes it', () => {
     const config = parsed(TWO_NODES);
     expect(config).toMatchObject({ clusterName: 'pve-cluster', configVersion: 3, tokenCoefficientMs: 125 });
     expect(config.device).toEqual({ host: '192.168.10.250', algorithm: 'ffsplit', tls: 'on', votes: 1 });
     expect(formatCorosyncConfig(config)).toBe(TWO_NODES);
   });
 
-  test('comes back byte for byte from every recorded cluster', () => {
+  test('round-trips byte for byte for every recorded cluster', () => {
     for (const recording of recordings) {
       const text = recording.config['corosync.conf'];
       expect(formatCorosyncConfig(parsed(text)), recording.name).toBe(text);
@@ -90,7 +90,7 @@ describe('the text', () => {
     expect(parsed(text)).toMatchObject({ clusterName: 'x', nodes: [], configVersion: 0 });
   });
 
-  test('of any kind is read or refused with a line, never thrown at', () => {
+  test('with arbitrary text is parsed or rejected with a line number, without throwing', () => {
     fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom('{', '}', ':', 'a', ' ', '\n', '#') }), (text) => {
         const tree = parseConfigText(text);
@@ -114,7 +114,7 @@ function serviceRefusal(text: string) {
   return checkServices(result.root, result.config);
 }
 
-describe('the check', () => {
+describe('the configuration check', () => {
   const recording = recordings.find(({ name }) => name === 'e2-config-errors');
   const errors = recording?.steps.filter((step) => step.action === 'config') ?? [];
 
@@ -131,7 +131,7 @@ describe('the check', () => {
     }
   });
 
-  test('without a file says so', () => {
+  test('reports a missing file', () => {
     const result = check(undefined, undefined);
     expect(result).toMatchObject({
       ok: false,

@@ -53,7 +53,7 @@ describe('a run', () => {
     );
   });
 
-  test('comes to the same end after any look back', () => {
+  test('reaches the same final World after any rewind', () => {
     fc.assert(
       fc.property(history, fc.nat(100), (moves, percent) => {
         const simulation = run(11);
@@ -98,7 +98,7 @@ describe('the scenarios', () => {
     expect(world.events.every((event) => event.atMs <= 0)).toBe(true);
   });
 
-  test('give every seed a World of its own, and one seed always the same', () => {
+  test('give the same World for the same seed', () => {
     expect(createWorld(presets.trio, 5)).toEqual(createWorld(presets.trio, 5));
   });
 });

@@ -25,7 +25,7 @@ function writeConfig(actor: Actor, host: string, text: string): void {
 }
 
 describe('corosync', () => {
-  test('starts only with a configuration, and is not an error without', () => {
+  test('is skipped without an error when it has no configuration', () => {
     const actor = startCluster(2, { isIdle: true });
     dropFile(actor.world.os.n1?.files ?? {}, CONFIG_PATH);
     actor.act((ctx) => {
@@ -34,7 +34,7 @@ describe('corosync', () => {
     expect(unitState(actor.world, 'n1', 'corosync')?.active).toBe('inactive');
   });
 
-  test('fails with a broken configuration, and tells why', () => {
+  test('fails with a broken configuration, and reports the reason', () => {
     const actor = startCluster(2, { isIdle: true });
     writeConfig(actor, 'n1', 'totem {\n');
     actor.act((ctx) => expect(startUnit(ctx, 'n1', 'corosync')).toEqual({ ok: false, reason: 'failed' }));
@@ -53,7 +53,7 @@ describe('corosync', () => {
     expect(viewOf(actor, 1)).toMatchObject({ isQuorate: true, ringId: { lowestNodeId: 1, counter: 5 } });
   });
 
-  test('with another key stays alone', () => {
+  test('cannot join with a different authkey', () => {
     const spec = clusterSpec(2);
     const { cluster } = spec;
     const config = cluster && formatCorosyncConfig(cluster);
@@ -62,7 +62,7 @@ describe('corosync', () => {
     expect(linkViews(world, 'n1').map((link) => link.isConnected)).toEqual([false]);
   });
 
-  test('with an older configuration ends itself when it meets the others', () => {
+  test('exits on joining nodes that have a newer configuration', () => {
     const spec = clusterSpec(2, { isIdle: true });
     const config = formatCorosyncConfig({ ...clusterConfig(2), configVersion: 7 });
     const actor = startCluster(2, { isIdle: true });
@@ -79,7 +79,7 @@ describe('corosync', () => {
 });
 
 describe('a running cluster', () => {
-  test('takes a new node by a reload on all members, and lets it go again', () => {
+  test('removes and adds a node through a configuration reload', () => {
     const actor = startCluster(3, {});
     const without = formatCorosyncConfig({ ...clusterConfig(2), configVersion: 2 });
     actor.act((ctx) => stopUnit(ctx, 'n3', 'corosync'));
@@ -107,7 +107,7 @@ describe('a running cluster', () => {
     expect(viewOf(actor, 1)).toMatchObject({ expectedVotes: 2, isQuorate: true });
   });
 
-  test('kills a member: the others take it as a crash', () => {
+  test('treats a killed member like a crashed one', () => {
     const actor = startCluster(3, {});
     actor.act((ctx) => {
       expect(killNode(ctx, 'n1', 9)).toBe(false);
@@ -120,7 +120,7 @@ describe('a running cluster', () => {
     expect(memberIds(viewOf(actor, 1))).toEqual([1, 2]);
   });
 
-  test('refuses expected votes that would lie about those who are there', () => {
+  test('refuses expected votes that are below the present votes or would lose quorum', () => {
     const actor = startCluster(3, {});
     actor.act((ctx) => {
       const refused = { ok: false, error: 'CS_ERR_INVALID_PARAM' };
@@ -131,14 +131,14 @@ describe('a running cluster', () => {
     expect(viewOf(actor, 3)).toMatchObject({ expectedVotes: 5, quorum: 3 });
   });
 
-  test('hears only what gets through in both directions', () => {
+  test('splits when a path works in only one direction', () => {
     const actor = startCluster(2, {});
     inject(actor, { kind: 'cut-path', from: 'n1', to: 'n2', network: 'net' });
     wait(actor, 20_000);
     for (const nodeId of [1, 2]) expect(memberIds(viewOf(actor, nodeId))).toEqual([nodeId]);
   });
 
-  test('bears a slow network until the token takes too long', () => {
+  test('tolerates latency until the token times out', () => {
     const actor = startCluster(2, {});
     inject(actor, { kind: 'latency', network: 'net', ms: 200 });
     wait(actor, 20_000);
@@ -151,7 +151,7 @@ describe('a running cluster', () => {
     expect(viewOf(actor, 1)).toMatchObject({ isQuorate: true, totalVotes: 2 });
   });
 
-  test('without its authkey cannot come back', () => {
+  test('cannot be rejoined by a node without its authkey', () => {
     const actor = startCluster(2, {});
     actor.act((ctx) => stopUnit(ctx, 'n2', 'corosync'));
     dropFile(actor.world.os.n2?.files ?? {}, AUTHKEY_PATH);
@@ -160,7 +160,7 @@ describe('a running cluster', () => {
 });
 
 describe('the quorum device', () => {
-  test('is seen by node and server', () => {
+  test('is shown on both the node and the qnetd server', () => {
     const { world } = startCluster(2, { device: 'ffsplit' });
     expect(qdeviceView(world, 'n2')).toMatchObject({
       nodeId: 2,
@@ -181,7 +181,7 @@ describe('the quorum device', () => {
     });
   });
 
-  test('keeps the half alone that had the vote, even when it is not the lowest', () => {
+  test('keeps voting for the half that had the vote, even if it lacks the lowest node id', () => {
     const actor = startCluster(2, { device: 'ffsplit' });
     inject(actor, { kind: 'power-off', host: 'n1' });
     wait(actor, 30_000);

@@ -30,7 +30,7 @@ function replay(recording: QuorumRecording, seed: number) {
 }
 
 describe('recorded clusters', () => {
-  test('are there', () => {
+  test('number at least 50', () => {
     expect(recordings.length).toBeGreaterThanOrEqual(50);
   });
 

@@ -38,7 +38,7 @@ function isDifferent(a: number, b: number): boolean {
   return a !== b;
 }
 
-describe('two of three nodes that do not hear each other', () => {
+describe('two of three nodes that cannot reach each other', () => {
   test.each([
     [1, 2, 3],
     [1, 3, 2],
@@ -62,7 +62,7 @@ describe('two of three nodes that do not hear each other', () => {
     expect([viewOf(actor, a), viewOf(actor, b)].map((view) => view.isQuorate)).toEqual([true, false]);
   });
 
-  test('lose the token of the membership when the lowest of all is in the middle', () => {
+  test('lose the membership token when the node that reaches both has the lowest id', () => {
     const actor = startCluster(3, { seed: 4 });
     const fromMs = actor.world.kernel.nowMs;
     cut(actor, [[2, 3]]);
@@ -74,7 +74,7 @@ describe('two of three nodes that do not hear each other', () => {
     expect(Math.max(...steps)).toBeGreaterThan(4);
   });
 
-  test('are one membership again when they do, with nothing left to do', () => {
+  test('form one stable membership again after healing', () => {
     const actor = startCluster(3, { device: 'lms', seed: 4 });
     cut(actor, [[1, 2]]);
     wait(actor, 60_000);
@@ -84,7 +84,7 @@ describe('two of three nodes that do not hear each other', () => {
     expect(quorumTimers(actor)).toEqual([]);
   });
 
-  test('do not get an answer of the quorum device in time: the tools go on to show the old membership', () => {
+  test('keep showing the old membership, because the QDevice does not answer in time', () => {
     const actor = startCluster(3, { device: 'lms', seed: 4 });
     const before = viewOf(actor, 3);
     cut(actor, [[1, 2]]);
@@ -95,7 +95,7 @@ describe('two of three nodes that do not hear each other', () => {
   });
 });
 
-test('a ring whose neighbours hear each other stays as it is: what a member misses is sent again', () => {
+test('a ring stays intact while neighbours reach each other, because missed messages are retransmitted', () => {
   const actor = startCluster(4, { seed: 2 });
   const before = viewOf(actor, 1).ringId;
   cut(actor, [[1, 3]]);
@@ -134,7 +134,7 @@ describe('any cuts between any two of up to six nodes', () => {
     return fc.record({ nodes: fc.constant(nodes), pairs, seed: fc.integer({ min: 1, max: 1000 }) });
   });
 
-  test('give only rings the token gets round, and a single one when they are healed', () => {
+  test('form only rings that the token can traverse, and a single ring after healing', () => {
     fc.assert(
       fc.property(clusters, ({ nodes, pairs, seed }) => {
         const actor = startCluster(nodes, { seed });

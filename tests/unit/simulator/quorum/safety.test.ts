@@ -92,7 +92,7 @@ function checkSafety(nodes: number, options: ClusterOptions): void {
   );
 }
 
-describe('at most one membership is quorate, and all are one again in the end', () => {
+describe('at most one quorate membership, and a full one after repairs, in a cluster', () => {
   test('of two nodes', () => checkSafety(2, {}));
   test('of two nodes with a QDevice', () => checkSafety(2, { device: 'ffsplit' }));
   test('of four nodes with a QDevice', () => checkSafety(4, { device: 'ffsplit' }));

@@ -63,7 +63,7 @@ describe('auto_tie_breaker', () => {
 });
 
 describe('uneven votes', () => {
-  test('count, not nodes', () => {
+  test('decide quorum by the sum of votes, not by the number of nodes', () => {
     const votes = [3, 1, 1];
     for (const [split, quorate] of quorateBySplit(3, { votes })) {
       const wanted = winner(split, (side) => side.reduce((sum, id) => sum + (votes[id - 1] ?? 0), 0) >= 3);

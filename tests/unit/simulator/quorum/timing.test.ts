@@ -71,12 +71,12 @@ describe('a new membership', () => {
     });
   }
 
-  test('comes at once when a node says goodbye', () => {
+  test('forms at once when a node leaves cleanly', () => {
     const stop = (actor: Actor) => actor.act((ctx) => stopUnit(ctx, 'n2', 'corosync'));
     for (const seconds of measure(2, {}, stop, 'quorum.lost')) expect(seconds).toBeLessThanOrEqual(0.09);
   });
 
-  test('comes 2 to 6 seconds after a cable is back', () => {
+  test('forms 2 to 6 seconds after a cable is plugged back in', () => {
     const back = (actor: Actor) => {
       inject(actor, { kind: 'unplug', host: 'n2', nic: 'eno1' });
       wait(actor, 20_000);
@@ -90,7 +90,7 @@ describe('a new membership', () => {
     expectWithin(seconds, 1.9, 5.9);
   });
 
-  test('comes 2 to 6 seconds after a start', () => {
+  test('forms 2 to 6 seconds after corosync starts', () => {
     const seconds = SEEDS.map((seed) => {
       const actor = cluster(2, {}, seed);
       actor.act((ctx) => stopUnit(ctx, 'n2', 'corosync'));
@@ -102,7 +102,7 @@ describe('a new membership', () => {
   });
 });
 
-describe('until then', () => {
+describe('before a new membership forms', () => {
   test('both sides of a cut show the old members and quorum', () => {
     const actor = cluster(2, {}, 5);
     inject(actor, { kind: 'unplug', host: 'n2', nic: 'eno1' });
@@ -133,7 +133,7 @@ describe('the quorum device', () => {
     expectWithin(measure(2, device, unplug, 'quorum.device-vote'), 11, 15.5);
   });
 
-  test('is back 1 to 8 s after qnetd', () => {
+  test('votes again 1 to 8 s after qnetd starts', () => {
     const seconds = SEEDS.map((seed) => {
       const actor = cluster(2, device, seed);
       actor.act((ctx) => stopUnit(ctx, 'w', 'corosync-qnetd'));
@@ -146,7 +146,7 @@ describe('the quorum device', () => {
 });
 
 describe('qnetd with lms', () => {
-  test('lets a node wait two seconds while others tell of the old membership, and answers the last at once', () => {
+  test('makes a node wait two seconds while others still report the old membership, and answers the last node at once', () => {
     const seconds = SEEDS.map((seed) => {
       const actor = cluster(3, { device: 'lms' }, seed);
       const groups = [
@@ -169,9 +169,9 @@ describe('qnetd with lms', () => {
   });
 });
 
-describe('a cluster at rest', () => {
+describe('an idle cluster', () => {
   for (const options of [{}, { device: 'ffsplit' }, { device: 'lms' }] as const) {
-    test(`has nothing to do (${JSON.stringify(options)})`, () => {
+    test(`has no quorum timers or events (${JSON.stringify(options)})`, () => {
       const actor = cluster(3, options, 2);
       const { timers } = actor.world.kernel;
       expect(timers.filter((timer) => timer.kind.startsWith('quorum.'))).toEqual([]);

@@ -44,7 +44,7 @@ describe('a calendar event', () => {
     ['02-29', '2028-02-29T00:00:00'],
     ['2027-01-01 3:04:05', '2027-01-01T03:04:05'],
     ['monthly', '2026-04-01T00:00:00'],
-  ])('%s comes next at %s', (text, expected) => {
+  ])('%s next occurs at %s', (text, expected) => {
     expect(next(text)).toBe(expected);
   });
 
@@ -66,11 +66,11 @@ describe('a calendar event', () => {
     ['1-2-3-4', "at '-4' - Nom(Eof)"],
     ['8:00 9:00', "at ' 9:00' - Nom(Eof)"],
     ['', '- event is empty'],
-  ])('is not %j', (text, problem) => {
+  ])('%j is rejected', (text, problem) => {
     expect(next(text)).toBe(`unable to parse calendar event ${problem}`);
   });
 
-  it('never lies before the moment it is asked for, and nothing fitting lies between', () => {
+  it('next occurs at the first matching time after the given one', () => {
     const minute = fc.integer({ min: 0, max: 59 });
     fc.assert(
       fc.property(minute, fc.integer({ min: 1, max: 59 }), fc.nat(86_400), (from, every, later) => {

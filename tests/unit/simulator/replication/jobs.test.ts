@@ -6,7 +6,7 @@ const CREATE = 'pvesr create-local-job 100-0 PMX2';
 const RUN = 'pvesr run --id 100-0 --verbose';
 
 describe('the volumes of a job', () => {
-  it('leave out shared storage and disks of other guests', () => {
+  it('exclude shared storage and disks of other guests', () => {
     const { run } = pairWithVm();
     run('pvesm add dir common --path /srv/common --content images --shared 1');
     run('pvesm alloc vmdata 113 vm-113-disk-0 1G; qm set 100 --scsi1 common:1 --scsi2 vmdata:vm-113-disk-0');
@@ -46,7 +46,7 @@ describe('a job', () => {
     expect(run('pvesr list').includes('100-0')).toBe(stays);
   });
 
-  it('that leads to its own node has no status', () => {
+  it('that targets its own node has no status', () => {
     const { run } = pairWithVm();
     run(`${CREATE}; sed -i 's/target PMX2/target PMX1/' /etc/pve/replication.cfg`);
     expect(run('pvesr list')).toContain('100-0');

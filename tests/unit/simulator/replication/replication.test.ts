@@ -18,7 +18,7 @@ function stateOn(simulation: Simulation<ShellWorld>, host: string) {
 }
 
 describe('a replication job', () => {
-  it('keeps one snapshot on each side, the same', () => {
+  it('keeps one identical snapshot on each side', () => {
     const simulation = replicated('*/5');
     wait(simulation, 12);
     const list = 'zfs list -Ht snapshot -o name,guid tank/vm-100-disk-0';
@@ -27,7 +27,7 @@ describe('a replication job', () => {
     expect(type(simulation, 'PMX2', list)).toBe(here);
   });
 
-  it('rests while its scheduler does not run', () => {
+  it('does not run while pvescheduler is stopped', () => {
     const simulation = replicated('*/5');
     wait(simulation, 7);
     const before = stateOn(simulation, 'PMX1')?.last_sync;
@@ -43,7 +43,7 @@ describe('a replication job', () => {
     expect(stateOn(simulation, 'PMX1')?.last_sync).toBeGreaterThan(before ?? 0);
   });
 
-  it('loses with its node what was written after the last run, whatever the schedule', () => {
+  it('limits the loss in a node failure to the writes since its last run, for any schedule', () => {
     fc.assert(
       fc.property(fc.constantFrom(1, 2, 5, 15), fc.integer({ min: 0, max: 900 }), (interval, seconds) => {
         const simulation = replicated(`*/${interval}`);
@@ -68,7 +68,7 @@ describe('a replication job', () => {
     );
   }, 60_000);
 
-  it('turns round when its guest was recovered elsewhere, and overwrites the newer data there', () => {
+  it('reverses direction after a failover, and overwrites the unreplicated data on the old node', () => {
     const simulation = replicated('*/2');
     type(simulation, 'PMX1', 'ha-manager add vm:100');
     wait(simulation, 6);
@@ -127,7 +127,7 @@ describe('a replication job', () => {
     );
   });
 
-  it('takes its copies along when it is deleted', () => {
+  it('removes its replicas and snapshots when it is deleted', () => {
     const simulation = replicated('*/1');
     wait(simulation, 2);
     type(simulation, 'PMX1', 'pvesr delete 100-0');

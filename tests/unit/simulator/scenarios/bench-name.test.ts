@@ -20,8 +20,8 @@ const benches: fc.Arbitrary<Bench> = fc.record({
   disks: fc.array(bytes, { maxLength: benchLimits.disks }),
 });
 
-describe('the name of a bench', () => {
-  it('gives back every bench', () => {
+describe('the encoded name of a ZFS sandbox', () => {
+  it('round-trips every sandbox', () => {
     fc.assert(
       fc.property(benches, (bench) => {
         expect(readBench(writeBench(bench))).toEqual({ ok: true, bench });
@@ -32,7 +32,7 @@ describe('the name of a bench', () => {
     );
   });
 
-  it('keeps an empty place, so that the disks behind it keep their names', () => {
+  it('keeps an empty slot, so that the following disks keep their names', () => {
     const bench: Bench = {
       version: '2.4',
       disks: [4_000_787_030_016, 4_000_787_030_016, 0, 960_197_124_096],
@@ -55,7 +55,7 @@ describe('the name of a bench', () => {
     expect(readBench(text)).toEqual({ ok: false, problem });
   });
 
-  it('answers any text', () => {
+  it('is parsed from any text without throwing', () => {
     fc.assert(
       fc.property(fc.string(), (text) => {
         const read = readBench(text);

@@ -18,14 +18,14 @@ const all = [1, 2, 3, 4, 5].flatMap((nodes) =>
   }),
 );
 
-describe('a cluster that a reader puts together', () => {
-  it('has a name that says everything', () => {
+describe('a user-defined cluster', () => {
+  it('has a unique name that round-trips', () => {
     expect(new Set(all.map(ownClusterName)).size).toBe(all.length);
     for (const made of all) expect(readOwnCluster(ownClusterName(made))).toEqual(made);
   });
 
   it.each(['0-nodes', '6-nodes', '3-nodes-qdevice', '2-nodes-ceph', '3-nodes-apart-ceph', 'trio', ''])(
-    'is not called %j',
+    'cannot be read from the invalid name %j',
     (name) => {
       expect(readOwnCluster(name)).toBeUndefined();
     },

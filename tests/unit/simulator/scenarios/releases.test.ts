@@ -8,7 +8,7 @@ import {
 } from '../../../../src/simulator/scenarios/releases.ts';
 
 describe('a lab with an older Proxmox VE', () => {
-  it('is named after both', () => {
+  it('has a name made of the lab and the release', () => {
     for (const release of RELEASES) {
       const name = withRelease('pair-qdevice', release);
       expect(splitRelease(name)).toEqual({ lab: 'pair-qdevice', release });
@@ -23,7 +23,7 @@ describe('a lab with an older Proxmox VE', () => {
     expect(world.quorum.corosync.PMX1?.config.device).toBeDefined();
   });
 
-  it('is no scenario without a lab', () => {
+  it('is rejected if the lab does not exist', () => {
     expect(() => startSimulation('castle-8.4')).toThrow(/no scenario 'castle-8.4'/);
   });
 });

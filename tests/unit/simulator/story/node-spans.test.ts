@@ -4,7 +4,7 @@ import { terminalOf } from '../../shell/programs/pvecm-terminal.ts';
 
 const states = (spans: ReturnType<typeof nodeSpans>) => spans.map(({ state }) => state);
 
-describe('what a node was at which time', () => {
+describe('the state history of a node', () => {
   it('is quorate, off, boots and is quorate again around a power cut', () => {
     const { world, fault, wait } = terminalOf('trio');
     wait(60_000);
@@ -22,14 +22,14 @@ describe('what a node was at which time', () => {
       expect(untilAtMs).toBe(spans[at + 1]?.sinceMs);
   });
 
-  it('is blocked without the majority', () => {
+  it('ends as blocked without a majority', () => {
     const { world, fault, wait } = terminalOf('pair');
     fault({ kind: 'power-off', host: 'PMX2' });
     wait(30_000);
     expect(states(nodeSpans(world, 'PMX1')).at(-1)).toBe('blocked');
   });
 
-  it('just runs where there is no cluster', () => {
+  it('ends as up on a standalone node', () => {
     const { world, wait } = terminalOf('empty-pair');
     wait(1000);
     expect(states(nodeSpans(world, 'PMX1'))).toEqual(['boots', 'up']);

@@ -105,7 +105,7 @@ describe('the story of a node that loses its power', () => {
   });
 });
 
-it('counts clients as cut off while their network is, though HA sees nothing', () => {
+it('reports an outage while the client network is unplugged, although HA does not react', () => {
   const simulation = cluster('trio', 'PMX3');
   const story = breakIt(simulation, 60, unplug('PMX3', 'eno1'));
   expect(outagesOf(simulation.world, story)).toMatchObject([
@@ -117,7 +117,7 @@ it('counts clients as cut off while their network is, though HA sees nothing', (
   ]);
 });
 
-it('does not speak of a round of the LRM where a person starts the guest', () => {
+it('reports no wait for an LRM round when the guest is started manually', () => {
   const simulation = startSimulation(presets.pair, 1);
   simulation.apply({ kind: 'shell.open', session: 'before', host: 'PMX1' });
   simulation.apply({ kind: 'shell.line', session: 'before', text: 'qm create 100; qm start 100' });
@@ -126,8 +126,8 @@ it('does not speak of a round of the LRM where a person starts the guest', () =>
   expect(find(story, 'guest-starts').waitedFor).toBeUndefined();
 });
 
-describe('the story of a node that is cut off and lives on', () => {
-  it('says when its watchdog was fed last, why no longer, and that it resets the node before the guest moves', () => {
+describe('the story of an isolated node that keeps running', () => {
+  it('gives the last watchdog update, why the updates stopped, and the reset before the guest moves', () => {
     const simulation = cluster('trio', 'PMX3');
     const story = breakIt(simulation, 200, unplug('PMX3', 'eno2'), unplug('PMX3', 'eno3'));
     expect(story.faults.map(({ what }) => what.kind)).toEqual(['cable-out', 'cable-out']);
@@ -146,7 +146,7 @@ describe('the story of a node that is cut off and lives on', () => {
 });
 
 describe('the story of a service that is killed', () => {
-  it('leads from a dead corosync over the lock to the reset of its host, and waits for that lock again', () => {
+  it('leads from a dead corosync through the lost lock to a reset, and then to the wait for that lock', () => {
     const simulation = cluster('pair-qdevice', 'PMX2');
     const story = breakIt(simulation, 200, { kind: 'kill-unit', host: 'PMX2', unit: 'corosync' });
     expect(chain(find(story, 'guest-lost', '100'))).toEqual([
@@ -165,7 +165,7 @@ describe('the story of a service that is killed', () => {
   it.each([
     ['pve-ha-lrm', 'LRM'],
     ['watchdog-mux', 'watchdog-mux'],
-  ])('does not speak of a time limit where %s itself is gone', (unit, client) => {
+  ])('reports no timeout when %s itself has died', (unit, client) => {
     const simulation = cluster('pair-qdevice', 'PMX1');
     const story = breakIt(simulation, 30, { kind: 'kill-unit', host: 'PMX1', unit });
     expect(find(story, 'watchdog-orphaned').what).toMatchObject({ client });
@@ -178,8 +178,8 @@ describe('the story of a service that is killed', () => {
   });
 });
 
-describe('the story of a node that leaves in good order', () => {
-  it('tells of no lost link: nobody expects an answer any more', () => {
+describe('the story of a clean node shutdown', () => {
+  it('reports no lost link', () => {
     const simulation = cluster('trio', 'PMX1');
     const story = type(simulation, 'PMX3', 'poweroff', 60);
     expect(kinds(story)).toEqual(expect.arrayContaining(['left', 'quorum-kept', 'shut-down']));
@@ -209,7 +209,7 @@ describe('the story of two nodes without a third vote', () => {
     expect(chain(find(rescued, 'guest-answers')).slice(-2)).toEqual(['quorum-gained', 'typed']);
   });
 
-  it('leaves an idle survivor alone', () => {
+  it('has no reset of an idle survivor', () => {
     const story = breakIt(cluster('pair', 'PMX2'), 200, off('PMX2'));
     expect(kinds(story)).toEqual(['guest-lost', 'token-lost', 'left-out', 'quorum-lost']);
   });
@@ -226,7 +226,7 @@ describe('the story of two nodes and a QDevice', () => {
 });
 
 describe('the story of a cluster that loses its QDevice, and then a node', () => {
-  it('is harmless at first, and has its part in the second fault', () => {
+  it('has no outage at first, and lists the lost QDevice as a precursor of the second fault', () => {
     const simulation = cluster('pair-qdevice', 'PMX2');
     const first = breakIt(simulation, 30, off('zeuge'));
     expect(new Set(kinds(first))).toEqual(new Set(['device-vote-lost']));
@@ -248,7 +248,7 @@ describe('the story of a fault that changes nothing', () => {
 });
 
 describe('the story of a guest stopped by hand', () => {
-  it('begins with what was typed, and leaves out what has no part in it', () => {
+  it('begins with the typed command, and omits unrelated faults', () => {
     const simulation = cluster('trio', 'PMX3');
     breakIt(simulation, 10, unplug('PMX3', 'eno2'));
     const story = type(simulation, 'PMX3', 'qm stop 100', 60);
@@ -259,7 +259,7 @@ describe('the story of a guest stopped by hand', () => {
 });
 
 describe('the story of disks that fail in a pool', () => {
-  it('tells of redundancy used up first, then of a pool that stops, and of its return', () => {
+  it('reports the lost redundancy, then the suspended pool, then its recovery', () => {
     const simulation = startSimulation('pair', 1);
     const pull = (disk: string): Fault => ({ kind: 'pull-disk', host: 'PMX1', disk });
     simulation.apply({ kind: 'shell.open', session: 'PMX1', host: 'PMX1' });
@@ -284,11 +284,11 @@ describe('the story of disks that fail in a pool', () => {
 });
 
 describe('all stories', () => {
-  it('are none before anything has failed', () => {
+  it('are absent before the first fault', () => {
     expect(storiesOf(cluster('trio', 'PMX3').world)).toEqual([]);
   });
 
-  it('can be told of one guest: only what led to its outage', () => {
+  it("can be filtered to the steps that led to one guest's outage", () => {
     const story = breakIt(cluster('trio', 'PMX3'), 200, off('PMX3'));
     const own = storyOfGuest(story, '100');
     expect(own?.steps.every((step) => chain(step).at(-1) === 'power-cut')).toBe(true);

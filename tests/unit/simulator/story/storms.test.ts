@@ -14,7 +14,7 @@ describe.each([3, 12, 27])('the stories of storm %i', (seed) => {
   const stories = storiesOf(world);
   const steps = stories.flatMap((story) => [...story.faults, ...story.steps]);
 
-  it('leads each step back to an earlier one, and no wait is longer than since then', () => {
+  it('have no step before its cause, and no wait longer than the elapsed time', () => {
     expect(steps.length).toBeGreaterThan(10);
     const isLate = ({ because, atMs }: Step) => because !== undefined && because.atMs > atMs;
     expect(steps.filter(isLate)).toEqual([]);
@@ -23,7 +23,7 @@ describe.each([3, 12, 27])('the stories of storm %i', (seed) => {
     expect(steps.filter(isTooLong)).toEqual([]);
   });
 
-  it.each(['de', 'en'] as const)('puts all of it into whole sentences (%s)', (lang) => {
+  it.each(['de', 'en'] as const)('are rendered as complete sentences (%s)', (lang) => {
     const reader: Reader = { lang, clock: (atMs) => `${atMs}`, guest: (vmid) => guestLabel(world, vmid) };
     const waits = steps.flatMap(({ waitedFor }) => (waitedFor ? [waitText(waitedFor, reader)] : []));
     const outages = stories.flatMap((story) => outagesOf(world, story));

@@ -15,8 +15,8 @@ function journal(lab: Lab, host = 'PMX1'): string[] {
   return journalOf(lab.world, host).map(({ identifier, text }) => `${identifier}: ${text}`);
 }
 
-describe('the name of a task', () => {
-  it('is laid out as Proxmox VE does', () => {
+describe("a task's UPID", () => {
+  it('has the format of Proxmox VE', () => {
     const upid = 'UPID:pve1:00003039:0001E240:637C9A5F:qmigrate:100:root@pam:';
     expect(parseUpid(upid)).toEqual({
       node: 'pve1',
@@ -30,7 +30,7 @@ describe('the name of a task', () => {
     expect(taskLogPath(upid)).toBe(`/var/log/pve/tasks/F/${upid}`);
   });
 
-  it('gives back what it was made from', () => {
+  it('round-trips through formatUpid and parseUpid', () => {
     const name = fc.record({
       node: fc.stringMatching(/^[a-zA-Z0-9-]{1,12}$/),
       pid: fc.nat(4_194_304),
@@ -77,7 +77,7 @@ describe('a task', () => {
     );
   });
 
-  it('tells the cluster and the system log', () => {
+  it('logs its start and end to the journal and the cluster log', () => {
     const lab = labOf('pair');
     const upid = lab.ask((ctx) => startTask(ctx, 'PMX1', SPEC));
     lab.act((ctx) => endTask(ctx, 'PMX1', upid, 'no such\ndisk\n'));
@@ -91,7 +91,7 @@ describe('a task', () => {
     expect(fileOf(lab, taskLogPath(upid))).toBe('TASK ERROR: no such disk\n');
   });
 
-  it('has no end when its host lost power: that is found out after the next boot', () => {
+  it('has no status after a power loss until the next boot detects it', () => {
     const lab = labOf('pair');
     const upid = lab.ask((ctx) => startTask(ctx, 'PMX1', SPEC));
     lab.act((ctx) => logTask(ctx, 'PMX1', upid, 'half way'));
@@ -107,7 +107,7 @@ describe('a task', () => {
     expect(statusOf.get(silent)).toBe('unable to read tail (got 0 bytes)');
   });
 
-  it('stays known when many came after it; the list of the latest holds 25', () => {
+  it('stays listed after many later tasks, while the active file holds only 25', () => {
     const lab = labOf('pair');
     const running = lab.ask((ctx) => startTask(ctx, 'PMX1', { type: 'qmigrate', id: '101' }));
     for (let number = 0; number < 40; number++) {

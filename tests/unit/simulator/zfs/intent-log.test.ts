@@ -20,7 +20,7 @@ function linesAfterCrash(seconds: number): Record<'standard' | 'always', number>
 }
 
 describe('after a power failure', () => {
-  it.each([7, 12, 13])('what was written with sync=always is all there: %i lines', (lines) => {
+  it.each([7, 12, 13])('all %i lines survive with sync=always, but not with sync=standard', (lines) => {
     const { standard, always } = linesAfterCrash(lines);
     expect(always).toBe(lines);
     expect(standard).toBeLessThan(lines);

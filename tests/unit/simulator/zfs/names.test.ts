@@ -31,6 +31,6 @@ test.each([
   ['tank/a*', 'name.character'],
   ['tank/..', 'name.parent-reference'],
   ['tank/%x', 'name.percent'],
-])('a new data set called %s', (name, rule) => {
+])('a new dataset called %s', (name, rule) => {
   expect(datasetNameProblem(name, LIVE, true)?.rule).toBe(rule);
 });

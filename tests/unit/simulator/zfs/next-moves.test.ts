@@ -11,21 +11,21 @@ const draid = vdev({ type: 'draid', parity: 2, data: 4, spares: 1 }, 8);
 const answer = (pool: VdevShape[], version: OpenZfsVersion, kind: MoveKind) =>
   nextMoves(pool, version).find((move) => move.kind === kind)?.refusal?.rule ?? 'possible';
 
-describe('the next step of a pool', () => {
-  it('one disk for a raidz: from 2.3 on, and for good', () => {
+describe('the possible next operations on a pool', () => {
+  it('attaching a disk to a raidz needs 2.3 and is irreversible', () => {
     expect(answer([raidz1], '2.2', 'attach')).toBe('attach.expansion-unknown');
     expect(answer([raidz1], '2.3', 'attach')).toBe('possible');
     expect(nextMoves([raidz1], '2.4').find(({ kind }) => kind === 'attach')?.isReversible).toBe(false);
   });
 
-  it('one disk for a mirror or a single disk: always, and detach takes it back', () => {
+  it('attaching a disk to a mirror or single disk always works and is reversible', () => {
     expect(answer([mirror], '0.7', 'attach')).toBe('possible');
     expect(answer([vdev({ type: 'disk' }, 1)], '0.7', 'attach')).toBe('possible');
     expect(nextMoves([mirror], '0.7').find(({ kind }) => kind === 'attach')?.isReversible).toBe(true);
     expect(answer([draid], '2.4', 'attach')).toBe('attach.not-attachable');
   });
 
-  it('a vdev leaves: from 0.8 on, not the last one, not beside raidz or draid, not with mixed ashift', () => {
+  it('removing a vdev needs 0.8, another vdev, no raidz or dRAID, and a uniform ashift', () => {
     expect(answer([mirror, mirror], '0.7', 'remove')).toBe('remove.version');
     expect(answer([mirror, mirror], '0.8', 'remove')).toBe('possible');
     expect(answer([mirror], '2.4', 'remove')).toBe('remove.last');
@@ -34,7 +34,7 @@ describe('the next step of a pool', () => {
     expect(answer([mirror, { ...mirror, ashift: 9 }], '2.4', 'remove')).toBe('remove.ashift-differs');
   });
 
-  it('adding is undone where the new vdev may leave again', () => {
+  it('adding a vdev is reversible if it can be removed again', () => {
     const isReversible = (pool: VdevShape[], version: OpenZfsVersion) =>
       nextMoves(pool, version).find(({ kind }) => kind === 'add')?.isReversible;
     expect(isReversible([mirror], '2.4')).toBe(true);
@@ -43,7 +43,7 @@ describe('the next step of a pool', () => {
     expect(answer([draid], '0.8', 'add')).toBe('add.version');
   });
 
-  it('only a mirror gives a disk back', () => {
+  it('detaching a disk works only for a mirror', () => {
     expect(answer([mirror], '2.4', 'detach')).toBe('possible');
     expect(answer([raidz1], '2.4', 'detach')).toBe('detach.not-mirrored');
   });

@@ -24,7 +24,7 @@ function failDisks(bench: PoolBench, disks: readonly number[]): void {
   for (const disk of disks) bench.changeLeaf(`v0d${disk}`, (leaf) => ({ ...leaf, state: 'unavail' }));
 }
 
-describe('what was written and synced', () => {
+describe('synced data', () => {
   it('can be read while no vdev lost more disks than it tolerates, and not beyond', () => {
     fc.assert(
       fc.property(
@@ -71,7 +71,7 @@ describe('what was written and synced', () => {
 });
 
 describe('a scrub', () => {
-  it('finds every corruption of a block, mends it where something is left, and names the file where nothing is', () => {
+  it('finds every corrupt block, repairs it if redundancy allows, and otherwise names the file', () => {
     fc.assert(
       fc.property(shapes, fc.nat(50), fc.integer({ min: 1, max: 6 }), (shape, at, wrongDisks) => {
         const bench = new PoolBench([shape]);
@@ -119,7 +119,7 @@ describe('a scrub', () => {
 });
 
 describe('an ordinary read', () => {
-  it('rewrites what it found wrong and never gives lost data', () => {
+  it('repairs the corruption that it finds, and never returns corrupt data', () => {
     const bench = new PoolBench(['mirror2']);
     bench.write('f', 2, 8 * MIB);
     const runs = bench.pool.content.datasets.tank?.head.objects.f?.runs ?? [];

@@ -17,7 +17,7 @@ test('only a scrub can be paused, and only once', () => {
   expect(pauseScrub(ctx, HOST, pool)).toEqual({ ok: false, refusal: { rule: 'scrub.paused' } });
 });
 
-test.each(['trim', 'initialize'] as const)('the end of %s is told: what waits for it goes on', (what) => {
+test.each(['trim', 'initialize'] as const)('%s emits an event when it finishes', (what) => {
   const bench = new PoolBench(['disk']);
   const [leaf] = poolLeaves(bench.pool);
   if (!leaf) throw new Error('no leaf');

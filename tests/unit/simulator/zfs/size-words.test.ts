@@ -17,6 +17,6 @@ test.each([
   ['10x', 'size.suffix'],
   ['10bb', 'size.suffix'],
   ['99999999999E', 'size.too-large'],
-])('%s is none', (text, rule) => {
+])('%s is not a valid size', (text, rule) => {
   expect(readSize(text)).toMatchObject({ ok: false, problem: { rule } });
 });

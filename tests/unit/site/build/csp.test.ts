@@ -15,12 +15,12 @@ describe('the content security policy', () => {
     expect(inlineScriptHashes(html)).toEqual([]);
   });
 
-  it('hashes a script with line breaks and attributes as it stands', () => {
+  it('hashes the exact body of a script with line breaks and attributes', () => {
     const body = '\n  if (a < b) c();\n';
     expect(inlineScriptHashes(`<script\n data-x="1">${body}</script>`)).toEqual([sha(body)]);
   });
 
-  it('stands right after the charset and allows no other host', () => {
+  it('is inserted right after the charset and allows no other host', () => {
     const page = withPolicy('<html><head><meta charset="utf-8"/><script>a()</script></head></html>');
     expect(page).toMatch(/<meta charset="utf-8"\/><meta http-equiv="Content-Security-Policy"/);
     expect(policyFor(page)).not.toMatch(/https?:|\*/);

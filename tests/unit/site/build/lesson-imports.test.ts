@@ -17,13 +17,13 @@ describe('imports for lessons', () => {
     );
   });
 
-  it('leave alone what the lesson imports itself, and a lesson without components', () => {
+  it('are not added if the lesson imports the component itself or uses none', () => {
     const own = "import TalkSlide from './mine.astro';\n\n<TalkSlide />\n";
     expect(withImports(own, known)).toBe(own);
     expect(withImports('Hooked on <b>text</b>', known)).toBe('Hooked on <b>text</b>');
   });
 
-  it('do not take one name for another', () => {
+  it('are not added for a similarly named component', () => {
     expect(withImports('<Slideshow />', known)).toBe('<Slideshow />');
   });
 

@@ -24,7 +24,7 @@ describe('the scripts of a built site', () => {
   );
   const text = (path: string) => String(written.get(path));
 
-  it('hold the texts of one language, and English for those that it lacks', () => {
+  it('contain the texts of one language, with English as the fallback', () => {
     expect(text('_astro/texts.bbbbbbbb.en.js')).toContain('{de:({}),en:({"reset":"Reset","hint":"Hint"})}');
     expect(text('_astro/texts.bbbbbbbb.de.js')).toContain(
       '{de:({"reset":"Zurücksetzen"}),en:({"hint":"Hint"})}',
@@ -37,7 +37,7 @@ describe('the scripts of a built site', () => {
     expect(text('_astro/Lab.aaaaaaaa.en.js')).toBe('import(`./texts.bbbbbbbb.en.js`)');
   });
 
-  it('are shared where they lead to no text', () => {
+  it('are shared between languages if they import no texts', () => {
     expect(replaced).toEqual(['_astro/texts.bbbbbbbb.js', '_astro/Lab.aaaaaaaa.js']);
     expect(text('en/index.html')).toContain('/_astro/pure.cccccccc.js');
   });

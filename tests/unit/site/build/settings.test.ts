@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { baseLinksPlugin } from '../../../../src/site/build/base-links.ts';
 import { buildSettings, parseBase, parseLink } from '../../../../src/site/build/settings.ts';
 
-it('reads a sub-path however it is typed', () => {
+it('normalises a sub-path', () => {
   for (const text of ['kurs', '/kurs', 'kurs/', ' /kurs/\r', '//kurs//'])
     expect(parseBase(text, 'BASE')).toBe('/kurs/');
   for (const text of [undefined, '', '/']) expect(parseBase(text, 'BASE')).toBe('/');
@@ -23,7 +23,7 @@ it('prefers --base to BASE', () => {
   expect(buildSettings({}, ['build', '--base=b']).base).toBe('/b/');
 });
 
-it('takes web addresses and paths as operator links', () => {
+it('accepts URLs and absolute paths as operator links', () => {
   expect(parseLink(' https://example.org/a?b ', 'X')).toBe('https://example.org/a?b');
   expect(parseLink('/impressum', 'X')).toBe('/impressum');
   expect(parseLink(' ', 'X')).toBeUndefined();
@@ -31,7 +31,7 @@ it('takes web addresses and paths as operator links', () => {
     expect(() => parseLink(text, 'PRIVACY_URL')).toThrow(/^PRIVACY_URL must start with/);
 });
 
-it('puts the sub-path in front of links from the root, and of no others', async () => {
+it('prefixes only root-relative links with the sub-path', async () => {
   const source =
     '[a](/zfs/#x) [b](#x) [c](https://example.org/) [d](//example.org/) [e][f] ![g](/g.png)\n\n[f]: /en/';
   const { html } = await markdownToHtml(source, { mdastPlugins: [baseLinksPlugin('/kurs/')] });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { filesOfLanguage } from '../../../../src/site/build/site-files.ts';
 
-it('leaves the demo’s prepared steps, and their address, out of a copy of the course', () => {
+it('omits the demo’s prepared steps, and their URL, from a copy of the course', () => {
   const folder = 'demo-steps/0123456789abcdef';
   const site = new Map([
     [`en/${folder}/type-0.bin`, Buffer.from('step')],

@@ -26,11 +26,11 @@ Said.
 `;
 
 describe('the slides of a lesson', () => {
-  it('are not on its page, and everything else is', () => {
+  it('are removed from its page, leaving everything else', () => {
     expect(withoutSlides(lesson).trimEnd()).toBe(lesson.slice(0, lesson.indexOf('<Slide')).trimEnd());
   });
 
-  it('know where they stand, and bring the imports that they use', () => {
+  it("get the lesson's id, module and slug, and only the imports that they use", () => {
     const slides = slidesIn(lesson, 'probe/probe');
     expect(slides).toContain('<Slide lesson="L9.9" module="M9" slug="probe/probe" title="One" seconds={60}>');
     expect(slides).toContain('<Notes slot="notes">');
@@ -39,7 +39,7 @@ describe('the slides of a lesson', () => {
     expect(slides).not.toContain('Text of the lesson');
   });
 
-  it('are none where a lesson has none', () => {
+  it('are undefined for a lesson without slides', () => {
     expect(slidesIn(withoutSlides(lesson), 'probe/probe')).toBeUndefined();
   });
 });

@@ -13,13 +13,13 @@ describe('the course map', () => {
     }
   });
 
-  it('has one address per lesson, in English words', () => {
+  it('has a unique, well-formed slug for each lesson', () => {
     const slugs = COURSE.flatMap((module) => module.lessons.map((lesson) => lessonSlug(module, lesson)));
     expect(new Set(slugs).size).toBe(slugs.length);
     for (const slug of slugs) expect(slug).toMatch(/^[a-z0-9-]+\/[a-z0-9-]+$/);
   });
 
-  it('finds a lesson by its address and nothing by another', () => {
+  it('finds a lesson by its slug, but not by that of its module', () => {
     expect(findLesson('availability/formula')?.lesson.id).toBe('L2.1');
     expect(findLesson('availability')).toBeUndefined();
   });

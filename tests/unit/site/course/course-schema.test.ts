@@ -33,7 +33,7 @@ describe('the course file', () => {
     ['slides: 5', 'slides: 5\n    colour: red', '5: colour: there is no such field'],
     ['slides: 5', 'slug: again', '4: Map keys must be unique'],
     [COURSE, '', '1: expected a list under modules'],
-  ])('names the place of fault %#', (from, to, problem) => {
+  ])('reports the line of error %#', (from, to, problem) => {
     expect(() => parseCourse(COURSE.replace(from, to))).toThrow(`content/course.yaml:${problem}`);
   });
 });

@@ -18,7 +18,7 @@ const problems = (page: object) =>
     .error?.issues.map((issue) => `${issue.path.join('.')}: ${issue.message}`) ?? [];
 
 describe('the front matter of a lesson', () => {
-  it('is accepted when it is whole, and not asked for on other pages', () => {
+  it('is accepted when complete, and not required on other pages', () => {
     expect(problems(whole)).toEqual([]);
     expect(problems({})).toEqual([]);
     expect(lessonOf({ title: 'About' })).toBeUndefined();

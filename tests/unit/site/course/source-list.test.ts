@@ -27,11 +27,11 @@ describe('the list of sources', () => {
     'de',
   );
 
-  it('has each once, in the order of the alphabet, without the talk', () => {
+  it('lists each source once, alphabetically, without the talk', () => {
     expect(list.map(({ title }) => title)).toEqual(['Äpfel', 'man zpool', 'Zuletzt']);
   });
 
-  it('names every lesson that uses it, once', () => {
+  it('names each lesson that uses a source once', () => {
     expect(list.map(({ lessons }) => lessons.map(({ slug }) => slug))).toEqual([
       ['b/b'],
       ['a/a', 'b/b'],

@@ -33,7 +33,7 @@ describe.each(['de', 'en'] as const)('flash cards in %s', (lang) => {
   });
 });
 
-it('the end of a day says in words when it goes on', () => {
+it('the end-of-day message says when the next cards are due', () => {
   expect(doneSentence({ days: 1, count: 7 }, 'de')).toBe(
     'Für heute fertig. Weiter geht es morgen mit 7 Karten.',
   );

@@ -33,7 +33,7 @@ describe('the glossary', () => {
       /availability\.en\.forms: .*at least one/,
     ],
     ['the same id twice', ONE + ONE, /id "availability" belongs to availability and to availability/],
-  ])('%s is told with its place', (_, yaml, message) => {
+  ])('reports %s with its location', (_, yaml, message) => {
     expect(() => parseGlossary(yaml)).toThrow(message);
   });
 });
@@ -48,8 +48,8 @@ const marked = (lang: 'de' | 'en', slug: string, ...texts: readonly string[]) =>
   });
 };
 
-describe('first uses', () => {
-  it('are marked once a lesson, inflected or not', () => {
+describe('first uses of a term', () => {
+  it('are marked once per lesson, inflected or not', () => {
     expect(marked('de', 'zfs/pools', 'Zwei Snapshots.', 'Ein Snapshot und noch ein Scrub.')).toEqual([
       'Snapshots=snapshot',
       'Scrub=scrub',
@@ -82,7 +82,7 @@ describe('first uses', () => {
     ]);
   });
 
-  it('are at most three a paragraph and eight a section', () => {
+  it('are limited to three per paragraph and eight per section', () => {
     const words = 'CRM LRM RTO RPO MTTF MTBF Quorum Fencing Watchdog Corosync pmxcfs Scrub'.split(' ');
     expect(marked('de', 'zfs/pools', words.join(' ')).length).toBe(3);
     expect(marked('de', 'zfs/pools', ...words).length).toBe(8);
@@ -98,7 +98,7 @@ describe('first uses', () => {
   });
 });
 
-describe('marks in a lesson', () => {
+describe('marked terms in a lesson', () => {
   const compile = async (slug: string, text: string) => {
     const fileURL = new URL(`../../../../content/docs/${slug}.mdx`, import.meta.url);
     const { code } = await mdxToJs(text, { fileURL, mdastPlugins: [glossaryPlugin()] });
@@ -121,15 +121,15 @@ describe('marks in a lesson', () => {
     '| Quorum |\n| - |\n| Quorum |\n',
     '<TalkSlide n={5}>\n\nQuorum\n\n</TalkSlide>\n',
     '<Check id="M1-Q1" />\n',
-  ])('leave %s alone', async (text) => {
+  ])('are not added in %s', async (text) => {
     expect(await compile('raid/layers', text)).not.toContain('term-quorum');
   });
 
-  it.each(['<Hook>\n\nQuorum?\n\n</Hook>\n', '- Ein *Quorum*.\n'])('reach into %s', async (text) => {
+  it.each(['<Hook>\n\nQuorum?\n\n</Hook>\n', '- Ein *Quorum*.\n'])('are added inside %s', async (text) => {
     expect(await compile('raid/layers', text)).toContain('term-quorum');
   });
 
-  it('are made in lessons only', async () => {
+  it('are not added outside lessons', async () => {
     expect(await compile('about', 'Ein Quorum.\n')).not.toContain('term-quorum');
     expect(lessonAt(new URL('file:///x/content/docs/en/raid/layers.mdx'))).toEqual({
       lang: 'en',

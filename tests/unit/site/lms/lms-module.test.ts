@@ -45,13 +45,13 @@ describe("a module's result", () => {
     expect(reported(work(8, []), { module })).toEqual(['passed', '80']);
   });
 
-  it('never falls', () => {
+  it('never gets worse', () => {
     const held = { [STATUS]: 'passed', [SCORE]: '95' };
     for (const record of [EMPTY_RECORD, work(10, ['a']), work(7, ['a', 'b'])])
       expect(reported(record, { held })).toEqual(['passed', '95']);
   });
 
-  it('is completed by reading only under that rule', () => {
+  it("is completed by reading only with the 'reading' completion rule", () => {
     const read = withEntry(EMPTY_RECORD, 'lessons', 'L5.1', true, 1);
     expect(reported(read)).toEqual(['incomplete', undefined]);
     expect(reported(read, { completion: 'reading' })).toEqual(['completed', undefined]);
@@ -81,7 +81,7 @@ describe("a module's result", () => {
 });
 
 describe("a module's package", () => {
-  it('is named as people type it', () => {
+  it('is selected by module id, number or slug', () => {
     const ids = (...names) => namedModules(names).map(({ id }) => id);
     expect(ids('M7', 'm07', '0', ' zfs, 10')).toEqual(['M0', 'M5', 'M7', 'M10']);
     expect(() => ids('M12')).toThrow("--module must be M0 to M11, not 'M12'.");

@@ -49,7 +49,7 @@ it('keeps the record across uploads, and apart for other packages and learners',
   expect(launch(local, '/one/', { learner: 'b' })).toEqual([]);
 });
 
-it('holds in memory what a full storage refuses, and stores it once there is room', () => {
+it('keeps a value in memory while storage is full, and stores it once there is space', () => {
   const local = fakeStorage({}, 0);
   const storage = scopedStorage(local, learnerScope('a', 'quorate-de', '/'));
   storage.setItem('key', 'new');
@@ -91,7 +91,7 @@ describe('keys that contain the path', () => {
     expect(launch(local, '/p/1/', { id: 'quorate-en' })).toEqual(['x']);
   });
 
-  it('include work in the tab and the backup; settings and the own deck stay where they are', () => {
+  it("are also migrated in session storage and for the backup, while settings and the user's deck keep their keys", () => {
     const [before, after] = [moodle(7, 1), moodle(7, 2)];
     const keys = (root) => [`quorate.unreadable quorate.record ${root}`, 'quorate.presenter.deck'];
     const stored = keys(before).map((key) => [`quorate.lms "a" ${key}`, 'kept']);
@@ -107,7 +107,7 @@ describe('keys that contain the path', () => {
     );
   });
 
-  it('move even when storage has no room for a copy, and stay when it has none for the new key', () => {
+  it('are migrated even without space for a copy, and kept if the new key does not fit', () => {
     const old = oldRecord(moodle(7, 1), 'x');
     const size = Object.entries(old).flat().join('').length;
     expect(launch(fakeStorage(old, size), moodle(7, 2))).toEqual(['x']);

@@ -40,7 +40,7 @@ describe('the search', () => {
   });
 
   it.each(['', '  ?! ', 'Kubernetes', 'x'.repeat(100_000)])(
-    'finds nothing for what it does not know (%#)',
+    'finds nothing for an empty or unknown query (%#)',
     (query) => {
       expect(found(query)).toEqual([]);
     },

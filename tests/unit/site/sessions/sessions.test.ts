@@ -26,7 +26,7 @@ describe('a session of a lesson', () => {
     expect(steps.map(({ host }) => host)).toEqual(['PMX2', 'PMX2', 'PMX2', 'PMX2']);
   });
 
-  it('can go on from a stage of the live demo', () => {
+  it('can start from a stage of the live demo', () => {
     const steps = playSession({
       start: 'pair-qdevice',
       stage: 'guests',
@@ -85,7 +85,7 @@ describe('a session of a lesson', () => {
   });
 });
 
-describe('what a session says between commands', () => {
+describe("the narration between a session's commands", () => {
   const sentence = (lang: 'de' | 'en', text: string) => {
     const line = parseScriptLine(text);
     return line ? stepSentence(lang, line, 'PMX1', false) : '';
@@ -107,7 +107,7 @@ describe('what a session says between commands', () => {
     expect(flat(sentence('en', text))).toBe(english);
   });
 
-  it('has every sentence in both languages, with the same places', () => {
+  it('has every sentence in both languages, with the same placeholders', () => {
     const places = (text: string) => [...text.matchAll(/\{\w+\}/g)].map(([place]) => place).sort();
     expect(Object.keys(en)).toEqual(Object.keys(de));
     for (const [key, german] of Object.entries(de)) {

@@ -20,7 +20,7 @@ afterEach(() => {
   refusedEntries.clear();
 });
 
-describe('a shelf', () => {
+describe('a document store', () => {
   it('keeps the order when a document is rewritten or another is removed', () => {
     for (const id of ['a', 'b', 'c', 'a']) shelf.write(id, `text of ${id}`, 'file.json');
     shelf.remove('b');

@@ -61,11 +61,11 @@ it('does not count a setting as work', () => {
   expect([isAtRisk(), exported()]).toEqual([false, []]);
 });
 
-it('never lets an imported draft replace a kept exercise', () => {
+it('never lets an imported draft replace a saved exercise', () => {
   expect(asImported({ ...draft, stage: 'share', id: 'taken' })).toEqual({ ...draft, stage: 'texts' });
 });
 
-it('reads an unfinished assignment, names damage, and leaves other files to their readers', () => {
+it('reads an unfinished assignment, reports damage, and ignores other file formats', () => {
   const unfinished = { title: '', note: 'Für Tag 1', tasks: [] };
   const { read, write } = assignmentDraftFile;
   const file = write(unfinished);

@@ -61,7 +61,7 @@ describe('a written click path', () => {
     ]);
   });
 
-  it('has no rows, values or commands as a hint', () => {
+  it('omits rows, values and commands when shown as a hint', () => {
     const script = 'PMX2# pvesr disable 100-0\nPMX2# pvesr disable 101-0\nPMX2# pvecm expected 1';
     expect(written(script, 'where')).toEqual([
       'On PMX2: Datacenter → Replication → Edit',

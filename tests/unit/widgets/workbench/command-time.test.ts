@@ -28,7 +28,7 @@ test('following a log leaves the clock paused', async () => {
   expect(scene.pace.value).toBe('paused');
 });
 
-test('endless commands are told from those that end', () => {
+test('endless commands are distinguished from those that end', () => {
   const endless = [
     'top',
     'watch pvecm status',
@@ -83,7 +83,7 @@ test('one undo takes back a click, and stops the clock that ran for it', async (
   expect(scene.world.shell.requests).toBeUndefined();
 });
 
-test('a saved run brings back a click with its answers', async () => {
+test('a saved run restores a click with its answers', async () => {
   const { scene, settle } = await clickedScene('read name; qm set 100 --name "$name"', ['clicked']);
   settle();
   const other = openScene('opened', { scenario: DUAL_NODE, lang: 'en', pace: 'paused' });

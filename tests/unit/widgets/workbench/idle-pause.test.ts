@@ -14,7 +14,7 @@ async function watchedScene(isGraded = false) {
   return { scene, type, state: () => [scene.pace.value, scene.notice.value?.code] };
 }
 
-it('pauses a clock that runs without inputs, and says so until the next one', async () => {
+it('pauses a clock that runs without input, with a notice until the next input', async () => {
   const { scene, type, state } = await watchedScene();
   scene.advance(IDLE_MS - 1);
   type('true');
@@ -27,7 +27,7 @@ it('pauses a clock that runs without inputs, and says so until the next one', as
   expect(state()).toEqual(['60', undefined]);
 });
 
-it('lets the learner start the clock again, and pause it for good', async () => {
+it('lets the learner restart the clock, and keeps a manual pause', async () => {
   const { scene, type, state } = await watchedScene();
   scene.advance(IDLE_MS);
   scene.setPace('10');

@@ -19,7 +19,7 @@ it.each([
   expect(recommend(assessed(name))?.architecture).toBe(architecture);
 });
 
-it('says why the others do not fit', () => {
+it('explains why the other architectures do not fit', () => {
   expect(assessed('factory').map(({ obstacles }) => obstacles)).toEqual([
     ['rto', 'rpo'],
     [],

@@ -5,11 +5,14 @@ import { startSeconds } from '../../../../../src/site/figures/worked/failover-pl
 
 const STEP = 10;
 
-it.each(['other', 'master'] as const)('the course plans with what the simulator measures (%s)', (victim) => {
-  expect(FAILOVER_SECONDS[victim]).toBe(Math.ceil(medianS(victim, 'startedS') / STEP) * STEP);
-  const { earliest, latest } = startSeconds[victim];
-  for (const { startedS } of failoverRuns.filter((run) => run.victim === victim)) {
-    expect(startedS).toBeGreaterThanOrEqual(earliest);
-    expect(startedS).toBeLessThanOrEqual(latest);
-  }
-});
+it.each(['other', 'master'] as const)(
+  'the failover times in the course match those that the simulator measures (%s)',
+  (victim) => {
+    expect(FAILOVER_SECONDS[victim]).toBe(Math.ceil(medianS(victim, 'startedS') / STEP) * STEP);
+    const { earliest, latest } = startSeconds[victim];
+    for (const { startedS } of failoverRuns.filter((run) => run.victim === victim)) {
+      expect(startedS).toBeGreaterThanOrEqual(earliest);
+      expect(startedS).toBeLessThanOrEqual(latest);
+    }
+  },
+);

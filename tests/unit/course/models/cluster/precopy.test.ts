@@ -21,7 +21,7 @@ const converging = fc
   }));
 
 describe('pre-copy', () => {
-  it('of the example: 16 GiB over 1 GiB/s with 0.2 GiB/s of change', () => {
+  it('matches the example: 16 GiB over 1 GiB/s with a dirty rate of 0.2 GiB/s', () => {
     const spec = { ramGiB: 16, bandwidthGiBPerS: 1, dirtyGiBPerS: 0.2 };
     const { rounds, copyS, pauseS } = preCopy(spec);
     expect(rounds.map(({ sentGiB }) => Number(sentGiB.toFixed(6)))).toEqual([16, 3.2, 0.64, 0.128]);
@@ -41,7 +41,7 @@ describe('pre-copy', () => {
     expect(pauseS).toBe(0);
   });
 
-  it('stops the guest only for what fits into the allowed pause, and never later than the limit says', () => {
+  it('stays within the allowed pause and the total time limit', () => {
     fc.assert(
       fc.property(converging, (spec) => {
         const { copyS, pauseS } = preCopy(spec);
@@ -51,7 +51,7 @@ describe('pre-copy', () => {
     );
   });
 
-  it('sends in every round what was changed during the one before', () => {
+  it('sends in each round the memory dirtied during the previous one', () => {
     fc.assert(
       fc.property(converging, (spec) => {
         const { rounds } = preCopy(spec);
@@ -61,7 +61,7 @@ describe('pre-copy', () => {
     );
   });
 
-  it.each([1, 1.7])('does not end when the guest changes %s times what the network carries', (share) => {
+  it.each([1, 1.7])('does not converge when the dirty rate is %s times the bandwidth', (share) => {
     const spec = { ramGiB: 16, bandwidthGiBPerS: 0.5, dirtyGiBPerS: share * 0.5 };
     expect(copyLimitS(spec)).toBe(Number.POSITIVE_INFINITY);
     expect(() => preCopy(spec)).toThrow(RangeError);

@@ -39,7 +39,7 @@ describe('the replication timeline', () => {
     ]);
   });
 
-  it('tries at the same times as the simulated scheduler', () => {
+  it('retries at the same times as the simulated scheduler', () => {
     const simulation = startPair();
     const state = () => localJobs(simulation.world, 'PMX1')[0]?.state;
     type(simulation, 'PMX1', "pvesr create-local-job 100-0 PMX2 --schedule '*/5'");

@@ -24,7 +24,7 @@ const storedSectors = (disks) =>
 const subsets = ([first, ...rest]) =>
   first ? subsets(rest).flatMap((some) => [some, [first, ...some]]) : [[]];
 
-it('draws every disk once, loses no block, and survives exactly the failures that the model says', () => {
+it('draws every disk once, loses no block, and survives exactly the failures that the model predicts', () => {
   fc.assert(
     fc.property(games, gestures, (game, played) => {
       const start = replayGame(game).pool;
@@ -103,7 +103,7 @@ describe('a preview', () => {
     ['detach tank sda', MIRROR, 'yes, with attach'],
     ['detach tank sda', { ...MIRROR, vdevs: 'mirror.0.4' }, 'no'],
     ['remove tank mirror-0', { ...MIRROR, moves: 'add.tank.mirror.sde.sdf' }, 'yes, with add'],
-  ])('knows whether %s can be reversed', (command, fields, answer) => {
+  ])('shows whether %s can be reversed', (command, fields, answer) => {
     expect(plan(command, fields).facts[2]).toBe(answer);
   });
 
@@ -133,7 +133,7 @@ describe('a preview', () => {
     expect(on('sdd')).toBe('');
   });
 
-  it.each(['attach tank raidz1-0 sdd', 'add tank sdd'])('of %s is not given in a level', (command) => {
+  it.each(['attach tank raidz1-0 sdd', 'add tank sdd'])('of %s is not shown in a level', (command) => {
     const { scene, on, facts } = plan(command, { level: 'widen' });
     expect(scene).toMatchObject({ canRun: true, attempt: undefined });
     expect([on('sdd'), ...facts]).toEqual(['', '7.85 TB', 'any one disk']);

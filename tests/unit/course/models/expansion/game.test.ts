@@ -86,7 +86,7 @@ describe('the expansion game', () => {
     ]);
   });
 
-  it('keeps an own pool in the link, and reads a link without a level as the first level', () => {
+  it('stores a custom pool in the link, and reads a link without a level as the first level', () => {
     const tool = gameCodec('game', 'free');
     const fields = {
       level: 'free',
@@ -125,25 +125,28 @@ describe('the expansion game', () => {
     reuse: ['add.-f.tank.sdf.sdg', 'sdg', 'cannot remove it'],
   };
 
-  it.each(LEVEL_IDS)('loses the pool of %s after adding a single disk, and names the way back', (level) => {
-    const [moves, disk, wayBack] = MISTAKES[level];
-    const position = positionOf(open(level, moves));
-    expect(position.status).not.toBe('solved');
-    const feedback = feedbackOf('en', sceneAfter(open(level, moves)));
-    expect(feedback).toMatchObject({
-      tone: 'failed',
-      title: `Test: ${disk} fails, and the whole pool is lost.`,
-    });
-    expect(feedback.body).toContain('no redundancy');
-    expect(feedback.body).toContain(wayBack);
-  });
+  it.each(LEVEL_IDS)(
+    'loses the pool of %s after adding a single disk, and explains how to undo it',
+    (level) => {
+      const [moves, disk, wayBack] = MISTAKES[level];
+      const position = positionOf(open(level, moves));
+      expect(position.status).not.toBe('solved');
+      const feedback = feedbackOf('en', sceneAfter(open(level, moves)));
+      expect(feedback).toMatchObject({
+        tone: 'failed',
+        title: `Test: ${disk} fails, and the whole pool is lost.`,
+      });
+      expect(feedback.body).toContain('no redundancy');
+      expect(feedback.body).toContain(wayBack);
+    },
+  );
 
   it.each([
     ['protect', 'add.tank.sdb~remove.tank.sdb~attach.tank.sda.sdb'],
     ['larger', 'add.tank.mirror.sdc.sdd~remove.tank.mirror-0'],
     ['second-raidz', 'attach.tank.raidz1-0.sdd~add.tank.mirror.sde.sdf'],
     ['second-mirror', 'add.tank.raidz1.sdc.sdd'],
-  ])('accepts another way through %s', (level, moves) => {
+  ])('accepts an alternative solution of %s', (level, moves) => {
     expect(positionOf(open(level, moves)).status).toBe('solved');
   });
 
@@ -153,7 +156,7 @@ describe('the expansion game', () => {
     ['stray', 'remove.tank.sdc', ['failures']],
     ['second-raidz', 'attach.tank.raidz1-0.sdd~attach.tank.raidz1-0.sde', ['vdevs']],
     ['second-mirror', 'attach.tank.sda.sdc', ['usableBytes']],
-  ])('names what %s still lacks after "%s"', (level, moves, kinds) => {
+  ])('lists the unmet requirements of %s after "%s"', (level, moves, kinds) => {
     const game = open(level, moves);
     const unmet = requirementsOf(LEVELS[game.level].goal, positionOf(game).pool).filter(
       ({ isMet }) => !isMet,

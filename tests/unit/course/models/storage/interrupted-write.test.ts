@@ -23,7 +23,7 @@ const failures = STRIPE_STEPS.flatMap((_, step) =>
 );
 
 describe('a power cut during a stripe update', () => {
-  it('corrupts the 5 on RAID-5, whichever write arrived', () => {
+  it('corrupts an unmodified block on RAID-5, whichever write arrived', () => {
     expect(raidAfter(STRIPE_PRESETS.hole).data).toEqual([7, 1, 8]);
     expect(raidAfter(STRIPE_PRESETS.parityFirst).data).toEqual([3, 9, 8]);
     expect(raidAfter(STRIPE_PRESETS.unnoticed).outcome).toBe('stale-parity');
@@ -39,12 +39,12 @@ describe('a power cut during a stripe update', () => {
     ]);
   });
 
-  it('loses nothing with a disk as long as the power stays on', () => {
+  it('is needed for data loss: a disk failure alone loses nothing', () => {
     for (const failure of failures)
       expect(['old', 'new', 'writing']).toContain(raidAfter({ ...failure, isPowered: true }).outcome);
   });
 
-  it('leaves a whole version with PPL and with RAIDZ', () => {
+  it('leaves the complete old or new version with PPL and with RAIDZ', () => {
     for (const failure of failures) {
       expect(['old', 'new']).toContain(raidAfter({ ...failure, hasPpl: true }).outcome);
       expect(raidzAfter(failure).outcome).toBe(failure.step === 4 ? 'new' : 'old');

@@ -19,7 +19,7 @@ it.each([
   },
 );
 
-it('reading 12 TB hits an error in 61.7 per cent of cases, or 9.2 with clusters', () => {
+it('reading 12 TB hits an error in 61.7 per cent of cases, or 9.2 if errors are clustered', () => {
   expect(errorChance(PRESETS.desktop, 12e12)).toBeCloseTo(0.617, 3);
   expect(errorChance({ ...PRESETS.desktop, isClustered: true }, 12e12)).toBeCloseTo(0.092, 3);
 });

@@ -55,7 +55,7 @@ describe('snapshots', () => {
     expect(applyToPool(pool, ['destroy', 0]).growth).toBe(-6);
   });
 
-  it('cannot be destroyed under a clone, which pays only for its changes', () => {
+  it('cannot be destroyed while they have a clone, which uses space only for its changes', () => {
     expect(spaceOf(poolAfter(...clone))).toMatchObject({ byClone: 1, total: 7 });
     expect(poolAfter(...clone, ['destroy', 0]).event.kind).toBe('has-clone');
     expect(poolAfter(...clone, ['destroy-clone'], ['destroy', 0]).snapshots).toEqual([]);

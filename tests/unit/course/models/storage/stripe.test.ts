@@ -17,7 +17,7 @@ const data = fc.tuple(byte, byte, byte);
 const lost = fc.integer({ min: 0, max: 2 });
 
 describe('a stripe with parity', () => {
-  it('gives back any block that is lost', () => {
+  it('reconstructs any lost block', () => {
     fc.assert(
       fc.property(data, lost, (blocks, at) => {
         const stripe: Stripe = { data: blocks, parity: xor(...blocks) };
@@ -27,7 +27,7 @@ describe('a stripe with parity', () => {
     );
   });
 
-  it('fits again after a rebuild, whatever its parity was', () => {
+  it('is consistent after a rebuild, whatever its parity was', () => {
     fc.assert(
       fc.property(data, byte, lost, (blocks, parity, at) => {
         expect(mismatch(rebuilt({ data: blocks, parity }, at))).toBe(0);
@@ -42,7 +42,7 @@ describe('the write hole of lesson 4.2', () => {
     expect([stripeTorn, stripeTornOtherWay].map(mismatch)).toEqual([0x88, 0x88]);
   });
 
-  it('turns 5C into D4, whichever half arrived', () => {
+  it('reconstructs 0x5C as 0xD4, whether only the data or only the parity was written', () => {
     expect(stripeBefore).toEqual({ data: [0xb2, 0x5c, 0x0f], parity: 0xe1 });
     expect(stripeUpdated.parity).toBe(0x69);
     expect(reconstructed(stripeTorn, 1)).toBe(0xd4);

@@ -8,7 +8,7 @@ const unpackText = (packed: Uint8Array, known: string) =>
   [...unpackPieces(packed, known)].map((piece) => piece.text).join('');
 
 describe('a packed text', () => {
-  test('is read back as it was', () => {
+  test('unpacks to the original', () => {
     fc.assert(
       fc.property(text, text, (one, known) => {
         expect(unpackText(packText(one, known), known)).toBe(one);
@@ -17,18 +17,18 @@ describe('a packed text', () => {
     );
   });
 
-  test('is the shorter, the more of it was to be expected', () => {
+  test('is shorter if it repeats itself or matches the dictionary', () => {
     const line = 'zpool create tank mirror sda sdb\n';
     const alone = packText(line, '').length;
     expect(packText(line.repeat(20), '').length).toBeLessThan(2 * alone);
     expect(packText(line, line).length).toBeLessThan(alone / 4);
   });
 
-  test('is refused when it does not end', () => {
+  test('is refused if it has no end marker', () => {
     expect(() => unpackText(new Uint8Array(4), '')).toThrow();
   });
 
-  test('comes in pieces, which may end within a character', () => {
+  test('is unpacked in pieces, which may end within a character', () => {
     const long = '€'.repeat(1_000);
     const pieces = [...unpackPieces(packText(long, ''), '')];
     expect(Math.max(...pieces.map(({ bytes }) => bytes))).toBe(1_000);

@@ -9,7 +9,7 @@ import {
 import { Console } from '../system/console.ts';
 
 describe('apt install', () => {
-  it('shows its plan, asks, and installs with everything that is needed', () => {
+  it('shows its plan, asks for confirmation, and installs the dependencies too', () => {
     const on = new Console('empty-pair');
     const plan = on.run('zeuge', 'apt install corosync-qnetd');
     expect(plan.text).toBe(
@@ -60,7 +60,7 @@ describe('apt install', () => {
     );
   });
 
-  it('cannot fetch anything without a way out of the lab', () => {
+  it('cannot download without internet access', () => {
     const on = new Console('empty-pair');
     on.fault({ kind: 'unplug', host: 'zeuge', nic: 'eno1' });
     const { text, exitCode } = on.run('zeuge', 'apt install -y corosync-qnetd');
@@ -104,7 +104,7 @@ describe('apt install', () => {
 });
 
 describe('apt-get', () => {
-  it('keeps the old words', () => {
+  it('uses its classic output format', () => {
     const on = new Console('empty-pair');
     const plan = on.run('zeuge', 'apt-get install corosync-qnetd');
     expect(plan.prompt).toBe('Do you want to continue? [Y/n] ');
@@ -119,7 +119,7 @@ describe('apt-get', () => {
 });
 
 describe('apt remove', () => {
-  it('stops the service, says what is left over, and autoremove clears it away', () => {
+  it('stops the service and lists unneeded dependencies, which autoremove removes', () => {
     const on = new Console('empty-pair');
     on.run('zeuge', 'apt install -y corosync-qnetd');
     const plan = on.run('zeuge', 'apt remove corosync-qnetd');
@@ -132,7 +132,7 @@ describe('apt remove', () => {
     expect(on.world.os.zeuge?.packages).not.toHaveProperty('libnss3');
   });
 
-  it('does not take Proxmox VE away', () => {
+  it('refuses to remove the proxmox-ve meta-package', () => {
     const on = new Console('pair');
     const { text, exitCode } = on.run('PMX1', 'apt remove -y corosync');
     expect(exitCode).toBe(100);
@@ -149,15 +149,15 @@ describe('apt remove', () => {
     expect(on.run('PMX1', 'apt remove -y libnss3').exitCode).toBe(100);
   });
 
-  it('says that what is not there is not removed', () => {
+  it('reports a package that is not installed', () => {
     expect(new Console('pair').run('PMX1', 'apt remove corosync-qnetd').text).toMatch(
       /^Package 'corosync-qnetd' is not installed, so not removed\n/,
     );
   });
 });
 
-describe('what is installed', () => {
-  it('dpkg -l lists it', () => {
+describe('installed packages', () => {
+  it('are listed by dpkg -l', () => {
     const on = new Console('pair-qdevice');
     const { text, exitCode } = on.run('PMX1', "dpkg -l 'corosync*' foo");
     expect(text).toMatch(/^Desired=Unknown\/Install\/Remove\/Purge\/Hold\n\| Status=/);
@@ -170,7 +170,7 @@ describe('what is installed', () => {
     expect(on.run('PMX1', 'dpkg --foo').exitCode).toBe(2);
   });
 
-  it('apt list, policy, search and show know it too', () => {
+  it('are shown by apt list, policy, search and show', () => {
     const on = new Console('pair-qdevice');
     expect(on.run('PMX1', 'apt list corosync-qdevice').text).toBe(
       'corosync-qdevice/stable,now 3.0.3-2 amd64 [installed]\n',
@@ -189,12 +189,12 @@ describe('what is installed', () => {
   });
 });
 
-describe('plans', () => {
+describe('apt plans', () => {
   const world = new Console('empty-pair').world;
   const witness = world.os.zeuge;
   if (!witness) throw new Error('no witness');
 
-  it('order what is needed before what needs it, each once', () => {
+  it('order dependencies before their dependants, without duplicates', () => {
     const plan = planInstall(witness, ['corosync-qnetd', 'libnss3-tools', 'nope', 'corosync-qnetd']);
     expect(plan).toEqual({
       requested: ['corosync-qnetd', 'libnss3-tools'],
@@ -204,7 +204,7 @@ describe('plans', () => {
     });
   });
 
-  it('take along what needs a removed package', () => {
+  it('also remove the packages that depend on a removed one', () => {
     const packages = { libnspr4: '1', libnss3: '1', 'libnss3-tools': '1', 'corosync-qnetd': '1' };
     const os = { ...witness, packages };
     expect(planRemoval(os, ['libnss3']).removed).toEqual(['corosync-qnetd', 'libnss3', 'libnss3-tools']);
@@ -223,7 +223,7 @@ describe('plans', () => {
     expect(aptSize(bytes)).toBe(text);
   });
 
-  it('break lists at the width of the terminal', () => {
+  it('wrap lists at the terminal width', () => {
     expect(nameBlock('X:', ['aaaa', 'bbbb', 'cccc'], 16)).toBe('X:\n  aaaa  bbbb\n  cccc\n');
     expect(nameBlock('X:', [], 80)).toBe('');
   });

@@ -27,7 +27,7 @@ function fates(lab: Console, options: string): string[] {
 }
 
 describe('pvesm prune-backups', () => {
-  it('keeps the newest of each span, and each rule looks at what the shorter ones left', () => {
+  it('keeps the newest backup of each period, applying each rule to what the shorter periods left', () => {
     const lab = withBackups(
       '2025_12_30-09',
       '2025_12_30-12',
@@ -60,7 +60,7 @@ describe('pvesm prune-backups', () => {
     expect(fates(lab, '--keep-last 1 --type lxc')).toEqual([]);
   });
 
-  it('deletes only without --dry-run, with the log beside the file', () => {
+  it('deletes a backup and its log when run without --dry-run', () => {
     const lab = withBackups('2026_01_05-12', '2026_01_06-12');
     const [oldest] = /local:backup\S+/.exec(lab.run('PMX1', 'pvesm list local --content backup').text) ?? [];
     expect(lab.run('PMX1', 'pvesm prune-backups local --keep-last 1 --vmid 100')).toMatchObject({
@@ -73,7 +73,7 @@ describe('pvesm prune-backups', () => {
     );
   });
 
-  it('says what is wrong', () => {
+  it('reports missing and invalid options', () => {
     const lab = new Console('trio');
     const said = (options: string) => lab.run('PMX1', `pvesm prune-backups ${options}`).text;
     expect(said('local')).toBe("no prune-backups options configured for storage 'local'\n");
@@ -89,7 +89,7 @@ describe('pvesm prune-backups', () => {
 });
 
 describe('vzdump', () => {
-  it('lets older backups go as the storage has it, or takes no more when they must stay', () => {
+  it("prunes by the storage's retention, or refuses another backup with --remove 0", () => {
     const lab = withBackups('2026_01_05-12', '2026_01_06-12');
     lab.run('PMX1', 'qm create 100 --name web1 --scsi0 local:1');
     lab.run('PMX1', 'pvesm set local --prune-backups keep-last=2');

@@ -25,7 +25,7 @@ function normalised(text: string): string {
 }
 
 describe('vzdump of a VM', () => {
-  it('copies its disk while it runs, and tells how far it is', () => {
+  it('backs up a running VM and prints its progress', () => {
     const lab = withVm();
     const { text, exitCode } = lab.run('PMX1', 'vzdump 100 --compress zstd');
     expect(exitCode).toBe(0);
@@ -62,7 +62,7 @@ INFO: notified via target \`mail-to-root\`
     );
   });
 
-  it('ends it first in mode stop, and starts it again', () => {
+  it('stops the VM in stop mode, and starts it again', () => {
     const lab = withVm();
     const { text } = lab.run('PMX1', 'vzdump 100 --mode stop');
     expect(text).toMatch(/stopping virtual guest\n[\s\S]*resuming VM again after \d+ seconds\n/);
@@ -70,7 +70,7 @@ INFO: notified via target \`mail-to-root\`
     expect(lab.world.guests.answering['100']).toHaveLength(2);
   });
 
-  it('does not end one that HA keeps running', () => {
+  it('refuses stop mode for a VM that HA keeps running', () => {
     const lab = withVm('trio');
     lab.run('PMX1', 'ha-manager add vm:100');
     const { text, exitCode } = lab.run('PMX1', 'vzdump 100 --mode stop');
@@ -83,7 +83,7 @@ INFO: notified via target \`mail-to-root\`
     expect(lab.run('PMX1', 'vzdump 100 --mode stop').exitCode).toBe(0);
   });
 
-  it('refuses what cannot be, and goes on with the others', () => {
+  it('reports a failed backup and continues with the next guest', () => {
     const lab = withVm();
     const said = (line: string) => lab.run('PMX1', line).text;
     expect(said('vzdump')).toContain('vmid: property is missing\nvzdump {<vmid>} [OPTIONS]\n');
@@ -100,7 +100,7 @@ INFO: notified via target \`mail-to-root\`
 });
 
 describe('qmrestore', () => {
-  it('brings a VM back on the surviving node, if its backup is there: up to the backup', () => {
+  it('restores a copied backup on a surviving node, with the data up to the backup', () => {
     const lab = withVm('trio');
     lab.run('PMX1', 'vzdump 100');
     const [id = ''] = backups(lab, 100);
@@ -125,7 +125,7 @@ describe('qmrestore', () => {
     expect(macOf('PMX2', 200)).not.toBe(macOf('PMX1', 100));
   });
 
-  it('takes the place of a VM that is off, and what was written since is lost', () => {
+  it('overwrites a stopped VM, losing the writes since the backup', () => {
     const lab = withVm();
     lab.run('PMX1', 'vzdump 100');
     const [id = ''] = backups(lab, 100);
@@ -158,8 +158,8 @@ VM 100 add unreferenced volume 'local:100/vm-100-disk-2.raw' as 'unused1' to con
   });
 });
 
-describe('a restore that finds the disk full', () => {
-  it('has removed what it was to write over', () => {
+describe('a restore that runs out of space', () => {
+  it('has already removed the guest that it was to overwrite', () => {
     const lab = withVm();
     const said = (line: string) => lab.run('PMX1', line).text;
     said('vzdump 100; pct create 101 local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst; vzdump 101');
@@ -177,7 +177,7 @@ describe('a restore that finds the disk full', () => {
 });
 
 describe('vzdump and restore of a container', () => {
-  it('packs a snapshot where the storage can have one', () => {
+  it('archives a snapshot if the storage supports snapshots', () => {
     const lab = new ContainerLab();
     lab.create('--hostname dns1 --start 1 --mp0 vmdata:1,mp=/srv,backup=1 --mp1 vmdata:1,mp=/tmp/x');
     lab.said("pct exec 101 -- sh -c 'echo one > /srv/a; echo two > /tmp/x/b'");
@@ -203,7 +203,7 @@ INFO: creating vzdump archive '${DUMP}/vzdump-lxc-101-TIME.tar'
     );
   });
 
-  it('copies the files of one on a directory storage instead', () => {
+  it('falls back to suspend mode on a directory storage', () => {
     const lab = new Console('pair');
     lab.run(
       'PMX1',

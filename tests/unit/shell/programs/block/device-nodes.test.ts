@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 
 describe('device nodes', () => {
-  it('are listed with their numbers', () => {
+  it('are listed with their major and minor numbers', () => {
     const on = new Console('pair');
     on.run('PMX1', 'sgdisk -n 1:0:+1G /dev/sdb');
     expect(on.run('PMX1', 'ls -l /dev/sda /dev/sdb1 /dev/null | cut -c1-28').text).toBe(
@@ -16,7 +16,7 @@ describe('device nodes', () => {
     expect(on.run('PMX1', tests).text).toBe('0\n');
   });
 
-  it('are read like files: a volume gives what was written to it, a disk its whole length', () => {
+  it('can be read like files, and a zvol returns what was written to it', () => {
     const on = new Console('pair');
     on.run('PMX1', 'zpool create tank sdb; zfs create -V 64M tank/v');
     on.run('PMX1', 'dd if=/dev/urandom of=/root/t bs=1M count=64; dd if=/root/t of=/dev/zvol/tank/v bs=1M');
@@ -26,7 +26,7 @@ describe('device nodes', () => {
     expect(on.run('PMX1', 'head -c 512 /dev/sda | wc -c').text).toBe('512\n');
   });
 
-  it('hold what any program writes to them, and have an end', () => {
+  it('store what any program writes to them, up to their size', () => {
     const on = new Console('pair');
     on.run('PMX1', 'zpool create tank sdb; zfs create -V 1M tank/v');
     on.run('PMX1', 'cp /etc/hosts /dev/zvol/tank/v');
@@ -41,7 +41,7 @@ describe('device nodes', () => {
     expect(on.run('PMX1', `head -c 1M /dev/zero > /dev/sda; ${parts}`).text).toBe('1\n');
   });
 
-  it('are what every link leads to, whatever was done to the disks', () => {
+  it('exist for every symlink after any sequence of disk operations', () => {
     const acts = [
       'sgdisk -n 0:0:+1G /dev/sda',
       'sgdisk -d 1 /dev/sda',

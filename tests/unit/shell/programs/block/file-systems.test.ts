@@ -27,7 +27,7 @@ describe('mkfs.ext4, mount and umount', () => {
     expect(on.run('PMX1', 'cat /mnt/y/b /mnt/y/d/c').text).toBe('on\nin\n');
   });
 
-  it('keep what was written over a loss of power, and are not mounted then', () => {
+  it('keep the data across a power loss, but not the mount', () => {
     const on = new Console('pair');
     on.run('PMX1', 'mkfs.ext4 -q -F /dev/sdc; mkdir /mnt/x; mount /dev/sdc /mnt/x; echo kept > /mnt/x/a');
     on.fault({ kind: 'reset', host: 'PMX1' });
@@ -36,7 +36,7 @@ describe('mkfs.ext4, mount and umount', () => {
     expect(on.run('PMX1', 'ls /mnt/x; mount /dev/sdc /mnt/x; cat /mnt/x/a').text).toBe('kept\n');
   });
 
-  it('tell zpool that a device is taken', () => {
+  it('make zpool refuse the device as in use', () => {
     const on = new Console('pair');
     on.run('PMX1', 'sgdisk -n 1:0:0 /dev/sdc && mkfs.ext4 -q /dev/sdc1 && mkdir -p /mnt/x');
     const taken = `${IN_USE}/dev/sdc1 contains a filesystem of type 'ext4'\n`;
@@ -55,7 +55,7 @@ describe('mkfs.ext4, mount and umount', () => {
     );
   });
 
-  it('ask before something is lost', () => {
+  it('ask before overwriting a ZFS member', () => {
     const on = new Console('pair');
     on.run('PMX1', 'zpool create tank sdc && zpool export tank');
     const asked = on.run('PMX1', 'mkfs.ext4 -q /dev/sdc1');
@@ -83,7 +83,7 @@ describe('mkfs.ext4, mount and umount', () => {
 });
 
 describe('mkfs.ext4', () => {
-  it('says of options that change the layout that it does not have them, and makes nothing', () => {
+  it('reports layout options as not simulated, and creates nothing', () => {
     const on = new Console('pair');
     expect(on.run('PMX1', 'mkfs.ext4 -q -n /dev/sda')).toMatchObject({
       text: 'mkfs.ext4: -n: not simulated yet\n',

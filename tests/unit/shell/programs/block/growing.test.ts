@@ -19,7 +19,7 @@ function grown(layout: string, disks: readonly string[], autoexpand: 'on' | 'off
 }
 
 describe('a pool on partitions that grow', () => {
-  it('uses the new room when it is told to', () => {
+  it('uses the new space after zpool online -e', () => {
     for (const [layout, disks] of [
       ['', ['sdc']],
       ['mirror', ['sdc', 'sdd']],
@@ -35,20 +35,20 @@ describe('a pool on partitions that grow', () => {
     }
   });
 
-  it('uses it by itself with autoexpand=on', () => {
+  it('uses the new space automatically with autoexpand=on', () => {
     const on = grown('mirror', ['sdc', 'sdd'], 'on');
     on.pass(5_000);
     expect(sizeOf(on)).toBeGreaterThan(7 * GIB);
   });
 
-  it('finds its labels after a restart, whatever the partitions are numbered', () => {
+  it('can be imported after its partition is renumbered', () => {
     const on = new Console('pair');
     on.run('PMX1', 'sgdisk -n 3:2048:+4G /dev/sdc && zpool create tank sdc3 && zpool export tank');
     on.run('PMX1', 'sgdisk -d 3 -n 1:2048:+4G /dev/sdc');
     expect(on.run('PMX1', 'zpool import tank && zpool status -P tank').text).toContain('/dev/sdc1');
   });
 
-  it('does not start with a partition that lost its end', () => {
+  it('cannot be imported from a truncated partition', () => {
     const on = new Console('pair');
     on.run('PMX1', 'sgdisk -n 1:2048:+8G /dev/sdc && zpool create tank sdc1 && zpool export tank');
     on.run('PMX1', 'sgdisk -d 1 -n 1:2048:+4G /dev/sdc');

@@ -4,7 +4,7 @@ import { disksOf } from '../../../../../src/simulator/hardware/disks.ts';
 import { Console } from '../system/console.ts';
 
 describe('lsblk', () => {
-  it('draws disks, partitions and volumes as a tree, with what lies on them', () => {
+  it('draws disks, partitions and volumes as a tree, with their file systems', () => {
     const on = new Console('pair');
     on.run('PMX1', 'zpool create tank mirror sda sdb && zfs create -s -V 32G tank/vm-100-disk-0');
     expect(on.run('PMX1', 'lsblk /dev/sda /dev/zd0').text).toBe(
@@ -23,7 +23,7 @@ describe('lsblk', () => {
     expect(on.run('PMX1', 'lsblk -dno NAME').text.trim().split(/\s+/)).toHaveLength(10);
   });
 
-  it('counts the same bytes as the disks have', () => {
+  it('reports the exact size of each disk', () => {
     const on = new Console('pair');
     const sizes = on.run('PMX1', 'lsblk -bdno SIZE').text.trim().split('\n').map(Number);
     const disks = disksOf(on.world, 'PMX1');
@@ -31,7 +31,7 @@ describe('lsblk', () => {
     expect(Number(on.run('PMX1', 'blockdev --getsize64 /dev/sda').text)).toBe(disks[2]?.sizeBytes);
   });
 
-  it('speaks JSON, pairs and raw', () => {
+  it('supports JSON, key-value and raw output', () => {
     const on = new Console('pair');
     on.run('PMX1', 'sgdisk -n 1:0:+1G -t 1:8300 /dev/sda');
     const { blockdevices } = JSON.parse(on.run('PMX1', 'lsblk -Jb /dev/sda').text);
@@ -43,7 +43,7 @@ describe('lsblk', () => {
     expect(on.run('PMX1', 'lsblk -rno NAME,PARTTYPENAME /dev/sda1').text).toBe('sda1 Linux\\x20filesystem\n');
   });
 
-  it('refuses what is no device, and columns there are not', () => {
+  it('rejects unknown devices and columns', () => {
     const on = new Console('pair');
     expect(on.run('PMX1', 'lsblk /dev/sdz')).toMatchObject({
       text: 'lsblk: /dev/sdz: not a block device\n',
@@ -55,7 +55,7 @@ describe('lsblk', () => {
     });
   });
 
-  it('forgets a disk that the kernel let go, until the bus is scanned', () => {
+  it('omits a disk deleted through sysfs until the bus is rescanned', () => {
     const on = new Console('pair');
     on.run('PMX1', 'echo 1 > /sys/block/sdf/device/delete');
     expect(on.run('PMX1', 'lsblk /dev/sdf').exitCode).toBe(32);
@@ -77,7 +77,7 @@ describe('lsblk', () => {
 });
 
 describe('links below /dev/disk', () => {
-  it('always lead to a device that is there', () => {
+  it('always point to an existing device', () => {
     const on = new Console('pair');
     on.run(
       'PMX1',

@@ -19,7 +19,7 @@ describe('LVM on a spare disk', () => {
     expect(said('lsblk -no NAME,SIZE /dev/sdb')).toContain('vg0-archive    15G');
   });
 
-  it('holds its disk against others, and gives it back', () => {
+  it('keeps its disk in use until the volume group is removed', () => {
     const lab = new Console('pair');
     const said = (line: string) => lab.run('PMX1', line).text;
     said('vgcreate vg0 /dev/sdb; lvcreate -l 100%FREE -n all vg0');
@@ -34,7 +34,7 @@ describe('LVM on a spare disk', () => {
     expect(said('pvcreate /dev/sdb')).toBe('  Cannot use /dev/sdb: device is partitioned\n');
   });
 
-  it('lets volumes be made beside those of the system, which stay', () => {
+  it("creates volumes in the system's volume group, but does not remove the root volume", () => {
     const lab = new Console('pair');
     expect(lab.run('PMX1', 'lvcreate -L 20G -n guests pve; lvremove -f pve/root').text).toBe(
       '  Logical volume "guests" created.\n  Logical volume pve/root contains a filesystem in use.\n',
@@ -45,7 +45,7 @@ describe('LVM on a spare disk', () => {
     expect(lab.run('PMX1', 'lvs --noheadings -o lv_name pve').text).toBe('  guests\n  root  \n  swap  \n');
   });
 
-  it('claims no lack of room when the free room lies in two places', () => {
+  it('reports a volume across fragmented free space as not simulated rather than out of space', () => {
     const lab = new Console('pair');
     const said = (line: string) => lab.run('PMX1', line).text;
     said('vgcreate vg0 /dev/sdb; lvcreate -l 40%VG -n a vg0; lvcreate -l 20%VG -n b vg0; lvremove -f vg0/a');

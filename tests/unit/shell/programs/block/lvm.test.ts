@@ -4,8 +4,8 @@ import { Console } from '../system/console.ts';
 
 const GIB = 2 ** 30;
 
-describe('sizes of LVM', () => {
-  it('say when they are rounded up', () => {
+describe('LVM sizes', () => {
+  it('are prefixed with < when rounded up', () => {
     const sizes = [8 * GIB, 238_210 * 2 ** 22, 1953 * 2 ** 22, 4097 * 2 ** 22, 0];
     expect(sizes.map((bytes) => lvmSize(bytes, { unit: 'r' }))).toEqual([
       ...['8.00g', '<930.51g', '<7.63g', '16.00g', '0 '],
@@ -13,7 +13,7 @@ describe('sizes of LVM', () => {
     expect(lvmSize(15_871 * 2 ** 22, { unit: 'r', isLong: true })).toBe('<62.00 GiB');
   });
 
-  it('come in the unit that is asked for', () => {
+  it('use the requested unit', () => {
     const shown = (unit: string, hasSuffix = true) => lvmSize(8 * GIB, { unit, hasSuffix });
     expect(['g', 'm', 'b', 's', 'G'].map((unit) => shown(unit))).toEqual([
       ...['8.00g', '8192.00m', '8589934592B', '16777216S', '8.59G'],
@@ -47,7 +47,7 @@ describe('pvs, vgs, lvs', () => {
     expect(device.trim()).toBe(on.run('PMX1', 'blockdev --getsize64 /dev/nvme2n1p3').text.trim());
   });
 
-  it('speak JSON, and say what they do not know', () => {
+  it('support JSON output, and report unknown volumes', () => {
     const on = new Console('pair');
     const { report } = JSON.parse(on.run('PMX1', 'vgs --reportformat json -o name,lv_name').text);
     expect(report).toEqual([
@@ -64,7 +64,7 @@ describe('pvs, vgs, lvs', () => {
     expect(on.run('PMX1', 'vgs --units x')).toMatchObject({ exitCode: 3 });
   });
 
-  it('have their long forms', () => {
+  it('have the long forms pvdisplay, vgdisplay and lvdisplay', () => {
     const on = new Console('pair');
     expect(on.run('PMX1', 'lvdisplay pve/swap').text).toMatch(/ # open {17}2\n {2}LV Size {16}8\.00 GiB\n/);
     expect(on.run('PMX1', 'vgdisplay').text).toContain('  Alloc PE / Size       10240 / 40.00 GiB\n');

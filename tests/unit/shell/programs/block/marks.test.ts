@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 
 describe('wipefs', () => {
-  it('lists what marks a device, and erases all of it', () => {
+  it('lists the signatures on a device, and erases them all', () => {
     const on = new Console('pair');
     on.run('PMX1', 'sgdisk -n 1:0:+1G /dev/sdc');
     expect(on.run('PMX1', 'wipefs /dev/sdc').text).toBe(
@@ -20,7 +20,7 @@ describe('wipefs', () => {
     expect(on.run('PMX1', 'wipefs /dev/sdc; lsblk -no NAME /dev/sdc').text).toBe('sdc\n');
   });
 
-  it('takes the label of ZFS from a partition, but only where it is asked to', () => {
+  it("erases a partition's ZFS label, but not while it is busy or in a dry run", () => {
     const on = new Console('pair');
     on.run('PMX1', 'zpool create tank sdc');
     expect(on.run('PMX1', 'wipefs -a /dev/sdc1')).toMatchObject({
@@ -37,7 +37,7 @@ describe('wipefs', () => {
 });
 
 describe('dd over a disk', () => {
-  it('takes the table and the labels that it hits', () => {
+  it('destroys only the partition table and labels that it overwrites', () => {
     const on = new Console('pair');
     on.run('PMX1', 'zpool create tank sdc && zpool export tank');
     on.run('PMX1', 'dd if=/dev/zero of=/dev/sdc bs=1M count=1 status=none');
@@ -53,8 +53,8 @@ describe('dd over a disk', () => {
   });
 });
 
-describe('a disk whose table lost its front', () => {
-  it('is given to a pool only by force', () => {
+describe('a disk with a corrupt primary GPT', () => {
+  it('is accepted by zpool create only with -f', () => {
     const on = new Console('pair');
     on.run('PMX1', 'sgdisk -n 1:0:+1G /dev/sdc; dd if=/dev/zero of=/dev/sdc bs=1M count=1 status=none');
     expect(on.run('PMX1', 'zpool create tank sdc').text).toBe(

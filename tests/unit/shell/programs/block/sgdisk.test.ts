@@ -29,7 +29,7 @@ describe('sgdisk', () => {
     ]);
   });
 
-  it('tells the kernel of what it wrote, and udev makes the links', () => {
+  it('notifies the kernel of the new table, so that udev creates the links', () => {
     const on = withBootDisk();
     expect(on.run('PMX1', 'ls /dev/sda*').text).toBe('/dev/sda  /dev/sda1  /dev/sda2  /dev/sda3\n');
     expect(on.run('PMX1', 'readlink /dev/disk/by-id/ata-SSD960-101-part3').text).toBe('../../sda3\n');
@@ -47,7 +47,7 @@ describe('sgdisk', () => {
     expect(places('/dev/sdb')).toBe(places('/dev/sda'));
   });
 
-  it('writes nothing once something went wrong', () => {
+  it('saves no changes after an error', () => {
     const on = withBootDisk();
     const wrong = on.run('PMX1', 'sgdisk -d 2 -n 1:2048:+1G /dev/sda');
     expect(wrong.text).toBe(
@@ -62,7 +62,7 @@ describe('sgdisk', () => {
     });
   });
 
-  it('leaves the labels of ZFS when it destroys a table: they are back with the partition', () => {
+  it('keeps the ZFS labels when it destroys a table, so that recreating the partition restores the pool', () => {
     const on = new Console('pair');
     on.run('PMX1', 'zpool create tank sdc && zpool export tank && sgdisk -Z /dev/sdc');
     expect(on.run('PMX1', 'zpool import').text).toBe('no pools available to import\n');
@@ -72,7 +72,7 @@ describe('sgdisk', () => {
     expect(on.run('PMX1', 'zpool import').text).toContain('   pool: tank'.trim());
   });
 
-  it('is not heard by the kernel while a pool uses the disk', () => {
+  it('leaves the kernel with the old table while a pool uses the disk', () => {
     const on = new Console('pair');
     on.run('PMX1', 'sgdisk -n 1:2048:+4G -t 1:BF01 /dev/sdc && zpool create tank sdc1');
     const changed = on.run('PMX1', 'sgdisk -d 1 -n 1:2048:+8G -t 1:BF01 /dev/sdc');
@@ -92,7 +92,7 @@ describe('sgdisk', () => {
     expect(on.run('PMX1', 'lsblk -no SIZE /dev/sdc1').text.trim()).toBe('8G');
   });
 
-  it('keeps a table over a copy there and back, a pulled disk and a restart', () => {
+  it('preserves a table across copies, a pulled disk and a restart', () => {
     const sizes = fc.array(fc.integer({ min: 1, max: 90_000 }), { minLength: 1, maxLength: 9 });
     fc.assert(
       fc.property(sizes, (mib) => {
@@ -120,7 +120,7 @@ describe('sgdisk', () => {
     );
   });
 
-  it('reads sizes as sectors from where they count', () => {
+  it('converts default and relative positions to sectors', () => {
     const range = { low: 2048, high: 1_000_000, byDefault: 1_000_000, alignment: 2048 };
     expect(sectorFrom('', range)).toBe(1_000_000);
     expect(sectorFrom('0', range)).toBe(1_000_000);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 
 describe('smartctl', () => {
-  it('tells what kind of disk it is, and that it is well', () => {
+  it('prints the identity and health of a disk', () => {
     const on = new Console('pair');
     const ata = on.run('PMX1', 'smartctl -iH /dev/sda');
     expect(ata.exitCode).toBe(0);
@@ -15,7 +15,7 @@ describe('smartctl', () => {
     );
   });
 
-  it('fails a disk whose answers are mostly errors, not one that is slow or errs now and then', () => {
+  it('reports a disk with mostly errors as failed, but not one that is slow or has occasional errors', () => {
     const on = new Console('pair');
     on.fault({ kind: 'disk-slow', host: 'PMX1', disk: 'sda', ms: 500 });
     expect(on.run('PMX1', 'smartctl -H /dev/sda').exitCode).toBe(0);
@@ -30,7 +30,7 @@ describe('smartctl', () => {
     expect(failing.text).toMatch(/^200 Write_Error_Rate +0x000b {3}040 .* FAILING_NOW 60$/m);
   });
 
-  it('opens only disks', () => {
+  it('fails without an existing disk', () => {
     const on = new Console('pair');
     expect(on.run('PMX1', 'smartctl -H /dev/sdz')).toMatchObject({ exitCode: 2 });
     expect(on.run('PMX1', 'smartctl -H')).toMatchObject({ exitCode: 1 });
@@ -41,7 +41,7 @@ describe('smartctl', () => {
 });
 
 describe('zgenhostid', () => {
-  it('sets the identity that labels carry', () => {
+  it('sets the host id that ZFS uses', () => {
     const on = new Console('pair');
     on.run('PMX1', 'rm -f /etc/hostid; zgenhostid 0a0b0c0d');
     expect(on.world.zfs.PMX1?.hostId).toBe('0a0b0c0d');

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 
-describe('the disk that the system lives on', () => {
+describe('the system disk', () => {
   it('carries the root file system that df and mount name', () => {
     const on = new Console('pair-qdevice');
     const tree = on.run('PMX1', 'lsblk /dev/nvme2n1').text;
@@ -14,7 +14,7 @@ describe('the disk that the system lives on', () => {
     expect(on.run('zeuge', 'findmnt -n /').text).toMatch(/^\/ \/dev\/sda1 ext4 /);
   });
 
-  it('is where mountpoint and the kernel see it', () => {
+  it('is reported consistently by mountpoint and /proc/partitions', () => {
     const on = new Console('pair');
     expect(on.run('PMX1', 'mountpoint /; mountpoint /etc; mountpoint -q /etc/pve; echo $?').text).toBe(
       '/ is a mountpoint\n/etc is not a mountpoint\n0\n',
@@ -24,7 +24,7 @@ describe('the disk that the system lives on', () => {
     expect(blocks).toBe(on.run('PMX1', 'blockdev --getsize64 /dev/pve/root').text);
   });
 
-  it('is as free as df says, for lsblk and Proxmox VE as well', () => {
+  it('has the same free space in df, lsblk and pvesm', () => {
     const on = new Console('pair');
     on.run('PMX1', 'mkfs.ext4 -q /dev/sda && mkdir /srv/more && mount /dev/sda /srv/more');
     on.run('PMX1', 'head -c 1G /dev/urandom > /srv/more/x');
@@ -37,13 +37,13 @@ describe('the disk that the system lives on', () => {
     expect(on.run('PMX1', "pvesm status | awk '/^local / { print $6 }'").text).toBe(`${kib}\n`);
   });
 
-  it('has a name of its own beside the disks for data', () => {
+  it('has a device name distinct from the data disks', () => {
     const on = new Console('pair');
     for (const { disks, systemDisk } of Object.values(on.world.hardware.hosts))
       expect(disks.map(({ device }) => device)).not.toContain(systemDisk?.device);
   });
 
-  it('is given to nobody else', () => {
+  it('is refused as in use by zpool and wipefs', () => {
     const on = new Console('pair');
     const refused = (line: string) => on.run('PMX1', line).text;
     expect(refused('zpool create -f tank nvme2n1')).toBe(
@@ -60,13 +60,13 @@ describe('the disk that the system lives on', () => {
     expect(refused('zpool list')).toBe('no pools available\n');
   });
 
-  it('cannot fail, and says why', () => {
+  it('rejects a fault with an explanation', () => {
     const on = new Console('pair');
     const fault = { kind: 'pull-disk', host: 'PMX1', disk: 'nvme2n1' } as const;
     expect(() => on.fault(fault)).toThrow("The system of host 'PMX1' lives on 'nvme2n1'");
   });
 
-  it('is needed at the next start', () => {
+  it('keeps running without its partition table, but does not boot again', () => {
     const on = new Console('pair');
     on.run('PMX1', 'sgdisk -Z /dev/nvme2n1');
     expect(on.run('PMX1', 'lsblk -no NAME /dev/pve/root').text).toBe('pve-root\n');
@@ -79,7 +79,7 @@ describe('the disk that the system lives on', () => {
 });
 
 describe('swap space', () => {
-  it('is what free, its volume and Proxmox VE say', () => {
+  it('has the same size in free and the API', () => {
     const on = new Console('pair-qdevice');
     expect(on.run('PMX1', 'free | tail -1').text).toMatch(/^Swap: +8388604 +0 +8388604\n$/);
     expect(on.run('PMX1', 'pvesh get /nodes/PMX1/status --output-format json').text).toContain(

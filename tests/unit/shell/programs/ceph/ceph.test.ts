@@ -78,7 +78,7 @@ describe('ceph', () => {
     expect(stderr).toContain('RADOS timed out');
   });
 
-  it('goes on waiting in a copy of the World, until the monitors answer', () => {
+  it('keeps waiting in a copy of the World until the monitors answer', () => {
     const power = (kind: 'power-off' | 'power-on', host: string): Step => ({
       kind: 'hardware.fault',
       fault: { kind, host },
@@ -99,7 +99,7 @@ describe('ceph', () => {
     expect(world.output.map(({ text }) => text).join('')).toContain('quorum PMX1,PMX2 (age 0s)');
   });
 
-  it('shows which disks hold clients up, and what one copy would do', () => {
+  it('reports inactive PGs after two disk failures, and the effect of min_size 1', () => {
     const { type, fault, wait } = terminalOf('trio-ceph');
     for (const host of ['PMX2', 'PMX3']) fault({ kind: 'pull-disk', host, disk: 'nvme0n1' });
     wait(MINUTE_MS);
@@ -149,7 +149,7 @@ vm-100-disk-0@before  32 GiB            2
     );
   });
 
-  it('looks for a pool of its own name when none is given', () => {
+  it("defaults to the pool 'rbd'", () => {
     const { exit, stderr } = terminalOf('trio-ceph').type('PMX1', 'rbd ls');
     expect([exit, stderr]).toEqual([2, expect.stringContaining("error opening pool 'rbd'")]);
   });

@@ -34,7 +34,7 @@ function cluster() {
 }
 
 describe('a replaced OSD', () => {
-  it('leaves the objects degraded until it has them', () => {
+  it('leaves objects degraded until backfill has finished', () => {
     const { replace, wait, status, fill } = cluster();
     replace(0);
     expect(status()).toMatch(/HEALTH_WARN[\s\S]* 33 remapped pgs[\s\S]*1020\/3063 objects degraded/);
@@ -47,7 +47,7 @@ describe('a replaced OSD', () => {
     expect([status().includes('HEALTH_OK'), fill(0)]).toEqual([true, ['3.9 GiB', 33]]);
   });
 
-  it('can follow the others one by one if each backfill is awaited', () => {
+  it('can be followed by the next replacement once backfill has finished', () => {
     const { replace, wait, status, ceph } = cluster();
     for (const osd of [0, 1, 2]) {
       expect(ceph(`osd ok-to-stop ${osd}`).exit).toBe(0);
@@ -57,7 +57,7 @@ describe('a replaced OSD', () => {
     expect(status()).toMatch(/HEALTH_OK[\s\S]*33 active\+clean\n/);
   });
 
-  it('blocks I/O when the next one follows too early, and recovers from the last copy', () => {
+  it('blocks I/O if the next OSD is replaced too early, and recovers from the last copy', () => {
     const { replace, wait, status, ceph } = cluster();
     replace(0);
     expect(ceph('osd ok-to-stop 1')).toMatchObject({
@@ -71,7 +71,7 @@ describe('a replaced OSD', () => {
     expect(status()).toContain('HEALTH_OK');
   });
 
-  it('loses the data when the last full copy goes too', () => {
+  it('loses the data if the last full copy is replaced too', () => {
     const { replace, wait, status } = cluster();
     for (const osd of [0, 1, 2]) replace(osd);
     wait(10 * BACKFILL_MS);
@@ -79,7 +79,7 @@ describe('a replaced OSD', () => {
     expect(status()).not.toContain('recovery:');
   });
 
-  it('cannot serve alone, and goes on filling when a source returns', () => {
+  it('cannot serve alone, and resumes backfill when a source returns', () => {
     const { replace, on, wait, status, fill } = cluster();
     replace(0);
     wait(30_000);
@@ -95,7 +95,7 @@ describe('a replaced OSD', () => {
 });
 
 describe('an added OSD', () => {
-  it('frees the old one group by group, with all copies present meanwhile', () => {
+  it('takes over PGs from the old OSD one by one, with all copies present meanwhile', () => {
     const { on, wait, status, fill } = cluster();
     on(0, 'pveceph osd create /dev/sdc');
     expect(fill(0)).toEqual(['3.9 GiB', 33]);
@@ -134,7 +134,7 @@ describe('a changed pool', () => {
     expect(status()).toMatch(/HEALTH_OK[\s\S]*12 GiB used/);
   });
 
-  it('gains no copies when its groups are split', () => {
+  it('gains no copies when its placement groups are split', () => {
     const { on, replace, status } = cluster();
     replace(0);
     expect(on(0, 'pveceph pool set vm-pool --pg_num 64').exit).toBe(0);

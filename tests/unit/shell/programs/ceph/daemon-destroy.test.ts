@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { sampleCluster } from './ceph-cluster.ts';
 
 describe('pveceph mon destroy', () => {
-  it('leaves a majority to the others, and does not remove the last one', () => {
+  it('keeps the other monitors quorate, and does not remove the last one', () => {
     const { type, wait } = sampleCluster();
     expect(type('pve1', 'pveceph mon destroy pve3').stderr).toBe(
       "monitor filesystem '/var/lib/ceph/mon/ceph-pve3' does not exist on this node\n",

@@ -10,7 +10,7 @@ function spaceOf(change: (cluster: ReturnType<typeof sampleCluster>) => void): s
 }
 
 describe('ceph df', () => {
-  it('counts what is stored once, what it takes with all copies, and what can still be written', () => {
+  it('reports stored data, raw usage including replicas, and available space', () => {
     const text = spaceOf(({ world }) => {
       const { osds, pools } = world.ceph[FSID] ?? { osds: [], pools: [] };
       for (const osd of osds) Object.assign(osd, { sizeBytes: 500 * GIB });
@@ -35,7 +35,7 @@ vms    2   32  100 GiB   25.60k  300 GiB  21.05    375 GiB
 `);
   });
 
-  it('leaves out disks that data is moved away from', () => {
+  it('excludes OSDs that are marked out', () => {
     const text = spaceOf(({ world }) => {
       const [first] = world.ceph[FSID]?.osds ?? [];
       Object.assign(first ?? {}, { isIn: false });

@@ -47,7 +47,7 @@ describe('pveceph install', () => {
     expect(world.os.PMX1?.packages['ceph-mon']).toBeUndefined();
   });
 
-  it('tells a wrong option from one that is not simulated', () => {
+  it('distinguishes an invalid option from one that is not simulated', () => {
     const { type } = terminalOf('trio');
     expect(type('PMX1', 'pveceph install --repository free').stderr).toContain('enumeration');
     expect(type('PMX1', 'pveceph install --version tentacle').stderr).toContain('not simulated');

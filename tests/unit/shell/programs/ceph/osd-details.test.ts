@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 
-describe('single OSDs and pools', () => {
-  it('tells of the process as it is now, and only about disks of this host', () => {
+describe('a query for one OSD or pool', () => {
+  it("reports the current state of the OSD's process, for local OSDs only", () => {
     const lab = new Console('trio-ceph');
     const said = (line: string) => lab.run('PMX1', line);
     const osd = () => JSON.parse(said('pveceph osd details 0 --output-format json').text).osd;
@@ -17,7 +17,7 @@ describe('single OSDs and pools', () => {
     });
   });
 
-  it('shows single settings of a pool as they are now', () => {
+  it('shows the current value of a pool setting', () => {
     const lab = new Console('trio-ceph');
     lab.run('PMX1', 'ceph osd pool set vm_nvme min_size 1');
     expect(lab.run('PMX2', 'ceph osd pool get vm_nvme min_size').text).toBe('min_size: 1\n');

@@ -26,7 +26,7 @@ describe('the volume of an OSD', () => {
     expect(on.run('PMX2', 'ceph-volume lvm list').text).toContain('====== osd.1 =======');
   });
 
-  it('fills its group, which has the whole disk, beside that of the system', () => {
+  it('fills a volume group of its own that spans the whole disk', () => {
     const on = new Console('trio-ceph');
     expect(on.run('PMX1', 'pvs --noheadings -o pv_name,pv_free').text).toMatch(
       /^ {2}\/dev\/nvme0n1 +0 \n {2}\/dev\/nvme2n1p3 <78\.24g\n$/,
@@ -37,7 +37,7 @@ describe('the volume of an OSD', () => {
     expect(on.run('PMX1', 'realpath /dev/pve/swap /dev/pve/root').text).toBe('/dev/dm-0\n/dev/dm-1\n');
   });
 
-  it('comes with an OSD and goes when its disk is cleaned up', () => {
+  it('is created with the OSD and removed by --cleanup', () => {
     const on = new Console('trio-ceph');
     const count = () => on.run('PMX1', 'lvs | grep -c osd-block').text;
     on.run('PMX1', 'pveceph osd create /dev/nvme1n1');

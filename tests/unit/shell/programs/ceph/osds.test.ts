@@ -28,7 +28,7 @@ describe('ceph osd df', () => {
 });
 
 describe('ceph osd out', () => {
-  it('keeps the third copy where it is when no other host has room for it', () => {
+  it('keeps the third copy where it is when no other host can take it', () => {
     const { type, wait } = sampleCluster();
     expect(type('pve1', 'ceph osd out 2').stderr).toBe('marked out osd.2. \n');
     wait(700_000);
@@ -40,7 +40,7 @@ describe('ceph osd out', () => {
     expect(type('pve1', 'ceph -s').stdout).toMatch(/pgs: +33 active\+clean\n/);
   });
 
-  it('moves the copies to another OSD of the host by and by, and back', () => {
+  it('gradually moves the copies to another OSD of the host, and back', () => {
     const { type, wait } = sampleCluster();
     type('pve1', 'pveceph osd create /dev/sdc');
     wait(120_000);
@@ -59,7 +59,7 @@ describe('ceph osd out', () => {
     expect(type('pve1', 'ceph -s').stdout).toMatch(/pgs: +33 active\+clean\n/);
   });
 
-  it('lasts: the OSD stays out when its node comes back', () => {
+  it('keeps the OSD out after its node has rebooted', () => {
     const { type, fault, wait } = sampleCluster();
     type('pve1', 'ceph osd out 2');
     fault({ kind: 'power-off', host: 'pve3' });
@@ -70,7 +70,7 @@ describe('ceph osd out', () => {
     expect(type('pve1', 'ceph -s').stdout).toMatch(/3 up .*, 2 in [\s\S]*33 active\+clean\+remapped/);
   });
 
-  it('says what is the matter with each OSD', () => {
+  it('reports OSDs that are already in, unknown or invalid', () => {
     const { type } = sampleCluster();
     expect(type('pve1', 'ceph osd in 2 7')).toMatchObject({
       exit: 0,
@@ -84,7 +84,7 @@ describe('ceph osd out', () => {
 });
 
 describe('the service of an OSD', () => {
-  it('is missed at once when it is stopped, and catches up when it is started', () => {
+  it('is marked down at once when stopped, and catches up when started', () => {
     const { type, wait } = terminalOf('trio-ceph');
     type('PMX2', 'systemctl stop ceph-osd@1');
     wait(100);

@@ -3,7 +3,7 @@ import { Console } from '../system/console.ts';
 import { sampleCluster } from './ceph-cluster.ts';
 
 describe('pveceph pool set', () => {
-  it('applies what is different, the size first', () => {
+  it('applies only the changed settings, size first', () => {
     const { type } = sampleCluster();
     const result = type('pve1', 'pveceph pool set vm-pool --min_size 1 --size 2 --pg_num 32');
     expect(result).toMatchObject({ exit: 0, stderr: '' });
@@ -17,7 +17,7 @@ skipping 'pg_num', did not change
     expect(type('pve1', 'pvenode task list | cat').stdout).toMatch(/cephsetpool.*vm-pool.*OK/);
   });
 
-  it('brings the default min_size with a new size, as ceph does', () => {
+  it('resets min_size to its default when size changes, as Ceph does', () => {
     const { type } = sampleCluster();
     type('pve1', 'ceph osd pool set vm-pool min_size 1');
     expect(type('pve1', 'ceph osd pool set vm-pool size 2').stderr).toBe('set pool 2 size to 2\n');
@@ -28,7 +28,7 @@ skipping 'pg_num', did not change
     });
   });
 
-  it('says what the monitors refuse, and sets the rest', () => {
+  it('reports a setting that the monitors reject, and applies the rest', () => {
     const { type } = sampleCluster();
     const refused = type('pve1', 'pveceph pool set vm-pool --min_size 5 --pg_autoscale_mode warn');
     expect(refused.exit).toBe(255);
@@ -44,7 +44,7 @@ pool vm-pool: applying pg_autoscale_mode = warn
 });
 
 describe('pveceph pool destroy', () => {
-  it('takes a pool away, and its storage when asked to', () => {
+  it('removes a pool, and its storage with --remove_storages', () => {
     const { type } = sampleCluster();
     type('pve1', 'pveceph pool create vms --add_storages');
     expect(type('pve2', 'pveceph pool destroy vms --remove_storages')).toMatchObject({
@@ -74,7 +74,7 @@ describe('pveceph pool destroy', () => {
 });
 
 describe('pveceph fs destroy', () => {
-  it('takes a CephFS away once its storage is off and no metadata server runs', () => {
+  it('removes a CephFS once its storage is disabled and no metadata server runs', () => {
     const lab = new Console('trio-ceph');
     const said = (line: string, host = 'PMX1') => lab.run(host, `pveceph ${line}`).text;
     const all = 'fs destroy cephfs --remove-storages 1 --remove-pools 1';
@@ -90,7 +90,7 @@ describe('pveceph fs destroy', () => {
 });
 
 describe('pveceph pool get and purge', () => {
-  it('show what a pool is set to, and what a node still has', () => {
+  it("show a pool's settings, and the services that prevent a purge", () => {
     const lab = new Console('trio-ceph');
     lab.run('PMX1', 'pveceph pool set vm_nvme --min_size 1');
     expect(lab.run('PMX2', 'pveceph pool get vm_nvme --output-format json').text).toContain('"min_size":1,');

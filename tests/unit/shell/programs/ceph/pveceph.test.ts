@@ -71,7 +71,7 @@ describe('pveceph', () => {
     );
   });
 
-  it('makes pools and a file system that are storages at once', () => {
+  it('creates pools and a CephFS and adds them as storages', () => {
     const { type, wait } = sampleCluster();
     expect(type('pve1', 'pveceph pool create vms --add_storages').exit).toBe(0);
     expect(type('pve1', 'pveceph fs create --add-storage').stderr).toBe(
@@ -97,7 +97,7 @@ cephfs: cephfs
     expect(type('pve3', 'pvesm status').stdout).toMatch(/^cephfs +cephfs +active[\s\S]*^vms +rbd +active/m);
   });
 
-  it('lists pools with the number of placement groups that would fit', () => {
+  it('lists pools with their optimal number of placement groups', () => {
     const { type } = sampleCluster();
     type('pve1', 'pveceph pool create vm-pool --pg_num 64');
     const { stdout } = type('pve2', 'pveceph pool ls | cat');
@@ -118,7 +118,7 @@ cephfs: cephfs
     ]);
   });
 
-  it('has one manager first, and others that stand by when they are made', () => {
+  it('starts with one active manager, and adds further ones as standbys', () => {
     const { type, wait } = terminalOf(sampleSpec);
     type('pve1', 'pveceph init --network 10.10.10.0/24');
     for (const host of NODES) {
@@ -140,7 +140,7 @@ starting service 'ceph-mgr@pve2.service'
     );
   });
 
-  it('says so when the last metadata server is gone', () => {
+  it('reports the file system offline when the last metadata server fails', () => {
     const { type, fault, wait } = sampleCluster();
     type('pve3', 'pveceph mds create');
     expect(type('pve1', 'pveceph fs create --name files').exit).toBe(0);
@@ -162,7 +162,7 @@ starting service 'ceph-mgr@pve2.service'
     ['pool ls', 'got timeout', 5],
     ['mds create', 'got timeout', 60],
     ['mon create', 'Could not connect to ceph cluster despite configured monitors', 5],
-  ])('waits in vain for monitors to %s', (command, reason, seconds) => {
+  ])('times out in %s when the monitors are unreachable', (command, reason, seconds) => {
     const { type, fault, wait } = terminalOf('trio-ceph');
     // Cut the nodes' second network. Corosync has another link, but the monitors do not.
     fault({ kind: 'switch-off', switch: 'corosync1' });
@@ -174,7 +174,7 @@ starting service 'ceph-mgr@pve2.service'
     });
   });
 
-  it('moves data to a new disk without calling it degraded', () => {
+  it('moves data to a new disk without reporting it as degraded', () => {
     const { type, wait } = sampleCluster();
     type('pve1', 'pveceph osd create /dev/sdc');
     wait(1000);
@@ -195,7 +195,7 @@ starting service 'ceph-mgr@pve2.service'
     });
   });
 
-  it('has a disk for itself: no pool is made on it', () => {
+  it('never shares a disk between an OSD and a ZFS pool', () => {
     const { type } = sampleCluster();
     expect(type('pve1', 'zpool create tank /dev/sdb')).toMatchObject({
       exit: 1,
@@ -205,7 +205,7 @@ starting service 'ceph-mgr@pve2.service'
     expect(type('pve1', 'pveceph osd create /dev/sdc').stderr).toBe("device '/dev/sdc' is already in use\n");
   });
 
-  it('says what is missing', () => {
+  it('reports that Ceph is not installed or not initialised', () => {
     expect(terminalOf('trio').type('PMX1', 'pveceph status').stderr).toBe(
       'binary not installed: /usr/bin/ceph-mon\n',
     );

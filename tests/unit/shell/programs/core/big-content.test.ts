@@ -95,7 +95,7 @@ describe('big content', () => {
     expect(typist.exitCode).toBe(exitCode);
   });
 
-  it('has the sums that everybody computes of text and of zeros', () => {
+  it('has the real SHA-256 sums for text and for zeros', () => {
     const sum = (bytes: Uint8Array | string) => createHash('sha256').update(bytes).digest('hex');
     const typist = new Typist();
     expect(
@@ -111,7 +111,7 @@ describe('big content', () => {
     ).toContain('b\\c: FAILED\n');
   });
 
-  it('shows a terminal no more than a few replacement characters', () => {
+  it('prints only a limited amount to a terminal', () => {
     const typist = new Typist();
     expect(typist.type('head -c 1000000 /dev/urandom')).toMatch(/^\uFFFD{1,40}$/u);
     expect(typist.type('head -c 1000000 /dev/zero')).toBe('');

@@ -13,7 +13,7 @@ function made(): Console {
 }
 
 describe('a container on Ceph', () => {
-  it('has an image of its own in the pool, whose device it runs from', () => {
+  it('runs from its own mapped RBD image', () => {
     const lab = new Console('trio-ceph');
     expect(lab.run('PMX1', CREATE).text).toMatch(/^\/dev\/rbd0\nCreating filesystem with 1048576 4k blocks /);
     lab.run('PMX1', 'pct start 101; sleep 10');
@@ -24,7 +24,7 @@ describe('a container on Ceph', () => {
     expect(lab.run('PMX1', 'pct stop 101; pct destroy 101; rbd ls vm_nvme').text).toBe('vm-100-disk-0\n');
   });
 
-  it('goes back to its snapshot, also on another node', () => {
+  it('rolls back to a snapshot, also on another node', () => {
     const lab = made();
     lab.run('PMX1', "pct exec 101 -- sh -c 'echo one > /root/note'; pct snapshot 101 before");
     lab.run('PMX1', 'pct exec 101 -- rm /root/note');
@@ -38,7 +38,7 @@ describe('a container on Ceph', () => {
     expect(lab.run('PMX2', 'pct mount 102; cat /var/lib/lxc/102/rootfs/root/note').text).toContain('one\n');
   });
 
-  it('hangs with its pool, and has everything it wrote when its node is lost', () => {
+  it('loses no data when its node fails', () => {
     const lab = made();
     lab.pass(60_000);
     lab.fault({ kind: 'power-off', host: 'PMX1' });
@@ -51,7 +51,7 @@ describe('a container on Ceph', () => {
     );
   });
 
-  it('moves to a storage of its node and back, and becomes a template', () => {
+  it('moves to local storage and back, and becomes a template', () => {
     const lab = made();
     lab.run('PMX1', 'pct stop 101; pct move-volume 101 rootfs local --delete 1');
     expect(lab.run('PMX1', 'pct config 101').text).toContain('rootfs: local:101/vm-101-disk-0.raw,size=4G');

@@ -13,7 +13,7 @@ function made(scenario = 'pair', options = '--start 1'): Console {
 }
 
 describe('a container on a directory storage', () => {
-  it('is made without naming a storage, in an image that takes what is in it', () => {
+  it('is created there by default, in a sparse raw image', () => {
     const lab = new Console('pair');
     const { text } = lab.run('PMX1', CREATE);
     expect(text.replace(/UUID: [0-9a-f-]{36}/, 'UUID: …')).toContain(
@@ -36,7 +36,7 @@ extracting archive '`,
     expect(lab.run('PMX1', 'pct stop 101; pct destroy 101; ls /var/lib/vz/images').text).toBe('');
   });
 
-  it('has its files there, and a file system of its own around them', () => {
+  it('keeps its files in its own file system inside the image', () => {
     const lab = made();
     const inside = (line: string) => lab.run('PMX1', `pct exec 101 -- sh -c '${line}'`).text;
     expect(inside('echo one > /root/a; mkdir /srv/d; mv /root/a /srv/d/b; cat /srv/d/b /etc/hostname')).toBe(
@@ -69,7 +69,7 @@ extracting archive '`,
     );
   });
 
-  it('moves with its files, and starts again where it was running', () => {
+  it('migrates with its files, and restarts on the target if it was running', () => {
     const lab = made();
     lab.run('PMX1', "pct exec 101 -- sh -c 'echo kept > /root/note'");
     const moved = lab.run('PMX1', 'pct migrate 101 PMX2 --restart');
@@ -84,7 +84,7 @@ extracting archive '`,
     expect(lab.world.guests.lostData['101']).toBeUndefined();
   });
 
-  it('grows with its file system, running or off', () => {
+  it('is resized with its file system, whether running or stopped', () => {
     const lab = made();
     expect(lab.run('PMX1', 'pct resize 101 rootfs 12G').text).toBe(`Image resized.
 resize2fs 1.47.2 (1-Jan-2025)
@@ -102,7 +102,7 @@ The filesystem on /dev/loop0 is now 3145728 (4k) blocks long.
     expect(text).toContain(`The filesystem on ${IMAGE} is now 4194304 (4k) blocks long.\n`);
   });
 
-  it('keeps what was written when its node loses the power', () => {
+  it('keeps its data when its node loses power', () => {
     const lab = made();
     lab.fault({ kind: 'power-off', host: 'PMX1' });
     lab.pass(10_000);
@@ -115,7 +115,7 @@ The filesystem on /dev/loop0 is now 3145728 (4k) blocks long.
     expect(lab.world.guests.lostData['101']).toBeUndefined();
   });
 
-  it('can be copied, also from a data set into an image', () => {
+  it('can be copied from an image to a dataset and back', () => {
     const lab = made('pair', '');
     lab.run('PMX1', 'zpool create tank /dev/disk/by-id/nvme-A');
     lab.run('PMX1', 'pvesm add zfspool vmdata --pool tank --content images,rootdir');

@@ -12,8 +12,8 @@ function running(): ContainerLab {
   return lab;
 }
 
-describe('inside a container', () => {
-  it('is a file system of its own, and a name', () => {
+describe('a running container', () => {
+  it('has its own file system and hostname', () => {
     const lab = running();
     lab.said('echo here > /root/who');
     lab.said("pct exec 101 -- bash -c 'echo inside > /root/who'");
@@ -23,7 +23,7 @@ describe('inside a container', () => {
     expect(lab.said('pct exec 101 -- qm list')).toContain('command not found');
   });
 
-  it('one can look around until one leaves, or the container ends', () => {
+  it('offers a shell through pct enter until exit or until it is stopped', () => {
     const lab = running();
     expect(lab.run('PMX1', 'pct enter 101').prompt).toBe('root@dns1:~# ');
     lab.run('PMX1', 'cd /etc');
@@ -36,7 +36,7 @@ describe('inside a container', () => {
     expect(lab.said('pct enter 101')).toBe("container '101' not running!\n");
   });
 
-  it('has the variables of the shell it was called from, unless they are to stay there', () => {
+  it("inherits the caller's environment unless --keep-env is 0", () => {
     const lab = running();
     lab.said('export COLOUR=red');
     const show = "bash -c 'echo $COLOUR $HOME'";
@@ -48,7 +48,7 @@ describe('inside a container', () => {
     expect(lab.said('echo "<$COLOUR>"; exit')).toContain('<>\n');
   });
 
-  it('files come and go while it runs', () => {
+  it('supports pct push and pct pull', () => {
     const lab = running();
     lab.said('echo hello > note; pct push 101 note /srv/note --perms 600');
     expect(lab.said('pct exec 101 -- stat -c %a /srv/note')).toBe('600\n');
@@ -59,7 +59,7 @@ describe('inside a container', () => {
     expect(lab.said('pct stop 101; pct push 101 note /srv/x')).toBe('can only push files to a running CT\n');
   });
 
-  it('mount points are volumes of their own, or directories of the host', () => {
+  it('mounts extra volumes and host directories', () => {
     const lab = running();
     lab.said('mkdir /srv/films; echo film > /srv/films/one');
     lab.said('pct set 101 --mp0 vmdata:4,mp=/srv/data --mp1 /srv/films,mp=/films');
@@ -83,7 +83,7 @@ describe('inside a container', () => {
     expect(lab.said('zfs list -Ho name -r tank')).toBe('tank\ntank/subvol-101-disk-0\n');
   });
 
-  it('the time is written every second: after a failover one sees what is missing', () => {
+  it('writes a heartbeat every second, which shows the gap after a failover', () => {
     const lab = running();
     lab.said("pvesr create-local-job 101-0 PMX2 --schedule '*/1'; ha-manager add ct:101 --state started");
     lab.pass(2 * MINUTE_MS + 20_000);

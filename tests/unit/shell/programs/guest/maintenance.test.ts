@@ -30,7 +30,7 @@ describe('pct mount', () => {
     expect(said('pct unmount 101')).toBe("no lock found trying to remove 'mounted'  lock\n");
   });
 
-  it('shows a data set as well, until the node starts anew; the lock stays', () => {
+  it('also mounts a dataset, and keeps the lock but not the mount after a reboot', () => {
     const lab = new ContainerLab();
     lab.create();
     expect(lab.said(`pct mount 101; cat ${ROOT}/etc/hostname; findmnt -n ${ROOT}`)).toMatch(
@@ -46,7 +46,7 @@ describe('pct mount', () => {
 });
 
 describe('pct rescan', () => {
-  it('finds volumes that no container names, and other sizes', () => {
+  it('finds unreferenced volumes and changed sizes', () => {
     const lab = onLocal('--rootfs 4');
     const said = (line: string) => lab.run('PMX1', line).text;
     said(`truncate -s 5G ${IMAGE}; pvesm alloc local 101 '' 1G`);
@@ -83,7 +83,7 @@ status: running
 });
 
 describe('pct fsck and fstrim', () => {
-  it('look at the file system in an image', () => {
+  it('operate on the file system in an image', () => {
     const lab = onLocal();
     const said = (line: string) => lab.run('PMX1', line).text;
     expect(said('pct fsck 101')).toMatch(/^\/var\S+: clean, \d+\/262144 files, \d+\/1048576 blocks\n$/);
@@ -100,7 +100,7 @@ describe('pct console', () => {
     return lab.shown('PMX1', before);
   }
 
-  it('asks for a name and a password, and is left with Ctrl+a q', () => {
+  it('asks for a user name and password, and exits on Ctrl+a q', () => {
     const lab = onLocal('--password secret --start 1');
     expect(lab.run('PMX1', 'pct console 101', 1000).text).toBe(`
 Connected to tty 1
@@ -118,7 +118,7 @@ dns1 login: `);
     expect(lab.run('PMX1', 'hostname').text).toBe('PMX1\n');
   });
 
-  it('lets nobody in who has no password, and needs a running container', () => {
+  it('rejects the login if no password is set, and needs a running container', () => {
     const lab = onLocal();
     expect(lab.run('PMX1', 'pct console 101')).toMatchObject({
       text: 'lxc-console: 101: ../src/lxc/tools/lxc_console.c: lxc_console_main: 130 101 is not running\n',

@@ -21,7 +21,7 @@ function lab(): { readonly migrate: (options: string) => string; readonly consol
 }
 
 describe('qm migrate', () => {
-  it('goes through a network of its own, past ssh, at a limited speed', () => {
+  it('uses a dedicated network, no SSH tunnel and a bandwidth limit when asked', () => {
     const { migrate } = lab();
     const said = migrate('--migration_network 10.10.10.0/24 --migration_type insecure --bwlimit 102400');
     for (const line of [
@@ -35,13 +35,13 @@ describe('qm migrate', () => {
       expect(said).toContain(line);
   });
 
-  it('does so by itself where datacenter.cfg says it', () => {
+  it('takes the migration type and network from datacenter.cfg', () => {
     const { console, migrate } = lab();
     console.run('PMX1', "echo 'migration: insecure,network=10.10.10.0/24' >> /etc/pve/datacenter.cfg");
     expect(migrate('')).toContain('starting online/live migration on tcp:10.10.10.12:60000\n');
   });
 
-  it('takes the disks to another storage', () => {
+  it('moves the disks to another storage with --targetstorage', () => {
     const { console, migrate } = lab();
     expect(migrate('--targetstorage other')).toContain(
       "volume 'tank:vm-100-disk-0' is 'other:vm-100-disk-0' on the target\n",

@@ -80,11 +80,11 @@ function migrated(release: PveRelease): string {
 }
 
 describe('a live migration', () => {
-  it('of Proxmox VE 7.3 is that of the sample', () => {
+  it('matches the sample on Proxmox VE 7.3', () => {
     expect(plain(migrated('7.3'))).toBe(plain(SAMPLE));
   });
 
-  it('of Proxmox VE 9 tells more', () => {
+  it('logs additional details on Proxmox VE 9', () => {
     const log = migrated('9.1');
     expect(log).toContain("disk 'local-zfs:vm-100-disk-0' (attached)\n");
     expect(log).toMatch(

@@ -54,7 +54,7 @@ describe('pct', () => {
     expect(new ContainerLab().said('pct help').replace(/ +$/gm, '')).toBe(USAGE);
   });
 
-  it('leaves nothing behind when a container cannot be made', () => {
+  it("leaves nothing behind when creating one of a container's volumes fails", () => {
     const lab = new ContainerLab();
     const left = 'ls /etc/pve/lxc; zfs list -Ho name -r tank';
     expect(lab.create('--mp0 vmdata:2,mp=/srv --mp1 other:2,mp=/data --unused0 vmdata:x')).toBe(
@@ -75,7 +75,7 @@ describe('pct', () => {
     expect(lab.said(left)).toBe('101.conf\ntank\ntank/subvol-101-disk-0\n');
   });
 
-  it('makes a container from a template, with its files in a data set of the storage', () => {
+  it('creates a container from a template, in a dataset of the storage', () => {
     const lab = new ContainerLab();
     const net = '--net0 name=eth0,bridge=vmbr0,firewall=1,ip=192.168.1.50/24,gw=192.168.1.1';
     const made = lab.create(`--hostname dns1 --cores 1 --features nesting=1 --unprivileged 1 ${net}`);
@@ -119,7 +119,7 @@ unprivileged: 1
     expect(lab.said('pct list', 'PMX2')).toBe('');
   });
 
-  it('refuses in the words of the real one', () => {
+  it('prints the error messages of the real pct', () => {
     const lab = new ContainerLab();
     lab.create('--start 1');
     const said = (line: string) => lab.said(line);
@@ -146,7 +146,7 @@ unprivileged: 1
     expect(lab.said('pct list; zfs list -Ho name -r tank')).toBe('tank\n');
   });
 
-  it('changes settings, lets the disk grow, and destroys', () => {
+  it('changes settings, resizes the disk, and destroys the container', () => {
     const lab = new ContainerLab();
     lab.create('--hostname dns1 --tags old');
     lab.said('pct set 101 --memory 1024 --delete tags; pct resize 101 rootfs +4G');
@@ -161,7 +161,7 @@ unprivileged: 1
     expect(lab.said('pct destroy 101; pct list; zfs list -Ho name -r tank')).toBe('tank\n');
   });
 
-  it('copies a container; a running one as it was at a snapshot', () => {
+  it('clones a running container only from a snapshot', () => {
     const lab = new ContainerLab();
     lab.create('--hostname dns1 --start 1 --net0 name=eth0,bridge=vmbr0');
     expect(lab.said('pct clone 101 102')).toBe(
@@ -203,7 +203,7 @@ unprivileged: 1
     expect(lab.said('pct list; zfs list -Ho name -r tank')).toBe('tank\n');
   });
 
-  it('moves its files to another storage', () => {
+  it('moves a volume to another storage', () => {
     const lab = new ContainerLab();
     lab.create('--hostname dns1');
     lab.said('zfs create tank/archive; pvesm add zfspool archive --pool tank/archive');

@@ -5,7 +5,7 @@ import { Console } from '../system/console.ts';
 const TEMPLATE = 'local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst';
 
 describe('--pool', () => {
-  it('makes a new guest a member, and refuses a pool that is not there', () => {
+  it('adds a new guest to the pool, and rejects an unknown pool', () => {
     const lab = new Console('pair');
     const said = (line: string) => lab.run('PMX1', line).text;
     expect(said('qm create 100 --pool web')).toBe(
@@ -23,7 +23,7 @@ describe('--pool', () => {
 });
 
 describe('qm remote-migrate', () => {
-  it('asks the other side first: is it there, is it the right one, may we, is the number free?', () => {
+  it("first checks the remote's reachability and identity, the permissions and the VMID", () => {
     const lab = new Console('pair');
     lab.run('PMX1', 'qm create 100');
     const to = (endpoint: string) =>
@@ -64,7 +64,7 @@ describe('qm disk import', () => {
 });
 
 describe('pvesm scan', () => {
-  it('says what the client of each protocol meets', () => {
+  it("prints the error of each protocol's client", () => {
     const lab = new Console('pair');
     const scan = (words: string) => lab.run('PMX1', `pvesm scan ${words}`);
     expect(scan('nfs PMX2').text).toBe(

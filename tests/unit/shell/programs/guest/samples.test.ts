@@ -38,7 +38,7 @@ function plain(text: string): string {
     .replace(/ -o '(?:User|Global)KnownHostsFile=[^']*'/g, '');
 }
 
-it('moves a container by a restart, as recorded', () => {
+it('migrates a container in restart mode, as recorded', () => {
   const lab = new ContainerLab('rpool/data', 'local-zfs');
   lab.create('--hostname dns1 --start 1', 200);
   lab.said("pvesr create-local-job 200-0 PMX2 --schedule '*/5'");

@@ -20,8 +20,8 @@ function withVm() {
   return { ...cluster, all, diskSnapshots: () => all('zfs list -Ht snapshot -o name') };
 }
 
-describe('snapshots of guests', () => {
-  it('hold the disks and the settings of then', () => {
+describe('guest snapshots', () => {
+  it('capture the disks and the configuration', () => {
     const { all, diskSnapshots } = withVm();
     expect(all("qm snapshot 100 before --description 'Before the update'")).toBe(
       "snapshotting 'drive-scsi0' (vmdata:vm-100-disk-0)\n",
@@ -35,7 +35,7 @@ describe('snapshots of guests', () => {
     );
   });
 
-  it('are shown as a tree that ends where the guest is', () => {
+  it('are listed as a tree that ends with the current state', () => {
     const { all } = withVm();
     all("qm snapshot 100 first --description 'Before the update'; sleep 2; qm snapshot 100 second");
     const [first, second, now] = all('qm listsnapshot 100').split('\n');
@@ -44,7 +44,7 @@ describe('snapshots of guests', () => {
     expect(now).toBe(`  \`-> current${' '.repeat(43)}You are here!`);
   });
 
-  it('are left out of the tree when they are deleted, with those of the disks', () => {
+  it('are deleted together with their disk snapshots', () => {
     const { all, diskSnapshots } = withVm();
     all('qm snapshot 100 aa; qm snapshot 100 bb; qm delsnapshot 100 aa');
     expect(diskSnapshots()).toBe('tank/vm-100-disk-0@bb\n');
@@ -52,7 +52,7 @@ describe('snapshots of guests', () => {
     expect(all('qm delsnapshot 100 aa')).toBe("snapshot 'aa' does not exist\n");
   });
 
-  it('only the latest can be gone back to, whatever storage replication took since', () => {
+  it('allow a rollback only to the latest one, removing newer replication snapshots', () => {
     const { all, diskSnapshots } = withVm();
     all('qm snapshot 100 aa; qm snapshot 100 bb');
     expect(all('qm rollback 100 aa')).toBe(
@@ -76,7 +76,7 @@ describe('snapshots of guests', () => {
     expect(all('qm listsnapshot 100')).not.toContain('-> aa ');
   });
 
-  it('of a VM that runs: going back stops it, and starts it when asked to', () => {
+  it('stop a running VM on rollback, and start it again with --start', () => {
     const { all } = withVm();
     all('qm start 100; qm snapshot 100 aa; qm rollback 100 aa');
     expect(all('qm status 100')).toBe('status: stopped\n');

@@ -18,8 +18,8 @@ function lastLog({ world }: Cluster, host = 'PMX1'): string {
   return world.os[host]?.files[taskLogPath(task?.upid ?? '')]?.content ?? '';
 }
 
-describe('qm does its work as tasks', () => {
-  it('with the error that the terminal shows', () => {
+describe('qm tasks', () => {
+  it('record the error that the terminal shows', () => {
     const cluster = haCluster([100], []);
     cluster.type(
       'PMX1',
@@ -35,14 +35,14 @@ describe('qm does its work as tasks', () => {
     expect(lastLog(cluster)).toMatch(/^\nTASK ERROR: Configuration file '.*' does not exist\n$/);
   });
 
-  it('a worker that is told to end says so', () => {
+  it('record an interrupt when the worker is terminated', () => {
     const cluster = haCluster([100], []);
     cluster.type('PMX1', 'qm start 100');
     cluster.type('PMX1', 'timeout 2 qm shutdown 100');
     expect(done(cluster).at(-1)).toBe('qmshutdown 100: received interrupt');
   });
 
-  it('HA does the same as tasks of its own', () => {
+  it('are also created when HA starts and stops a VM', () => {
     const cluster = haCluster([100]);
     cluster.wait(SETTLED_MS);
     expect(done(cluster)).toEqual(['qmstart 100: OK']);

@@ -7,7 +7,7 @@ const DRAWN = /^(?:meta|smbios1|vmgenid): .*\n/gm;
 const BAD = '400 Parameter verification failed.\n';
 
 describe('a VM', () => {
-  it('is made, shown and changed', () => {
+  it('is created, shown and changed', () => {
     const { type, stdout } = haCluster([]);
     expect(type('PMX1', 'qm list')).toMatchObject({ stdout: '', exit: 0 });
     expect(type('PMX1', 'qm create 104 --name web1 --memory 2048 --cores 2')).toMatchObject({
@@ -28,7 +28,7 @@ describe('a VM', () => {
     expect(stdout('qm list', 'PMX2')).toBe('');
   });
 
-  it('what the real qm knows is not called unknown', () => {
+  it('gets "not simulated" for real qm commands, and "unknown" only for invalid ones', () => {
     const { type } = haCluster([100], []);
     const said = (line: string) => type('PMX1', line);
     expect(said('qm mtunnel')).toMatchObject({ stderr: 'qm mtunnel: not simulated yet\n', exit: 255 });
@@ -36,7 +36,7 @@ describe('a VM', () => {
     expect(said('qm strat 100').stderr).toContain("ERROR: unknown command 'qm strat'");
   });
 
-  it('is started and stopped without a word, and listed with its process', () => {
+  it('is started and stopped without output, and listed with its PID', () => {
     const { type, stdout, world, wait } = haCluster([100], []);
     expect(type('PMX1', 'qm start 100')).toMatchObject({ stdout: '', stderr: '', exit: 0 });
     expect(stdout('qm status 100')).toBe('status: running\n');
@@ -54,7 +54,7 @@ describe('a VM', () => {
     expect(type('PMX1', 'qm shutdown 100; qm stop 100')).toMatchObject({ stderr: '', exit: 0 });
   });
 
-  it('that does not hear is given up on, or forced to stop', () => {
+  it('times out if it ignores a shutdown, unless --forceStop is given', () => {
     const { type, stdout } = haCluster([100], []);
     stdout('qm start 100');
     expect(type('PMX1', 'qm shutdown 100 --timeout 2')).toMatchObject({
@@ -66,7 +66,7 @@ describe('a VM', () => {
     expect(stdout('qm status 100')).toBe('status: stopped\n');
   });
 
-  it('moves with its file, stopped or running', () => {
+  it('migrates with its config file, stopped or running', () => {
     const { type, stdout } = haCluster([100], []);
     expect(type('PMX1', 'qm migrate 100 PMX2')).toMatchObject({ stderr: '', exit: 0 });
     expect(stdout('qm list', 'PMX2')).toContain('       100 ');
@@ -76,7 +76,7 @@ describe('a VM', () => {
     expect(type('PMX2', 'qm status 100').exit).toBe(255);
   });
 
-  it('moves offline when it does not run, whatever was asked for', () => {
+  it('migrates offline when stopped, even with --online', () => {
     const { type, stdout } = haCluster([100], []);
     expect(type('PMX1', 'qm migrate 100 PMX2 --online')).toMatchObject({
       stderr: "VM isn't running. Doing offline migration instead.\n",
@@ -85,7 +85,7 @@ describe('a VM', () => {
     expect(stdout('qm status 100', 'PMX2')).toBe('status: stopped\n');
   });
 
-  it('is destroyed, with what HA knows of it when it is to be purged', () => {
+  it('is destroyed, and removed from HA with --purge', () => {
     const { type, stdout } = haCluster([100, 101], [101]);
     expect(type('PMX1', 'qm destroy 100 --purge')).toMatchObject({
       stdout: 'purging VM 100 from related configurations..\n',
@@ -141,7 +141,7 @@ describe('qm refuses', () => {
     expect(stdout('qm status 100; qm status 101')).toBe('status: running\nstatus: stopped\n');
   });
 
-  it('what needs quorum, without it', () => {
+  it('commands that need quorum after it is lost', () => {
     lose('PMX2', 0);
     lose('PMX3', 10_000);
     const noQuorum = 'cluster not ready - no quorum?\n';
@@ -155,8 +155,8 @@ describe('qm refuses', () => {
   });
 });
 
-describe('a VM that HA looks after', () => {
-  it('is started, stopped and moved by HA: qm only hands the request on', () => {
+describe('an HA-managed VM', () => {
+  it('is started, stopped and migrated by HA, to which qm forwards the request', () => {
     const { type, stdout, wait } = haCluster([100]);
     wait(SETTLED_MS);
     expect(type('PMX1', 'qm migrate 100 PMX2 --online')).toMatchObject({
@@ -180,7 +180,7 @@ describe('a VM that HA looks after', () => {
     expect(stdout('ha-manager status')).toContain('service vm:100 (PMX2, stopped)\n');
   });
 
-  it('is refused what HA refuses, with the command that failed', () => {
+  it('gets the error and the failed command when HA rejects a request', () => {
     const { type, stdout, wait, lose } = haCluster([100, 101]);
     stdout('ha-manager rules add resource-affinity apart --resources vm:100,vm:101 --affinity negative');
     wait(SETTLED_MS);
@@ -206,7 +206,7 @@ describe('a VM that HA looks after', () => {
     });
   });
 
-  it('is left to qm while it is ignored', () => {
+  it('is controlled directly by qm in the state ignored', () => {
     const { stdout } = haCluster([100]);
     expect(stdout('ha-manager set 100 --state ignored; qm start 100; qm status 100')).toBe(
       'status: running\n',

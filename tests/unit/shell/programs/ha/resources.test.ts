@@ -3,8 +3,8 @@ import { haCluster, SETTLED_MS } from './ha-cluster.ts';
 
 const CONFIG = 'ha-manager config';
 
-describe('a resource', () => {
-  it('is started where it is, and shown with what was set', () => {
+describe('an HA resource', () => {
+  it('is started on its current node, and listed with its settings', () => {
     const { type, stdout, wait } = haCluster([100, 101], []);
     expect(type('PMX1', 'ha-manager add 101 --max_restart 3 --comment "web server"')).toMatchObject({
       stdout: '',
@@ -20,14 +20,14 @@ describe('a resource', () => {
     expect(stdout('qm status 100')).toBe('status: stopped\n');
   });
 
-  it('is changed setting by setting', () => {
+  it('changes only the given settings', () => {
     const { stdout } = haCluster([100]);
     expect(stdout('ha-manager set 100 --max_relocate 2 --state stopped --comment x')).toBe('');
     expect(stdout('ha-manager set vm:100 --max_restart 0 --delete comment,state')).toBe('');
     expect(stdout(CONFIG)).toBe('vm:100\n\tmax_relocate 2\n\tmax_restart 0\n\n');
   });
 
-  it('is left to itself when it is removed, running or not', () => {
+  it('keeps running when it is removed from HA', () => {
     const { stdout, wait } = haCluster([100]);
     wait(SETTLED_MS);
     expect(stdout('ha-manager remove 100')).toBe('');
@@ -37,7 +37,7 @@ describe('a resource', () => {
     expect(stdout('ha-manager status')).not.toContain('vm:100');
   });
 
-  it('leaves the rules with it, unless they are to stay', () => {
+  it('is also removed from its rules, unless --purge is 0', () => {
     const { stdout } = haCluster([100, 101, 102]);
     stdout('ha-manager rules add node-affinity alone --resources vm:100 --nodes PMX1');
     stdout(
@@ -98,7 +98,7 @@ describe('a request is refused', () => {
     expect(stdout('cat /etc/pve/ha/crm_commands')).toBe('');
   });
 
-  it('without quorum, whatever it is', () => {
+  it('without quorum', () => {
     lose('PMX2', 0);
     lose('PMX3', 10_000);
     const lock = "cfs-lock 'domain-ha' error: no quorum!\n";
@@ -122,7 +122,7 @@ describe('a service in error', () => {
   const stderr = "service 'vm:100' in error state, must be disabled and fixed first\n";
 
   it.each(['set 100 --state started', 'set 100 --comment x', 'migrate 100 PMX2', 'crm-command stop 100 0'])(
-    'takes no %s',
+    'rejects %s',
     (words) => {
       expect(type('PMX1', `ha-manager ${words}`)).toMatchObject({ stdout: '', stderr, exit: 255 });
       expect(stdout('ha-manager status')).toContain('service vm:100 (PMX1, error)\n');
@@ -138,7 +138,7 @@ describe('a service in error', () => {
 describe('the aliases of crm-command', () => {
   const { type } = haCluster([]);
 
-  it('are not listed, and have no short forms', () => {
+  it('are not listed, and cannot be abbreviated', () => {
     expect(type('PMX1', 'ha-manager help').stdout).not.toContain('ha-manager migrate');
     expect(type('PMX1', 'ha-manager mig 100 PMX2').stderr).toMatch(
       /^ERROR: unknown command 'ha-manager mig'\n/,

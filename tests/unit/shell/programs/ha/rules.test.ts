@@ -6,8 +6,8 @@ const CONFIG = 'cat /etc/pve/ha/rules.cfg';
 const CREATE_USAGE = 'ha-manager rules add <type> <rule> --resources <string> [OPTIONS]\n';
 const NOT_IN_SCHEMA = 'property is not defined in schema and the schema does not allow additional properties';
 
-describe('a rule', () => {
-  it('is kept as typed: what was not typed is not written', () => {
+describe('an HA rule', () => {
+  it('is stored with only the given settings', () => {
     const { type, stdout } = haCluster([100, 101]);
     const typed = `${ADD} node-affinity first --resources vm:101,vm:100 --nodes PMX2,PMX1:2 --comment "near the switch"`;
     expect(type('PMX1', typed)).toMatchObject({ text: expect.stringMatching(/^\S+ $/), exit: 0 });
@@ -17,13 +17,13 @@ describe('a rule', () => {
     expect(stdout(CONFIG, 'PMX3')).toBe(stdout(CONFIG));
   });
 
-  it('takes a list in pieces, each item once', () => {
+  it('merges repeated list options without duplicates', () => {
     const { stdout } = haCluster([100, 101, 102]);
     stdout(`${ADD} resource-affinity apart --resources vm:102 --resources vm:101,vm:102 --affinity negative`);
     expect(stdout(CONFIG)).toContain('\tresources vm:101,vm:102\n');
   });
 
-  it('is changed in the settings that are typed, and loses those that are to be deleted', () => {
+  it('changes the given settings and drops those named in --delete', () => {
     const { stdout } = haCluster([100]);
     stdout(`${ADD} node-affinity first --resources vm:100 --nodes PMX1 --comment old --strict`);
     expect(
@@ -32,7 +32,7 @@ describe('a rule', () => {
     expect(stdout(CONFIG)).toBe('node-affinity: first\n\tdisable\n\tnodes PMX2:5\n\tresources vm:100\n\n');
   });
 
-  it('goes without a word, even when there was none', () => {
+  it('is removed silently, even if it does not exist', () => {
     const { type, stdout } = haCluster([100]);
     stdout(`${ADD} node-affinity first --resources vm:100 --nodes PMX1`);
     expect(type('PMX1', 'ha-manager rules remove other')).toMatchObject({ stderr: '', exit: 0 });
@@ -41,7 +41,7 @@ describe('a rule', () => {
     expect(stdout('ha-manager rules list')).toBe('');
   });
 
-  it('moves the guest it ties to a node', () => {
+  it('moves its guest to the preferred node', () => {
     const { stdout, wait } = haCluster([100]);
     wait(SETTLED_MS);
     stdout(`${ADD} node-affinity there --resources vm:100 --nodes PMX3`);
@@ -51,7 +51,7 @@ describe('a rule', () => {
 });
 
 describe('rules config', () => {
-  it('tells which rules are left out of account and which are switched off', () => {
+  it('shows which rules are ignored and which are disabled', () => {
     const { stdout } = haCluster([100, 101]);
     const cfg =
       'resource-affinity: apart\n\taffinity negative\n\tresources vm:100,vm:101\n\n' +
@@ -75,7 +75,7 @@ describe('rules config', () => {
     expect(stdout('ha-manager rules list --noheader --noborder --resource vm:101')).toBe('apart\ntogether\n');
   });
 
-  it('is cut at the edge of the terminal, but not in a pipe', () => {
+  it('is truncated to the terminal width, but not in a pipe', () => {
     const { stdout, world } = haCluster([100]);
     stdout(`${ADD} node-affinity first --resources vm:100 --nodes PMX1 --comment "${'long '.repeat(20)}"`);
     const widths = (text: string) => text.split('\n').map((line) => [...line].length);
@@ -156,7 +156,7 @@ describe('a rule is refused', () => {
     expect(stdout(CONFIG)).toBe(before);
   });
 
-  it('without quorum, in the words of what was tried', () => {
+  it('without quorum, with an error that names the operation', () => {
     lose('PMX2', 0);
     lose('PMX3', 10_000);
     const lock = "cfs-lock 'domain-ha' error: no quorum!\n";

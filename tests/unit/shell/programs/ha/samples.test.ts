@@ -111,7 +111,7 @@ describe('samples of ha-manager', () => {
     expect(shown('ha-manager config')).toBe(CONFIG);
   });
 
-  it('gets the requests for its guests', () => {
+  it('receives the requests that are forwarded for HA-managed guests', () => {
     const { shown } = withMaster(3);
     for (const [, line = '', answer] of FORWARDED.matchAll(/# (.*)\n(.*\n)/g))
       expect(shown(line)).toBe(answer);
@@ -123,7 +123,7 @@ describe('samples of ha-manager', () => {
 });
 
 describe('samples of the journal of a failover', () => {
-  it('tells of it on the master and on the node that takes over', () => {
+  it('logs the failover on the master and on the node that takes over', () => {
     const { shown, type, fault, wait } = withMaster(3, 'pve2');
     type('pve3', 'qm create 101; ha-manager add 101');
     wait(SETTLED_MS);
@@ -140,13 +140,16 @@ describe('samples of the journal of a failover', () => {
       '9.1',
       'client (PID N) watchdog is about to expire\nclient (PID N) watchdog expired - disable watchdog updates\n',
     ],
-  ] as const)('tells on %s what an isolated master does before its reset', (release, watchdog) => {
-    const { shown, fault, wait } = withMaster(3, 'pve1', release);
-    fault({ kind: 'unplug', host: 'pve1', nic: 'enp1s0' });
-    wait(65_000);
-    const journal = (unit: string) => shown(`journalctl -u ${unit} -o cat --no-pager`);
-    expect(journal('pve-ha-crm')).toContain('status change master => lost_manager_lock\n');
-    expect(journal('pve-ha-lrm')).toContain('status change active => lost_agent_lock\n');
-    expect(journal('watchdog-mux').replace(/PID \d+/g, 'PID N')).toContain(watchdog);
-  });
+  ] as const)(
+    'logs on %s how an isolated master loses its locks before the watchdog resets it',
+    (release, watchdog) => {
+      const { shown, fault, wait } = withMaster(3, 'pve1', release);
+      fault({ kind: 'unplug', host: 'pve1', nic: 'enp1s0' });
+      wait(65_000);
+      const journal = (unit: string) => shown(`journalctl -u ${unit} -o cat --no-pager`);
+      expect(journal('pve-ha-crm')).toContain('status change master => lost_manager_lock\n');
+      expect(journal('pve-ha-lrm')).toContain('status change active => lost_agent_lock\n');
+      expect(journal('watchdog-mux').replace(/PID \d+/g, 'PID N')).toContain(watchdog);
+    },
+  );
 });

@@ -12,13 +12,13 @@ function serviceLine(text: string, sid: string): string | undefined {
   return text.split('\n').find((line) => line.startsWith(`service ${sid} `));
 }
 
-describe('the status', () => {
-  it('tells of nobody before the first resource', () => {
+describe('ha-manager status', () => {
+  it('lists no master or LRM before the first resource is added', () => {
     const { stdout } = haCluster([100], []);
     expect(stdout(STATUS)).toBe('quorum OK\nfencing standby (CRM watchdog standby)\n');
   });
 
-  it('goes from queued over starting to started', () => {
+  it('shows a new resource as queued, then starting, then started', () => {
     const { stdout, wait } = haCluster([100]);
     const seen: string[] = [];
     for (let second = 0; second < 60; second++) {
@@ -29,7 +29,7 @@ describe('the status', () => {
     expect(seen).toEqual(['queued', 'starting', 'started'].map((word) => `service vm:100 (PMX1, ${word})`));
   });
 
-  it('is the same on every node but for the quorum', () => {
+  it('is the same on every node', () => {
     const { stdout, wait } = haCluster([101, 100]);
     wait(SETTLED_MS);
     const text = timeless(stdout(STATUS));
@@ -45,13 +45,13 @@ describe('the status', () => {
     expect(timeless(stdout(STATUS, 'PMX3'))).toBe(text);
   });
 
-  it('has times in words of ctime', () => {
+  it('prints timestamps in ctime format', () => {
     const { stdout, wait } = haCluster([100]);
     wait(SETTLED_MS);
     expect(stdout(STATUS)).toMatch(/lrm PMX1 \(active, watchdog active, Mon Mar {2}2 09:00:\d\d 2026\)\n/);
   });
 
-  it('tells of a dead node by the age of what it wrote, and of its guest until it runs elsewhere', () => {
+  it('marks a dead node by its old timestamp, and follows its guest through recovery', () => {
     const { stdout, wait, lose } = haCluster([100]);
     wait(SETTLED_MS);
     lose('PMX1', 15_000);
@@ -72,7 +72,7 @@ describe('the status', () => {
     expect(rest.at(-2)).toMatch(/^service vm:100 \(PMX[23], starting\)$/);
   });
 
-  it('is old news without quorum', () => {
+  it('shows only old timestamps without quorum', () => {
     const { stdout, wait, lose } = haCluster([100]);
     wait(SETTLED_MS);
     lose('PMX1', 0);
@@ -82,7 +82,7 @@ describe('the status', () => {
     expect(text.match(/old timestamp - dead\?/g)).toHaveLength(4);
   });
 
-  it('tells of a guest that is gone, ignored or to be stopped', () => {
+  it('shows a guest that is missing, ignored or stopping', () => {
     const { stdout, wait } = haCluster([100, 101, 102]);
     wait(SETTLED_MS);
     stdout('ha-manager set 100 --state ignored; ha-manager set 101 --state stopped');
@@ -96,7 +96,7 @@ describe('the status', () => {
     expect(serviceLine(stdout(STATUS), 'vm:101')).toBe('service vm:101 (PMX1, disabled)');
   });
 
-  it('adds what the daemons wrote, keys sorted, when it is to be verbose', () => {
+  it('appends the full cluster state with sorted keys for --verbose', () => {
     const { stdout, wait } = haCluster([100]);
     wait(SETTLED_MS);
     const [short = '', state = ''] = stdout('ha-manager status --verbose').split('full cluster state:\n');
@@ -113,7 +113,7 @@ describe('the status', () => {
 });
 
 describe('a request to move a guest', () => {
-  it('is silent and queued, and the guest arrives', () => {
+  it('is queued without output, and then executed', () => {
     const { type, stdout, wait } = haCluster([100]);
     wait(SETTLED_MS);
     expect(type('PMX1', 'ha-manager migrate vm:100 PMX3')).toMatchObject({ stdout: '', stderr: '', exit: 0 });
@@ -126,7 +126,7 @@ describe('a request to move a guest', () => {
     expect(stdout('ls /etc/pve/nodes/PMX3/qemu-server')).toBe('100.conf\n');
   });
 
-  it('names its companions, and is refused where an enemy is', () => {
+  it('names the guests with positive affinity, and is refused by negative affinity', () => {
     const { type, stdout, wait } = haCluster([100, 101, 102]);
     stdout('ha-manager rules add resource-affinity together --resources vm:100,vm:101 --affinity positive');
     stdout('ha-manager rules add resource-affinity apart --resources vm:100,vm:102 --affinity negative');
@@ -145,7 +145,7 @@ describe('a request to move a guest', () => {
     expect(stdout(STATUS)).toContain(`service vm:101 (${free}, started)\n`);
   });
 
-  it('to a node that is off is told by the journal of the master', () => {
+  it("is rejected in the master's journal if the target is offline", () => {
     const { type, stdout, wait, lose } = haCluster([100]);
     wait(SETTLED_MS);
     const master = /master (PMX\d)/.exec(stdout(STATUS))?.[1] ?? '';

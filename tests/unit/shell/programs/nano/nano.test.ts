@@ -76,7 +76,7 @@ describe('nano in a cluster', () => {
     expect(on.mode).toBe('prompt');
   });
 
-  it('gives the screen back when its host goes down', () => {
+  it('leaves the alternate screen when its host goes down', () => {
     const on = new Terminal('pair');
     on.start('nano');
     on.fault({ kind: 'power-off', host: 'PMX1' });
@@ -85,7 +85,7 @@ describe('nano in a cluster', () => {
     expect(on.shown('editor')).toMatch(/\[\?1049l\s+Quorate: PMX1 lost power or was reset\.\n$/);
   });
 
-  it('goes on in a rewound world with the text as it was then', () => {
+  it('continues with the earlier text after a rewind', () => {
     const on = new Terminal('pair');
     on.start('nano note');
     on.type('early');
@@ -96,7 +96,7 @@ describe('nano in a cluster', () => {
     expect(on.run('PMX1', 'cat note').text).toBe('early!\n');
   });
 
-  it('tells a page its text and what it asks, also through ssh', () => {
+  it('exposes its text and prompt to the page, also over SSH', () => {
     const on = new Terminal('pair');
     on.start('ssh PMX2');
     on.pass(2000);
@@ -117,7 +117,7 @@ describe('nano in a cluster', () => {
     expect(on.run('PMX2', 'cat note').text).toBe('one\n\ttwo\n');
   });
 
-  it('shows control characters and tabs as wide as they are', () => {
+  it('renders control characters and tabs at their display width', () => {
     const on = inDirectory({ a: 'x\u0001y\tz\n' });
     on.start('nano a');
     on.type('\x1b[F');
@@ -125,7 +125,7 @@ describe('nano in a cluster', () => {
     expect(on.screen().rows[1]).toBe('x^Ay    z');
   });
 
-  it('draws only what has changed, and all of it after the terminal got another size', () => {
+  it('redraws only what has changed, and everything after a resize', () => {
     const on = inDirectory({ a: 'one\ntwo\n' });
     on.start('nano a');
     on.type('x');

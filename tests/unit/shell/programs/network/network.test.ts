@@ -8,7 +8,7 @@ function run(line: string, prepare: (on: Console) => void = () => {}) {
 }
 
 describe('ip', () => {
-  it('shows cards, the bridge and its address', () => {
+  it('shows the NICs, the bridge and their addresses', () => {
     const { text, exitCode } = run('ip a');
     expect(exitCode).toBe(0);
     expect(text).toContain(
@@ -21,7 +21,7 @@ describe('ip', () => {
     expect(text).toContain('    inet6 fe80::be24:11ff:fe3a:102/64 scope link proto kernel_ll \n');
   });
 
-  it('has no carrier on a card whose cable is out, nor when the switch is off', () => {
+  it('shows no carrier when a cable is unplugged or the switch is off', () => {
     const unplugged = run('ip -br link', (on) => on.fault({ kind: 'unplug', host: 'PMX1', nic: 'eno2' }));
     expect(unplugged.text).toMatch(/^eno2 +DOWN +bc:24:11:3a:01:02 <NO-CARRIER,BROADCAST,MULTICAST,UP> $/m);
     expect(unplugged.text).toMatch(/^eno3 +UP /m);
@@ -35,7 +35,7 @@ describe('ip', () => {
     expect(bridge.text).toMatch(/^vmbr0 +DOWN +192\.0\.2\.11\/24 /);
   });
 
-  it('takes shortened objects and knows one device', () => {
+  it('accepts abbreviated objects and filters by device', () => {
     expect(run('ip addr show dev lo').text).toMatch(
       /^1: lo: .*\n.*\n {4}inet 127\.0\.0\.1\/8 scope host lo\n/,
     );
@@ -64,7 +64,7 @@ describe('ip', () => {
 });
 
 describe('ping', () => {
-  it('counts what comes back', () => {
+  it('counts the replies', () => {
     const { text, exitCode, tookMs } = run('ping -c3 10.10.10.12');
     expect(exitCode).toBe(0);
     expect(text).toMatch(/^PING 10\.10\.10\.12 \(10\.10\.10\.12\) 56\(84\) bytes of data\.\n/);
@@ -78,14 +78,14 @@ describe('ping', () => {
     expect(tookMs).toBeLessThan(2500);
   });
 
-  it('feels the latency of the network, both ways', () => {
+  it('includes the network latency in both directions', () => {
     const { text } = run('ping -c1 10.10.10.12', (on) =>
       on.fault({ kind: 'latency', network: 'corosync0', ms: 20 }),
     );
     expect(text).toMatch(/time=40\.\d ms/);
   });
 
-  it('hears nothing over a cut path', () => {
+  it('gets no replies over a cut path', () => {
     const { text, exitCode } = run('ping -c2 -W1 10.10.10.12', (on) =>
       on.fault({ kind: 'cut-path', from: 'PMX1', to: 'PMX2', network: 'corosync0' }),
     );
@@ -102,7 +102,7 @@ describe('ping', () => {
     expect(tookMs).toBeGreaterThan(5000);
   });
 
-  it('is told by its own kernel when nobody has the address', () => {
+  it('reports Destination Host Unreachable for a host that is off', () => {
     const { text, exitCode } = run('ping -c4 10.10.10.12', (on) =>
       on.fault({ kind: 'power-off', host: 'PMX2' }),
     );
@@ -113,7 +113,7 @@ describe('ping', () => {
     expect(exitCode).toBe(1);
   });
 
-  it('notices in the middle that the cable was pulled', () => {
+  it('loses the remaining packets when a cable is pulled', () => {
     const on = new Console('empty-pair');
     on.run('PMX1', 'ping -c6 -W1 10.10.10.12', 2500);
     on.fault({ kind: 'unplug', host: 'PMX2', nic: 'eno2' });
@@ -147,7 +147,7 @@ describe('ping', () => {
     expect(run(line)).toMatchObject({ text, exitCode });
   });
 
-  it('knows hosts by name as long as the name server can be reached', () => {
+  it('resolves hostnames as long as the name server is reachable', () => {
     expect(run('ping -c1 PMX2').text).toContain('PING PMX2 (192.0.2.12) 56(84)');
     expect(run('ping -c1 zeuge.example.net').exitCode).toBe(0);
     expect(
@@ -155,7 +155,7 @@ describe('ping', () => {
     ).toBe(2);
   });
 
-  it('goes out through the card it is told', () => {
+  it('uses the interface given with -I', () => {
     expect(run('ping -c1 -I eno2 10.10.10.12').text).toContain('from 10.10.10.11 eno2: 56(84)');
     expect(run('ping -c1 -W1 -I eno3 10.10.10.12').exitCode).toBe(1);
   });
@@ -183,7 +183,7 @@ describe('ss', () => {
 });
 
 describe('ip link set', () => {
-  it('takes a card down: corosync loses the link, and has it again after up', () => {
+  it('takes a NIC down and up, so that corosync loses and regains the link', () => {
     const on = new Console('pair');
     expect(on.run('PMX1', 'ip link set eno2 down')).toMatchObject({ text: '', exitCode: 0 });
     on.pass(10_000);
@@ -210,7 +210,7 @@ describe('ip link set', () => {
     expect(on.run('PMX2', 'pvecm status').exitCode).toBe(0);
   });
 
-  it('on a bridge means its port', () => {
+  it('cuts the connection when applied to a bridge', () => {
     const on = new Console('pair');
     on.run('PMX1', 'ip link set vmbr0 down');
     expect(on.run('PMX1', 'ping -c1 192.0.2.12').exitCode).not.toBe(0);

@@ -20,25 +20,25 @@ function read(line: string, table = TABLE) {
   }
 }
 
-test('letters may share a word, and an argument may be joined to its letter', () => {
+test('short options can be combined, and an argument can be attached to its option', () => {
   expect(read('-fv -ox=y -o z tank')).toEqual({
     seen: ['f=', 'v=', 'o=x=y', 'o=z'],
     operands: ['tank'],
   });
 });
 
-test('options may stand behind operands, until two dashes end them', () => {
+test('options may follow operands, up to --', () => {
   expect(read('tank -f -- -v').operands).toEqual(['tank', '-v']);
   expect(read('tank -f -- -v').seen).toEqual(['f=']);
 });
 
-test('a long option may be cut short while it stays the only one', () => {
+test('a long option can be abbreviated as long as it is unambiguous', () => {
   expect(read('--red=a').seen).toEqual(['d=a']);
   expect(read('--json').seen).toEqual(['j=']);
   expect(read('--jso').seen).toEqual(['unknown ']);
 });
 
-test('a forgotten argument is told apart only where the program asks for it', () => {
+test('a missing argument is distinguished from an unknown option only on request', () => {
   expect(read('-o').seen).toEqual(['unknown o']);
   expect(read('-o', { ...TABLE, tellsMissing: true }).seen).toEqual(['missing o']);
 });

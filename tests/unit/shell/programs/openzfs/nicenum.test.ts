@@ -15,6 +15,6 @@ test.each([
   expect(nicenum(value)).toBe(text);
 });
 
-test('bytes below one kibibyte carry their letter', () => {
+test('sizes below 1 KiB have the suffix B', () => {
   expect([nicebytes(0), nicebytes(512), nicebytes(114_688)]).toEqual(['0B', '512B', '112K']);
 });

@@ -13,7 +13,7 @@ const NAME = nativeColumn({ name: 'name', header: 'NAME', type: 'text' });
 const USED = nativeColumn({ name: 'used', header: 'USED', type: 'number' });
 const MOUNTPOINT = nativeColumn({ name: 'mountpoint', header: 'MOUNTPOINT', type: 'text' });
 
-test('numbers stand at the right in columns that do not grow, text at the left and as wide as it needs', () => {
+test('numbers are right-aligned in fixed columns, and text is left-aligned in columns that grow', () => {
   const rows = [
     ['tank', '32.5G', '/tank'],
     ['tank/vm-100-disk-0', '56K', '-'],
@@ -26,13 +26,13 @@ test('numbers stand at the right in columns that do not grow, text at the left a
   );
 });
 
-test('exact numbers make their columns as wide as they are', () => {
+test('exact numbers widen their columns', () => {
   const rows = [['tank', '34899542016']];
   const columns = grownColumns([NAME, USED], rows, true);
   expect(listHeading(columns)).toBe('NAME         USED\n');
 });
 
-test('in scripts nothing but tabs stands between values', () => {
+test('scripted mode separates values with tabs only', () => {
   expect(listRow([NAME, USED], ['tank', '56K'], true)).toBe('tank\t56K\n');
 });
 
@@ -48,14 +48,14 @@ const STYLE = {
   isScripted: false,
 } as const;
 
-test('the column of values is as wide as the name of a user property that was asked for', () => {
+test('the VALUE column is as wide as the name of a requested user property', () => {
   const rows = [row('user:foo', 'bar', { kind: 'local' })];
   expect(getTable(rows, [freeColumn('user:foo')], 'data/d1'.length, STYLE)).toBe(
     'NAME     PROPERTY  VALUE     SOURCE\ndata/d1  user:foo  bar       local\n',
   );
 });
 
-test('a row whose source was not asked for is left out, and without rows there is no heading', () => {
+test('rows are filtered by source, and an empty table has no heading', () => {
   const rows = [
     row('quota', '10G', { kind: 'inherited', from: 'data' }),
     row('used', '1G', { kind: 'none' }),
@@ -65,7 +65,7 @@ test('a row whose source was not asked for is left out, and without rows there i
   expect(getTable(rows, [], 7, { ...STYLE, sources: ['local'] })).toBe('');
 });
 
-test.each(['guid', 'load_guid'])('the %s of a pool makes its column as wide as it is', (name) => {
+test.each(['guid', 'load_guid'])('the %s of a pool widens its column to fit', (name) => {
   const property = findPoolProperty(name);
   if (property === undefined) throw new Error(`${name} is no property`);
   const [column] = grownColumns([nativeColumn(property)], [['11467449745199658341']], false);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Typist } from '../../small-world.ts';
 
-test('a subcommand that is called without its words says what is missing and how it is called', () => {
+test('a subcommand with a missing argument names it and prints its usage', () => {
   const typist = new Typist();
   expect(typist.type('zpool attach tank')).toBe(
     'missing <device> specification\nusage:\n' +
@@ -10,7 +10,7 @@ test('a subcommand that is called without its words says what is missing and how
   expect(typist.exitCode).toBe(2);
 });
 
-test('help goes to standard output and is no failure, what is unknown is', () => {
+test('--help exits with 0, and an unknown command prints the help and exits with 2', () => {
   const typist = new Typist();
   const help = typist.type('zfs --help');
   expect(help).toMatch(
@@ -21,7 +21,7 @@ test('help goes to standard output and is no failure, what is unknown is', () =>
   expect(typist.exitCode).toBe(2);
 });
 
-test('list, get, set and inherit explain themselves with the properties, the others do not', () => {
+test('the usage of zfs list includes the property table, but that of zfs destroy does not', () => {
   const typist = new Typist();
   expect(typist.type('zfs list -o nosuch')).toMatch(
     /^bad property list: invalid property 'nosuch'\n.*\tcompression {12}YES {6}YES {3}on \| off/s,
@@ -29,13 +29,13 @@ test('list, get, set and inherit explain themselves with the properties, the oth
   expect(typist.type('zfs destroy')).toMatch(/^missing dataset argument\n.*run: zfs set\|get\n/s);
 });
 
-test('other names of subcommands do the same', () => {
+test('aliases behave like their subcommands', () => {
   const typist = new Typist();
   expect(typist.type('zfs recv')).toBe(typist.type('zfs receive'));
   expect(typist.type('zfs snap')).toBe(typist.type('zfs snapshot'));
 });
 
-test('names that cannot be are told apart from those that are not there', () => {
+test('invalid names get a different error from nonexistent ones', () => {
   const typist = new Typist();
   expect(typist.type('zfs rollback tank')).toBe(
     "cannot open 'tank': missing '@' delimiter in snapshot name\n",
@@ -44,7 +44,7 @@ test('names that cannot be are told apart from those that are not there', () => 
   expect(typist.type('zpool scrub tank')).toBe("cannot open 'tank': no such pool\n");
 });
 
-test('help shows a page of the manual', () => {
+test('zpool help shows the man page', () => {
   const typist = new Typist();
   expect(typist.type('zpool help')).toMatch(/^ZPOOL\(8\)/);
 });

@@ -30,8 +30,8 @@ function arc(on: Console, name: string): number {
   return Number(on.run('PMX1', `awk '$1 == "${name}" { print $3 }' /proc/spl/kstat/zfs/arcstats`).text);
 }
 
-describe('the read cache of ZFS', () => {
-  it('takes memory for what is read from a pool, once, and is empty after a boot', () => {
+describe('the ZFS ARC', () => {
+  it('caches data on the first read, and is empty after a boot', () => {
     const on = withFiles({ film: 600 });
     restart(on);
     const before = usedMib(on);
@@ -47,7 +47,7 @@ describe('the read cache of ZFS', () => {
     expect(usedMib(on) - before).toBeLessThan(5);
   });
 
-  it('grows up to the limit of the installer, a tenth of the memory, and follows another one at once', () => {
+  it("grows to the installer's limit of 10% of memory, and applies a new limit at once", () => {
     const on = withFiles({ film: 2000 });
     const limit = Number(on.run('PMX1', `cat ${LIMIT}`).text);
     const total = Number(on.run('PMX1', "free -b | awk '/^Mem/ { print $2 }'").text);
@@ -58,7 +58,7 @@ describe('the read cache of ZFS', () => {
     expect(arc(on, 'size')).toBe(600 * MIB);
   });
 
-  it('a limit below the smallest size is ignored until that is lowered, too', () => {
+  it('ignores a zfs_arc_max below zfs_arc_min until that is lowered too', () => {
     const on = withFiles({ film: 800 });
     on.run('PMX1', `echo ${100 * MIB} > ${LIMIT}`);
     expect(arc(on, 'size')).toBeGreaterThan(800 * MIB);
@@ -69,7 +69,7 @@ describe('the read cache of ZFS', () => {
     expect(arc(on, 'size')).toBe(100 * MIB);
   });
 
-  it('what is written to /etc/modprobe.d holds from the next boot on', () => {
+  it('applies the settings in /etc/modprobe.d at the next boot', () => {
     const on = new Console('pair');
     const before = arc(on, 'c_max');
     on.run('PMX1', `echo "options zfs zfs_arc_max=${300 * MIB}" > /etc/modprobe.d/zfs.conf`);
@@ -82,14 +82,14 @@ describe('the read cache of ZFS', () => {
   it.each([
     ['pair-7.3', 'half of it', (total: number) => total / 2],
     ['pair', 'all but 1 GiB', (total: number) => total - 2 ** 30],
-  ])('without a limit it may take: %s, %s', (scenario, _, most) => {
+  ])('has a default limit relative to memory on %s: %s', (scenario, _, most) => {
     const on = new Console(scenario);
     on.run('PMX1', 'rm -f /etc/modprobe.d/zfs.conf');
     restart(on);
     expect(arc(on, 'c_max')).toBe(Math.floor(most(arc(on, 'memory_all_bytes'))));
   });
 
-  it('gives memory back when guests need it', () => {
+  it('shrinks when guests need memory', () => {
     const on = new Console('pair');
     on.run('PMX1', `echo ${13 * 1024 * MIB} > ${LIMIT}`);
     on.run('PMX1', 'zpool create tank mirror nvme-A nvme-B');
@@ -118,7 +118,7 @@ describe('the read cache of ZFS', () => {
     expect(on.run('PMX1', 'arcstat -f size').text).toBe(' size\n 701M\n');
   });
 
-  it('arcstat counts what was read since the line before', () => {
+  it('arcstat reports the reads since its previous line', () => {
     const on = withFiles({ film: 128 });
     restart(on);
     on.run('PMX1', '(sleep 1; cat /tank/film > /dev/null) &');
@@ -132,7 +132,7 @@ describe('the read cache of ZFS', () => {
     expect(on.run('PMX1', 'arcstat -f nosuch')).toMatchObject({ exitCode: 1 });
   });
 
-  it('is not there without ZFS', () => {
+  it('does not exist without ZFS', () => {
     const on = new Console('pair');
     expect(on.run('zeuge', 'cat /proc/spl/kstat/zfs/arcstats').exitCode).toBe(1);
     expect(on.run('zeuge', 'arc_summary').exitCode).not.toBe(0);
@@ -140,7 +140,7 @@ describe('the read cache of ZFS', () => {
 });
 
 describe('processors', () => {
-  it('are as many in every program', () => {
+  it('have the same count in every program', () => {
     const on = new Console('pair');
     const count = on.run('PMX1', 'nproc').text;
     expect(on.run('PMX1', 'grep -c ^processor /proc/cpuinfo').text).toBe(count);

@@ -11,7 +11,7 @@ function milliseconds(text: string): number {
   return Number(minutes ?? 0) * 60_000 + Number(seconds ?? 0) * 1000 + Number(rest ?? 0);
 }
 
-describe('what a service uses', () => {
+describe('the resource usage of a service', () => {
   it('grows with the time it runs', () => {
     const on = new Console('pair');
     const before = milliseconds(on.run('PMX1', 'systemctl status corosync').text);
@@ -21,7 +21,7 @@ describe('what a service uses', () => {
     expect(after - before).toBeGreaterThan(5000);
   });
 
-  it('grows with the work it had: corosync by memberships, pmxcfs by writes and by what it holds', () => {
+  it('grows with membership changes for corosync, and with writes and stored data for pmxcfs', () => {
     const [calm, busy] = [new Console('trio'), new Console('trio')];
     for (let round = 0; round < 4; round++) {
       busy.fault({ kind: 'unplug', host: 'PMX3', nic: 'eno2' });
@@ -41,7 +41,7 @@ describe('what a service uses', () => {
     }
   });
 
-  it('begins anew with a restart, and is not counted while the unit does not run', () => {
+  it('is reset by a restart, and is unset while the unit is stopped', () => {
     const on = new Console('pair');
     on.pass(3_600_000);
     const before = milliseconds(on.run('PMX1', 'systemctl status pvestatd').text);
@@ -55,7 +55,7 @@ describe('what a service uses', () => {
 describe('ps', () => {
   const on = new Console('pair');
 
-  it('knows services by the ids that systemctl tells', () => {
+  it('shows services under the PIDs that systemctl reports', () => {
     const pid = mainPid(on, 'PMX1', 'corosync');
     expect(on.run('PMX1', 'ps -o pid= -C corosync').text.trim()).toBe(pid);
     expect(on.run('PMX1', `ps -fp ${pid}`).text).toMatch(
@@ -75,7 +75,7 @@ describe('ps', () => {
     expect(text).toContain(`└─${pid + 3} "pvedaemon worker"\n`);
   });
 
-  it('gives no id twice on a host that has just booted', () => {
+  it('has no duplicate PIDs on a freshly booted host', () => {
     const pids = on.run('PMX1', 'ps -eo pid=').text.trim().split(/\s+/);
     expect(new Set(pids).size).toBe(pids.length);
     expect(pids.length).toBeGreaterThan(25);
@@ -128,7 +128,7 @@ describe('pkill', () => {
 });
 
 describe('free', () => {
-  it('adds up, and follows what the services hold', () => {
+  it('has consistent totals, and reflects the memory used by services', () => {
     const on = new Console('pair');
     const numbers = () => on.run('PMX1', 'free').text.split('\n')[1]?.split(/\s+/).slice(1).map(Number) ?? [];
     const [total = 0, used = 0, free = 0, , cache = 0, available = 0] = numbers();

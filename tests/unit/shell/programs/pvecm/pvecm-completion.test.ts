@@ -25,7 +25,7 @@ describe('completion of pvecm', () => {
     );
   }
 
-  it('offers subcommands, words of a group, options and nodes', () => {
+  it('offers subcommands, nested subcommands, options and nodes', () => {
     expect(complete('s')).toEqual(['status']);
     expect(complete('qdevice', '').toSorted()).toEqual(['remove', 'setup']);
     expect(complete('create', '--tok')).toEqual(['--token-coefficient']);
@@ -34,7 +34,7 @@ describe('completion of pvecm', () => {
     expect(complete('delnode', '')).not.toContain('PMX1');
   });
 
-  it('offers nothing behind an unknown word', () => {
+  it('offers nothing after an unknown subcommand', () => {
     expect(complete('nonsense', '')).toEqual([]);
   });
 });

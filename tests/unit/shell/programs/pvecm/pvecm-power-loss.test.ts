@@ -54,7 +54,7 @@ describe('pvecm qdevice setup', () => {
 });
 
 describe('pvecm qdevice remove', () => {
-  it('leaves the daemon of a node alone that cannot be reached', () => {
+  it('leaves the daemon enabled on an unreachable node', () => {
     const on = new Console('pair-qdevice');
     on.run('PMX1', 'pvecm qdevice remove', 100);
     on.fault({ kind: 'power-off', host: 'PMX2' });

@@ -227,7 +227,7 @@ function withoutAnswers(sample: string): string {
 }
 
 describe('samples of pvecm', () => {
-  it.each(['7.3', '9.1'] as const)('a cluster begins and grows, on %s', (release) => {
+  it.each(['7.3', '9.1'] as const)('creates a cluster and adds a node on %s', (release) => {
     const { shown, type } = referenceCluster({ nodes: 2, isApart: true, release });
     expect(shown('pvecm create demo')).toBe(CREATE);
     const { text } = type('pve2', 'pvecm add 192.168.1.11', 'proxmox', 'yes');
@@ -265,7 +265,7 @@ describe('samples of pvecm', () => {
     expect(referenceCluster({ nodes: 2 }).shown('corosync-cfgtool -s')).toBe(LINKS);
   });
 
-  it('lists nodes, and takes one out', () => {
+  it('lists nodes and removes one', () => {
     const { shown } = referenceCluster({ nodes: 3 });
     expect(shown('pvecm nodes')).toBe(NODES);
     expect(shown('pvecm delnode pve3')).toBe('Killing node 3\n');

@@ -13,7 +13,7 @@ function pairMadeByHand() {
 }
 
 describe('pvecm without a cluster', () => {
-  it('says so', () => {
+  it('reports the missing Corosync config', () => {
     const { type } = terminalOf('empty-pair');
     const message =
       "Error: Corosync config '/etc/pve/corosync.conf' does not exist - is this node part of a cluster?\n";
@@ -56,7 +56,7 @@ describe('pvecm create', () => {
 });
 
 describe('pvecm add', () => {
-  it('joins by the links that it is given', () => {
+  it('joins over the given links', () => {
     const { type, world } = terminalOf('empty-pair');
     type('PMX1', CREATE);
     const { text, exit } = type('PMX2', ADD, 'proxmox', 'yes');
@@ -70,7 +70,7 @@ describe('pvecm add', () => {
     );
   });
 
-  it('stops at a wrong password, an unverified fingerprint, a host that is not there', () => {
+  it('fails on a wrong password, an unverified fingerprint or an unreachable host', () => {
     const { type } = terminalOf('empty-pair');
     type('PMX1', CREATE);
     expect(type('PMX2', ADD, 'wrong', 'yes')).toMatchObject({
@@ -89,7 +89,7 @@ describe('pvecm add', () => {
     );
   });
 
-  it('hands on the refusal of the cluster', () => {
+  it('prints the error with which the cluster rejects the join', () => {
     const { type } = terminalOf('empty-pair');
     type('PMX1', CREATE);
     expect(type('PMX2', 'pvecm add 192.0.2.11 --link0 10.10.10.12', 'proxmox', 'yes').stderr).toBe(
@@ -101,12 +101,12 @@ describe('pvecm add', () => {
     );
   });
 
-  it('says which of its ways is not simulated', () => {
+  it('reports --use_ssh as not simulated', () => {
     const { type } = terminalOf('empty-pair');
     expect(type('PMX2', `${ADD} --use_ssh`).stderr).toContain('use_ssh: not simulated yet\n');
   });
 
-  it('is not run from inside of /etc/pve', () => {
+  it('refuses to run from inside /etc/pve', () => {
     const { type } = terminalOf('empty-pair');
     expect(type('PMX2', 'cd /etc/pve/nodes; pvecm add 192.0.2.11').stderr).toBe(
       "Navigate out of /etc/pve before running 'pvecm add', for example by running 'cd'.\n",
@@ -115,7 +115,7 @@ describe('pvecm add', () => {
 });
 
 describe('pvecm status', () => {
-  it('ends with 2 without quorum and 1 without corosync, with the header in both cases', () => {
+  it('exits with 2 without quorum and 1 without corosync, printing the header in both cases', () => {
     const { type, fault, wait } = terminalOf('pair');
     expect(type('PMX1', 'pvecm status').exit).toBe(0);
     fault({ kind: 'power-off', host: 'PMX2' });
@@ -128,7 +128,7 @@ describe('pvecm status', () => {
     expect(stopped.stdout).toContain('Name:             pve-cluster\nConfig Version:   2\n');
   });
 
-  it('can be shortened while that is clear', () => {
+  it('can be abbreviated as long as it is unambiguous', () => {
     const { type } = terminalOf('pair');
     expect(type('PMX1', 'pvecm stat').stdout).toBe(type('PMX1', 'pvecm status').stdout);
     expect(type('PMX1', 'pvecm a')).toMatchObject({ exit: 255 });
@@ -137,7 +137,7 @@ describe('pvecm status', () => {
 });
 
 describe('pvecm expected', () => {
-  it('lets the last node work alone, and only it', () => {
+  it('accepts 1 only once the node is alone, and makes /etc/pve writable', () => {
     const { type, fault, wait } = terminalOf('pair');
     expect(type('PMX1', 'pvecm expected 1')).toMatchObject({
       stderr: 'Unable to set expected votes: CS_ERR_INVALID_PARAM\n',
@@ -152,7 +152,7 @@ describe('pvecm expected', () => {
     expect(type('PMX1', 'echo x > /etc/pve/x; cat /etc/pve/x').stdout).toBe('x\n');
   });
 
-  it('wants a whole number from 1', () => {
+  it('requires an integer of at least 1', () => {
     const { type } = terminalOf('pair');
     expect(type('PMX1', 'pvecm expected 0').stderr).toBe(
       '400 Parameter verification failed.\nexpected: value must have a minimum value of 1\npvecm expected <expected>\n',
@@ -164,7 +164,7 @@ describe('pvecm expected', () => {
 });
 
 describe('pvecm delnode', () => {
-  it('takes a node that is off out of the configuration', () => {
+  it('removes a powered-off node from the configuration', () => {
     const { type, fault, wait, world } = terminalOf('trio');
     fault({ kind: 'power-off', host: 'PMX3' });
     wait(15_000);
@@ -178,7 +178,7 @@ describe('pvecm delnode', () => {
     expect(type('PMX2', 'cat /etc/pve/corosync.conf').stdout).not.toContain('PMX3');
   });
 
-  it('takes a running node out: its own kill loses the token, and the write waits for the rest', () => {
+  it('removes a running node, waiting out the token loss caused by killing it', () => {
     const { type, wait, world } = terminalOf('trio');
     const { stdout, stderr, exit, tookMs } = type('PMX1', 'pvecm delnode PMX3');
     expect({ stdout, stderr, exit }).toEqual({ stdout: 'Killing node 3\n', stderr: '', exit: 0 });
@@ -187,7 +187,7 @@ describe('pvecm delnode', () => {
     expect(quorumView(world, 'PMX2')).toMatchObject({ expectedVotes: 2, totalVotes: 2, isQuorate: true });
   });
 
-  it('cannot write when the killed node took the quorum with it', () => {
+  it('cannot write the configuration if killing the node loses quorum', () => {
     const { type } = terminalOf('pair');
     expect(type('PMX1', 'pvecm delnode PMX2')).toMatchObject({
       stderr: "cfs-lock 'file-corosync_conf' error: no quorum!\n",
@@ -195,7 +195,7 @@ describe('pvecm delnode', () => {
     });
   });
 
-  it('refuses itself, strangers, and work without quorum', () => {
+  it('refuses to delete the local node or an unknown node, or to run without quorum', () => {
     const { type, fault, wait } = terminalOf('pair');
     expect(type('PMX1', 'pvecm delnode PMX1').stderr).toBe('Cannot delete myself from cluster!\n');
     expect(type('PMX1', 'pvecm delnode PMX9').stderr).toBe(
@@ -218,7 +218,7 @@ describe('pvecm qdevice', () => {
     return terminal;
   }
 
-  it('gives the cluster a third vote and takes it away again', () => {
+  it('adds a third vote and removes it again', () => {
     const { type, wait, world } = withPackages();
     const setup = type('PMX1', 'pvecm qdevice setup 192.0.2.20', 'yes', 'proxmox');
     expect(setup.exit).toBe(0);
@@ -236,7 +236,7 @@ describe('pvecm qdevice', () => {
     expect(type('PMX1', 'pvecm qdevice remove').stderr).toBe('No QDevice configured!\n');
   });
 
-  it('wants every node online, and an even number of them', () => {
+  it('requires an even number of nodes, all online', () => {
     const { type, fault, wait } = terminalOf('trio');
     expect(type('PMX1', 'pvecm qdevice setup 192.0.2.20')).toMatchObject({
       text: expect.stringContaining('Clusters with an odd node count are not officially supported!\n'),

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 
 describe('pvenode acme', () => {
-  it('makes an account, shows it on all nodes, and sets it aside', () => {
+  it('registers an account, shows it on all nodes, and deactivates it', () => {
     const lab = new Console('pair');
     const { text } = lab.run('PMX1', ['pvenode acme account register default me@example.org', '0', 'y']);
     expect(text).toContain("1) Let's Encrypt V2 Staging (https://acme-staging-v02.");
@@ -20,7 +20,7 @@ describe('pvenode acme', () => {
     );
   });
 
-  it('needs the way out, agreement, a name, an account, in this order', () => {
+  it('requires a domain, an account, accepted terms and internet access', () => {
     const lab = new Console('pair');
     expect(lab.run('PMX1', 'pvenode acme cert order').text).toBe(
       '400 ACME domain list in node configuration is missing!\n',
@@ -41,7 +41,7 @@ describe('pvenode acme', () => {
     expect(lab.run('PMX2', [register.replace('default', 'two'), '0']).text).toContain("500 Can't connect to");
   });
 
-  it('keeps plugins with their settings', () => {
+  it('stores plugins with their settings', () => {
     const lab = new Console('pair');
     const said = (line: string) => lab.run('PMX1', line).text;
     said('echo CF_Token=x > /root/cf; pvenode acme plugin add dns cf --api cf --data /root/cf');
@@ -57,7 +57,7 @@ describe('pvenode acme', () => {
 });
 
 describe('pveum realm', () => {
-  it('keeps realms for all nodes, and syncs as far as a directory server answers', () => {
+  it('stores realms cluster-wide, and needs a directory server to sync', () => {
     const lab = new Console('pair');
     const said = (line: string, host = 'PMX1') => lab.run(host, `pveum ${line}`).text;
     expect(said('realm add corp --type ldap --server1 PMX2')).toBe(
@@ -75,7 +75,7 @@ describe('pveum realm', () => {
     );
   });
 
-  it('lets users in with their passwords', () => {
+  it('authenticates users by password', () => {
     const lab = new Console('pair');
     lab.run('PMX1', 'pveum user add eva@pve');
     lab.run('PMX1', ['pveum passwd eva@pve', 'correct horse', 'correct horse']);

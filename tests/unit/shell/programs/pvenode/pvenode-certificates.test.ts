@@ -6,7 +6,7 @@ describe('pvenode cert info', () => {
   const given = (line: string, host = 'PMX1') =>
     JSON.parse(type(host, `${line} --output-format json`).stdout);
 
-  it('shows what other nodes and browsers see of this node', () => {
+  it("shows the cluster's CA and the node's certificate, consistent with the API", () => {
     const [authority, own] = given('pvenode cert info');
     expect(own).toMatchObject({
       filename: 'pve-ssl.pem',
@@ -18,7 +18,7 @@ describe('pvenode cert info', () => {
     expect(given('pvenode cert info', 'PMX2')[0]).toEqual(authority);
   });
 
-  it('has a table for each, in this order', () => {
+  it('prints one table per certificate, with the fields in a fixed order', () => {
     const { stdout } = type('PMX1', 'pvenode cert info | cat');
     const keys = [...stdout.matchAll(/^│ (\S+)/gm)].map(([, key]) => key);
     const names =
@@ -28,7 +28,7 @@ describe('pvenode cert info', () => {
 });
 
 describe('pvenode acme account list', () => {
-  it('lists nothing where nobody has registered', () => {
+  it('prints nothing when no account is registered', () => {
     expect(terminalOf('pair').type('PMX1', 'pvenode acme account list')).toMatchObject({
       exit: 0,
       stdout: '',

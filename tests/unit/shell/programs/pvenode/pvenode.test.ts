@@ -39,12 +39,12 @@ const LISTING = `USAGE: pvenode <COMMAND> [ARGS] [OPTIONS]
 `;
 
 describe('pvenode', () => {
-  it('lists its commands as the real one', () => {
+  it('lists its commands like the real pvenode', () => {
     const { stdout } = haCluster([]);
     expect(stdout('pvenode help').replace(/ +$/gm, '')).toBe(LISTING);
   });
 
-  it('shows tasks in one word, and their logs in full', () => {
+  it('lists tasks with a one-word status, and shows their full logs', () => {
     const { type, stdout } = haCluster([100], []);
     type('PMX1', 'qm start 100; qm start 100');
     const rows = stdout('pvenode task list --typefilter qmstart --noborder --noheader | cat').split('\n');
@@ -61,7 +61,7 @@ describe('pvenode', () => {
     expect(type('PMX1', 'pvenode task log 100').stderr).toContain('upid: unable to parse worker upid\n');
   });
 
-  it('shows a task that runs when it is asked for', () => {
+  it('lists a running task with --source active', () => {
     const { type, stdout, wait } = haCluster([100], []);
     type('PMX1', 'qm start 100');
     const line = 'qm shutdown 100 --timeout 5 & sleep 1; pvenode task list --source active --noborder | cat';
@@ -70,7 +70,7 @@ describe('pvenode', () => {
     expect(stdout('pvenode task list --source active')).not.toContain('UPID');
   });
 
-  it('starts what is to start at boot, stops everything, and leaves HA its own', () => {
+  it('starts the onboot guests and stops all guests, skipping HA resources', () => {
     const { type, stdout, wait } = haCluster([100, 101, 102], [102]);
     wait(SETTLED_MS);
     stdout('qm set 100 --onboot 1');
@@ -87,7 +87,7 @@ describe('pvenode', () => {
     );
   });
 
-  it('moves all guests away', () => {
+  it('migrates all guests to another node', () => {
     const { type, stdout } = haCluster([100, 101], []);
     type('PMX1', 'qm start 100');
     expect(stdout('pvenode migrateall PMX2')).toBe(
@@ -98,7 +98,7 @@ describe('pvenode', () => {
     expect(type('PMX1', 'pvenode migrateall PMX9').stderr).toBe("no such cluster node 'PMX9'\n");
   });
 
-  it('does the same with containers, which move by a restart', () => {
+  it('starts, stops and migrates containers too, migrating in restart mode', () => {
     const lab = new ContainerLab();
     lab.create('--hostname dns1 --onboot 1');
     lab.said('qm create 100 --onboot 1 --startup order=2');
@@ -112,7 +112,7 @@ describe('pvenode', () => {
     expect(lab.said('pct status 101; qm status 100', 'PMX2')).toBe('status: running\nstatus: stopped\n');
   });
 
-  it('wakes a node whose card it knows', () => {
+  it('wakes a node whose MAC address is configured', () => {
     const { type, stdout, lose, world } = haCluster([]);
     const mac = world.hardware.hosts.PMX2?.nics[0]?.mac;
     lose('PMX2', 10_000);
@@ -127,7 +127,7 @@ describe('pvenode', () => {
     expect(world.hardware.hosts.PMX2?.power).toBe('on');
   });
 
-  it('keeps the options of a node in its file', () => {
+  it('stores the options of a node in its config file', () => {
     const { type, stdout } = haCluster([]);
     type('PMX1', "pvenode config set --description 'Rack 3: left' --wakeonlan mac=BC:24:11:00:00:01");
     const text = '#Rack 3%3A left\nwakeonlan: mac=BC:24:11:00:00:01\n';

@@ -11,7 +11,7 @@ describe('pvesh create, set and delete', () => {
   const said = (line: string, host = 'PMX1') => cluster.type(host, line);
   const upid = (node: string, type: string) => new RegExp(`^UPID:${node}:\\S+:${type}:300:root@pam:\\n$`);
 
-  it('does what a command does, and names the task', () => {
+  it("acts like the equivalent qm command, and prints the task's UPID", () => {
     const created = said('pvesh create /nodes/PMX1/qemu --vmid 300 --name web --memory 512');
     expect(created).toMatchObject({ exit: 0, stdout: expect.stringMatching(upid('PMX1', 'qmcreate')) });
     expect(said('pvesh create /nodes/PMX1/qemu/300/status/start').stdout).toMatch(upid('PMX1', 'qmstart'));
@@ -23,7 +23,7 @@ describe('pvesh create, set and delete', () => {
     expect(said('qm listsnapshot 300').stdout).not.toContain('one');
   });
 
-  it('names a task that has failed as well', () => {
+  it('also prints the UPID of a failed task', () => {
     expect(said('pvesh create /nodes/PMX1/qemu/300/status/start')).toMatchObject({
       exit: 0,
       stderr: 'VM 300 already running\n',
@@ -44,14 +44,14 @@ describe('pvesh create, set and delete', () => {
     expect(said('ha-manager config').stdout).toBe('');
   });
 
-  it('gives the name and the type of a storage', () => {
+  it('returns the name and type of a new storage', () => {
     const add = 'pvesh create /storage --storage iso --type dir --path /srv/iso --output-format json';
     expect(said(add).stdout).toBe('{"storage":"iso","type":"dir"}\n');
     expect(said('pvesh delete /storage/iso').stdout).toBe('');
     expect(said('cat /etc/pve/storage.cfg').stdout).not.toContain('iso\n');
   });
 
-  it('has another node do it', () => {
+  it('proxies a request to another node', () => {
     said('pvesh create /nodes/PMX1/qemu/300/status/stop');
     said('pvesh create /nodes/PMX1/qemu/300/migrate --target PMX2');
     expect(said('pvesh create /nodes/PMX2/qemu/300/status/start').stdout).toMatch(upid('PMX2', 'qmstart'));
@@ -61,7 +61,7 @@ describe('pvesh create, set and delete', () => {
     expect(gone.stderr).toMatch(/^Configuration file .* does not exist\nproxy handler failed: command /);
   });
 
-  it('asks for what the path does not name', () => {
+  it('requires the parameters that are not part of the path', () => {
     expect(said('pvesh create /storage --type dir')).toMatchObject({
       exit: 255,
       stderr: `400 Parameter verification failed.
@@ -85,7 +85,7 @@ pvesh create <api_path> --storage <string> --type <string> [OPTIONS] [FORMAT_OPT
 });
 
 describe('the paths of the API', () => {
-  it('are each known once, by name', () => {
+  it('are unique', () => {
     const patterns = apiPaths.map(({ pattern }) => pattern);
     expect(new Set(patterns).size).toBe(patterns.length);
   });

@@ -2,12 +2,12 @@
 import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 
-describe('settings in the API', () => {
+describe('the API for settings', () => {
   const lab = new Console('pair');
   const said = (line: string) => lab.run('PMX1', line).text;
   const got = (path: string) => JSON.parse(said(`pvesh get ${path} --output-format json`));
 
-  it('gives what the files of the system say, also of another node', () => {
+  it("returns the settings from the system's files, also for another node", () => {
     expect(got('/nodes/PMX2/network --type bridge')).toMatchObject([
       { iface: 'vmbr0', bridge_ports: 'eno1', cidr: '192.0.2.12/24', method: 'static' },
     ]);
@@ -20,7 +20,7 @@ describe('settings in the API', () => {
     expect(got('/cluster/config/nodes').map((node: { nodeid: string }) => node.nodeid)).toEqual(['1', '2']);
   });
 
-  it('stops and starts services, and knows which of them run', () => {
+  it('controls services and reports their state', () => {
     expect(said('pvesh create /nodes/PMX2/services/pvestatd/stop')).toContain(':srvstop:pvestatd:');
     expect(lab.run('PMX2', 'systemctl is-active pvestatd').text).toBe('inactive\n');
     expect(got('/nodes/PMX2/services/pvestatd/state')).toMatchObject({
@@ -31,7 +31,7 @@ describe('settings in the API', () => {
     expect(got('/cluster/log --max 1')[0].msg).toContain('srvstop');
   });
 
-  it('lists snapshots with the state now as the last one', () => {
+  it('lists snapshots with the current state last', () => {
     said('qm create 300 --memory 512; qm snapshot 300 before');
     expect(got('/nodes/PMX1/qemu/300/snapshot')).toMatchObject([
       { name: 'before', vmstate: 0 },
@@ -39,7 +39,7 @@ describe('settings in the API', () => {
     ]);
   });
 
-  it('gives single users, roles and storages', () => {
+  it('returns individual users, roles and storages', () => {
     said('pveum user add ann@pve --comment Ann; pveum user token add ann@pve api');
     expect(got('/access/users/ann@pve')).toMatchObject({ comment: 'Ann', tokens: { api: { privsep: 1 } } });
     expect(lab.run('PMX1', 'pvesh get /access/users/bob@pve').exitCode).not.toBe(0);

@@ -50,7 +50,7 @@ describe('pvesh get', () => {
     expect(normalise(shown('pvesh get /nodes | cat'))).toBe(normalise(NODES));
   });
 
-  it('says the same in every format, with and without a slash', () => {
+  it('returns the same data in both JSON formats, whatever slashes surround the path', () => {
     const one = json(stdout('pvesh get /cluster/status --output-format json'));
     expect(json(stdout('pvesh get cluster/status/ --output-format json-pretty'))).toEqual(one);
     expect(one).toMatchObject([
@@ -62,11 +62,11 @@ describe('pvesh get', () => {
     expect(stdout('pvesh get /cluster/nextid')).toBe('100\n');
   });
 
-  it('writes numbers out when people need not read them', () => {
+  it('prints raw numbers with --human-readable 0', () => {
     expect(stdout('pvesh get /nodes --human-readable 0 | cat')).toMatch(/│ +16\d{9} │/);
   });
 
-  it('asks a node about itself, over ssh', () => {
+  it('proxies a request for another node over SSH', () => {
     cluster.type('PMX2', 'qm create 100 --name far');
     expect(stdout('pvesh get /nodes/PMX1/qemu --output-format json')).toBe('[]\n');
     expect(json(stdout('pvesh get /nodes/PMX2/qemu --output-format json'))).toMatchObject([
@@ -107,13 +107,13 @@ describe('pvesh get', () => {
     expect(cluster.type('PMX1', `pvesh ${words}`)).toMatchObject({ stdout: '', stderr, exit });
   });
 
-  it('tells what lies below a path and how it is called', () => {
+  it('lists the children of a path and prints its usage', () => {
     expect(stdout('pvesh ls /cluster')).toMatch(/^Dr--- +acme\n(.*\n)*Dr--- +ha\n(.*\n)*-r--- +tasks\n$/);
     expect(stdout('pvesh ls /nodes')).toMatch(/^Dr--- +PMX1\nDr--- +PMX2\n$/);
     expect(stdout('pvesh usage /cluster/resources')).toBe('USAGE: pvesh get /cluster/resources [OPTIONS]\n');
   });
 
-  it('cannot ask a node that is gone', () => {
+  it('cannot query a node that is down', () => {
     cluster.fault({ kind: 'power-off', host: 'PMX2' });
     cluster.wait(10_000);
     const { stderr, exit } = cluster.type('PMX1', 'pvesh get /nodes/PMX2/qemu');
@@ -151,7 +151,7 @@ describe('the API', () => {
     .filter((path) => path.capabilities.includes('r') && endpointOf(path) !== undefined);
 
   it.each(simulated.map((path) => [path.pattern, path] as const))(
-    '%s gives what its schema asks for',
+    '%s returns the properties that its schema requires',
     (_, path) => {
       const answer = askApi(cluster.world, 'PMX1', path, {});
       const returns = endpointOf(path)?.returns;
@@ -169,7 +169,7 @@ describe('the API', () => {
     },
   );
 
-  it('tells of a node what its own programs tell', () => {
+  it("reports a node's status consistently with free, df, uname and pveversion", () => {
     const { shown } = referenceCluster({ nodes: 2 });
     const status = json(shown('pvesh get /nodes/pve2/status --output-format json'));
     expect(status).toMatchObject({
@@ -180,7 +180,7 @@ describe('the API', () => {
     });
   });
 
-  it('tells of replication what is configured, and on the node of the guest how it goes', () => {
+  it("reports the configured replication jobs, and their status on the guest's node", () => {
     const { shown } = referenceCluster({ nodes: 2 });
     const given = (path: string) => json(shown(`pvesh get ${path} --output-format json`));
     shown('qm create 100');
@@ -192,7 +192,7 @@ describe('the API', () => {
     expect(given('/nodes/pve2/replication')).toEqual([]);
   });
 
-  it('knows what HA does with a guest', () => {
+  it('reports the HA state of a guest', () => {
     const stdout = (line: string) => json(cluster.stdout(`pvesh get ${line} --output-format json`));
     expect(stdout('/nodes/PMX1/qemu/101/status/current')).toMatchObject({
       status: 'running',

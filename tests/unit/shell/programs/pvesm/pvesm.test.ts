@@ -12,7 +12,7 @@ function withoutSizes(text: string): string {
 }
 
 describe('pvesm', () => {
-  it('enters a storage for all nodes; each sees its own pool, or that it has none', () => {
+  it('adds a storage cluster-wide, and each node reports the state of its own pool', () => {
     const lab = new Console('pair');
     lab.run('PMX1', CREATE_POOL);
     const add = 'pvesm add zfspool vmdata --pool tank --content images,rootdir --sparse 1 --nodes PMX1,PMX2';
@@ -37,7 +37,7 @@ describe('pvesm', () => {
     );
   });
 
-  it('counts what is used and what is left as the whole', () => {
+  it('reports the total as used plus available space', () => {
     const lab = new Console('pair');
     lab.run('PMX1', [CREATE_POOL, 'pvesm add zfspool vmdata --pool tank']);
     const [total = 0, used = 0, available = 0] =
@@ -53,7 +53,7 @@ describe('pvesm', () => {
     expect(Math.abs(total - used - available)).toBeLessThanOrEqual(1);
   });
 
-  it('makes, lists and removes volumes', () => {
+  it('allocates, lists and frees volumes', () => {
     const lab = new Console('pair');
     lab.run('PMX1', [CREATE_POOL, 'pvesm add zfspool local-zfs --pool tank']);
     expect(lab.run('PMX1', "pvesm alloc local-zfs 100 '' 32G").text).toBe(
@@ -78,20 +78,20 @@ describe('pvesm', () => {
     expect(lab.run('PMX1', 'zfs list -Ho name').text).toBe('tank\ntank/subvol-200-disk-0\n');
   });
 
-  it('knows the template that containers are made from', () => {
+  it('lists the preinstalled container template', () => {
     const lab = new Console('pair');
     expect(lab.run('PMX1', 'pveam list local').text).toBe(
       `${'NAME'.padEnd(60)} SIZE  \n${'local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst'.padEnd(60)} 123.70MB\n`,
     );
   });
 
-  it('names for another node only storages whose content that has as well', () => {
+  it('lists only shared storages with --target', () => {
     const lab = new Console('pair');
     lab.run('PMX1', 'pvesm add dir nas --path /mnt/nas --shared 1');
     expect(lab.run('PMX1', 'pvesm status --target PMX2 | cut -d " " -f 1').text).toBe('Name\nnas\n');
   });
 
-  it('refuses with the words of the real one', () => {
+  it('prints the error messages of the real pvesm', () => {
     const lab = new Console('pair');
     lab.run('PMX1', [CREATE_POOL, 'pvesm add zfspool tank --pool tank']);
     const refusals: readonly (readonly [string, string])[] = [

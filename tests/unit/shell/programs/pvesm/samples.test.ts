@@ -56,7 +56,7 @@ const USAGE = `USAGE: pvesm <COMMAND> [ARGS] [OPTIONS]
 `;
 
 describe('samples of pvesm', () => {
-  it('lays out active and inactive storages', () => {
+  it('formats active and inactive storages', () => {
     const rows: readonly Row[] = [
       LOCAL,
       ['local-zfs', 'zfspool', 'active', 5_242_880, 469_237_760],
@@ -79,7 +79,7 @@ tank          zfspool   inactive               0               0               0
     );
   });
 
-  it('lays out one that is switched off', () => {
+  it('formats a disabled storage', () => {
     expect(formatStatuses([LOCAL, ['nas', 'nfs', 'disabled', 0, 0] as const].map(statusOf), true)).toBe(
       `Name         Type     Status     Total (KiB)      Used (KiB) Available (KiB)        %
 local         dir     active       471859200         2621440       469237760    0.56%

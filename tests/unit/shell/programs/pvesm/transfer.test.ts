@@ -18,7 +18,7 @@ function lab() {
 }
 
 describe('pvesm export', () => {
-  it('writes a snapshot into a file, and import makes a volume of it', () => {
+  it('writes a snapshot to a file, from which import creates a volume', () => {
     const run = lab();
     expect(run('pvesm export tank:vm-100-disk-0 zfs disk --snapshot one').text).toMatch(/^full send of /);
     expect(run('pvesm import tank:vm-101-disk-0 zfs disk').text).toBe(
@@ -30,7 +30,7 @@ describe('pvesm export', () => {
     );
   });
 
-  it('sends what has changed to another node', () => {
+  it('sends an incremental stream to another node', () => {
     const run = lab();
     const send = (options: string) =>
       run(
@@ -44,7 +44,7 @@ describe('pvesm export', () => {
     expect(run('head -c 5 /dev/zvol/tank/vm-100-disk-0', 'PMX2').text).toBe('later');
   });
 
-  it('wants a snapshot', () => {
+  it('requires a snapshot', () => {
     expect(lab()('pvesm export tank:vm-100-disk-0 zfs disk')).toMatchObject({
       text: 'zfspool storage can only export snapshots\n',
       exitCode: 255,

@@ -154,7 +154,7 @@ const ERRORS: readonly (readonly [line: string, text: string])[] = [
   ['ssh PMX2 pvesr run --id 100-0', "guest '100' is not on local node"],
 ];
 
-describe('what pvesr refuses', () => {
+describe('pvesr errors', () => {
   it.each(ERRORS)('%s', (line, text) => {
     const console = start();
     console.run('PMX1', 'pvesr create-local-job 100-0 PMX2');

@@ -52,7 +52,7 @@ describe('user.cfg', () => {
 });
 
 describe('permissions', () => {
-  it('come down a path until others are set, and a user’s own go before those of groups', () => {
+  it('are inherited along a path until overridden, and those of a user override those of groups', () => {
     const { said, given } = cluster();
     said('user add eva@pve');
     said('group add admins');
@@ -73,7 +73,7 @@ Permissions marked with '(*)' have the 'propagate' flag set.
     expect(given('user permissions eva@pve')['/vms']).toEqual(found['/']);
   });
 
-  it('of a token are never more than its user has', () => {
+  it('of a token never exceed those of its user', () => {
     const { said, given } = cluster();
     said('user add eva@pve');
     said('acl modify /vms --users eva@pve --roles PVETemplateUser');
@@ -83,7 +83,7 @@ Permissions marked with '(*)' have the 'propagate' flag set.
     expect(given('user token permissions eva@pve own')).toEqual({ '/vms': { 'VM.Audit': 1, 'VM.Clone': 1 } });
   });
 
-  it('go with the user', () => {
+  it('are deleted with the user', () => {
     const { type, said } = cluster();
     said('user add eva@pve');
     said('user token add eva@pve own');
@@ -94,7 +94,7 @@ Permissions marked with '(*)' have the 'propagate' flag set.
 });
 
 describe('a guest that is deleted', () => {
-  it('leaves its pool, and nobody has permissions on the next one with its number', () => {
+  it('is removed from its pool and from the ACLs', () => {
     const { type, said } = cluster();
     type('PMX1', 'qm create 100');
     said('pool add web');
@@ -107,7 +107,7 @@ describe('a guest that is deleted', () => {
 });
 
 describe('roles', () => {
-  it('are those of the release', () => {
+  it('depend on the release', () => {
     const nine = { pveVersion: '9.1.1/abc' };
     const seven = { pveVersion: '7.3-3/abc' };
     expect(specialRoles(nine).PVEVMUser?.join()).toBe(
@@ -149,7 +149,7 @@ describe('pveum', () => {
     expect(said(line)).toMatchObject({ exit: 255, stderr });
   });
 
-  it('keeps no password', () => {
+  it('stores no password in plain text', () => {
     expect(said('user add max@pve --password geheim1234').exit).toBe(0);
     expect(type('PMX1', 'grep -r geheim1234 /etc').stdout).toBe('');
   });

@@ -16,7 +16,7 @@ function inside(lab: Console, command: string, host = 'PMX1'): unknown {
 }
 
 describe('qm guest exec', () => {
-  it('runs programs with what the VM has: its own name, kernel, disk, memory, addresses', () => {
+  it("runs programs with the VM's own hostname, kernel, disk, processors and addresses", () => {
     const lab = running();
     expect(inside(lab, 'uname -nr')).toEqual({
       exitcode: 0,
@@ -35,7 +35,7 @@ describe('qm guest exec', () => {
     );
   });
 
-  it('leaves files on the disk: they go back with a snapshot and along to another node', () => {
+  it('stores files on the disk, so that they follow a rollback and a migration', () => {
     const lab = running();
     inside(lab, "sh -c 'echo one > /root/note'");
     lab.run('PMX1', 'qm snapshot 100 before');
@@ -46,7 +46,7 @@ describe('qm guest exec', () => {
     expect(inside(lab, 'cat /root/note', 'PMX2')).toMatchObject({ 'out-data': 'one\n' });
   });
 
-  it('takes room on the disk for what is written in the VM', () => {
+  it('uses storage space for data written in the VM', () => {
     const lab = running();
     const objects = () => lab.run('PMX1', 'rbd du vm_nvme/vm-100-disk-0; ceph df').text;
     const before = objects();
@@ -55,7 +55,7 @@ describe('qm guest exec', () => {
     expect(inside(lab, 'du -sm /srv')).toMatchObject({ 'out-data': expect.stringMatching(/^40[01]\t/) });
   });
 
-  it('gives the process id when nobody waits, and its result later, once', () => {
+  it('returns the PID with --synchronous 0, and the result once through exec-status', () => {
     const lab = running();
     const { text } = lab.run('PMX1', 'qm guest exec 100 --synchronous 0 -- sleep 5');
     const [, pid = ''] = /"pid" : (\d+)/.exec(text) ?? [];
@@ -89,7 +89,7 @@ describe('qm guest passwd', () => {
 });
 
 describe('qm guest cmd', () => {
-  it('tells of the VM what its settings say', () => {
+  it("reports information that matches the VM's configuration", () => {
     const lab = running();
     const said = (command: string) => lab.run('PMX1', `qm guest cmd 100 ${command}`).text;
     expect(said('get-osinfo')).toContain('"pretty-name" : "Debian GNU/Linux 13 (trixie)"');

@@ -10,7 +10,7 @@ function running() {
 }
 
 describe('qm set --digest', () => {
-  it('changes nothing when somebody else has changed the VM meanwhile', () => {
+  it('rejects a change if the config has been modified meanwhile', () => {
     const { text } = running();
     text('sum=$(sha1sum /etc/pve/qemu-server/100.conf | cut -d " " -f 1)');
     expect(text('pvesh get /nodes/localhost/qemu/100/config --output-format json | grep -c $sum')).toBe(
@@ -25,7 +25,7 @@ describe('qm set --digest', () => {
 });
 
 describe('changes of a running VM', () => {
-  it('to memory and cores wait for its next start', () => {
+  it('to memory and cores stay pending until its next start', () => {
     const { text } = running();
     expect(text('qm set 100 --memory 4096 --cores 4 --name web2')).toBe(
       'update VM 100: -cores 4 -memory 4096 -name web2\n',
@@ -42,7 +42,7 @@ describe('changes of a running VM', () => {
     expect(text('qm pending 100 | grep -E "cores|memory"')).toBe('cur cores: 4\ncur memory: 4096\n');
   });
 
-  it('go on waiting after a snapshot, and are forgotten when it goes back to one', () => {
+  it('stay pending after a snapshot, and are discarded by a rollback', () => {
     const { text } = running();
     text('qm set 100 --memory 4096; qm snapshot 100 before');
     expect(text('qm pending 100')).toContain('new memory: 4096\n');
@@ -51,7 +51,7 @@ describe('changes of a running VM', () => {
     expect(text('qm config 100')).toContain('memory: 2048\n');
   });
 
-  it('to disks and cards are made at once, except for the disk it booted from', () => {
+  it('to disks and NICs are hot-plugged, except for the boot disk', () => {
     const { text } = running();
     text('qm set 100 --scsi1 local-zfs:8 --net1 virtio,bridge=vmbr0');
     expect(text('qm pending 100')).not.toContain('new ');
@@ -66,8 +66,8 @@ describe('changes of a running VM', () => {
   });
 });
 
-describe('changes of a VM that is off', () => {
-  it('are made at once; its volumes stay until they are removed', () => {
+describe('changes of a stopped VM', () => {
+  it('apply at once, and keep a detached volume as unused', () => {
     const { text } = vmLab();
     text(`${CREATE}; qm set 100 --delete scsi0`);
     expect(text('qm config 100 | grep -E "boot|disk"')).toBe(
@@ -81,7 +81,7 @@ describe('changes of a VM that is off', () => {
     expect(text('pvesm list local-zfs')).not.toContain('vm-100');
   });
 
-  it('are refused where they make no sense', () => {
+  it('are rejected if they are invalid', () => {
     const { text } = vmLab();
     text(`${CREATE}; qm snapshot 100 before; qm set 100 --delete scsi0`);
     const bad = '400 Parameter verification failed.\n';
@@ -105,7 +105,7 @@ describe('changes of a VM that is off', () => {
     expect(text('qm destroy 100')).toBe("can't remove VM 100 - protection mode enabled\n");
   });
 
-  it('wait for whoever has locked it', () => {
+  it('are rejected while the VM is locked', () => {
     const { text } = vmLab();
     text(`${CREATE}; echo 'lock: backup' >> /etc/pve/qemu-server/100.conf`);
     for (const line of ['set 100 --memory 64', 'start 100', 'disk resize 100 scsi0 +1G', 'destroy 100'])
@@ -113,7 +113,7 @@ describe('changes of a VM that is off', () => {
     expect(text('qm unlock 100; qm start 100; qm status 100')).toBe('status: running\n');
   });
 
-  it('a VM is not destroyed while storage replication counts on it, unless that is purged', () => {
+  it('cannot destroy a VM with a replication job without --purge', () => {
     const { text } = vmLab();
     text(`${CREATE}; pvesr create-local-job 100-0 PMX2`);
     expect(text('qm destroy 100')).toBe(
@@ -125,7 +125,7 @@ describe('changes of a VM that is off', () => {
 });
 
 describe('qm reset', () => {
-  it('lets a running VM boot again, with the same process', () => {
+  it('reboots a running VM within the same process', () => {
     const { text, lab } = running();
     const process = () => lab.world.guests.running.PMX1?.['100'];
     lab.pass(60_000);
@@ -141,7 +141,7 @@ describe('qm reset', () => {
     expect(process()?.phase).toBe('up');
   });
 
-  it('is refused when it is off, as suspend is', () => {
+  it('is refused for a stopped VM, as are suspend and resume', () => {
     const { text } = vmLab();
     text(CREATE);
     expect(text('qm reset 100; qm suspend 100; qm resume 100')).toBe('VM 100 not running\n'.repeat(3));
@@ -149,7 +149,7 @@ describe('qm reset', () => {
 });
 
 describe('qm suspend', () => {
-  it('lets a VM stand still until it is resumed, and its clients wait', () => {
+  it('pauses a VM until it is resumed, so that it does not answer clients', () => {
     const { text, lab } = running();
     lab.pass(60_000);
     const spans = () => lab.world.guests.answering['100'] ?? [];
@@ -166,7 +166,7 @@ describe('qm suspend', () => {
     expect(spans().at(-1)?.untilAtMs).toBeUndefined();
   });
 
-  it('stops its boot as well, and a forced shutdown ends it', () => {
+  it('also pauses a boot, and a forced shutdown stops the paused VM', () => {
     const { text, lab } = running();
     text('qm suspend 100');
     lab.pass(60_000);
@@ -176,7 +176,7 @@ describe('qm suspend', () => {
     );
   });
 
-  it('lasts through a migration', () => {
+  it('keeps the VM paused across a migration', () => {
     const { text, lab } = running();
     lab.pass(60_000);
     lab.run('PMX2', 'zpool create tank mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B');

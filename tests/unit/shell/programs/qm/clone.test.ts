@@ -21,7 +21,7 @@ describe('qm clone', () => {
     expect(text('qm start 101; qm status 101')).toBe('status: running\n');
   });
 
-  it('shares the blocks of a template, which has to stay as long as there are clones', () => {
+  it('creates a linked clone of a template, which cannot be destroyed while it has clones', () => {
     const { run, text } = vmLab();
     run(CREATE);
     expect(text('qm clone 100 101 --full 0')).toBe(
@@ -43,7 +43,7 @@ describe('qm clone', () => {
     expect(text('qm destroy 101; qm destroy 100; qm list')).toBe('');
   });
 
-  it('keeps a linked clone on its node', () => {
+  it('creates linked clones that cannot be migrated', () => {
     const { lab, run, text } = vmLab();
     lab.run('PMX2', 'zpool create tank mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B');
     run(`${CREATE}; qm template 100; qm clone 100 101`);
@@ -52,7 +52,7 @@ describe('qm clone', () => {
     );
   });
 
-  it('refuses a number that is taken, and a VM that is not there', () => {
+  it('rejects a VMID that is in use, and a missing source VM', () => {
     const { run, text } = vmLab();
     run(CREATE);
     expect(text('qm clone 100 100; qm clone 200 201')).toBe(

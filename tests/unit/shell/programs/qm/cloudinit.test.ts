@@ -15,8 +15,8 @@ function cloudVm() {
   return { lab, run, text, volumes, drive };
 }
 
-describe('a drive for cloud-init', () => {
-  it('is made on a storage and written at once while the VM is off', () => {
+describe('a cloud-init drive', () => {
+  it('is created on a storage and generated at once while the VM is stopped', () => {
     const { text, volumes, drive } = cloudVm();
     expect(text('qm set 100 --ide2 local-zfs:cloudinit')).toBe(`update VM 100: -ide2 local-zfs:cloudinit
 ide2: successfully created disk 'local-zfs:vm-100-cloudinit,media=cdrom'
@@ -27,7 +27,7 @@ generating cloud-init ISO
     expect(text('qm config 100')).toContain('ide2: local-zfs:vm-100-cloudinit,media=cdrom\n');
   });
 
-  it('tells a running VM of changes when it is written anew', () => {
+  it('keeps the changes of a running VM pending until it is regenerated', () => {
     const { text, drive } = cloudVm();
     text('qm set 100 --ide2 local-zfs:cloudinit --ciuser eva --ipconfig0 ip=192.0.2.50/24,gw=192.0.2.1');
     expect(text('qm start 100')).toBe('generating cloud-init ISO\n');
@@ -48,7 +48,7 @@ ipconfig0: ip=192.0.2.50/24,gw=192.0.2.1
     expect(text('qm cloudinit pending 100')).toBe('cur ciuser: max\ncur nameserver: 192.0.2.1\n');
   });
 
-  it('forgets a change that is taken back', () => {
+  it('drops a pending change that is reverted', () => {
     const { text } = cloudVm();
     text('qm set 100 --ide2 local-zfs:cloudinit --ciuser eva; qm start 100');
     text('qm set 100 --ciuser max; qm set 100 --ciuser eva; qm set 100 --searchdomain example.com');
@@ -56,7 +56,7 @@ ipconfig0: ip=192.0.2.50/24,gw=192.0.2.1
     expect(text('cat /etc/pve/qemu-server/100.conf')).not.toContain('[special:cloudinit]');
   });
 
-  it('goes with its VM, stays one, and is not kept as an unused disk', () => {
+  it('exists once per VM, is cloned and destroyed with it, and is not kept as an unused disk', () => {
     const { text, volumes } = cloudVm();
     text('qm set 100 --ide2 local-zfs:cloudinit');
     expect(text('qm set 100 --ide0 local-zfs:cloudinit')).toContain(
@@ -71,7 +71,7 @@ ipconfig0: ip=192.0.2.50/24,gw=192.0.2.1
     expect(volumes()).toEqual(['vm-101-disk-0']);
   });
 
-  it('is written anew where a running VM moves to', () => {
+  it('is regenerated on the target of a live migration', () => {
     const { text, volumes } = cloudVm();
     text('zpool create tank mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B', 'PMX2');
     text('qm set 100 --ide2 local-zfs:cloudinit; qm start 100');
@@ -82,7 +82,7 @@ ipconfig0: ip=192.0.2.50/24,gw=192.0.2.1
 });
 
 describe('settings for cloud-init', () => {
-  it('keep keys as they are, and of a password only what lets it be checked', () => {
+  it('store SSH keys in full, but only the hash of a password', () => {
     const { text } = cloudVm();
     text("echo 'ssh-ed25519 AAAA+/= eva@pc' > keys");
     expect(text('qm set 100 --cipassword geheim --sshkeys keys')).toBe(

@@ -10,7 +10,7 @@ function running(options = ''): Console {
 }
 
 describe('qm terminal', () => {
-  it('needs a serial port, which a running VM has from its next start on', () => {
+  it('needs a serial port, which is added to a running VM only at its next start', () => {
     const lab = running();
     const said = (line: string, ms?: number) => lab.run('PMX1', line, ms).text;
     expect(said('qm terminal 100')).toBe('unable to find a serial interface\n');
@@ -33,7 +33,7 @@ describe('qm terminal', () => {
 });
 
 describe('qm monitor', () => {
-  it('says what QEMU knows and does what it is told, until quit', () => {
+  it('executes monitor commands until quit', () => {
     const lab = running();
     const { text, prompt } = lab.run('PMX1', [
       'qm monitor 100',
@@ -62,7 +62,7 @@ ERROR: info block: not simulated yet
 });
 
 describe('qm guest exec', () => {
-  it('runs what the agent can, and refuses as qm guest cmd does', () => {
+  it('runs a command through the agent, with the same errors as qm guest cmd', () => {
     const lab = running();
     const said = (line: string) => lab.run('PMX1', line).text;
     expect(said('qm guest exec 100 -- hostname')).toBe('No QEMU guest agent configured\n');
@@ -84,7 +84,7 @@ describe('qm guest exec', () => {
 });
 
 describe('qm sendkey and wait', () => {
-  it('let a VM start anew, and wait for its end', () => {
+  it('reboot a VM with Ctrl-Alt-Delete, and wait for it to stop', () => {
     const lab = running();
     const said = (line: string) => lab.run('PMX1', line).text;
     expect(said('qm sendkey 100 ctrl-alt-foo')).toBe('invalid parameter: foo\n');
@@ -102,7 +102,7 @@ describe('qm sendkey and wait', () => {
 });
 
 describe('qm cloudinit', () => {
-  it('shows what cloud-init would be told, from the settings of the VM and of its host', () => {
+  it('dumps the configuration generated from the settings of the VM and its host', () => {
     const lab = running('--net0 virtio=BC:24:11:00:00:01,bridge=vmbr0');
     const said = (line: string) => lab.run('PMX1', line).text;
     said(

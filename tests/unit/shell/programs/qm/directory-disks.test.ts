@@ -38,7 +38,7 @@ Execute autostart
     );
   });
 
-  it('moves with its running VM', () => {
+  it('is copied in a live migration', () => {
     const lab = running();
     const moved = lab.run('PMX1', 'qm migrate 100 PMX2 --online --with-local-disks');
     expect(moved.text).toContain(

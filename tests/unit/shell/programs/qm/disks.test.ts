@@ -9,7 +9,7 @@ function volumes({ text }: ReturnType<typeof vmLab>): string {
 }
 
 describe('disks of VMs', () => {
-  it('are volumes on their storage, and go with the VM', () => {
+  it('are volumes on their storage, and are destroyed with the VM', () => {
     const lab = vmLab();
     lab.text(`${CREATE} --efidisk0 local-zfs:1,efitype=4m --ide2 none,media=cdrom`);
     expect(volumes(lab)).toBe('tank/vm-100-disk-0 1M\ntank/vm-100-disk-1 32G\n');
@@ -19,7 +19,7 @@ describe('disks of VMs', () => {
     expect(volumes(lab)).toBe('');
   });
 
-  it('are called cdrom too when they are the drive ide2', () => {
+  it('accept cdrom as an alias for ide2', () => {
     const lab = vmLab();
     const drive = () => lab.text('qm config 100 | grep ^ide2');
     lab.text(`${CREATE} --cdrom none`);
@@ -41,7 +41,7 @@ describe('disks of VMs', () => {
     expect(lab.text('qm resize 100 scsi1 32G')).toBe("disk 'scsi1' does not exist\n");
   });
 
-  it('move to another storage with what is on them', () => {
+  it('move to another storage with their data', () => {
     const lab = vmLab();
     lab.text(
       'zpool create fast /dev/disk/by-id/ata-SSD960-101; pvesm add zfspool fast --pool fast --sparse 1',
@@ -63,7 +63,7 @@ describe('disks of VMs', () => {
     expect(volumes(lab)).toBe('tank/vm-100-disk-0 32G\n');
   });
 
-  it('move under a running VM, which goes on writing to the new one', () => {
+  it('move while the VM runs, which then writes to the new volume', () => {
     const lab = vmLab();
     lab.text(
       'zpool create fast /dev/disk/by-id/ata-SSD960-101; pvesm add zfspool fast --pool fast --sparse 1',
@@ -86,7 +86,7 @@ describe('disks of VMs', () => {
     expect(lab.lab.world.guests.lostData).toEqual({});
   });
 
-  it('are made of images, and found when no VM names them', () => {
+  it('can be imported from images, and are found when unreferenced', () => {
     const lab = vmLab();
     lab.text(`${CREATE}; truncate -s 64M /root/image.raw`);
     const lines = lab.text('qm importdisk 100 /root/image.raw local-zfs').split('\n');
@@ -108,7 +108,7 @@ describe('disks of VMs', () => {
     );
   });
 
-  it('that are not there keep a VM from starting', () => {
+  it('prevent the VM from starting when they are missing', () => {
     const lab = vmLab();
     lab.text(`${CREATE}; zfs destroy tank/vm-100-disk-0`);
     const late = lab.run('qm start 100');
@@ -124,7 +124,7 @@ describe('disks of VMs', () => {
     expect(lab.text('qm status 100')).toBe('status: stopped\n');
   });
 
-  it('are not asked for where there can be none, and nothing is left then', () => {
+  it('are refused on an unsuitable storage, leaving no volume behind', () => {
     const lab = vmLab();
     const refusals: readonly (readonly [string, string])[] = [
       ['create 100 --scsi0 hurz:1', "storage 'hurz' does not exist\n"],

@@ -67,7 +67,7 @@ describe('samples of qm', () => {
     expect(vmLab().text('qm help')).toBe(USAGE);
   });
 
-  it('makes and lists VMs', () => {
+  it('creates and lists VMs', () => {
     const { run, text, lab } = vmLab();
     expect(text('qm create 101 --name db1 --memory 4096 --scsi0 local-zfs:32')).toBe(
       "scsi0: successfully created disk 'local-zfs:vm-101-disk-0,size=32G'\n",
@@ -82,7 +82,7 @@ describe('samples of qm', () => {
     );
   });
 
-  it('shows the settings, except for what is drawn', () => {
+  it('shows the config as in the sample, apart from random values', () => {
     const { run, text } = vmLab();
     run(WEB);
     const drawn = /^(?:meta|smbios1|vmgenid): .*\n/gm;
@@ -104,7 +104,7 @@ sockets: 1
     expect(shown).toMatch(new RegExp(`^vmgenid: ${uuid}$`, 'm'));
   });
 
-  it('tells everything of a VM, and what HA does with it a tab further in', () => {
+  it('shows the verbose status, with the HA state indented', () => {
     const { run, text } = vmLab();
     run(WEB);
     expect(text('qm status 100')).toBe('status: stopped\n');

@@ -60,7 +60,7 @@ function card(bootIndex: number): string {
 }
 
 describe('qm showcmd', () => {
-  it('shows how QEMU is started for Linux, with an empty drive', () => {
+  it('prints the QEMU command for Linux with an empty CD-ROM drive', () => {
     const { text } = vmLab();
     text(
       `qm create 8006 --name simple --cores 3 --memory 768 --ostype l26 --numa 0 --scsihw virtio-scsi-pci ${IDS} ` +
@@ -78,7 +78,7 @@ ${card(102)}  -machine 'hpet=off,type=pc+pve0'
     );
   });
 
-  it('and for Windows, whose disk has a controller and a thread of its own, with the agent', () => {
+  it('prints the QEMU command for Windows with an I/O thread and the guest agent', () => {
     const { text } = vmLab();
     text(
       `qm create 8006 --name simple --cores 3 --memory 4096 --ostype win10 --agent 1 --scsihw virtio-scsi-single ${IDS} ` +
@@ -102,7 +102,7 @@ ${card(101)}  -rtc 'driftfix=slew,base=localtime' \\
     );
   });
 
-  it('on one line, unless it is to be pretty; and says what it does not know', () => {
+  it('prints one line without --pretty, and reports settings that are not simulated', () => {
     const { text } = vmLab();
     text('qm create 100 --ide2 none,media=cdrom; qm snapshot 100 before; qm set 100 --memory 64');
     expect(text('qm showcmd 100')).toMatch(/^\/usr\/bin\/kvm -id 100 -name 'vm100,debug-threads=on' .*\n$/);

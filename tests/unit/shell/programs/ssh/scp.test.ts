@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 
 describe('scp', () => {
-  it('copies to another node and tells so in one line', () => {
+  it('copies to another node and prints one progress line', () => {
     const on = new Console('pair');
     const { text, exitCode } = on.run('PMX1', 'scp /etc/hosts PMX2:/tmp/');
     expect(exitCode).toBe(0);
@@ -10,14 +10,14 @@ describe('scp', () => {
     expect(on.run('PMX2', 'cat /tmp/hosts').text).toBe(on.run('PMX1', 'cat /etc/hosts').text);
   });
 
-  it('reads a pattern where the files are', () => {
+  it('expands a glob on the remote host', () => {
     const on = new Console('pair');
     on.run('PMX1', 'mkdir in; scp -q PMX2:/etc/host* in');
     expect(on.run('PMX1', 'ls in').text).toBe('hostname  hosts\n');
     expect(on.run('PMX1', 'cat in/hostname').text).toBe('PMX2\n');
   });
 
-  it('takes the time that the bytes need, and ends when the other host has gone', () => {
+  it('takes time to transfer, and fails when the remote host goes down', () => {
     const on = new Console('pair');
     on.run('PMX1', 'truncate -s 4G big');
     on.run('PMX1', 'scp big PMX2:', 3000);
@@ -46,7 +46,7 @@ describe('scp', () => {
     expect(new Console('pair').run('PMX1', line)).toMatchObject({ text, exitCode });
   });
 
-  it('copies whole directories, and on one host lets cp do it', () => {
+  it('copies directories recursively, and local files like cp', () => {
     const on = new Console('pair');
     on.run('PMX1', 'scp -qr /etc/network PMX2:there; scp /etc/hosts here');
     expect(on.run('PMX2', 'ls there').text).toBe('interfaces  interfaces.d\n');
@@ -54,8 +54,8 @@ describe('scp', () => {
   });
 });
 
-describe('a program that a real host has and this one has not', () => {
-  it('is said to be missing here, not to be unknown', () => {
+describe('a real program that the simulator lacks', () => {
+  it('is reported as not simulated rather than not found', () => {
     const on = new Console('pair-qdevice');
     expect(on.run('PMX1', 'rsync a b')).toMatchObject({
       text: '-bash: rsync: not simulated yet\nQuorate: Use "scp" instead.\n',
@@ -64,7 +64,7 @@ describe('a program that a real host has and this one has not', () => {
     expect(on.run('PMX1', 'rsnyc a b').text).toBe('-bash: rsnyc: command not found\n');
   });
 
-  it('belongs to Proxmox VE or to every Debian', () => {
+  it('is not found on plain Debian if it belongs to Proxmox VE', () => {
     const on = new Console('pair-qdevice');
     expect(on.run('zeuge', 'pveum').text).toBe('-bash: pveum: command not found\n');
     expect(on.run('zeuge', 'tar').text).toBe('-bash: tar: not simulated yet\n');

@@ -31,7 +31,7 @@ describe('ssh', () => {
     expect(back.prompt).toBe('root@PMX1:~# ');
   });
 
-  it('hands on the exit code of the command', () => {
+  it('returns the exit code of the remote command', () => {
     const on = new Console('pair');
     expect(on.run('PMX1', 'ssh PMX2 "exit 7"').exitCode).toBe(7);
   });
@@ -41,7 +41,7 @@ describe('ssh', () => {
     expect(on.run('PMX1', 'ssh 10.10.10.12 echo there')).toMatchObject({ text: 'there\n', exitCode: 0 });
   });
 
-  it('notices that the other host has gone, and leaves the rest of the line to go on', () => {
+  it('exits with 255 when the remote host goes down, and the command line continues', () => {
     const on = new Console('pair');
     on.run('PMX1', "timeout 60 ssh PMX2 'sleep 100'; echo $?", 1_000);
     on.fault({ kind: 'power-off', host: 'PMX2' });
@@ -56,12 +56,12 @@ describe('ssh', () => {
     expect(exitCode).toBe(255);
   });
 
-  it('lets nobody in but root', () => {
+  it('rejects users other than root', () => {
     const on = new Console('empty-pair');
     expect(on.run('PMX1', ['ssh bob@zeuge', 'yes', 'proxmox', 'proxmox', 'proxmox']).exitCode).toBe(255);
   });
 
-  it('stops when the key is not trusted, and keeps none', () => {
+  it('aborts without storing a host key that the user declines', () => {
     const on = new Console('empty-pair');
     expect(on.run('PMX1', ['ssh zeuge', 'no'])).toMatchObject({ exitCode: 255 });
     expect(on.shown('PMX1')).toContain('Host key verification failed.\n');

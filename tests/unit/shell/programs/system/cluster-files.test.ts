@@ -21,7 +21,7 @@ function derOf(pem: string): Buffer {
 describe('/etc/pve of a node that was just installed', () => {
   const lab = new Console('empty-pair');
 
-  it('has what the installation makes, with its owners, modes and sizes', () => {
+  it('has the files created by the installer, with their owners, modes and sizes', () => {
     expect(table(lab.run('PMX1', 'ls -l /etc/pve').text)).toEqual([
       '-rw-r----- root www-data 451 authkey.pub',
       '-rw-r----- root www-data 13 datacenter.cfg',
@@ -75,7 +75,7 @@ describe('/etc/pve of a node that was just installed', () => {
     expect(status).toMatchObject({ mode: 'active', state: 'wait_for_agent_lock', results: {} });
   });
 
-  it('has no data base of tokens or passwords before somebody makes one', () => {
+  it('has no shadow.cfg before a password is set', () => {
     const { text, exitCode } = lab.run('PMX1', 'ls /etc/pve/priv/shadow.cfg');
     expect([text, exitCode]).toEqual([
       "ls: cannot access '/etc/pve/priv/shadow.cfg': No such file or directory\n",
@@ -115,7 +115,7 @@ describe('keys and certificates', () => {
     expect(read(1, 'local/pve-ssl.key')).not.toBe(read(1, 'priv/authkey.key'));
   });
 
-  it('a second updatecerts changes nothing, --force makes a new node certificate alone', () => {
+  it('are unchanged by a second updatecerts, and --force renews only the node certificate', () => {
     const lab = new Console('empty-pair');
     const read = (name: string) => lab.run('PMX1', `cat /etc/pve/${name}`).text;
     const before = files.map(read);
@@ -138,7 +138,7 @@ describe('/etc/pve after a join', () => {
   const own = lab.run('PMX2', 'cat /etc/pve/pve-root-ca.pem').text;
   const joined = lab.run('PMX2', JOIN);
 
-  it('is that of the cluster: the CA of the first node signs for both', () => {
+  it("is the cluster's copy, whose CA signs for both nodes", () => {
     expect(joined.text).toContain("successfully added node 'PMX2' to cluster.");
     expect(own).not.toBe(authority);
     for (const host of ['PMX1', 'PMX2']) {
@@ -152,13 +152,13 @@ describe('/etc/pve after a join', () => {
     expect(lab.run('PMX1', 'cat /etc/pve/nodes/PMX2/lrm_status').text).toContain('wait_for_agent_lock');
   });
 
-  it('root logs in with the key that the other node finds there', () => {
+  it('authorises the root SSH keys of both nodes', () => {
     expect(lab.run('PMX2', 'cat /root/.ssh/authorized_keys | grep -c .').text).toBe('2\n');
     const key = lab.run('PMX1', 'cat /root/.ssh/id_rsa.pub').text;
     expect(lab.run('PMX2', 'head -1 /etc/pve/priv/authorized_keys').text).toBe(key);
   });
 
-  it('without quorum nobody may write, and the modes show it', () => {
+  it('is read-only without quorum, as the file modes show', () => {
     lab.fault({ kind: 'power-off', host: 'PMX2' });
     lab.pass(15_000);
     const rows = table(lab.run('PMX1', 'ls -l /etc/pve /etc/pve/priv').text);
@@ -197,7 +197,7 @@ describe('pvecm create as a task', () => {
     expect(lab.run('PMX1', 'cat /etc/pve/.clusterlog').text).toContain(`end task ${upid} OK`);
   });
 
-  it('a refusal before it begins is no task', () => {
+  it('creates no task if it is refused before it starts', () => {
     expect(lab.run('PMX1', 'pvecm create again').exitCode).toBe(255);
     expect(lab.run('PMX1', 'grep -vc startall /var/log/pve/tasks/index').text).toBe('1\n');
   });

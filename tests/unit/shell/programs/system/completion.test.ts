@@ -10,7 +10,7 @@ function words(line: string): string[] {
   );
 }
 
-describe('Tab', () => {
+describe('tab completion', () => {
   it.each([
     ['systemctl sta', ['start', 'status']],
     ['systemctl status corosync-q', ['corosync-qdevice.service']],

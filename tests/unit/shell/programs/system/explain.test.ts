@@ -25,7 +25,7 @@ function explained(lang: 'de' | 'en', columns: number, words = '', seconds = 200
 }
 
 describe('explain', () => {
-  it('tells the last fault in the language of the reader, with decimal comma or point', () => {
+  it("describes the last fault in the reader's language and number format", () => {
     const german = explained('de', 80).text;
     expect(german).toContain('+0:00   PMX3 ist ohne Strom.\n');
     expect(german).toMatch(/Gewartet: Token-Timeout von \d,\d\ss\./);
@@ -34,19 +34,19 @@ describe('explain', () => {
     expect(english).toMatch(/Waited: token timeout of \d\.\d\ss\./);
   });
 
-  it('says of a guest that is still away what it waits for', () => {
+  it('says what a guest that is still down is waiting for', () => {
     const { text } = explained('en', 80, '100', 100);
     expect(text).toMatch(
       /VM 100 {11}web1: since \d\d:\d\d:\d\d, 100\ss so far\n.*PMX3 is being fenced\. Its lock expires at/,
     );
   });
 
-  it('keeps to one guest when asked for it', () => {
+  it('limits the output to the given guest', () => {
     expect(explained('en', 80).text).toMatch(/^VM 101 {11}mail1: /m);
     expect(explained('en', 80, 'web1').text).not.toMatch(/^VM 101 /m);
   });
 
-  it('knows of a guest that only its clients miss', () => {
+  it('reports a guest that runs but is unreachable for clients', () => {
     const lab = new Console('pair');
     lab.run('PMX1', 'qm create 100 --name web1 --start');
     lab.pass(60_000);
@@ -57,7 +57,7 @@ describe('explain', () => {
     );
   });
 
-  it('says what a guest lacks that came back from a copy', () => {
+  it('reports the data lost by a guest that started from a replica', () => {
     const lab = new Console('pair-qdevice');
     for (const host of ['PMX1', 'PMX2']) lab.run(host, 'zpool create tank /dev/disk/by-id/nvme-A');
     lab.run('PMX1', [
@@ -72,7 +72,7 @@ describe('explain', () => {
     );
   });
 
-  it.each([30, 40, 80, 200])('keeps to a terminal of %i columns', (columns) => {
+  it.each([30, 40, 80, 200])('fits a terminal of %i columns', (columns) => {
     const widest = Math.max(
       ...explained('de', columns)
         .text.split('\n')
@@ -81,7 +81,7 @@ describe('explain', () => {
     expect(widest).toBeLessThanOrEqual(Math.min(columns, 100));
   });
 
-  it('refuses what it does not know, in words', () => {
+  it('rejects an unknown fault number or guest', () => {
     expect(explained('de', 80, '9')).toEqual({
       text: 'explain: So viele Ausfälle gab es noch nicht: bisher 1.\n',
       exitCode: 1,

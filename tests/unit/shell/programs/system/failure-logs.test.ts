@@ -106,7 +106,7 @@ describe('the kernel log', () => {
     );
   });
 
-  it('is not silent about errors that nothing in the simulator notices', () => {
+  it('reports I/O errors under ext4 as not simulated', () => {
     play(
       'pair',
       `PMX1# mkfs.ext4 /dev/sdc; mount /dev/sdc /mnt
@@ -144,7 +144,7 @@ describe('the log of the SSH server', () => {
     );
   });
 
-  it('has each wrong password and unknown user', () => {
+  it('records each wrong password and unknown user', () => {
     play(
       'pair',
       `PMX1# ssh bob@PMX2

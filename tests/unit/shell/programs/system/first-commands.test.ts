@@ -15,7 +15,7 @@ describe('last', () => {
     PMX2# ssh PMX1
     PMX2# exit`;
 
-  it('tells a crash from a shutdown', () => {
+  it('distinguishes a crash from a shutdown', () => {
     play(
       'pair',
       HISTORY,

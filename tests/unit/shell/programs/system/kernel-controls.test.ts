@@ -13,7 +13,7 @@ describe('parameters of the zfs module', () => {
     );
   });
 
-  it('refuse what is no number, and names there are not', () => {
+  it('reject non-numeric values and unknown names', () => {
     const on = new Console('pair');
     expect(on.run('PMX1', `echo x > ${SUSPEND}`).text).toContain('Invalid argument');
     expect(on.run('PMX1', 'echo 1 > /sys/module/zfs/parameters/nosuch').text).toContain('Permission denied');

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Console } from './console.ts';
 
 describe('top', () => {
-  it('has the processes of ps, the busiest first, and the memory of free', () => {
+  it('agrees with ps and free, and lists the busiest process first', () => {
     const on = new Console('pair');
     const { text } = on.run('PMX1', 'top -b -n1');
     const [head = '', tasks = '', , memory = '', swap = ''] = text.split('\n');
@@ -21,7 +21,7 @@ describe('top', () => {
     expect(shares).toEqual(shares.toSorted((a, b) => b - a));
   });
 
-  it('goes on until it is interrupted, or as often as it is told', () => {
+  it('runs until interrupted, or for the given number of iterations', () => {
     const on = new Console('pair');
     on.run('PMX1', 'top', 7_000);
     expect(on.press('PMX1', 'ctrl-c')).toMatchObject({ exitCode: 0 });
@@ -49,7 +49,7 @@ describe('dmesg', () => {
 });
 
 describe('hostnamectl', () => {
-  it('tells who the host is, and names it anew', () => {
+  it("shows the host's details, and changes its hostname", () => {
     const on = new Console('pair');
     const { text } = on.run('PMX1', 'hostnamectl');
     expect(text).toMatch(/^ Static hostname: PMX1\n/);

@@ -9,7 +9,7 @@ import { breakDown, isTimezone, stampText } from '../../../../../src/simulator/o
 import { Console } from './console.ts';
 
 describe('poweroff and reboot', () => {
-  it('poweroff ends the services in order, then the power goes', () => {
+  it('poweroff stops the services cleanly, then powers the host off', () => {
     const on = new Console('pair');
     expect(on.run('PMX2', 'poweroff').mode).toBe('closed');
     expect(on.shown('PMX2')).toContain('PMX2 is shutting down.');
@@ -25,7 +25,7 @@ describe('poweroff and reboot', () => {
     expect(on.world.os.PMX2).toMatchObject({ boot: 'up', bootCount: 2 });
   });
 
-  it('a host is up since its kernel started, in every program', () => {
+  it('uptime and the journal agree on the boot time', () => {
     const on = new Console('pair');
     on.fault({ kind: 'reset', host: 'PMX2' });
     on.pass(120_000);
@@ -35,7 +35,7 @@ describe('poweroff and reboot', () => {
     expect(first).toContain(on.run('PMX2', 'uptime -s').text.trim().replace(' ', 'T'));
   });
 
-  it('shutdown waits until its time, and Ctrl-C takes it back', () => {
+  it('shutdown waits until the scheduled time, and Ctrl-C cancels it', () => {
     const on = new Console('pair');
     const waiting = on.run('PMX2', 'shutdown -h +2', 60_000);
     expect(waiting.text).toBe(
@@ -95,7 +95,7 @@ describe('timedatectl', () => {
 });
 
 describe('watch', () => {
-  it('draws the command anew on an empty screen, and shows what changed meanwhile', () => {
+  it('clears the screen and reruns the command at each interval', () => {
     const on = new Console('pair');
     on.run('PMX1', 'watch -n1 pvecm status', 2_500);
     on.fault({ kind: 'power-off', host: 'PMX2' });
@@ -142,7 +142,7 @@ describe('watch', () => {
 });
 
 describe('man and help', () => {
-  it('has a page with all sections for every program there is', () => {
+  it('has a page with all sections for every program', () => {
     const on = new Console('pair-qdevice');
     for (const { name } of programs) {
       const { text, exitCode } = on.run('PMX1', `man ${name}`);
@@ -154,14 +154,14 @@ describe('man and help', () => {
     }
   });
 
-  it('has a page of its own for every program, and none for what cannot be typed', () => {
+  it('has a dedicated page for every program, and none for an unknown command', () => {
     const without = programs.filter(({ name, manual }) => manual === undefined && !manualPages[name]);
     expect(without.map(({ name }) => name)).toEqual([]);
     const known = new Set([...programs.map(({ name }) => name), ...builtins.keys()]);
     expect(Object.keys(manualPages).filter((name) => !known.has(name))).toEqual([]);
   });
 
-  it('has pages about subcommands and daemons, and shows them at once when no pager is wanted', () => {
+  it('has pages for subcommands and daemons, and skips the pager with -P cat', () => {
     const on = new Console('pair-qdevice');
     on.simulation.apply({ kind: 'shell.open', session: 'small', host: 'PMX1', columns: 80, rows: 10 });
     for (const name of Object.keys(topicPages)) {
@@ -189,14 +189,14 @@ describe('man and help', () => {
     expect(new Console('pair').run('PMX1', line)).toMatchObject({ text, exitCode });
   });
 
-  it('finds pages by word', () => {
+  it('finds pages by keyword', () => {
     expect(new Console('pair').run('PMX1', 'man -k quorum').text).toMatch(/^corosync-quorumtool \(\d\)/m);
     expect(new Console('pair').run('PMX1', 'man -f ping').text).toBe(
       'ping (8)             - check whether an address answers, and how fast\n',
     );
   });
 
-  it('help lists what this host has, in the language of the page', () => {
+  it("help lists this host's commands in the language of the page", () => {
     const on = new Console('pair');
     const node = on.run('PMX1', 'help --all').text;
     expect(node).toMatch(/^ {2}pvecm +Create a cluster/m);
@@ -207,7 +207,7 @@ describe('man and help', () => {
   });
 });
 
-describe('moments and spans', () => {
+describe('formatting of times and durations', () => {
   it.each([
     [400, '400ms ago'],
     [5_900, '5s ago'],
@@ -231,7 +231,7 @@ describe('moments and spans', () => {
     expect(spanText(ms)).toBe(text);
   });
 
-  it('knows summer time and zones without letters', () => {
+  it('handles daylight saving time and zones without an abbreviation', () => {
     expect(stampText(breakDown(Date.UTC(2026, 6, 1, 12), 'Europe/Berlin'))).toBe(
       'Wed 2026-07-01 14:00:00 CEST',
     );

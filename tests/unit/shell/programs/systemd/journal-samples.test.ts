@@ -40,7 +40,7 @@ function expectInOrder(journal: string, sample: string): void {
   }
 }
 
-it('tells of the loss of a node while something is written, and of its return', () => {
+it('logs the loss of a node during a write, and its return', () => {
   const { shown, fault, wait } = referenceCluster({ nodes: 2 });
   const journal = (since: string) =>
     shown(`journalctl -u corosync -u pve-cluster --no-pager --since ${since}`);

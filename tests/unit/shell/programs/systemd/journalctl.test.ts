@@ -16,7 +16,7 @@ describe('journalctl', () => {
     expect([...shown].sort((a, b) => (a.slice(0, 15) < b.slice(0, 15) ? -1 : 1))).toEqual(shown);
   });
 
-  it('chooses by unit, count and direction', () => {
+  it('filters by unit, limits the count and reverses the order', () => {
     const on = new Console('pair');
     const unit = lines(on.run('PMX1', 'journalctl -u corosync').text);
     expect(unit.every((line) => /corosync/.test(line))).toBe(true);
@@ -27,7 +27,7 @@ describe('journalctl', () => {
     expect(on.run('PMX1', "journalctl -u 'pve-ha*' -n 1").text).toContain('pve-ha');
   });
 
-  it('chooses by urgency, text, process and kernel', () => {
+  it('filters by priority, text, process and kernel', () => {
     const on = new Console('pair');
     expect(on.run('PMX1', 'journalctl -p crit -n 1').text).toContain("crit: can't initialize service");
     expect(lines(on.run('PMX1', 'journalctl -g "new membership"').text)).not.toHaveLength(0);
@@ -39,7 +39,7 @@ describe('journalctl', () => {
     );
   });
 
-  it('chooses by time', () => {
+  it('filters by time', () => {
     const on = new Console('pair');
     on.pass(60_000);
     on.run('PMX1', 'systemctl restart cron');
@@ -60,7 +60,7 @@ describe('journalctl', () => {
     expect(JSON.parse(call('json'))).toMatchObject({ _HOSTNAME: 'PMX1', _SYSTEMD_UNIT: 'corosync.service' });
   });
 
-  it('marks another boot and finds its log again', () => {
+  it('marks each boot, and selects the log of an earlier one', () => {
     const on = new Console('pair');
     on.fault({ kind: 'reset', host: 'PMX1' });
     on.pass(60_000);

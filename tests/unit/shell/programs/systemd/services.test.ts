@@ -30,7 +30,7 @@ describe('systemctl status', () => {
     expect(text).toContain('             └─ ConditionPathExists=/etc/corosync/corosync.conf was not met\n');
   });
 
-  it('tells a killed unit from a stopped one', () => {
+  it('distinguishes a killed unit from a stopped one', () => {
     const on = new Console('pair');
     on.pass(5_000);
     on.run('PMX1', 'systemctl kill -s KILL corosync; systemctl stop cron');
@@ -44,7 +44,7 @@ describe('systemctl status', () => {
     expect(stopped.text).toContain('(code=exited, status=0/SUCCESS)');
   });
 
-  it('shows several units, patterns and the system; 4 when one does not exist', () => {
+  it('shows several units, patterns and the system, and exits with 4 for an unknown unit', () => {
     const on = new Console('pair');
     const { text, exitCode } = on.run('PMX1', 'systemctl status cron foo');
     expect(text).toMatch(/^● cron\.service/);
@@ -58,7 +58,7 @@ describe('systemctl status', () => {
 });
 
 describe('systemctl start, stop, restart', () => {
-  it('stops and starts a unit, and others notice', () => {
+  it('stops and starts corosync, which the other node notices', () => {
     const on = new Console('pair');
     const pid = on.world.os.PMX2?.units.corosync?.pid;
     expect(on.run('PMX2', 'systemctl stop corosync')).toMatchObject({ text: '', exitCode: 0 });
@@ -112,7 +112,7 @@ describe('systemctl start, stop, restart', () => {
     expect(new Console('empty-pair').run('PMX1', line)).toMatchObject({ text, exitCode });
   });
 
-  it('refuses to reload what cannot', () => {
+  it('refuses to reload a unit that does not support it', () => {
     const on = new Console('pair');
     expect(on.run('PMX1', 'systemctl reload pveproxy').exitCode).toBe(0);
     const { text, exitCode } = on.run('PMX1', 'systemctl reload corosync');
@@ -218,7 +218,7 @@ describe('systemctl lists', () => {
     );
   });
 
-  it('stopping pve-cluster takes /etc/pve away, for df too', () => {
+  it('stopping pve-cluster unmounts /etc/pve, as df shows', () => {
     const on = new Console('pair');
     expect(on.run('PMX1', 'df /etc/pve | tail -1').text).toMatch(/^\/dev\/fuse .* \/etc\/pve\n$/);
     on.run('PMX1', 'systemctl stop pve-cluster');
@@ -247,7 +247,7 @@ describe('systemctl lists', () => {
 });
 
 describe('service', () => {
-  it('hands on to systemctl', () => {
+  it('delegates to systemctl', () => {
     const on = new Console('pair');
     expect(on.run('PMX1', 'service cron stop').exitCode).toBe(0);
     expect(on.world.os.PMX1?.units.cron?.active).toBe('inactive');

@@ -19,7 +19,7 @@ it.each([
   ['7.3', '/lib/systemd/system/corosync.service; enabled; vendor preset: enabled'],
   ['8.4', '/lib/systemd/system/corosync.service; enabled; preset: enabled'],
   ['9.1', '/usr/lib/systemd/system/corosync.service; enabled; preset: enabled'],
-] as const)('begins a status as %s does', (release, loaded) => {
+] as const)('prints the status header of Proxmox VE %s', (release, loaded) => {
   const { shown } = referenceCluster({ nodes: 2, release });
   const status = shown('systemctl status corosync --no-pager').replace(/ Invocation: .*\n/, '');
   const sample = STATUS.replace(/\(\/.*\)/, `(${loaded})`);

@@ -14,8 +14,8 @@ function withCopy(options = ''): Console {
 
 const sendOn = (on: Console) => on.run('PMX1', 'zfs send -i @1 tank/fs@2 | zfs recv tank/copy');
 
-describe('time of access', () => {
-  it.each(['ls /tank/copy', 'cat /tank/copy/a'])('makes a modified destination of one after %s', (look) => {
+describe('atime', () => {
+  it.each(['ls /tank/copy', 'cat /tank/copy/a'])('marks the destination as modified after %s', (look) => {
     const on = withCopy();
     on.run('PMX1', look);
     expect(sendOn(on)).toMatchObject({ text: MODIFIED, exitCode: 1 });
@@ -25,13 +25,13 @@ describe('time of access', () => {
     ['the destination was not read', '', 'ls /tank/fs'],
     ['it keeps no such times', '-O atime=off', 'ls /tank/copy'],
     ['it was read-only', '', 'zfs set readonly=on tank; ls /tank/copy; zfs inherit readonly tank'],
-  ])('changes nothing where %s', (_, options, look) => {
+  ])('does not modify the destination if %s', (_, options, look) => {
     const on = withCopy(options);
     on.run('PMX1', look);
     expect(sendOn(on)).toMatchObject({ text: '', exitCode: 0 });
   });
 
-  it('is noted once after a change, or each time without relatime', () => {
+  it('is updated once after a change, or on every access without relatime', () => {
     const on = withCopy();
     on.run('PMX1', 'ls /tank/fs; zfs snapshot tank/fs@3; zfs send tank/fs@3 | zfs recv tank/other');
     on.run('PMX1', 'ls /tank/other; zfs snapshot tank/fs@4');

@@ -11,7 +11,7 @@ const run = (on: Console, line: string) => on.run('PMX1', line).text;
 const HEADING = (name: string) => `${`---- Permissions on ${name} `.padEnd(70, '-')}\n`;
 
 describe('zfs allow', () => {
-  it('shows what was given to whom, here and above', () => {
+  it('lists the permissions on a dataset and its ancestors', () => {
     const on = withDatasets();
     expect(run(on, 'zfs allow tank/a')).toBe('');
     on.run('PMX1', 'zfs allow www-data snapshot,mount,@backup tank/a; zfs allow -l nobody rollback tank/a');
@@ -29,7 +29,7 @@ describe('zfs allow', () => {
     );
   });
 
-  it('gives the creator of a data set what is meant for creators', () => {
+  it('grants create-time permissions to the creator of a dataset', () => {
     const on = withDatasets();
     on.run('PMX1', 'zfs allow -c destroy,mount tank; zfs create tank/a/new; zfs snapshot tank/a@s');
     on.run('PMX1', 'zfs clone tank/a@s tank/clone');
@@ -39,7 +39,7 @@ describe('zfs allow', () => {
     expect(run(on, 'zfs allow tank/a')).not.toContain('user root');
   });
 
-  it('takes away some, or everything that somebody has', () => {
+  it("revokes some or all of a user's permissions with unallow", () => {
     const on = withDatasets();
     on.run('PMX1', 'zfs allow www-data,nobody snapshot,mount tank; zfs unallow -l www-data mount tank');
     expect(run(on, 'zfs allow tank')).toBe(
@@ -59,7 +59,7 @@ describe('zfs allow', () => {
     expect(run(on, 'zpool history tank')).toContain('zfs unallow -u nobody tank');
   });
 
-  it('refuses what is no permission, and nobody', () => {
+  it('rejects unknown permissions and users', () => {
     const on = withDatasets();
     expect(on.run('PMX1', 'zfs allow root fly tank')).toMatchObject({
       text: "cannot set permissions on 'tank': operation not applicable to datasets of this type\n",

@@ -25,7 +25,7 @@ const table = (on: Console) => {
 };
 
 describe('dedup=on', () => {
-  it('keeps equal blocks once, and charges each file for its own', () => {
+  it('stores identical blocks once, but accounts for each file in full', () => {
     const on = withDedup();
     on.run('PMX1', 'zfs create tank/d; cp /root/one /tank/a; zpool sync');
     const before = allocated(on);
@@ -38,7 +38,7 @@ describe('dedup=on', () => {
     expect(run(on, 'zpool get -Ho value feature@fast_dedup tank')).toBe('active\n');
   });
 
-  it('shows blocks by how often they are referred to', () => {
+  it('shows a histogram of blocks by reference count', () => {
     const on = withDedup();
     on.run(
       'PMX1',
@@ -67,7 +67,7 @@ describe('dedup=on', () => {
     expect(allocated(on)).toBeLessThan(MIB);
   });
 
-  it('gives a changed block its own place', () => {
+  it('allocates a new block for changed data', () => {
     const on = withDedup();
     on.run('PMX1', 'cp /root/one /tank/a; cat /root/one > /tank/b; zpool sync');
     on.run('PMX1', 'dd if=/dev/urandom of=/tank/b bs=128K count=1 seek=3 conv=notrunc; zpool sync');
@@ -76,7 +76,7 @@ describe('dedup=on', () => {
     expect(run(on, 'zpool scrub -w tank; zpool status tank')).toContain('errors: No known data errors');
   });
 
-  it('brings a disk that was away only what was written meanwhile, not what was referred to', () => {
+  it('resilvers only newly written blocks, not new references to existing ones', () => {
     const on = withDedup();
     on.run('PMX1', 'cp /root/one /tank/a; zpool sync; zpool offline tank sdb');
     on.run(
@@ -89,7 +89,7 @@ describe('dedup=on', () => {
     expect(run(on, 'cmp /root/one /tank/b')).toBe('');
   });
 
-  it('leaves blocks alone that were written without it, and those of another key', () => {
+  it('does not deduplicate against blocks written with dedup=off or another encryption key', () => {
     const on = withDedup('-O compression=off');
     on.run('PMX1', 'zfs create -o dedup=off tank/plain; zfs create -o dedup=on tank/d');
     on.run('PMX1', 'cp /root/one /tank/plain/a; zpool sync; cp /root/one /tank/d/a');
@@ -106,7 +106,7 @@ describe('dedup=on', () => {
     expect(ratio(on)).toBe('1.50');
   });
 
-  it('adds up: what is allocated and referred to follows from the contents of the files', () => {
+  it('keeps allocated and referenced sizes consistent with the file contents', () => {
     const file = fc.constantFrom('a', 'b', 'c', 'd');
     const step = fc.oneof(
       fc.tuple(fc.constantFrom('one', 'two'), file).map(([from, to]) => `cat /root/${from} > /tank/${to}`),

@@ -11,7 +11,7 @@ function withSnapshot(before = 'mkdir /tank/d; echo 1 > /tank/a; echo 2 > /tank/
 const diff = (on: Console, words: string) => on.run('PMX1', `zfs diff ${words}`);
 
 describe('zfs diff', () => {
-  it('tells what was changed, renamed, removed and added since, by the numbers of the objects', () => {
+  it('lists modified, renamed, removed and added files in object number order', () => {
     const on = withSnapshot();
     expect(diff(on, 'tank@s1')).toMatchObject({ text: '', exitCode: 0 });
     on.run('PMX1', 'mv /tank/a /tank/c; rm /tank/d/b; echo n > /tank/new');
@@ -23,7 +23,7 @@ describe('zfs diff', () => {
     expect(diff(on, '@s2 tank').text).toBe('-\t/tank/new\nM\t/tank/\n');
   });
 
-  it('moves what lies below a renamed directory without a word, and leaves out accesses and rewritten blocks', () => {
+  it('omits the contents of a renamed directory, reads and rewritten blocks', () => {
     const on = withSnapshot();
     on.run('PMX1', 'mv /tank/d /tank/e; cat /tank/a; zfs rewrite /tank/a');
     expect(diff(on, 'tank@s1').text).toBe('R\t/tank/d -> /tank/e\nM\t/tank/\n');
@@ -31,7 +31,7 @@ describe('zfs diff', () => {
     expect(diff(on, 'tank@s1').text).toContain('R\t/tank/d/b -> /tank/e/b\n');
   });
 
-  it('shows kinds, times and other separators, and spaces as octal numbers or as they are', () => {
+  it('supports file types, timestamps, tab separators and unescaped names', () => {
     const on = withSnapshot();
     on.run('PMX1', "touch '/tank/x y'; ln -s a /tank/l; mv /tank/a /tank/c");
     expect(diff(on, '-FH tank@s1').text).toBe(
@@ -42,7 +42,7 @@ describe('zfs diff', () => {
     expect(diff(on, '-t tank@s1').text).toMatch(new RegExp(`^${seconds}\\.\\d{9}\tR\t/tank/a -> /tank/c\n`));
   });
 
-  it('compares a clone with the snapshot it comes from', () => {
+  it('compares a clone with its origin snapshot', () => {
     const on = withSnapshot();
     on.run('PMX1', 'zfs clone tank@s1 tank/clone; rm /tank/clone/a; zfs snapshot tank/clone@x');
     const lines = '-\t/tank/clone/a\nM\t/tank/clone/\n';
@@ -50,7 +50,7 @@ describe('zfs diff', () => {
     expect(diff(on, 'tank@s1 tank/clone@x').text).toBe(lines);
   });
 
-  it('refuses what cannot be compared', () => {
+  it('rejects invalid snapshots and pairs', () => {
     const on = withSnapshot();
     on.run('PMX1', 'zfs snapshot tank@s2; zfs create tank/other');
     const refused = (words: string) => {
@@ -74,7 +74,7 @@ describe('zfs diff', () => {
     );
   });
 
-  it('leads from one listing to the other', () => {
+  it('describes the changes that turn the old file listing into the new one', () => {
     const name = fc.constantFrom('a', 'b', 'c', 'e');
     const step = fc.oneof(
       fc.tuple(name, name).map(([from, to]) => `mv -f /tank/${from} /tank/${to}`),

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 
-it('counts the indirect blocks of a file among its blocks, and zeros need less of them', () => {
+it("includes indirect blocks in a file's block count, with fewer for a file of zeros", () => {
   const on = new Console('pair');
   on.run('PMX1', 'zpool create -o ashift=12 -O compression=off tank mirror sda sdb');
   on.run(

@@ -39,7 +39,7 @@ const FILLS: readonly (readonly [string, string, string])[] = [
 
 describe('a full pool', () => {
   for (const [what, vdevs, options] of FILLS) {
-    it(`takes what fits and refuses the rest: ${what}`, () => {
+    it(`stores what fits and then fails with ENOSPC: ${what}`, () => {
       const on = smallPool(vdevs, `-o ashift=12 ${options}`);
       const filled = on.run('PMX1', 'dd if=/dev/urandom of=/tank/big bs=64M count=128 status=none');
       expect(filled).toMatchObject({ exitCode: 1, text: expect.stringContaining('No space left on device') });
@@ -61,7 +61,7 @@ describe('a full pool', () => {
     });
   }
 
-  it('stops a thin volume that promised more than there is', () => {
+  it('fails writes to an overcommitted sparse volume', () => {
     const on = smallPool('/root/d1', '-o ashift=12');
     on.run('PMX1', 'zfs create -s -V 8G tank/v');
     const filled = on.run('PMX1', 'dd if=/dev/urandom of=/dev/zvol/tank/v bs=256M count=32 status=none');
@@ -72,7 +72,7 @@ describe('a full pool', () => {
     expect(Number(on.run('PMX1', 'zfs get -Hpo value available tank').text)).toBe(0);
   });
 
-  it('ends a program that writes on and on to it, with the reason', () => {
+  it('stops a program that keeps writing with a write error', () => {
     const on = smallPool('/root/d1', '-o ashift=12');
     on.run('PMX1', 'zfs create -V 1M tank/small; zfs create -s -V 8G tank/thin');
     const refused = { exitCode: 1, text: 'seq: write error: No space left on device\n' };

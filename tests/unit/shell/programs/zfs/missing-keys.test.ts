@@ -14,7 +14,7 @@ function poolWithKey(): Console {
   return on;
 }
 
-it('an import does not look below a file system whose key is missing, zfs mount -a does', () => {
+it('an import does not mount the children of a dataset whose key is missing, but zfs mount -a does', () => {
   const on = poolWithKey();
   expect(on.run('PMX1', `zpool import tank; ${MOUNTED}`).text).toBe('');
   expect(on.run('PMX1', `zfs mount -a; ${MOUNTED}`).text).toBe('tank/enc/plain ');
@@ -28,7 +28,7 @@ it('zpool import -l loads the keys first, and says how many', () => {
   expect(on.run('PMX1', MOUNTED).text).toBe('tank/enc tank/enc/plain ');
 });
 
-it('zpool import -l imports the pool all the same when a key is wrong', () => {
+it('zpool import -l still imports the pool when a key is wrong', () => {
   const on = poolWithKey();
   const answer = on.run('PMX1', 'echo -n wrong-horse > /root/key; zpool import -l tank');
   expect(answer.exitCode).toBe(1);

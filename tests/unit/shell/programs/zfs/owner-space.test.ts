@@ -11,7 +11,7 @@ function withFiles(): Console {
 const run = (on: Console, line: string) => on.run('PMX1', line).text;
 
 describe('zfs userspace', () => {
-  it('adds up what the files of an owner take, as du counts it', () => {
+  it('sums the blocks used by the files of each owner', () => {
     const on = withFiles();
     expect(run(on, 'zfs userspace tank/d')).toBe(
       'TYPE        NAME   USED  QUOTA  OBJUSED  OBJQUOTA\n' +
@@ -25,7 +25,7 @@ describe('zfs userspace', () => {
     expect(run(on, 'zfs userspace -H -t all -S type -o type tank/d')).toBe('POSIX User\nPOSIX Group\n');
   });
 
-  it('shows quotas, by whichever name they were given, and counts what is on disk', () => {
+  it('shows quotas set by name or id, and counts only synced data', () => {
     const on = withFiles();
     on.run(
       'PMX1',
@@ -47,7 +47,7 @@ describe('zfs userspace', () => {
     expect(run(on, 'zfs get -Ho value userobjused@root tank/d')).toBe('1\n');
   });
 
-  it('stops an owner who has as much as he may, but only once it is counted', () => {
+  it('enforces a user quota only once the usage has been synced', () => {
     const on = withFiles();
     on.run('PMX1', 'zfs set userquota@root=12M tank/d');
     expect(run(on, 'dd if=/dev/urandom of=/tank/d/b bs=1M count=8 status=none')).toBe('');
@@ -59,7 +59,7 @@ describe('zfs userspace', () => {
     expect(run(on, 'touch /tank/d/c')).toContain('Disk quota exceeded');
   });
 
-  it('refuses what has no owners', () => {
+  it('rejects volumes, unknown fields and paths outside ZFS', () => {
     const on = withFiles();
     on.run('PMX1', 'zfs create -V 1G tank/v; zfs snapshot tank/v@s');
     expect(run(on, 'zfs userspace tank/v')).toContain('operation not applicable to datasets of this type');

@@ -18,7 +18,7 @@ function number(on: Console, line: string): number {
 const allocated = (on: Console) => number(on, 'zpool list -Hpo alloc tank');
 
 describe('cp within a pool', () => {
-  it('shares the blocks: the file is there twice, its space once', () => {
+  it('clones the blocks, so that the copy uses no extra space', () => {
     const on = poolWithFile();
     const before = allocated(on);
     on.run('PMX1', 'cp /tank/a /tank/b; zpool sync');
@@ -30,7 +30,7 @@ describe('cp within a pool', () => {
     expect(number(on, 'zfs get -Hpo value refer tank')).toBeGreaterThan(16 * 2 ** 20);
   });
 
-  it('writes what is not on disk yet before it shares it', () => {
+  it('syncs the source before cloning it', () => {
     const on = new Console('pair');
     on.run('PMX1', 'zpool create tank mirror sda sdb; echo hello > /tank/a; cp /tank/a /tank/b');
     expect(on.run('PMX1', 'cat /tank/b').text).toBe('hello\n');
@@ -41,7 +41,7 @@ describe('cp within a pool', () => {
     expect(on.run('PMX1', 'cat /tank/a').text).toContain('hello');
   });
 
-  it('gives each its own again where one is changed, and frees a block with its last holder', () => {
+  it('unshares blocks that are overwritten, and frees a block with its last reference', () => {
     const on = poolWithFile();
     on.run('PMX1', 'cp /tank/a /tank/b; zpool sync');
     on.run('PMX1', 'dd if=/dev/zero of=/tank/b bs=1M count=1 conv=notrunc; zpool sync');
@@ -53,7 +53,7 @@ describe('cp within a pool', () => {
     expect(allocated(on)).toBeLessThan(2 ** 20);
   });
 
-  it('counts for the quota like any other file', () => {
+  it('counts a cloned file against the quota in full', () => {
     const on = poolWithFile();
     on.run('PMX1', 'zfs set refquota=12M tank');
     const copied = on.run('PMX1', 'cp /tank/a /tank/b');
@@ -61,7 +61,7 @@ describe('cp within a pool', () => {
     expect(number(on, 'zfs get -Hpo value refer tank')).toBeLessThan(12 * 2 ** 20);
   });
 
-  it('cannot when the feature is off', () => {
+  it('copies the data when block_cloning is disabled', () => {
     const on = poolWithFile('zpool create -o feature@block_cloning=disabled tank mirror sda sdb');
     expect(on.run('PMX1', 'cp --reflink=always /tank/a /tank/b').text).toContain('failed to clone');
     on.run('PMX1', 'cp /tank/a /tank/b; zpool sync');
@@ -69,7 +69,7 @@ describe('cp within a pool', () => {
     expect(allocated(on)).toBeGreaterThan(16 * 2 ** 20);
   });
 
-  it('saves one file less than there are, however they were copied and removed', () => {
+  it('saves the space of all copies but one, after any sequence of copies and removals', () => {
     const steps = fc.array(
       fc.record({ from: fc.integer({ min: 0, max: 4 }), to: fc.integer({ min: 0, max: 4 }) }),
       { minLength: 1, maxLength: 6 },
@@ -97,7 +97,7 @@ describe('cp within a pool', () => {
 });
 
 describe('zfs rewrite', () => {
-  it('puts old blocks into the new width of an expanded raidz, and changes nothing in the file', () => {
+  it('restripes old blocks across an expanded raidz without changing the file', () => {
     const on = poolWithFile('zpool create -O compression=off tank raidz1 sda sdb sdc');
     const hash = on.run('PMX1', 'sha256sum /tank/a').text;
     const size = number(on, 'du -B1 /tank/a | cut -f1');
@@ -108,13 +108,13 @@ describe('zfs rewrite', () => {
     expect(on.run('PMX1', 'sha256sum /tank/a').text).toBe(hash);
   });
 
-  it('leaves the old blocks to a snapshot', () => {
+  it('keeps the old blocks that a snapshot references', () => {
     const on = poolWithFile();
     on.run('PMX1', 'zfs snapshot tank@before; zfs rewrite /tank/a; zpool sync');
     expect(number(on, 'zfs get -Hpo value usedbysnapshots tank')).toBeGreaterThan(8 * 2 ** 20);
   });
 
-  it('goes down into directories with -r, not into other data sets with -x', () => {
+  it('recurses into directories with -r, but not into other datasets with -x', () => {
     const on = poolWithFile();
     on.run('PMX1', 'zfs create tank/sub; mkdir /tank/d; echo 1 > /tank/d/one; echo 2 > /tank/sub/two');
     expect(on.run('PMX1', 'zfs rewrite -v /tank').text).toBe('');
@@ -124,7 +124,7 @@ describe('zfs rewrite', () => {
     expect(on.run('PMX1', 'zfs rewrite -rvx /tank').text).not.toContain('/tank/sub/two');
   });
 
-  it('is refused where there is no room for new blocks beside the old ones', () => {
+  it('fails when there is no space for the new blocks beside the old ones', () => {
     const on = new Console('pair');
     on.run('PMX1', 'truncate -s 256M /root/disk.img; zpool create -O compression=off tank /root/disk.img');
     on.run('PMX1', 'dd if=/dev/urandom of=/tank/a bs=1M count=70; zpool sync; zfs snapshot tank@old');
@@ -138,7 +138,7 @@ describe('zfs rewrite', () => {
     expect(on.run('PMX1', 'zpool scrub -w tank; zpool status tank').text).toContain('No known data errors');
   });
 
-  it('says what it cannot, with the number of the error', () => {
+  it('reports an error and exits with its errno', () => {
     const on = poolWithFile();
     expect(on.run('PMX1', 'zfs rewrite /tank/nosuch')).toMatchObject({
       text: 'failed to stat /tank/nosuch: No such file or directory\n',

@@ -52,7 +52,7 @@ describe('after a boot', () => {
     expect(on.run('PMX1', 'zpool import -f tank && zpool list -Ho name').text).toBe('tank\n');
   });
 
-  it('a pool that lacks too much is not imported, and is when the disk is back', () => {
+  it('a pool without its only disk is imported only once the disk is back', () => {
     const on = new Console('pair');
     on.run('PMX1', 'zpool create tank sda');
     on.fault({ kind: 'power-off', host: 'PMX1' });

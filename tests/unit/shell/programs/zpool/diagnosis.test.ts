@@ -19,8 +19,8 @@ const stateOf = (on: Console, disk: string) =>
     .text.match(new RegExp(`${disk} +(.*)`))?.[1]
     ?.replace(/ +/g, ' ');
 
-describe('wrong checksums of a device', () => {
-  it('degrade it with the tenth', () => {
+describe('checksum errors on a device', () => {
+  it('degrade it at the tenth error', () => {
     const on = damaged('mirror sda sdb');
     on.run('PMX1', read(9));
     expect(stateOf(on, 'sda')).toBe('ONLINE 0 0 9');
@@ -29,7 +29,7 @@ describe('wrong checksums of a device', () => {
     expect(on.run('PMX1', 'zpool events -H | grep -c statechange').text).toBe('1\n');
   });
 
-  it('degrade it sooner where checksum_n of the vdev above says so, and its own comes first', () => {
+  it('degrade it at its own checksum_n, or else at that of its parent vdev', () => {
     const on = damaged('mirror sda sdb');
     on.run('PMX1', 'zpool set checksum_n=3 tank mirror-0; zpool set checksum_n=5 tank sda');
     on.run('PMX1', read(4));
@@ -39,7 +39,7 @@ describe('wrong checksums of a device', () => {
     expect(stateOf(on, 'sda')).toBe('DEGRADED 0 0 5 too many errors');
   });
 
-  it('that are more than ten minutes apart do not', () => {
+  it('do not degrade it if they are more than ten minutes apart', () => {
     const on = damaged('mirror sda sdb');
     on.run('PMX1', read(6));
     on.pass(601_000);
@@ -47,13 +47,13 @@ describe('wrong checksums of a device', () => {
     expect(stateOf(on, 'sda')).toBe('ONLINE 0 0 12');
   });
 
-  it('that a scrub finds do not: it mends them', () => {
+  it('do not degrade it if a scrub finds them', () => {
     const on = damaged('mirror sda sdb');
     on.run('PMX1', 'zpool scrub -w tank; sleep 20');
     expect(stateOf(on, 'sda')).toMatch(/^ONLINE 0 0 [1-9]/);
   });
 
-  it('that an import meets in the metadata do not either, but are counted and told', () => {
+  it('found in metadata during an import are counted and reported, but do not degrade it', () => {
     const on = damaged('raidz1 sda sdb sdc', []);
     on.run('PMX1', 'zpool export tank');
     on.fault({ kind: 'corrupt-disk', host: 'PMX1', disk: 'sda', fromMib: 4, mib: 2000 });
@@ -65,13 +65,13 @@ describe('wrong checksums of a device', () => {
     );
   });
 
-  it('that its neighbours have too do not: the fault is none of the device', () => {
+  it('do not degrade it if other devices of the vdev have them too', () => {
     const on = damaged('raidz1 sda sdb sdc', ['sda', 'sdb']);
     on.run('PMX1', `${read(12)}; sleep 20`);
     expect(stateOf(on, 'sdb')).toMatch(/^ONLINE 0 0 \d\d/);
   });
 
-  it('call a spare, and zpool clear begins anew', () => {
+  it('activate a hot spare, and are reset by zpool clear', () => {
     const on = damaged('mirror sda sdb spare sdc');
     on.run('PMX1', `${read(12)}; sleep 2; zpool wait -t resilver tank`);
     expect(on.run('PMX1', 'zpool status tank').text).toContain('spare-0');
@@ -79,7 +79,7 @@ describe('wrong checksums of a device', () => {
     expect(stateOf(on, 'sda')).toBe('ONLINE 0 0 0');
   });
 
-  it('do nothing while the event daemon does not run', () => {
+  it('do not degrade it while zed is stopped', () => {
     const on = damaged('mirror sda sdb');
     on.run('PMX1', `systemctl stop zfs-zed; ${read(12)}; sleep 20`);
     expect(stateOf(on, 'sda')).toBe('ONLINE 0 0 12');

@@ -20,7 +20,7 @@ it.each<[string, ...string[]]>([
   ['zpool export tank', 'sysevent pool_export', 'sysevent config_sync'],
   ['zpool destroy tank', 'sysevent pool_destroy', 'sysevent config_sync'],
   ['zpool status'],
-])('%s is told of', (command, ...told) => {
+])('%s posts the expected events', (command, ...told) => {
   const on = new Console('pair');
   on.run('PMX1', 'zpool create tank mirror sda sdb; zpool events -c');
   on.run('PMX1', command);
@@ -31,14 +31,14 @@ it.each<[string, string, ...string[]]>([
   ['zpool export tank', 'zpool import tank', 'sysevent config_sync', 'sysevent pool_import'],
   ['zpool add tank cache sdc', 'zpool remove tank sdc', 'sysevent vdev_remove_aux', 'sysevent config_sync'],
   ['zpool add tank log sdc', 'zpool remove tank sdc', 'sysevent vdev_remove_dev', 'sysevent config_sync'],
-])('after %s %s is told of', (before, command, ...told) => {
+])('after %s, %s posts the expected events', (before, command, ...told) => {
   const on = new Console('pair');
   on.run('PMX1', `zpool create tank mirror sda sdb; ${before}; zpool events -c`);
   on.run('PMX1', command);
   expect(toldOf(on)).toEqual(told);
 });
 
-it('gives everything that is known of an event', () => {
+it('prints all fields of an event with -v', () => {
   const on = new Console('pair');
   on.run('PMX1', 'zpool create tank mirror sda sdb; zpool events -c; zpool offline tank sdb');
   const guid = (vdev: string) =>
@@ -61,7 +61,7 @@ it('gives everything that is known of an event', () => {
   ]);
 });
 
-it('tells of at most twenty wrong checksums of a device in a second, and names it', () => {
+it('posts at most twenty checksum events per device and second, naming the device', () => {
   const on = new Console('pair');
   on.run('PMX1', 'zpool create -O compression=off tank mirror sda sdb');
   on.run('PMX1', 'dd if=/dev/urandom of=/tank/f bs=1M count=64; zpool sync tank; zpool events -c');
@@ -73,7 +73,7 @@ it('tells of at most twenty wrong checksums of a device in a second, and names i
   expect(text).toContain('        (end detector)\n        pool = "tank"\n');
 });
 
-it('keeps what happened until the next boot, and follows what comes', () => {
+it('discards events at boot, and follows new ones with -f', () => {
   const on = new Console('pair');
   on.run('PMX1', 'zpool create tank sda');
   on.fault({ kind: 'reset', host: 'PMX1' });

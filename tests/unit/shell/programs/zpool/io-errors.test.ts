@@ -19,8 +19,8 @@ const stateOf = (on: Console, disk: string) =>
     ?.replace(/ +/g, ' ');
 const WRITE = 'dd if=/dev/urandom of=/tank/g bs=1M count=4; zpool sync';
 
-describe('a disk that answers with errors', () => {
-  it('has its refused writes counted, and is faulted when it was not pulled after fifteen seconds', () => {
+describe('a disk with I/O errors', () => {
+  it('has its write errors counted, and is faulted after fifteen seconds', () => {
     const on = poolOn('mirror sda sdb');
     refuse(on, 'sdb', 0, 100);
     on.run('PMX1', WRITE);
@@ -41,7 +41,7 @@ describe('a disk that answers with errors', () => {
     );
   });
 
-  it('is forgiven them when it was pulled', () => {
+  it('is marked as removed instead of faulted if it is pulled', () => {
     const on = poolOn('mirror sda sdb');
     refuse(on, 'sdb', 0, 100);
     on.run('PMX1', WRITE);
@@ -50,7 +50,7 @@ describe('a disk that answers with errors', () => {
     expect(stateOf(on, 'sdb')).toMatch(/^REMOVED/);
   });
 
-  it('has what it refused written when it is back', () => {
+  it('is resilvered once it works again', () => {
     const on = poolOn('mirror sda sdb');
     refuse(on, 'sdb', 0, 100);
     on.run('PMX1', `${WRITE}; sleep 16`);
@@ -60,7 +60,7 @@ describe('a disk that answers with errors', () => {
     expect(statusOf(on)).toMatch(/resilvered [\d.]+M in/);
   });
 
-  it('has its refused reads counted, and they are read elsewhere', () => {
+  it('has its read errors counted, while the data is reconstructed from parity', () => {
     const on = poolOn('raidz1 sda sdb sdc');
     const before = on.run('PMX1', 'sha256sum /tank/f').text;
     refuse(on, 'sdc', 30, 0);
@@ -69,7 +69,7 @@ describe('a disk that answers with errors', () => {
     expect(statusOf(on)).toContain('errors: No known data errors');
   });
 
-  it('is written to again where the scrub could not read', () => {
+  it('is repaired where a scrub could not read it', () => {
     const on = poolOn('mirror sda sdb');
     refuse(on, 'sdb', 20, 0);
     on.run('PMX1', 'zpool scrub -w tank');
@@ -77,7 +77,7 @@ describe('a disk that answers with errors', () => {
     expect(stateOf(on, 'sdb')).toMatch(/^ONLINE [1-9]\d* 0 0$/);
   });
 
-  it('costs the file when nobody else has it, and the file is named', () => {
+  it('loses a file without redundancy, and zpool status -v names the file', () => {
     const on = poolOn('sda');
     refuse(on, 'sda', 100, 0);
     expect(on.run('PMX1', 'cat /tank/f > /dev/null').text).toBe('cat: /tank/f: Input/output error\n');
@@ -85,7 +85,7 @@ describe('a disk that answers with errors', () => {
     expect(on.run('PMX1', 'zpool events -H | grep -c ereport.fs.zfs.data').text).toBe('1\n');
   });
 
-  it('suspends the pool when there is no other to write to', () => {
+  it('suspends the pool on write errors if it is the only disk', () => {
     const on = poolOn('sda');
     refuse(on, 'sda', 0, 100);
     on.run('PMX1', 'echo x > /tank/x');

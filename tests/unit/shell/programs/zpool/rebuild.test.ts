@@ -5,7 +5,7 @@ const WRITE = 'dd if=/dev/urandom of=/tank/f bs=1M count=512; zpool sync';
 const statusOf = (on: Console) => on.run('PMX1', 'zpool status tank').text;
 
 describe('a sequential resilver', () => {
-  it('completes a new member of a mirror, then the pool is scrubbed', () => {
+  it('fills a newly attached mirror member, and is followed by a scrub', () => {
     const on = new Console('pair');
     on.run('PMX1', `zpool create -O compression=off tank sda; ${WRITE}; zpool attach -s tank sda sdb`);
     expect(statusOf(on)).toMatch(/scan: resilver \(mirror-0\) in progress since .*\n\t.* scanned.* issued/);
@@ -24,7 +24,7 @@ describe('a sequential resilver', () => {
     expect(on.run('PMX1', 'sha256sum /tank/f').text).toBe(sum);
   });
 
-  it('replaces a device, and ends when its target goes', () => {
+  it('replaces a device, and is cancelled when its target is detached', () => {
     const on = new Console('pair');
     on.run('PMX1', `zpool create -O compression=off tank mirror sda sdb; ${WRITE}`);
     on.run('PMX1', 'zpool replace -s tank sdb sdc; zpool detach tank sdc');
@@ -33,7 +33,7 @@ describe('a sequential resilver', () => {
     expect(statusOf(on)).toMatch(/mirror-0 .*\n\t {4}sda .*\n\t {4}sdc .*\n\n/);
   });
 
-  it('is not for raidz', () => {
+  it('is refused for raidz', () => {
     const on = new Console('pair');
     on.run('PMX1', 'zpool create tank raidz1 sda sdb');
     expect(on.run('PMX1', 'zpool replace -s tank sdb sdc').text).toBe(

@@ -4,7 +4,7 @@ import { Console } from '../system/console.ts';
 const FILES = [1, 2, 3, 4].map((number) => `/root/d${number}`).join(' ');
 
 describe('a vdev that was removed', () => {
-  it('has its data on the next one', () => {
+  it('has its data moved to the next vdev', () => {
     const on = new Console('pair');
     on.run(
       'PMX1',
@@ -20,7 +20,7 @@ describe('a vdev that was removed', () => {
     expect(on.run('PMX1', 'zpool list -v tank').text).toContain('  indirect-1  ');
   });
 
-  it('is not listed when it was there for metadata alone, but its mapping takes memory', () => {
+  it('is not listed as indirect if it was a special vdev, but its mapping uses memory', () => {
     const on = new Console('pair');
     on.run('PMX1', `truncate -s 1G ${FILES}; zpool create -f tank /root/d1 special /root/d2; touch /tank/f`);
     on.run('PMX1', 'zpool sync; zpool remove -w tank /root/d2');

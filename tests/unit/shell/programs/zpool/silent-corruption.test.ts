@@ -11,8 +11,8 @@ function mirrorWithFile(): Console {
   return on;
 }
 
-describe('a disk that holds something else than was written', () => {
-  it('says nothing itself; the scrub finds and mends it, and the file is the same', () => {
+describe('silent corruption of a mirror disk', () => {
+  it('goes unnoticed until a scrub repairs it, leaving the file intact', () => {
     const on = mirrorWithFile();
     const before = on.run('PMX1', 'sha256sum /tank/t').text;
     on.fault({ kind: 'corrupt-disk', host: 'PMX1', disk: 'sda', fromMib: 20, mib: 400 });
@@ -25,7 +25,7 @@ describe('a disk that holds something else than was written', () => {
     expect(on.run('PMX1', 'sha256sum /tank/t').text).toBe(before);
   });
 
-  it('on both sides costs the file, and the file is named', () => {
+  it('loses the file if both disks are affected, and zpool status -v names the file', () => {
     const on = mirrorWithFile();
     for (const disk of ['sda', 'sdb'])
       on.fault({ kind: 'corrupt-disk', host: 'PMX1', disk, fromMib: 20, mib: 9 });
@@ -36,7 +36,7 @@ describe('a disk that holds something else than was written', () => {
     );
   });
 
-  it('is refused beyond its end, with a sentence', () => {
+  it('cannot be injected beyond the end of the disk', () => {
     const on = mirrorWithFile();
     const fault = { kind: 'corrupt-disk', host: 'PMX1', disk: 'sda', fromMib: 915_715, mib: 1 } as const;
     expect(() => on.fault(fault)).toThrow(RefusedFault);

@@ -19,21 +19,21 @@ function statusOf(options: string) {
   return pools.tank?.vdevs ?? {};
 }
 
-test('nested: every vdev stands in the one above it and nowhere else', () => {
+test('nested: each vdev appears only inside its parent', () => {
   const { tank, ...others } = statusOf('');
   expect(others).toEqual({});
   expect(Object.keys(tank?.vdevs ?? {})).toEqual(['mirror-0']);
   expect(Object.keys(tank?.vdevs?.['mirror-0']?.vdevs ?? {})).toHaveLength(3);
 });
 
-test('flat: whatever is below a vdev, however deep, stands in it and beside it', () => {
+test('flat: every descendant of the root vdev appears both inside it and beside it', () => {
   const { tank, ...others } = statusOf('--json-flat-vdevs');
   expect(Object.keys(tank?.vdevs ?? {})).toEqual(Object.keys(others));
   expect(Object.keys(others).at(-1)).toBe('mirror-0');
   expect(Object.values(others).map(({ parent }) => parent)).toEqual([...Array(3).fill('mirror-0'), 'tank']);
 });
 
-test('a top-level vdev asks of a replacement no more than its whole metaslabs', () => {
+test('rep_dev_size of a top-level vdev is a whole number of metaslabs', () => {
   const size = Number(statusOf('').tank?.vdevs?.['mirror-0']?.rep_dev_size);
   expect(size).toBeGreaterThan(0);
   expect(size % 2 ** 24).toBe(0);

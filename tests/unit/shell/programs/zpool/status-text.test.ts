@@ -26,7 +26,7 @@ function status(more: Partial<StatusView>): StatusView {
   return { tree: tree(), isSuspended: false, rebuilds: [], dataErrors: 0, errorNames: [], ...more };
 }
 
-test('a pool that is well says so in few lines', () => {
+test('a healthy pool has the short status', () => {
   const vdevs = { normal: [view(mirror(leaf('sda'), leaf('sdb')))], dedup: [], special: [], log: [] };
   expect(statusText(status({ tree: tree({ vdevs }) }), style)).toBe(
     '  pool: tank\n state: ONLINE\nconfig:\n\n' +
@@ -39,7 +39,7 @@ test('a pool that is well says so in few lines', () => {
   );
 });
 
-test('a device that was not there at import goes by its guid, and the reason stands above', () => {
+test('a device that was missing at import is shown by its GUID, with the reason in the status field', () => {
   const lost = leaf('sdb', { guid: '16816405056763709979', state: 'unavail', isNotPresent: true });
   const vdevs = { normal: [view(mirror(leaf('sda'), lost))], dedup: [], special: [], log: [] };
   const text = statusText(
@@ -61,7 +61,7 @@ test('a device that was not there at import goes by its guid, and the reason sta
   expect(text).toContain('\t    16816405056763709979  UNAVAIL      0     0     0  was /dev/sdb1\n');
 });
 
-test('logs, caches and spares stand below lines of their own', () => {
+test('logs, caches and spares have their own headings', () => {
   const vdevs = { normal: [view(leaf('sda'))], dedup: [], special: [], log: [view(leaf('sdb'), 1)] };
   const spare = { leaf: leaf('sdd'), health: { state: 'online' as const }, isInUse: false };
   const parts = { vdevs, caches: [view(leaf('sdc'))], spares: [spare, { ...spare, isInUse: true }] };
@@ -72,7 +72,7 @@ test('logs, caches and spares stand below lines of their own', () => {
   );
 });
 
-test('the place of a removed vdev still counts for the width of names', () => {
+test('a removed vdev still counts for the width of the NAME column', () => {
   const former = [{ id: 1, former: 'indirect' as const, mappings: 14 }];
   const text = statusText(status({ tree: tree({ former }) }), style);
   expect(text).toContain('\tNAME          STATE     READ WRITE CKSUM\n');
@@ -86,7 +86,7 @@ const scrub = {
   errors: 0,
 };
 
-test('a scrub tells its speed and what is left of it, a paused one does not', () => {
+test('a running scrub shows its speed and remaining time, but a paused one does not', () => {
   const running = { ...scrub, state: 'running' as const, doneBytes: 159 * 2 ** 20 };
   expect(statusText(status({ scan: running }), style)).toContain(
     '  scan: scrub in progress since second 90\n' +
@@ -100,7 +100,7 @@ test('a scrub tells its speed and what is left of it, a paused one does not', ()
   );
 });
 
-test('finished work says how long it took', () => {
+test('a finished scrub or removal shows its duration', () => {
   const scan = { ...scrub, state: 'finished' as const, doneBytes: 1, endedAtMs: 95 * SECOND };
   const removal = {
     state: 'finished' as const,
@@ -119,7 +119,7 @@ test('finished work says how long it took', () => {
   );
 });
 
-test('lost files are counted, and named when asked for', () => {
+test('damaged files are counted, and listed with -v', () => {
   const view = status({ dataErrors: 2, errorNames: [{ dataset: 'tank', path: '/tank/a' }] });
   expect(statusText(view, style)).toContain("\nerrors: 2 data errors, use '-v' for a list\n");
   expect(statusText(view, { ...style, isVerbose: true })).toContain(

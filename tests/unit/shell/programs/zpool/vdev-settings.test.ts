@@ -10,7 +10,7 @@ function pool(): Console {
 const rows = (on: Console, what: string) =>
   on.run('PMX1', `zpool get -H -o property,value,source ${what}`).text.split('\n').filter(Boolean);
 
-it('a property of a vdev is kept with the vdev it was set on', () => {
+it('a vdev property applies only to its vdev and survives an export', () => {
   const on = pool();
   expect(on.run('PMX1', "zpool set comment='bay 4' tank sda")).toMatchObject({ text: '', exitCode: 0 });
   expect(rows(on, 'comment,io_n,failfast tank sda')).toEqual([

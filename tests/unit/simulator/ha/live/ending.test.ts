@@ -30,7 +30,7 @@ function restartLrm() {
 }
 
 describe('systemctl restart pve-ha-lrm', () => {
-  it('waits until the manager has frozen its services: their guests run on', () => {
+  it('waits until the manager has frozen its services, whose guests keep running', () => {
     const { world, type, wait, runsOn } = restartLrm();
     type('systemctl restart pve-ha-lrm');
     wait(1000);

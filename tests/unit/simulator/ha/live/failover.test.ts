@@ -94,7 +94,7 @@ describe('an isolated node with an active service', () => {
 });
 
 describe('a node that is cut off for half a minute', () => {
-  it('gets its lock back in time, and its guest runs on', () => {
+  it('regains its lock in time, and its guest keeps running', () => {
     for (let seed = 1; seed <= 6; seed++) {
       const engine = start(presets.trio, 'PMX2', seed);
       engine.apply({
@@ -110,12 +110,12 @@ describe('a node that is cut off for half a minute', () => {
   });
 });
 
-describe('a node that comes back with old files', () => {
+describe('a node that returns with outdated cluster files', () => {
   const power = (engine: Engine<World>, host: string, state: 'on' | 'off') =>
     engine.apply({ kind: 'hardware.fault', fault: { kind: `power-${state}`, host } });
   const once = (engine: Engine<World>) => () => expect(runsOn(engine.world).length).toBeLessThanOrEqual(1);
 
-  it.each([1, 2, 3, 4, 5, 6])('starts nothing before it meets the node that has gone on (%i)', (seed) => {
+  it.each([1, 2, 3, 4, 5, 6])('starts no guest before it rejoins the node that took over (%i)', (seed) => {
     const engine = start(presets['pair-qdevice'], 'PMX1', seed);
     power(engine, 'PMX1', 'off');
     engine.runUntil(13 * MINUTE_MS);
@@ -127,7 +127,7 @@ describe('a node that comes back with old files', () => {
     expect(runsOn(engine.world)).toEqual(['PMX2']);
   });
 
-  it('resets itself when it had begun to work with them', () => {
+  it('gives up a guest that it started from those files when the other node returns', () => {
     const engine = start(presets['pair-qdevice'], 'PMX1');
     power(engine, 'PMX1', 'off');
     watch(engine, 60 * MINUTE_MS, once(engine));
@@ -142,7 +142,7 @@ describe('a node that comes back with old files', () => {
 });
 
 describe('two nodes without a third vote', () => {
-  it('lose the guest on both when one dies: the other has no quorum, and resets itself when it is active', () => {
+  it('lose the guest when one fails, because the active survivor loses quorum and resets itself', () => {
     const engine = start(presets.pair, 'PMX1');
     engine.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX2' } });
     engine.runUntil(engine.world.kernel.nowMs + 100_000);
@@ -152,7 +152,7 @@ describe('two nodes without a third vote', () => {
     expect(runsOn(engine.world)).toEqual([]);
   });
 
-  it('leave an idle survivor alone: without active services nobody needs its watchdog', () => {
+  it('do not reset a survivor without active services', () => {
     const engine = start(presets.pair, 'PMX2');
     engine.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX2' } });
     engine.runUntil(engine.world.kernel.nowMs + 10 * MINUTE_MS);
@@ -161,8 +161,8 @@ describe('two nodes without a third vote', () => {
   });
 });
 
-describe('the clocks of a scenario that has been running', () => {
-  it('agree: what was written before it began lies in the past', () => {
+describe('a scenario that starts with a running cluster', () => {
+  it('has a manager status timestamp from just before its start', () => {
     const { world } = start(presets.trio, 'PMX2');
     const text = world.pmxcfs.hosts.PMX1?.database.entries['ha/manager_status']?.content ?? '{}';
     const written = Number(JSON.parse(text).timestamp);

@@ -32,14 +32,14 @@ function watchedGuest() {
   return { watch, isBreach };
 }
 
-test('a copy has what was written until it was made, and a disk what was written to it', () => {
+test('a replica must have the writes up to its replication, and the source disk all writes', () => {
   const { isBreach } = watchedGuest();
   expect(isBreach('PMX2', 100_000)).toBe(false);
   expect(isBreach('PMX2', 50_000)).toBe(true);
   expect(isBreach('PMX1', 100_000)).toBe(true);
 });
 
-test('a copy back that broke off has taken away what came after the last one', () => {
+test('an interrupted reverse replication may discard the writes since the last completed one', () => {
   const { watch, isBreach } = watchedGuest();
   watch(world, event(250_000, 'PMX2', 'replication.started', { ...COPY, target: 'PMX1' }));
   expect(isBreach('PMX1', 100_000)).toBe(false);

@@ -14,7 +14,7 @@ function withGuests() {
 }
 
 describe('guests of a node', () => {
-  it('start with it when they want to, in their order', () => {
+  it('start at boot if they have onboot, in their startup order', () => {
     const { type, wait, running, world } = withGuests();
     type('PMX1', 'reboot');
     wait(4 * MINUTE_MS);
@@ -25,7 +25,7 @@ describe('guests of a node', () => {
     expect(started).toEqual([{ vmid: '102' }, { vmid: '100' }, { vmid: '103' }]);
   });
 
-  it('start later when the node is told to wait for what they need', () => {
+  it('start later by startall-onboot-delay', () => {
     const startOf = (delayS: number) => {
       const { type, wait, world } = withGuests();
       type('PMX1', `pvenode config set --startall-onboot-delay ${delayS}`);
@@ -36,7 +36,7 @@ describe('guests of a node', () => {
     expect(startOf(90) - startOf(0)).toBe(90_000);
   });
 
-  it('are ended before it goes down', () => {
+  it('are shut down before the node powers off', () => {
     const { type, wait, world } = withGuests();
     type('PMX1', 'qm start 100; pct start 103');
     wait(MINUTE_MS);
@@ -111,7 +111,7 @@ describe('guests of a node', () => {
     expect(type('PMX1', 'grep -h ^lock /etc/pve/qemu-server/*.conf').stdout).toBe('lock: snapshot\n');
   });
 
-  it('lose a backup lock to pvenode startall too', () => {
+  it('also have a backup lock removed by pvenode startall', () => {
     const { type } = withGuests();
     type('PMX1', 'qm set 101 --lock backup');
     expect(type('PMX1', 'pvenode startall --vms 100').text).toContain(
@@ -127,7 +127,7 @@ describe('guests of a node', () => {
     expect(running()).toEqual([]);
   });
 
-  it('end in the reverse of their order, as tasks', () => {
+  it('shut down in reverse startup order, as tasks', () => {
     const { type, wait, world } = withGuests();
     type('PMX1', 'qm start 100; qm start 102');
     wait(MINUTE_MS);

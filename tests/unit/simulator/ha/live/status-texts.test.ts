@@ -52,7 +52,7 @@ const lrmStatus: fc.Arbitrary<LrmStatus> = fc.record({
   state: fc.constantFrom('active' as const, 'maintenance' as const),
 });
 
-test('what a manager wrote is what is read out of its text, member for member in order', () => {
+test('the manager status round-trips through JSON, including its key order', () => {
   fc.assert(
     fc.property(managerStatus, (status) => {
       const read = parseManagerStatus(JSON.stringify(status)).status;
@@ -62,7 +62,7 @@ test('what a manager wrote is what is read out of its text, member for member in
   );
 });
 
-test('a local resource manager writes JSON that says what it was told to write', () => {
+test('the LRM status round-trips through JSON', () => {
   fc.assert(
     fc.property(lrmStatus, (status) => {
       expect(parseLrmStatus(formatLrmStatus(status)).status).toEqual(status);

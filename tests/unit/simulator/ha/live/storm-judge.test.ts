@@ -73,7 +73,7 @@ describe('a planted simulator bug', () => {
     expect(judge.verdict.violation?.what).toContain('opens no watchdog');
   });
 
-  it('is found when Ceph forgets who has the newest writes', () => {
+  it('is found when Ceph loses track of the OSD with the newest writes', () => {
     const { world, judge, type } = judged(WITH_CEPH);
     type('PMX1', 'ceph osd pool set vm_nvme min_size 1');
     for (const id of [1, 2, 0]) type(`PMX${id + 1}`, `systemctl stop ceph-osd@${id}`);

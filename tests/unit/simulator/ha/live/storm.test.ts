@@ -6,8 +6,10 @@ import { makeStorm, playStorm } from '../../../../../tools/storm/storm.ts';
 const STORMS = 72;
 const FAULTS_MIN = 15;
 
-describe('faults and commands, an hour long', () => {
-  it('are at least fifteen each, break no invariant, and can be repaired', { timeout: 600_000 }, () => {
+describe('one-hour storms', () => {
+  it('have at least fifteen faults each, break no invariant, and can be repaired', {
+    timeout: 600_000,
+  }, () => {
     const bad = Array.from({ length: STORMS }, (_, at) => at + 1).flatMap((seed) => {
       const { violation, kinds } = playStorm(makeStorm(seed));
       const faults = Object.values(kinds).reduce((sum, times) => sum + times, 0);

@@ -41,7 +41,7 @@ const drafts = edits.map((list) =>
 );
 
 describe('a partition table that is edited', () => {
-  it('never has two partitions in one place, nor any outside of what is usable', () => {
+  it('has no overlapping partitions, and none outside the usable sectors', () => {
     fc.assert(
       fc.property(drafts, ({ partitions }) => {
         const inPlace = [...partitions].sort((a, b) => a.firstSector - b.firstSector);
@@ -56,7 +56,7 @@ describe('a partition table that is edited', () => {
     );
   });
 
-  it('is used or free everywhere', () => {
+  it('accounts for every usable sector as used or free', () => {
     fc.assert(
       fc.property(drafts, (draft) => {
         const { first, last } = usableSectors(disk);
@@ -67,7 +67,7 @@ describe('a partition table that is edited', () => {
     );
   });
 
-  it('takes a partition over the largest free stretch, whatever there is', () => {
+  it('accepts a partition that fills the largest free range, but not a larger one', () => {
     fc.assert(
       fc.property(drafts, (draft) => {
         const largest = largestFree(draft);
@@ -81,7 +81,7 @@ describe('a partition table that is edited', () => {
     );
   });
 
-  it('aligns to a sector of the grid or leaves it, and never moves it over a partition', () => {
+  it('aligns a sector or leaves it unchanged, and never moves it past a partition', () => {
     fc.assert(
       fc.property(drafts, fc.integer({ min: 34, max: 2_000_000 }), (draft, sector) => {
         const moved = aligned(draft, sector, 2048);
@@ -95,7 +95,7 @@ describe('a partition table that is edited', () => {
     );
   });
 
-  it('is numbered anew by place without losing any', () => {
+  it('is renumbered by start sector without losing a partition', () => {
     fc.assert(
       fc.property(drafts, (draft) => {
         const { partitions } = sorted(draft);

@@ -45,7 +45,7 @@ const bytesTogether = (...parts: readonly Uint8Array[]) =>
   Uint8Array.from(parts.flatMap((part) => [...part]));
 
 describe('content', () => {
-  it('is as long as its parts, and falls apart and together without change', () => {
+  it('has the length of its parts, and is unchanged by slicing and rejoining', () => {
     fc.assert(
       fc.property(content, content, fc.nat(8000), (a, b, at) => {
         expect(byteLength(joinContent(a, b))).toBe(byteLength(a) + byteLength(b));
@@ -55,7 +55,7 @@ describe('content', () => {
     );
   });
 
-  it('is the same string however it is put together', () => {
+  it('joins associatively', () => {
     fc.assert(
       fc.property(content, content, content, (a, b, c) => {
         expect(joinContent(a, joinContent(b, c))).toBe(joinContent(joinContent(a, b), c));
@@ -63,7 +63,7 @@ describe('content', () => {
     );
   });
 
-  it('stands for bytes that are cut and joined like any others', () => {
+  it('slices and joins like the bytes that it represents', () => {
     fc.assert(
       fc.property(content, content, fc.nat(8000), fc.nat(8000), (a, b, from, length) => {
         const bytes = bytesOf(a);
@@ -75,7 +75,7 @@ describe('content', () => {
     );
   });
 
-  it('keeps what lies around an overwritten stretch, and fills gaps with zeros', () => {
+  it('keeps the bytes around an overwritten range, and extends across a gap', () => {
     fc.assert(
       fc.property(content, content, fc.nat(8000), (old, part, at) => {
         const written = overwriteContent(old, at, part);
@@ -87,7 +87,7 @@ describe('content', () => {
     );
   });
 
-  it('has one form: what continues is one piece, and long rows of zeros in a text are zeros', () => {
+  it('has a canonical form that merges adjacent pieces and long runs of zeros', () => {
     expect(joinContent(randomContent(1, 0, 10), randomContent(1, 10, 5))).toBe(randomContent(1, 0, 15));
     expect(joinContent(zeroContent(3), '\0'.repeat(40))).toBe(zeroContent(43));
     expect(joinContent('a\0\0', zeroContent(40), '\0b')).toBe(joinContent('a', zeroContent(43), 'b'));
@@ -97,7 +97,7 @@ describe('content', () => {
     expect(byteLength('ä€😀')).toBe(9);
   });
 
-  it('takes damaged marks for text, and text with marks in it does no harm', () => {
+  it('treats malformed markers as text, and safely embeds text that contains markers', () => {
     const odd = [
       OPEN,
       `${OPEN}x9;${CLOSE}`,
@@ -119,14 +119,14 @@ describe('content', () => {
 });
 
 describe('content as text', () => {
-  it('shows a terminal something short', () => {
+  it('is abbreviated for a terminal', () => {
     const shown = printable(`a${randomContent(1, 0, 1e9)}${zeroContent(1e9)}${repeatedContent('y\n', 1e9)}b`);
     expect(shown).toMatch(/^a\uFFFD+(y\n)+b$/u);
     expect(shown.length).toBeLessThan(70_000);
     expect(printable(repeatedContent('y\n', 4))).toBe('y\ny\n');
   });
 
-  it('gives one line after the other, also out of a repetition', () => {
+  it('can be split line by line, even when it is a repetition', () => {
     fc.assert(
       fc.property(content, (whole) => {
         let [rest, taken] = [whole, 0];
@@ -144,7 +144,7 @@ describe('content as text', () => {
     });
   });
 
-  it('counts the lines that its bytes have', () => {
+  it('has as many lines as its bytes have line feeds', () => {
     fc.assert(
       fc.property(content, (whole) => {
         expect(countLines(whole)).toBe(bytesOf(whole).filter((byte) => byte === 10).length);
@@ -152,7 +152,7 @@ describe('content as text', () => {
     );
   });
 
-  it('is written out as characters where that is short', () => {
+  it('is expanded to characters only if it is short', () => {
     expect(expanded(repeatedContent('ab', 5))).toBe('ababa');
     expect([...expanded(randomContent(1, 0, 5000))].length).toBeGreaterThan(4000);
     const big = randomContent(1, 0, 1e9);
@@ -161,7 +161,7 @@ describe('content as text', () => {
 });
 
 describe('SHA-256', () => {
-  it('is that of the bytes', () => {
+  it('matches the real hash of the bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
         expect(sha256(bytes)).toBe(createHash('sha256').update(bytes).digest('hex'));
@@ -170,7 +170,7 @@ describe('SHA-256', () => {
     );
   });
 
-  it('of much content is the same for the same content, and another for other content', () => {
+  it('of large content is equal for equal content and differs otherwise', () => {
     const big = randomContent(5, 0, 1e9);
     expect(contentSha256(big)).toBe(
       contentSha256(joinContent(sliceContent(big, 0, 77), sliceContent(big, 77))),

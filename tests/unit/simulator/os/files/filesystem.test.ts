@@ -76,7 +76,7 @@ describe('the local file system', () => {
     expect(stat(ctx, 'PMX1', '/root', true)).toMatchObject({ value: { kind: 'directory', mode: 0o700 } });
   });
 
-  it('writes, appends and tells size and time', () => {
+  it('writes, appends, and reports size and modification time', () => {
     const ctx = context();
     write(ctx, 'PMX1', '/root/f', 'grün', false);
     write(ctx, 'PMX1', '/root/f', '!', true);
@@ -87,7 +87,7 @@ describe('the local file system', () => {
     expect(stat(ctx, 'PMX1', '/root', true)).toMatchObject({ value: { modifiedAtMs: 5000 } });
   });
 
-  it('refuses with the errors of Linux', () => {
+  it('fails with the Linux error codes', () => {
     const ctx = context();
     const errno = (result: { ok: boolean; errno?: string }) => result.errno;
     expect(errno(read(ctx, 'PMX1', '/no'))).toBe('ENOENT');
@@ -107,7 +107,7 @@ describe('the local file system', () => {
     expect(errno(setTimes(ctx, 'PMX1', '/no'))).toBe('ENOENT');
   });
 
-  it('moves directories with what is in them', () => {
+  it('renames directories with their contents', () => {
     const ctx = context();
     makeDirectory(ctx, 'PMX1', '/root/a');
     write(ctx, 'PMX1', '/root/a/f', 'x', false);
@@ -116,7 +116,7 @@ describe('the local file system', () => {
     expect(stat(ctx, 'PMX1', '/root/a', true).ok).toBe(false);
   });
 
-  it('follows symbolic links, and gives up on circles', () => {
+  it('follows symbolic links, and fails with ELOOP on a cycle', () => {
     const ctx = context();
     symlink(ctx, 'PMX1', '../etc', '/root/l');
     expect(read(ctx, 'PMX1', '/root/l/hostname')).toEqual({ ok: true, value: 'PMX1\n' });
@@ -126,7 +126,7 @@ describe('the local file system', () => {
     expect(read(ctx, 'PMX1', '/root/x')).toEqual({ ok: false, errno: 'ELOOP' });
   });
 
-  it('counts the length of a file it does not keep', () => {
+  it('tracks the size of a sparse file', () => {
     const ctx = context();
     localFileSystem.resize(ctx, 'PMX1', '/root/d.img', 2 ** 29);
     expect(stat(ctx, 'PMX1', '/root/d.img', true)).toMatchObject({ value: { sizeBytes: 2 ** 29 } });
@@ -136,7 +136,7 @@ describe('the local file system', () => {
 });
 
 describe('a full disk', () => {
-  it('takes nothing into the holes of a file, and only as much as fits', () => {
+  it('fills the holes of a sparse file only as far as space allows', () => {
     const ctx = context();
     const gib = 2 ** 30;
     const { writeAt, resize } = localFileSystem;

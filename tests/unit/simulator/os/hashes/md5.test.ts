@@ -6,7 +6,7 @@ import { contentMd5, md5 } from '../../../../../src/simulator/os/hashes/md5.ts';
 import { contentSha1 } from '../../../../../src/simulator/os/hashes/sha1.ts';
 
 describe('SHA-1', () => {
-  it('is that of the standard, for any bytes', () => {
+  it('matches node:crypto for any bytes', () => {
     expect(contentSha1('abc')).toBe('a9993e364706816aba3e25717850c26c9cd0d89d');
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
@@ -17,7 +17,7 @@ describe('SHA-1', () => {
 });
 
 describe('MD5', () => {
-  it('is that of the RFC, for any bytes', () => {
+  it("matches the RFC's test vectors and node:crypto", () => {
     expect(contentMd5('')).toBe('d41d8cd98f00b204e9800998ecf8427e');
     expect(contentMd5('abc')).toBe('900150983cd24fb0d6963f7d28e17f72');
     fc.assert(
@@ -27,7 +27,7 @@ describe('MD5', () => {
     );
   });
 
-  it('tells big contents apart, and equal ones not', () => {
+  it('of large content is equal for equal content and differs otherwise', () => {
     const big = (seed: number) => contentMd5(randomContent(seed, 0, 2 ** 30));
     expect(big(1)).toBe(big(1));
     expect(big(1)).not.toBe(big(2));

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { damagedBlocks, leafRange } from '../../../../../src/simulator/zfs/blocks/readable.ts';
 
-it('holds what is wrong on a leaf against the block that lies there, and not against its neighbours', () => {
+it('maps a damaged range of a leaf to exactly the block stored there', () => {
   const sectors = fc.integer({ min: 1, max: 1000 });
   fc.assert(
     fc.property(

@@ -6,7 +6,7 @@ import { allocatedBytes, blockAllocation } from '../../../../../src/simulator/zf
 import { anyVdev, KIB, MIB } from '../vdevs.ts';
 
 describe('the sectors of any block', () => {
-  it('are as many of each kind as its allocation says; a mirror has all of them on each disk', () => {
+  it('match its allocation by kind, with a full copy on each disk of a mirror', () => {
     const kib = fc.integer({ min: 1, max: 300 });
     fc.assert(
       fc.property(anyVdev, kib, (vdev, size) => {
@@ -40,7 +40,7 @@ describe('a compressed block', () => {
     [16 * KIB, 2, 8 * KIB],
     [128 * KIB, 3, 44 * KIB],
     [4 * KIB, 4, 4 * KIB],
-  ])('of %i bytes by %d takes %i', (bytes, ratio, size) => {
+  ])('of %i bytes at ratio %d takes %i bytes', (bytes, ratio, size) => {
     expect(compressedBytes(bytes, ratio, 4 * KIB)).toBe(size);
   });
 

@@ -57,7 +57,7 @@ describe('the puzzles of the course', () => {
     expect(steps.ok && steps.steps.every(({ isReversible }) => !isReversible)).toBe(true);
   });
 
-  it('a wrong disk comes out of a pool of mirrors, and never out of one with a raidz', () => {
+  it('a disk added by mistake can be removed from a pool of mirrors, but not from one with a raidz', () => {
     const mirrors = [vdev(0, MIRROR, 'sda sdb'), vdev(1, { type: 'disk' }, 'sdc')];
     expect(commands({ start: mirrors, wanted: [wanted(MIRROR, 2)] })).toEqual(['zpool remove tank sdc']);
     const start = [vdev(0, raidz(1), 'sda sdb sdc'), vdev(1, { type: 'disk' }, 'sdd')];
@@ -68,13 +68,13 @@ describe('the puzzles of the course', () => {
     });
   });
 
-  it('the accident beside a raidz is contained with a partner for the single disk', () => {
+  it('a single disk added beside a raidz is turned into a mirror', () => {
     const start = [vdev(0, raidz(1), 'sda sdb sdc'), vdev(1, { type: 'disk' }, 'sdd')];
     const given = { start, free: disks('sde'), wanted: [wanted(raidz(1), 3), wanted(MIRROR, 2)] };
     expect(commands(given)).toEqual(['zpool attach tank sdd sde']);
   });
 
-  it('a pair of disks is changed for larger ones, and then told to use them', () => {
+  it("a mirror's disks are replaced by larger ones, and then expanded with online -e", () => {
     const given = {
       start: [vdev(0, MIRROR, 'sda sdb')],
       free: disks('sdy sdz', TB8),
@@ -87,7 +87,7 @@ describe('the puzzles of the course', () => {
     ]);
   });
 
-  it('smaller disks come in by a vdev of their own, where the old one can be removed', () => {
+  it('moving to smaller disks takes a new vdev, and works only if the old one can be removed', () => {
     const free = disks('sda sdb sdc');
     const mirrors = { start: [vdev(0, MIRROR, 'sdy sdz', TB8)], free, wanted: [wanted(MIRROR, 2)] };
     expect(commands(mirrors)).toEqual(['zpool add tank mirror sda sdb', 'zpool remove tank mirror-0']);
@@ -95,7 +95,7 @@ describe('the puzzles of the course', () => {
     expect(planPool(task(parity))).toMatchObject({ ok: false, obstacles: [{ rule: 'plan.smaller-disks' }] });
   });
 
-  it('more parity is a new pool', () => {
+  it('more parity requires a new pool', () => {
     const start = [vdev(0, raidz(1), 'sda sdb sdc sdd')];
     const answer = planPool(task({ start, free: disks('sde sdf sdg sdh'), wanted: [wanted(raidz(2), 4)] }));
     expect(answer).toMatchObject({
@@ -109,8 +109,8 @@ describe('the puzzles of the course', () => {
   });
 });
 
-describe('what is not there', () => {
-  it('is said first: disks of a size that are missing', () => {
+describe('edge cases', () => {
+  it('missing disks are reported with their size and number', () => {
     const given = task({ start: [vdev(0, MIRROR, 'sda sdb')], wanted: [wanted(MIRROR, 3)] });
     expect(planPool(given)).toMatchObject({
       ok: false,
@@ -118,7 +118,7 @@ describe('what is not there', () => {
     });
   });
 
-  it('nothing has to be done for what is there already', () => {
+  it('the plan is empty if the pool already has the wanted layout', () => {
     expect(commands({ start: [vdev(0, MIRROR, 'sda sdb')], wanted: [wanted(MIRROR, 2)] })).toEqual([]);
   });
 
@@ -157,7 +157,7 @@ function built(parts: readonly { layout: Layout; sizes: number[] }[]): Pick<Plan
 }
 
 describe('any two pools of eight disks', () => {
-  it('have an answer, always the same, and every plan names each disk where it is', () => {
+  it('deterministically get either a plan of well-formed commands or a list of obstacles', () => {
     fc.assert(
       fc.property(division, division, (from, to) => {
         const given = task({ ...built(from), wanted: to });

@@ -72,15 +72,15 @@ function typePlan(task: PlanTask): { readonly made: string[]; readonly wanted: s
   return { made: madeShape(on), wanted: shape(task.wanted) };
 }
 
-describe('a plan that is typed', () => {
-  it.each(puzzleNames)('of the puzzle %s leads to the pool that was wanted', (name) => {
+describe('an executed plan', () => {
+  it.each(puzzleNames)('for the puzzle %s produces the wanted pool', (name) => {
     const typed = typePlan(taskOf({ ...puzzles[name], version: '2.4' }));
     const isPossible = name !== 'undo-raidz' && name !== 'parity';
     expect(typed !== undefined).toBe(isPossible);
     expect(typed?.made).toEqual(typed?.wanted);
   });
 
-  it('from any pool to any other leads there', () => {
+  it('between two random layouts produces the wanted pool', () => {
     const SIZES = [960_197_124_096, 4_000_787_030_016] as const;
     const kinds: readonly Layout[] = [
       { type: 'disk' },

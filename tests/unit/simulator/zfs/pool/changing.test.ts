@@ -15,7 +15,7 @@ function bench(vdevs: string, properties?: Record<string, string>): Bench {
 const size = (made: Bench) => livePoolSpace(made.pool).sizeBytes;
 
 describe('attach', () => {
-  it('makes a mirror of a single disk, and a wider one of a mirror', () => {
+  it('turns a single disk into a mirror, and widens a mirror', () => {
     const made = bench('sda sdb');
     expect(ruleOf(made.attach('sdb', 'sdc'))).toBe('ok');
     expect(made.tree).toBe('sda mirror-1[sdb sdc]');
@@ -32,11 +32,11 @@ describe('attach', () => {
     ['sda spare sdb cache sdc', 'sdc', 'sdd', 'vdev.is-cache'],
     ['mirror sda sdb', 'mirror-0', 'sdc', 'attach.not-attachable'],
     ['mirror sda sdb', 'sda', 'sdb', 'device.busy'],
-  ])('%s: a disk to %s', (vdevs, name, device, rule) => {
+  ])('in %s, attaching a disk to %s', (vdevs, name, device, rule) => {
     expect(ruleOf(bench(vdevs).attach(name, device))).toBe(rule);
   });
 
-  it('widens a raidz vdev, whose space grows when all is moved, and a scrub follows', () => {
+  it('expands a raidz vdev, which grows once the reflow ends and is then scrubbed', () => {
     const made = bench('raidz1 sda sdb sdc');
     const before = size(made);
     expect(ruleOf(made.attach('raidz1-0', 'sdd'))).toBe('ok');
@@ -50,7 +50,7 @@ describe('attach', () => {
     expect(made.pool.features.raidz_expansion).toBe('active');
   });
 
-  it('of a disk to a raidz vdev needs the feature, and a version that knows it', () => {
+  it('to a raidz vdev needs the raidz_expansion feature and a version that supports it', () => {
     const made = new Bench();
     made.create('raidz1 sda sdb sdc', { ashift: '12' }, ['raidz_expansion']);
     expect(ruleOf(made.attach('raidz1-0', 'sdd'))).toBe('attach.expansion-feature-off');
@@ -61,7 +61,7 @@ describe('attach', () => {
 });
 
 describe('replace', () => {
-  it('puts the new disk beside the old one, which goes when the copy is complete', () => {
+  it('attaches the new disk, and detaches the old one after the resilver', () => {
     const made = bench('raidz1 sda sdb sdc');
     expect(ruleOf(made.replace('sdc', 'sdd'))).toBe('ok');
     expect(made.tree).toBe('raidz1-0[sda sdb replacing-2[sdc sdd]]');
@@ -70,7 +70,7 @@ describe('replace', () => {
     expect(ruleOf(made.add('sdc', 0, true))).toBe('ok');
   });
 
-  it('of all disks by larger ones: with autoexpand at once, else by online -e', () => {
+  it('with larger disks grows the pool at once with autoexpand, otherwise after online -e', () => {
     const made = bench('mirror sda sdb', { ashift: '12', autoexpand: 'on' });
     for (const [old, fresh] of [
       ['sda', 'sdm'],
@@ -97,7 +97,7 @@ describe('replace', () => {
 });
 
 describe('detach', () => {
-  it('leaves a single disk of a mirror, at its place and with its size', () => {
+  it('turns a two-way mirror into a single disk at the same position', () => {
     const made = bench('mirror sda sdb mirror sdc sdd');
     const detach = (name: string) => ruleOf(made.do((ctx) => detachDevice(ctx, HOST, made.pool, name)));
     expect(detach('sdd')).toBe('ok');
@@ -111,7 +111,7 @@ describe('remove', () => {
   const remove = (made: Bench, name: string) =>
     ruleOf(made.do((ctx) => removeDevice(ctx, HOST, made.pool, name)));
 
-  it('empties a mirror, which leaves its place behind', () => {
+  it('evacuates a mirror, leaving an indirect vdev', () => {
     const made = bench('mirror sda sdb mirror sdc sdd');
     expect(remove(made, 'mirror-1')).toBe('ok');
     expect(remove(made, 'mirror-1')).toBe('remove.already-running');
@@ -133,13 +133,13 @@ describe('remove', () => {
     ['sda log mirror sdb sdc', 'sdb', 'remove.not-removable'],
     ['sda spare sdb', 'sdb', 'ok'],
     ['sda cache sdb', 'sdb', 'ok'],
-  ])('%s without %s', (vdevs, name, rule) => {
+  ])('in %s, removing %s', (vdevs, name, rule) => {
     expect(remove(bench(vdevs), name)).toBe(rule);
   });
 });
 
-describe('devices out of use', () => {
-  it('are refused when somebody needs them, and come back with what they missed', () => {
+describe('a device', () => {
+  it('cannot go offline if it is required, and is resilvered when it comes back online', () => {
     const made = bench('raidz1 sda sdb sdc');
     const offline = (name: string) =>
       ruleOf(made.do((ctx) => takeOffline(ctx, HOST, made.pool, name, false)));
@@ -155,7 +155,7 @@ describe('devices out of use', () => {
     expect(made.pool.scan).toMatchObject({ function: 'resilver', state: 'finished' });
   });
 
-  it('by force stay so until they are cleared', () => {
+  it('stays faulted after a forced fault until it is cleared', () => {
     const made = bench('mirror sda sdb');
     made.do((ctx) => forceFault(ctx, HOST, made.pool, 'sdb'));
     expect(made.tree).toBe('mirror-0:degraded[sda sdb:faulted]');
@@ -167,7 +167,7 @@ describe('devices out of use', () => {
     expect(made.tree).toBe('mirror-0[sda sdb]');
   });
 
-  it('because they were pulled are replaced by a spare, which is free again after a replacement', () => {
+  it('that is pulled is covered by a spare, which is free again after a replacement', () => {
     const made = bench('mirror sda sdb spare sdc');
     made.pull('sda');
     made.wait(10_000);
@@ -178,7 +178,7 @@ describe('devices out of use', () => {
     expect(made.tree).toBe('mirror-0[sdd sdb] spare sdc');
   });
 
-  it('and plugged in again are back by themselves', () => {
+  it('that is plugged back in comes online automatically', () => {
     const made = bench('raidz1 sda sdb sdc');
     made.pull('sdb');
     made.wait(3000);
@@ -188,7 +188,7 @@ describe('devices out of use', () => {
     expect(made.tree).toBe('raidz1-0[sda sdb sdc]');
   });
 
-  it('too many of them suspend the pool', () => {
+  it('that is pulled without redundancy suspends the pool', () => {
     const made = bench('sda');
     made.pull('sda');
     made.wait(2000);

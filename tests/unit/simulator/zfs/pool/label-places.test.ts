@@ -43,8 +43,8 @@ const extents = fc
   .record({ start: fc.integer({ min: 1, max: 4000 }), size: fc.integer({ min: 64, max: 4000 }) })
   .map(({ start, size }) => part(start * MIB, size * MIB));
 
-describe('labels of devices', () => {
-  it('lie where they were written, whatever the partition is called', () => {
+describe('ZFS device labels', () => {
+  it("are found by their position on the medium, regardless of the partition's name", () => {
     const zfs = emptyZfsHost('2.4', 'cab01e01');
     putLabel(zfs, part(MIB, 4 * GIB), label('7'));
     expect(labelOn(zfs, { ...part(MIB, 4 * GIB), path: '/dev/sda5' })?.vdevGuid).toBe('7');
@@ -59,13 +59,13 @@ describe('labels of devices', () => {
     expect(labelOn(zfs, part(MIB, 2 * GIB))?.vdevGuid).toBe('7');
   });
 
-  it('are found at the end of a partition that begins elsewhere and ends there', () => {
+  it('are found at the end of a partition with a different start but the same end', () => {
     const zfs = emptyZfsHost('2.4', 'cab01e01');
     putLabel(zfs, part(MIB, 4 * GIB), label('7'));
     expect(labelOn(zfs, part(3 * MIB, 4 * GIB - 2 * MIB))?.vdevGuid).toBe('7');
   });
 
-  it('survive in any of four copies, and no longer', () => {
+  it('are readable as long as one of the four copies survives', () => {
     fc.assert(
       fc.property(extents, fc.shuffledSubarray([0, 1, 2, 3]), (device, lost) => {
         const zfs = emptyZfsHost('2.4', 'cab01e01');
@@ -79,7 +79,7 @@ describe('labels of devices', () => {
     );
   });
 
-  it('are gone when they are erased, and only one is read from a device that was written twice', () => {
+  it('are superseded by newer ones, and gone once erased', () => {
     fc.assert(
       fc.property(extents, extents, (first, second) => {
         const zfs = emptyZfsHost('2.4', 'cab01e01');

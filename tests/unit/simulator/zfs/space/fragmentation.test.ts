@@ -6,7 +6,7 @@ import { PoolBench } from '../pool-bench.ts';
 
 const KIB = 1024;
 
-test('metaslabs count by their free space, and those never written to count as 0', () => {
+test('metaslabs are weighted by their free space, and those never written to count as 0', () => {
   const crumbs = [{ from: 0, to: 512 }];
   const whole = [{ from: 0, to: 512 * KIB * KIB }];
   expect(meanFragmentation([crumbs], 0)).toBe(100);
@@ -24,7 +24,7 @@ test('small metaslabs that hold nothing do not make a new vdev fragmented', () =
   expect(topLevelSpace(bench.pool, small).fragmentation).toBe(0);
 });
 
-test('without histograms of its space maps a pool cannot tell', () => {
+test('fragmentation is undefined without the spacemap_histogram feature', () => {
   const bench = new PoolBench(['disk']);
   bench.pool.features = { spacemap_histogram: 'disabled' };
   const [top] = liveTopLevels(bench.pool);

@@ -20,7 +20,7 @@ function pairWithPool() {
 const WRITE_MORE = 'dd if=/dev/urandom of=/tank/more bs=1M count=10';
 
 describe('a full pool', () => {
-  it('takes no more files until what filled it is gone', () => {
+  it('rejects writes until the filler data is removed', () => {
     const { type, fill, isFull } = pairWithPool();
     expect(isFull()).toBe(false);
     fill(true);
@@ -32,7 +32,7 @@ describe('a full pool', () => {
     expect(type(WRITE_MORE)).toContain('10+0 records out');
   });
 
-  it('can be freed by hand: the file lies in its root', () => {
+  it('can be freed by deleting runaway.log from its root', () => {
     const { type, fill, isFull } = pairWithPool();
     fill(true);
     expect(type('ls /tank')).toContain('runaway.log');
@@ -40,7 +40,7 @@ describe('a full pool', () => {
     expect(isFull()).toBe(false);
   });
 
-  it('has to be there', () => {
+  it('cannot be simulated for an unknown pool', () => {
     const { fill } = pairWithPool();
     expect(() => fill(true, 'rpool')).toThrow("Host 'PMX1' has no pool 'rpool'.");
   });

@@ -17,21 +17,21 @@ const free = (...sizes: number[]) => {
 };
 
 describe('the weight of a metaslab', () => {
-  it('is the class of its largest stretch and how many are of that class', () => {
+  it('is the size class of its largest free segment and the number of segments in that class', () => {
     expect(segmentWeight(free(MIB, 3 * MIB, 2 * MIB))).toEqual({ power: 21, count: 2 });
     expect(segmentWeight(free(16 * MIB))).toEqual({ power: 24, count: 1 });
     expect(segmentWeight(free(16 * MIB - 1))).toEqual({ power: 23, count: 1 });
     expect(segmentWeight([]).power).toBeLessThan(0);
   });
 
-  it('one large stretch outweighs many small ones; the number decides among equals', () => {
+  it('ranks one large segment above many small ones, and breaks ties by count', () => {
     const [one, many] = [segmentWeight(free(4 * MIB)), segmentWeight(free(MIB, MIB, MIB))];
     expect(isHeavier(one, many)).toBe(true);
     expect(isHeavier(segmentWeight(free(4 * MIB, 4 * MIB)), one)).toBe(true);
     expect(isHeavier(one, one)).toBe(false);
   });
 
-  it('is worn out two classes below what it was', () => {
+  it('counts as exhausted once it has dropped by two size classes', () => {
     const taken = segmentWeight(free(16 * MIB));
     expect(isWornOut(taken, segmentWeight(free(8 * MIB)))).toBe(false);
     expect(isWornOut(taken, segmentWeight(free(8 * MIB - 1)))).toBe(true);

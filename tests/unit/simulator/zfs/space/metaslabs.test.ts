@@ -11,7 +11,7 @@ import { anyVdev, diskVdev, GIB, MIB, vdevOf } from '../vdevs.ts';
 const single = { type: 'disk' } as const;
 
 describe('a whole disk', () => {
-  it('keeps 1 MiB at the front, 8 MiB and the table at the end, and less than 1 MiB of rounding', () => {
+  it('reserves 1 MiB at the start, 8 MiB and the backup GPT at the end, and less than 1 MiB for alignment', () => {
     fc.assert(
       fc.property(fc.integer({ min: 16, max: 2 ** 25 }), fc.nat(2047), (mib, sectors) => {
         const disk = mib * MIB + sectors * 512;
@@ -23,18 +23,18 @@ describe('a whole disk', () => {
     );
   });
 
-  it('loses its labels and the boot area, 4.5 MiB', () => {
+  it('loses 4.5 MiB to labels and the boot area', () => {
     expect(leafBytes(GIB)).toBe(GIB - 4.5 * MIB);
   });
 
-  it('too small for them holds nothing', () => {
+  it('has no usable space if it is too small for the reserved areas', () => {
     expect(leafBytes(wholeDiskBytes(0))).toBe(0);
     expect(leafBytes(wholeDiskBytes(MIB))).toBe(0);
   });
 });
 
 describe('the metaslabs of one disk', () => {
-  it('of 960 GB are 111 of 8 GiB, although 200 are aimed at', () => {
+  it('of 960 GB are 111 of 8 GiB, although the target count is 200', () => {
     expect(metaslabsOf(diskVdev(single, 1, 960_197_124_096))).toMatchObject({ count: 111, bytes: 8 * GIB });
   });
 
@@ -43,7 +43,7 @@ describe('the metaslabs of one disk', () => {
     [107_374_182_400, 213_674_622_976 / 2],
     [960_197_124_096, 953_482_739_712],
     [4_000_787_030_016, 7_971_459_301_376 / 2],
-  ])('of %i bytes make the SIZE that was recorded', (disk, size) => {
+  ])('of %i bytes add up to the recorded SIZE', (disk, size) => {
     const { count, bytes, totalBytes } = metaslabsOf(diskVdev(single, 1, disk));
     expect(count * bytes).toBe(size);
     expect(totalBytes).toBe(size);
@@ -59,7 +59,7 @@ describe('the metaslabs of one disk', () => {
     expect(metaslabsOf(vdevOf(single, 1, 64 * MIB))).toMatchObject({ count: 3, bytes: 16 * MIB });
   });
 
-  it('of nothing are none', () => {
+  it('of 0 bytes number 0', () => {
     expect(metaslabsOf(vdevOf(single, 1, 0))).toMatchObject({ count: 0, totalBytes: 0 });
   });
 });
@@ -78,7 +78,7 @@ describe('the metaslabs of any vdev', () => {
     );
   });
 
-  it('are whole stripes in a dRAID vdev, added up as one by one', () => {
+  it('total the whole stripes of each metaslab in dRAID', () => {
     fc.assert(
       fc.property(
         anyVdev.filter(({ layout }) => layout.type === 'draid'),

@@ -18,7 +18,7 @@ describe('one block', () => {
     expect(blockAllocation(draid, 8 * KIB)).toMatchObject({ data: 2, parity: 2, padding: 6, allocated: 10 });
   });
 
-  it('of any size is held with its parity, and never takes less when it is larger', () => {
+  it('of any size is allocated with its parity, and a larger one never takes less space', () => {
     fc.assert(
       fc.property(anyVdev, fc.integer({ min: 1, max: 2 ** 20 }), fc.nat(2 ** 17), (vdev, bytes, more) => {
         const { data, parity, padding, allocated } = blockAllocation(vdev, bytes);
@@ -33,7 +33,7 @@ describe('one block', () => {
   });
 });
 
-describe('a data set', () => {
+describe('a dataset', () => {
   it('that is new takes 96 KiB on a mirror with 4 KiB sectors, a volume 56 KiB', () => {
     const none = { blocks: 0, blockBytes: 0 };
     expect(occupiedSpace(mirror, { kind: 'filesystem', ...none }).referencedBytes).toBe(96 * KIB);
@@ -59,7 +59,7 @@ describe('a thick volume', () => {
     expect(thickReservation(volume, [raidz2]) / (10 * GIB)).toBeCloseTo(2.03, 2);
   });
 
-  it('reserves for the vdev that needs most, in whatever order they stand', () => {
+  it('reserves for the least efficient vdev, regardless of vdev order', () => {
     const volume = { volumeBytes: 10 * GIB, blockBytes: 8 * KIB, copies: 1 };
     const most = thickReservation(volume, [raidz2]);
     expect(thickReservation(volume, [mirror, raidz2])).toBe(most);

@@ -55,7 +55,7 @@ describe('the deflate ratio, in 512ths', () => {
   });
 });
 
-describe('what is held back', () => {
+describe('slop space', () => {
   it('is one part in 32, at most 128 GiB, at least 128 MiB, and half of a tiny pool', () => {
     expect(slopBytes(TIB)).toBe(TIB / 32);
     expect(slopBytes(100 * TIB)).toBe(128 * GIB);
@@ -63,7 +63,7 @@ describe('what is held back', () => {
     expect(slopBytes(100 * MIB)).toBe(50 * MIB);
   });
 
-  it('never is more than half, and never more of the smaller pool', () => {
+  it('is at most half of the pool, and never decreases as the pool grows', () => {
     const size = fc.integer({ min: MIB, max: 2 ** 50 });
     fc.assert(
       fc.property(size, size, (one, other) => {
@@ -73,7 +73,7 @@ describe('what is held back', () => {
     );
   });
 
-  it('is lowered by the embedded log, by at most its half', () => {
+  it('is reduced by the embedded log, by at most half', () => {
     expect(slopBytes(TIB, GIB)).toBe(TIB / 32 - GIB);
     expect(slopBytes(TIB, TIB)).toBe(TIB / 64);
   });
@@ -82,7 +82,7 @@ describe('what is held back', () => {
 describe('any pool', () => {
   const anyPool = fc.array(anyVdev, { minLength: 1, maxLength: 6 });
 
-  it('is no larger than its devices, and holds no more than it has', () => {
+  it('is no larger than its devices, and its usable and slop space add up', () => {
     fc.assert(
       fc.property(anyPool, (vdevs) => {
         const { sizeBytes, blockBytes, embeddedLogBytes, usableBytes, slopBytes: slop } = poolSpace(vdevs);

@@ -30,7 +30,7 @@ describe('ranges', () => {
     );
   });
 
-  it('have one form: sorted, disjoint, without neighbours', () => {
+  it('are normalised to be sorted, disjoint and not adjacent', () => {
     fc.assert(
       fc.property(sets, (ranges) => {
         const normal = normaliseRanges(ranges);

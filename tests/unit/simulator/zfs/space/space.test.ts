@@ -31,7 +31,7 @@ function play(
   });
 }
 
-describe('space', () => {
+describe('pool space', () => {
   it('adds up at every level, whatever was written, removed and snapshotted', () => {
     fc.assert(
       fc.property(shapes, fc.array(act, { maxLength: 12 }), (layout, acts) => {
@@ -69,7 +69,7 @@ describe('space', () => {
     );
   });
 
-  it('is never given twice', () => {
+  it('is never allocated twice', () => {
     fc.assert(
       fc.property(shapes, fc.array(act, { maxLength: 12 }), (layout, acts) => {
         const bench = new PoolBench(layout);
@@ -100,7 +100,7 @@ describe('space', () => {
     );
   });
 
-  it('of a removed file comes back, unless a snapshot still holds it', () => {
+  it('of a removed file stays allocated while a snapshot references it', () => {
     const bench = new PoolBench(['mirror2']);
     const empty = poolRawSpace(bench.pool).allocatedBytes;
     bench.write('f', 2, 100 * MIB);
@@ -114,7 +114,7 @@ describe('space', () => {
     expect(datasetSpace(bench.pool, 'tank').usedBySnapshots).toBe(snapshotUsed(tank, snapshot));
   });
 
-  it('goes to several vdevs by the room they have', () => {
+  it('is allocated evenly across vdevs with equal free space', () => {
     const bench = new PoolBench(['mirror2', 'mirror2']);
     bench.write('f', 2, 100 * MIB);
     const shares = liveTopLevels(bench.pool).map((top) => topLevelSpace(bench.pool, top).allocatedBytes);
@@ -123,7 +123,7 @@ describe('space', () => {
 });
 
 describe('a transaction group', () => {
-  it('is on disk after five seconds by itself; before that a power failure takes it back', () => {
+  it('is synced after five seconds, and lost in a power failure before that', () => {
     const bench = new PoolBench(['disk']);
     bench.write('kept', 2, MIB);
     bench.write('lost', 3, MIB, false);

@@ -152,8 +152,8 @@ const RENAMED_OVER = [[rename(2, 1)], [rename(2, 3), rename(1, 2), rename(3, 1)]
   [0.3, 0.5, 0.8].map((share) => [[[write(2, 1), write(1, 2)], renames], share, false]),
 );
 
-describe('what is sent and received', () => {
-  it('is equal, snapshot by snapshot, and space adds up', () => {
+describe('a received dataset', () => {
+  it('equals its source in every snapshot, with consistent space accounting', () => {
     fc.assert(
       fc.property(rounds, (all) => {
         const bench = new Bench();
@@ -170,7 +170,7 @@ describe('what is sent and received', () => {
     );
   });
 
-  it('is equal from a bookmark whose snapshot is gone as well', () => {
+  it('equals its source when sent from a bookmark whose snapshot was destroyed', () => {
     fc.assert(
       fc.property(rounds, (all) => {
         const bench = new Bench();
@@ -191,7 +191,7 @@ describe('what is sent and received', () => {
     );
   });
 
-  it('may be cut anywhere and gone on with', () => {
+  it('can be resumed after the stream is cut at any point', () => {
     fc.assert(
       fc.property(
         rounds,
@@ -226,7 +226,7 @@ describe('what is sent and received', () => {
 });
 
 describe('a stream', () => {
-  it('that nobody sent is refused, and so is one onto what has changed', () => {
+  it('is refused if it is invalid or does not match the destination', () => {
     const bench = new Bench();
     bench.play([{ kind: 'write', file: 1, kib: 300, isRandom: true, append: false }]);
     bench.snapshot('s0');

@@ -48,7 +48,7 @@ describe('the allocation of one RAID-Z block', () => {
 });
 
 describe('any RAID-Z allocation', () => {
-  it('holds the data and its parity, is a multiple of parity + 1, and wastes less than one such', () => {
+  it('holds the data and its parity, padded by at most parity sectors to a multiple of parity + 1', () => {
     fc.assert(
       fc.property(anyBlock, (one) => {
         const { data, parity, padding, allocated } = raidzAllocation(one);
@@ -73,8 +73,8 @@ describe('any RAID-Z allocation', () => {
   });
 });
 
-describe('where the sectors lie', () => {
-  it('data runs down a disk before it goes to the next', () => {
+describe('the sector layout', () => {
+  it("data fills one disk's column before the next", () => {
     const rows = raidzSectors(block(1, 4, 16)).map(({ kind, number }) => `${kind[0]}${number}`);
     expect(rows).toEqual(['p1', 'd1', 'd3', 'd4', 'p2', 'd2']);
   });
@@ -90,7 +90,7 @@ describe('where the sectors lie', () => {
     ]);
   });
 
-  it('every data sector has its number, each disk its consecutive ones, each row its parity', () => {
+  it('data sectors are numbered consecutively on each disk, and each row has parity', () => {
     fc.assert(
       fc.property(anyBlock, (one) => {
         const sectors = raidzSectors(one);

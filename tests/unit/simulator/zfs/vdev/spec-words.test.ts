@@ -41,7 +41,7 @@ function answer(words: readonly string[], isForced: boolean, { needs }: Recordin
 /** Errors about the use or names of devices rather than the layout. */
 const OTHER = /is in use|cannot open|cannot resolve|same device|pool already exists|at least one general/;
 
-describe('what OpenZFS answered to layouts', () => {
+describe('recorded OpenZFS responses to vdev layouts', () => {
   const rows = ['create-mixed--a', 'create-mixed--b', 'create-errors-disks--b'].flatMap((name) => {
     const recorded = recording(name);
     return recorded.steps.flatMap(({ cmd, stderr }) => {
@@ -50,15 +50,15 @@ describe('what OpenZFS answered to layouts', () => {
     });
   });
 
-  it('is recorded for many', () => expect(rows.length).toBeGreaterThan(60));
+  it('cover more than 60 commands', () => expect(rows.length).toBeGreaterThan(60));
 
   it.each(rows)('$name: $cmd', ({ stderr, spec, recorded }) => {
     expect(answer(spec.words, spec.isForced, recorded)).toBe(stderr.trim());
   });
 });
 
-describe('words', () => {
-  it('begin groups, classes and single devices', () => {
+describe('vdev arguments', () => {
+  it('are parsed into groups, classes and single devices', () => {
     const read = readSpecWords('sda mirror sdb sdc log mirror sdd sde cache sdf spare sdg sdh'.split(' '));
     expect(read).toEqual({
       ok: true,
@@ -96,7 +96,7 @@ describe('words', () => {
     expect(!read.ok && read.refusal.rule).toBe(rule);
   });
 
-  it('of any kind never fail, and every device is in one group', () => {
+  it('never make the parser throw, and put every device in exactly one group', () => {
     const word = fc.constantFrom(
       'mirror',
       'raidz',

@@ -15,7 +15,7 @@ const fractions = (vdevs: readonly Tolerance[]) =>
   survivalChances(vdevs).map(({ failures, survived, ways }) => [failures, Number(survived), Number(ways)]);
 
 describe('failures that a pool survives', () => {
-  it('three mirrors: one for sure, at best three; two by 12 of 15 chances, three by 8 of 20', () => {
+  it('three mirrors: any one, 12 of 15 pairs, and 8 of 20 triples', () => {
     expect(survivalOf(mirrors(3))).toEqual({ guaranteed: 1, best: 3 });
     expect(fractions(mirrors(3))).toEqual([
       [1, 6, 6],
@@ -40,13 +40,13 @@ describe('failures that a pool survives', () => {
     expect(survivalChances(pool)[0]?.probability).toBeCloseTo(6 / 7, 12);
   });
 
-  it('nothing survives nothing, and no pool loses more disks than it has', () => {
+  it('an empty pool survives no failure, and no pool loses more disks than it has', () => {
     expect(survivalOf([])).toEqual({ guaranteed: 0, best: 0 });
     expect(survivalChances([])).toEqual([]);
     expect(survivalChances([{ disks: 1, tolerated: 0 }])).toHaveLength(1);
   });
 
-  it('is exact for a hundred disks, where numbers alone would round', () => {
+  it('the counts are exact for a hundred disks, where floating point would round', () => {
     const chances = survivalChances(mirrors(50));
     expect(chances[49]?.survived).toBe(2n ** 50n);
     expect(chances[49]?.ways).toBe(100891344545564193334812497256n);
@@ -86,8 +86,8 @@ function counted(vdevs: readonly Tolerance[], failures: number): readonly [numbe
   return [survived, ways];
 }
 
-describe('the chance of any pool', () => {
-  it('is what trying every set of failed disks gives', () => {
+describe('the survival probability of any pool', () => {
+  it('matches a brute-force count over all sets of failed disks', () => {
     fc.assert(
       fc.property(anyPool, (vdevs) => {
         for (const { failures, survived, ways } of survivalChances(vdevs))

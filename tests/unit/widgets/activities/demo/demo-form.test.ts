@@ -19,7 +19,7 @@ it.each([
   ['click', 'type', { step: 'plug' }],
   ['type', 'click', { step: 'plug', form: 'click' }],
 ] as const)(
-  'follows the preference %s, which a link or a talk in %s leaves alone',
+  'the demo follows the preferred input mode %s, which a link or a talk in mode %s does not change',
   (preferred, other, link) => {
     chooseInputMode(preferred);
     expect(talkForm()).toBe('type');

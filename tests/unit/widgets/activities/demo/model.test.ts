@@ -37,7 +37,7 @@ it('reads the reasons of a talk that 0.2.0 stored', () => {
   );
 });
 
-it('types as unevenly as a hand, the same each time, never faster than it can be read', () => {
+it('typing delays are uneven, deterministic and at least 40 ms', () => {
   const delays = [...'pvecm status'].map((character, at) => typingDelayMs(at, character));
   expect(new Set(delays).size).toBeGreaterThan(2);
   expect(Math.min(...delays)).toBeGreaterThanOrEqual(40);

@@ -39,7 +39,7 @@ it.each([
   expect(indexAfterKey(key, short, indexOf(from))).toBe(indexOf(to));
 });
 
-it('opens a link where it was made', () => {
+it('opens a link at the step and phase at which it was created', () => {
   for (const index of outline.keys())
     for (const opening of [
       { stepIndex: index, phase: 'ready' },

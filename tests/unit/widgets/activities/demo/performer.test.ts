@@ -210,7 +210,7 @@ describe('saved runs', () => {
   });
 });
 
-describe('the clicked form', () => {
+describe('the demo in Click mode', () => {
   async function setUpClicked(index = 0) {
     const demo = await setUp();
     await demo.performer.chooseForm('click');
@@ -250,7 +250,7 @@ describe('the clicked form', () => {
     }
   });
 
-  it('says why it types, until it clicks again', async () => {
+  it('gives the reason for using the Shell until the next click', async () => {
     const { performer, browser, until } = await setUpClicked(2);
     performer.next();
     until('alone done paused');
@@ -260,7 +260,7 @@ describe('the clicked form', () => {
     expect(performer.play.value.shellReason).toBeUndefined();
   });
 
-  it('leaves a half-filled dialog to whoever takes over', async () => {
+  it('leaves a half-filled dialog open when the user takes over', async () => {
     const { performer, desk, browser, dialog, status, untilTyping } = await setUpClicked(1);
     untilTyping();
     desk.onHands();
@@ -271,7 +271,7 @@ describe('the clicked form', () => {
     expect([status(), dialog()]).toEqual(['create ready paused', undefined]);
   });
 
-  it('starts a running step again in the other form, and repeats a finished one', async () => {
+  it('restarts a running step, or repeats a finished one, when the input mode changes', async () => {
     const clicked = await setUpClicked(2);
     const { performer, browser, output, until, status, fingerprint, untilTyping } = await setUpClicked(1);
     untilTyping();
@@ -289,7 +289,7 @@ describe('the clicked form', () => {
     expect([status(), output()]).toEqual(['create done paused', expect.stringMatching(/^pvecm create/)]);
   });
 
-  it('is kept by a link, with the page of the result', async () => {
+  it('is restored from a link, with the page that shows the result', async () => {
     const saved = await setUpClicked();
     await saved.performer.jump(2, true);
     const { performer, scene, fingerprint } = await setUp(0, saved.scene.save());
@@ -318,7 +318,7 @@ describe('the clicked form', () => {
 describe('a choice of steps', () => {
   const chosen = ['join', 'create', 'removed-since'];
 
-  it('plays the other steps unseen, and ends with the last chosen one', async () => {
+  it('runs the other steps without showing them, and ends with the last chosen one', async () => {
     const [all, some] = [await setUp(), await setUp(0, undefined, opening, chosen)];
     const { performer, status, output, until } = some;
     await performer.takeUp();

@@ -61,7 +61,7 @@ it('keeps playing, or stays paused, across a seek', async () => {
   expect(await status()).toBe('alone ready paused');
 });
 
-it('carries out what was asked before the demo had loaded', async () => {
+it('applies the requests made before the demo had loaded', async () => {
   const early = new Playback();
   early.seek(2);
   early.toggle();
@@ -78,7 +78,7 @@ it('stops when the viewer takes over, and returns to the script', async () => {
   expect(await status()).toBe('create ready playing');
 });
 
-it('keeps its place when the version changes', async () => {
+it('keeps its position when the version changes', async () => {
   const { playback, status } = await setUp();
   playback.switchSteps(undefined);
   expect(await status()).toBe('look-around ready paused');

@@ -59,24 +59,30 @@ const played = { type: await playAll('type'), click: await playAll('click') };
 describe.each(['type', 'click'] as const)('seeking gives the same World as playing (%s)', (form) => {
   const states = played[form];
 
-  it.each(VERSIONS)('forwards and backwards in the %s version, and plays on alike', async (version) => {
-    const { performer, scene, state, playStep, takeOver } = await setUp(form, fromBuild, version);
-    const apply = vi.spyOn(scene, 'apply');
-    for (const index of performer.chosen) {
-      await performer.seek(index);
-      expect(state(), steps[index].id).toBe(states[index]);
-    }
-    expect(apply).not.toHaveBeenCalled();
-    await performer.seek(steps.length);
-    expect([state(), performer.play.value.state.kind]).toEqual([states[performer.steps.length], 'finished']);
-    for (const index of performer.chosen.toReversed()) {
-      await takeOver();
-      await performer.seek(index);
-      expect(state(), steps[index].id).toBe(states[index]);
-      playStep();
-      expect(state(), `after ${steps[index].id}`).toBe(states[index + 1]);
-    }
-  });
+  it.each(VERSIONS)(
+    'forwards and backwards in the %s version, and continues identically',
+    async (version) => {
+      const { performer, scene, state, playStep, takeOver } = await setUp(form, fromBuild, version);
+      const apply = vi.spyOn(scene, 'apply');
+      for (const index of performer.chosen) {
+        await performer.seek(index);
+        expect(state(), steps[index].id).toBe(states[index]);
+      }
+      expect(apply).not.toHaveBeenCalled();
+      await performer.seek(steps.length);
+      expect([state(), performer.play.value.state.kind]).toEqual([
+        states[performer.steps.length],
+        'finished',
+      ]);
+      for (const index of performer.chosen.toReversed()) {
+        await takeOver();
+        await performer.seek(index);
+        expect(state(), steps[index].id).toBe(states[index]);
+        playStep();
+        expect(state(), `after ${steps[index].id}`).toBe(states[index + 1]);
+      }
+    },
+  );
 
   it('in a link, after an undo and in the audience’s window', async () => {
     const [sought, linked, audience] = [await setUp(form, fromBuild), await setUp(form), await setUp(form)];
@@ -100,7 +106,7 @@ describe.each<[string, StepFiles | undefined]>([
   ['when their download fails', async () => undefined],
   ['without them', undefined],
 ])('%s', (_name, files) => {
-  it('changes that were handed back outlast skipped steps, but not a seek', async () => {
+  it("the user's changes survive skipped steps, but not a seek", async () => {
     const { performer, scene, state, playStep, takeOver } = await setUp('type', files, 'short');
     await takeOver();
     performer.handBack();
@@ -111,7 +117,7 @@ describe.each<[string, StepFiles | undefined]>([
     expect(state()).toBe(played.type[indexOf('qdevice')]);
   });
 
-  it('a seek after a change of form gives the World of the new form', async () => {
+  it('a seek after a change of input mode gives the World of the new mode', async () => {
     const { performer, state } = await setUp('type', files);
     await performer.seek(3);
     await performer.chooseForm('click');

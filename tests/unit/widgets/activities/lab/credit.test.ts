@@ -81,7 +81,7 @@ it('claims no first try for work of a version that did not count undo and reset'
   expect(status()).toBe('finished');
 });
 
-it('gives nothing for a link to a finished lab, whatever step it names', async () => {
+it('gives no credit for a link to a finished lab, whatever step it names', async () => {
   const other = await browser().open();
   solve(other, 0);
   for (const step of ['0', '3', '4', '9']) {

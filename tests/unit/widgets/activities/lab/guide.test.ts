@@ -74,7 +74,7 @@ describe('the guide of a lab', () => {
     expect(view().stepIndex).toBe(0);
   });
 
-  it('changes nothing for a look at the past, only for continuing from there', async () => {
+  it('keeps the step during a rewind, and goes back only when the learner continues from there', async () => {
     const { scene, view, type, press, answer } = await openLab(loseQuorum);
     press({ kind: 'power-off', host: 'PMX2' });
     answer();
@@ -89,7 +89,7 @@ describe('the guide of a lab', () => {
     expect(view().stepIndex).toBe(0);
   });
 
-  it('starts over with the scene', async () => {
+  it('starts over when the scene is reset', async () => {
     const { scene, guide, view } = await openLab(joinCluster, (await withCluster()).link());
     guide.showHint();
     await scene.reset();

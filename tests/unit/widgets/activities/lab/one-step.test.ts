@@ -29,7 +29,7 @@ describe('a result', () => {
     expect(position(await reopen(learner))).toEqual([1, 1]);
   });
 
-  it('gives way to its task after an undo', async () => {
+  it('is replaced by its task after an undo', async () => {
     const learner = await open('LAB-01');
     learner.solve();
     learner.scene.undo();
@@ -59,7 +59,7 @@ describe('a result', () => {
 });
 
 describe('the view', () => {
-  it('stays with the task viewer until Next, and then shows the next place', async () => {
+  it('stays on the task viewer until Next, and then switches to where the next step happens', async () => {
     const learner = await open('LAB-01');
     finish(learner, 'create');
     learner.guide.next();
@@ -126,7 +126,7 @@ describe('Help', () => {
     expect(nextHelp(guide, undefined, 0)).toBe('redo');
   });
 
-  it('ends with the answer, which counts as a solution and is still to be given', async () => {
+  it('ends by revealing the answer, which counts as a solution and must still be entered', async () => {
     const { guide, clicks, doIt, help, view } = await open('L1.4', 'type');
     guide.predict('');
     doIt();

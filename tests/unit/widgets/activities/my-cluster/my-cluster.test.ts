@@ -76,7 +76,7 @@ describe('share links', () => {
     expect(decodeCluster({ v: '2', data })).toEqual(cluster);
   });
 
-  it('are told from damaged ones when they are too large', () => {
+  it('are reported as too large rather than damaged', () => {
     const huge = { ...cluster, inventory: { ...cluster.inventory, name: 'a'.repeat(4_000_000) } };
     expect(decodeCluster(encodeCluster(huge, true))).toBe('too-large');
     expect(decodeCluster({ v: '2', data: 'a'.repeat(200_001) })).toBe('too-large');

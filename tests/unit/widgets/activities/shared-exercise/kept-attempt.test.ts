@@ -51,7 +51,7 @@ describe('the work on a lab', { timeout: 120_000 }, () => {
     expect(runStatusOf(fields())).toBe('started');
   });
 
-  it('passes on paper', async () => {
+  it('passes for a paper exercise without a cluster', async () => {
     const paper = bound(PASSED_PAPER);
     const { attempt, work } = browser();
     const steps = new StepsStore(attempt, paper);
@@ -67,7 +67,7 @@ describe('the work on a lab', { timeout: 120_000 }, () => {
     ]);
   });
 
-  it('is handed in as far as it can be read', () => {
+  it('is handed in with its readable parts if it is damaged', () => {
     expect(runSync(runWorkOf({ run: '2-cut', help: '{"hints":2}', answers: '{"a":1}' }))).toEqual({
       answers: {},
       help: { ...NO_HELP, hints: 2 },

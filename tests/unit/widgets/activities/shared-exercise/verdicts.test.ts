@@ -45,7 +45,7 @@ describe('an answer', () => {
     expect(await page.handIn()).toMatchObject(PASSED);
   });
 
-  it('is asked for again after an undo that took back its moment', async () => {
+  it('is required again after an undo to before it was given', async () => {
     const page = await open([asking]);
     page.scene.apply(POWER_OFF);
     page.scene.advance(60_000);

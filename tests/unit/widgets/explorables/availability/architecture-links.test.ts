@@ -10,7 +10,7 @@ function expectRoundTrip<Settings>(codec: SettingsCodec<Settings>, examples: rea
     expect(codec.decode(codec.encode(settings))).toEqual(settings);
 }
 
-it('every example comes back from its link', () => {
+it('every example round-trips through its link', () => {
   for (const topic of ['stages', 'dual-node'] as const)
     expectRoundTrip(
       spof.codecFor(topic),

@@ -39,7 +39,7 @@ import { timelinePresets } from '../../../../../src/widgets/explorables/availabi
 const text = builderTexts('en');
 const diagrams = presetDiagrams(text);
 
-describe('a guess has no outcome at the opening, and the right one after the action', () => {
+describe('a guess has no outcome initially, and the right one after the action', () => {
   it('four nines allow 53 minutes', () => {
     const { opening } = rulerCodec('ruler', 'year');
     expect(allowedDowntime(opening)).toBeUndefined();
@@ -98,13 +98,13 @@ describe('a guess has no outcome at the opening, and the right one after the act
   }, 60_000);
 });
 
-describe('failing blocks', () => {
-  it('stops a series with any one of them', () => {
+describe('a block diagram with failed blocks', () => {
+  it('fails with any block of a series', () => {
     expect(isWorking(diagrams.chain, [])).toBe(true);
     for (const { id } of diagrams.chain.members) expect(isWorking(diagrams.chain, [id])).toBe(false);
   });
 
-  it('stops two of three with the second, or with the whole group', () => {
+  it('fails with the second block of a two-of-three group, or with the whole group', () => {
     const [group] = diagrams.quorum.members;
     const [first, second] = group.members;
     expect(isWorking(diagrams.quorum, [first.id])).toBe(true);

@@ -84,7 +84,7 @@ it('the replication explorer shows the loss of the lesson’s opening example', 
 });
 
 describe('links', () => {
-  it('bring every preset back', () => {
+  it('round-trip the presets', () => {
     const codec = codecFor(fencing);
     for (const one of Object.values(migration.PRESETS))
       expect(migration.codec.decode(migration.codec.encode(one))).toEqual(one);

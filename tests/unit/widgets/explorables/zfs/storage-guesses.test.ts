@@ -21,7 +21,7 @@ import * as rebuild from '../../../../../src/widgets/explorables/zfs/rebuild-ris
 import * as shared from '../../../../../src/widgets/explorables/zfs/shared-blocks/settings.ts';
 import * as layers from '../../../../../src/widgets/explorables/zfs/storage-layers/settings.ts';
 
-it('the mirror answers once the flipped copy has been read', () => {
+it('the mirror guess is resolved once the flipped copy has been read', () => {
   const after = (...actions: MirrorAction[]) =>
     flip.mirrorOutcome([...flip.mirrorCodec.opening, ...actions].reduce(applyToMirrors, INTACT_MIRRORS));
   expect([after(), after(['read']), after(flip.FLIP), after(['read'], flip.FLIP, ['read'])]).toEqual(
@@ -30,7 +30,7 @@ it('the mirror answers once the flipped copy has been read', () => {
   expect(after(flip.FLIP, ['read'])).toBe('wrong');
 });
 
-it('the tree answers once the stale copy has been read', () => {
+it('the tree guess is resolved once the stale copy has been read', () => {
   const after = (...actions: TreeAction[]) =>
     flip.treeOutcome([...flip.treeCodec.opening, ...actions].reduce(applyToTree, INTACT_TREE));
   expect([after(), after(['read', 'B']), after(['damage', 'B', 0])]).toEqual(Array(3).fill(undefined));
@@ -43,7 +43,7 @@ it('the tree follows the data block that was last touched', () => {
   expect(flip.blockInFocus([['read', 'A'], ['damage', 'D', 1], ['damage', 'P1', 0], ['scrub']])).toBe('D');
 });
 
-it('the stripe answers after a power cut between the writes and the loss of D₂', () => {
+it('the stripe guess is resolved after a power cut between the writes and the loss of D₂', () => {
   const { opening } = cut.stripeCodec;
   const halfWritten = { ...opening, step: 2, failedDisk: 1 };
   for (const settings of [opening, halfWritten, cut.STRIPE_PRESETS.unnoticed, cut.STRIPE_PRESETS.ppl])
@@ -51,7 +51,7 @@ it('the stripe answers after a power cut between the writes and the loss of D₂
   expect(cut.stripeOutcome({ ...halfWritten, isPowered: false })).toBe('wrong');
 });
 
-it('the transaction group answers after a power cut between data and uberblock', () => {
+it('the transaction group guess is resolved after a power cut between data and uberblock', () => {
   const { opening } = cut.txgCodec;
   expect(cut.txgOutcome(opening)).toBeUndefined();
   const outcomes = [0, 1, 2, 3, 4, 5].map((step) => cut.txgOutcome({ ...opening, step, isPowered: false }));
@@ -68,7 +68,7 @@ it('links without a power or health field show the failure', () => {
   );
 });
 
-it('the snapshot answers after two overwritten blocks', () => {
+it('the snapshot guess is resolved after two overwritten blocks', () => {
   const after = (...actions: BlockAction[]) => shared.snapshotOutcome(actions.reduce(applyToPool, NEW_POOL));
   expect([after(), after(['snapshot'], ['write', 0]), after(['write', 0], ['write', 1])]).toEqual(
     Array(3).fill(undefined),
@@ -76,13 +76,13 @@ it('the snapshot answers after two overwritten blocks', () => {
   expect(after(['snapshot'], ['write', 0], ['write', 1])).toBe('8');
 });
 
-it('the pool answers once /var has crowded out the database', () => {
+it('the pool guess is resolved once /var has crowded out the database', () => {
   expect(shared.poolOutcome(shared.poolCodec.opening)).toBeUndefined();
   expect(shared.poolOutcome(shared.POOL_PRESETS.quota)).toBeUndefined();
   expect(shared.poolOutcome({ ...shared.poolCodec.opening, var: 18 })).toBe('pool');
 });
 
-it('the layers answer for a lost write only', () => {
+it('the layers guess is resolved only by a lost write', () => {
   expect((['none', 'cache', 'lostWrite'] as const).map(layers.layersOutcome)).toEqual([
     undefined,
     undefined,
@@ -90,7 +90,7 @@ it('the layers answer for a lost write only', () => {
   ]);
 });
 
-it('the rebuild answers with one of its options once the disk has failed', () => {
+it('the rebuild guess is resolved to one of its options once the disk has failed', () => {
   expect(rebuild.rebuildOutcome(rebuild.codec.opening)).toBeUndefined();
   expect(rebuild.rebuildOutcome(rebuild.PRESETS.server)).toBeUndefined();
   expect(rebuild.rebuildOutcome({ ...rebuild.codec.opening, isHealthy: false })).toBe('85');

@@ -30,7 +30,7 @@ describe.each<[SettingsCodec<unknown>, object]>([
   [snapshotCodec, SNAPSHOT_PRESETS],
   [poolCodec, POOL_PRESETS],
 ])('the link of a storage explorable (%#)', ({ encode, decode, initial, opening }, presets) => {
-  it('restores every preset and the opening', () => {
+  it('restores every preset and the opening state', () => {
     for (const preset of [...Object.values(presets), opening]) expect(decode(encode(preset))).toEqual(preset);
   });
 

@@ -20,7 +20,7 @@ const wagers: fc.Arbitrary<Wager> = fc.oneof(
   fc.record({ 'dual-node': guess }),
 );
 
-describe('the slip', () => {
+describe('the bet form', () => {
   it('is complete with the sixth guess, and not before', () => {
     const seconds = { value: 5, unit: 's' } as const;
     let slip = emptySlip;
@@ -33,7 +33,7 @@ describe('the slip', () => {
     expect(completeWager(withGuess(slip, 'ceph', 'lostData', undefined))).toBeUndefined();
   });
 
-  it('needs two guesses when it is only about the dual node', () => {
+  it('needs only two guesses for a bet on the dual node alone', () => {
     const seconds = { value: 5, unit: 's' } as const;
     const half = withGuess(emptySlip, 'dual-node', 'downtime', seconds);
     expect(completeWager(half, ['dual-node'])).toBeUndefined();
@@ -43,8 +43,8 @@ describe('the slip', () => {
   });
 });
 
-describe('the memory', () => {
-  it('gives back what was stored', () => {
+describe('bet storage', () => {
+  it('round-trips any bet', () => {
     fc.assert(
       fc.property(wagers, (wager) => {
         expect(readWager(writeWager(wager))).toEqual({ kind: 'placed', wager });
@@ -52,7 +52,7 @@ describe('the memory', () => {
     );
   });
 
-  it('tells nothing stored, damage and a later version apart', () => {
+  it('distinguishes missing, damaged and newer data', () => {
     expect(readWager(null)).toEqual({ kind: 'none' });
     expect(readWager('')).toEqual({ kind: 'damaged' });
     expect(readWager('{"version":1}')).toEqual({ kind: 'damaged' });
@@ -62,7 +62,7 @@ describe('the memory', () => {
     expect(readWager('v2|anything')).toEqual({ kind: 'newer' });
   });
 
-  it('survives any text', () => {
+  it('reads any text without throwing', () => {
     fc.assert(
       fc.property(fc.string(), (text) => {
         expect(['damaged', 'newer', 'placed']).toContain(readWager(`v1|${text}`).kind);
@@ -75,6 +75,6 @@ it.each([
   [{ value: 5, unit: 's' }, /3.min.37.s longer than your bet/],
   [{ value: 5, unit: 'min' }, /78.s shorter than your bet/],
   [{ value: 3.7, unit: 'min' }, /exactly right/],
-] as const)('says how far %o is from the measured downtime', (bet, verdict) => {
+] as const)('the verdict says how far a bet of %o is from the measured downtime', (bet, verdict) => {
   expect(verdictOf('en', 'downtime', bet, 222)).toMatch(verdict);
 });

@@ -17,7 +17,7 @@ const RELEASED = byKey(retiredBank('de'));
 const order = fc.uniqueArray(fc.nat(9), { minLength: 3, maxLength: 8 });
 
 describe('choosing', () => {
-  it('replaces the only choice and toggles one of several', () => {
+  it('replaces a single choice, and toggles a multiple choice', () => {
     expect(withOption([2], 0, false)).toEqual({ kind: 'choice', chosen: [0] });
     expect(withOption([2], 0, true)).toEqual({ kind: 'choice', chosen: [2, 0] });
     expect(withOption([2, 0], 2, true)).toEqual({ kind: 'choice', chosen: [0] });
@@ -25,7 +25,7 @@ describe('choosing', () => {
 });
 
 describe('moving a step', () => {
-  it('keeps every step and puts the moved one where it was sent', () => {
+  it('keeps every step and puts the moved one at its target position', () => {
     fc.assert(
       fc.property(order, fc.nat(), fc.nat(), (steps, some, other) => {
         const [from, to] = [some % steps.length, other % steps.length];
@@ -37,28 +37,28 @@ describe('moving a step', () => {
     );
   });
 
-  it('stays at the ends', () => {
+  it('does nothing beyond the ends', () => {
     expect(withMove([3, 1, 2], 0, -1)).toEqual({ kind: 'order', order: [3, 1, 2] });
     expect(withMove([3, 1, 2], 2, 3)).toEqual({ kind: 'order', order: [3, 1, 2] });
   });
 });
 
 describe('pairing', () => {
-  it('changes one place and leaves the others alone', () => {
+  it('changes one pair and keeps the others', () => {
     expect(withPair([1, -1, 0], 1, 0)).toEqual({ kind: 'match', rights: [1, 0, 0] });
     expect(withPair([1, -1, 0], 0, -1)).toEqual({ kind: 'match', rights: [-1, -1, 0] });
   });
 });
 
 describe('a blank answer', () => {
-  it.each(['M2-Q1', 'M0-Q1', 'M0-Q8', 'M0-Q6'])('to %s settles nothing', (id) => {
+  it.each(['M2-Q1', 'M0-Q1', 'M0-Q8', 'M0-Q6'])('to %s is graded as unclear', (id) => {
     const question = RELEASED.get(id);
     const graded = grade(question, blankAnswer(question, 1), 'de');
     expect(graded.verdict).toBe('unclear');
     expect(verdictSentence(question, graded, 'de')).toMatch(/\.$/);
   });
 
-  it('to an order is never the solution', () => {
+  it('to an ordering question is never the solution', () => {
     const question = RELEASED.get('M1-Q3');
     fc.assert(
       fc.property(fc.integer(), (seed) => {
@@ -69,7 +69,7 @@ describe('a blank answer', () => {
 });
 
 describe('valueText', () => {
-  it('writes the unit as the language does', () => {
+  it('formats the number and unit for the language', () => {
     expect(valueText(99.9696, '%', 'de')).toBe('99,9696\u202f%');
     expect(valueText(5278, 'h', 'en')).toBe('5,278\u00a0h');
     expect(valueText(225, '', 'de')).toBe('225');

@@ -21,7 +21,7 @@ const issues: readonly Issue[] = [
   { code: 'too-many-blocks', maximum: 24 },
 ];
 
-describe('issues in words', () => {
+describe('the message for an input issue', () => {
   it.each(issues)('$code is a whole sentence in both languages', (issue) => {
     const [german, english] = [issueText(issue, 'de', notation), issueText(issue, 'en', notation)];
     for (const sentence of [german, english]) expect(sentence).toMatch(/^[^{}]{15,}\.$/u);

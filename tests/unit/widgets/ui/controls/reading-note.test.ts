@@ -13,7 +13,7 @@ it.each([
   expect(plain(fieldNote(typed, lang, unit, {}))).toBe(note);
 });
 
-it('says when the range has decided for the less usual reading', () => {
+it('adds a note when the allowed range selects the less usual reading', () => {
   expect(plain(fieldNote('8.760', 'de', 'h', { maximum: 100 }))).toBe('Gelesen als 8,76 h.');
 });
 

@@ -66,7 +66,7 @@ function readLine(line: string): number {
 }
 
 describe('a formula in chunks', () => {
-  it('reads as the same formula: brackets stand where they are needed', () => {
+  it('keeps its value, with brackets where they are needed', () => {
     fc.assert(
       fc.property(expression, (tree) => {
         const expected = evaluateExpression(tree);
@@ -87,7 +87,7 @@ describe('a formula in chunks', () => {
     expect(written(product(number(2), complement(number(1))))).toBe('(2) *((1) -(1))');
   });
 
-  it('writes k of n out in terms of the same sum', () => {
+  it('expands k of n into terms with the same sum', () => {
     const binomial = { kind: 'binomial-sum', required: 2, count: 3, probability: number(0.9) } as const;
     expect(binomialTerms(binomial)).toHaveLength(2);
     expect(evaluateExpression(sum(...binomialTerms(binomial)))).toBeCloseTo(evaluateExpression(binomial), 12);

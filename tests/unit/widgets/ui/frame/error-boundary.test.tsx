@@ -12,12 +12,12 @@ function Broken(): never {
 }
 
 describe('the error boundary', () => {
-  it('shows what is inside as long as nothing goes wrong', () => {
+  it('renders its children when nothing throws', () => {
     const Widget = guarded(({ lang }: { lang: 'de' | 'en' }) => <p>{lang}</p>);
     expect(render(<Widget lang="en" />)).toBe('<p>en</p>');
   });
 
-  it('says so in the reader’s language when a widget breaks, and offers to start again', () => {
+  it('shows an alert in the reader’s language when a widget throws, and offers a restart', () => {
     const html = render(
       <ErrorBoundary lang="de">
         <Broken />
@@ -29,7 +29,7 @@ describe('the error boundary', () => {
     expect(html).toContain('Neu starten');
   });
 
-  it('keeps the frame, its question and its way back when only the stage breaks', () => {
+  it('keeps the frame, its question and Reset when only the stage throws', () => {
     const html = render(
       <WidgetFrame
         lang="en"
@@ -65,7 +65,7 @@ describe('the frame', () => {
     />
   );
 
-  it('names itself, asks first, and says what happened in a live region', () => {
+  it('is labelled by its title, shows the question first, and puts the summary in a live region', () => {
     const html = render(frame);
     expect(html).toContain('aria-labelledby="probe-title"');
     expect(html.indexOf('Was passiert?')).toBeLessThan(html.indexOf('<svg'));
@@ -76,7 +76,7 @@ describe('the frame', () => {
     expect(render(frame)).toContain('Es gelten die Standardwerte.');
   });
 
-  it('offers only what the widget can do', () => {
+  it('shows only the buttons that the widget supports', () => {
     expect(render(frame)).not.toContain('<button');
     const html = render(
       <WidgetFrame

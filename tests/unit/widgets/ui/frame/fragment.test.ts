@@ -12,7 +12,7 @@ import {
 const name = fc.stringMatching(/^[a-z][a-z0-9-]{0,12}$/);
 const fields = fc.dictionary(fc.string({ minLength: 1 }), fc.string(), { minKeys: 1, noNullPrototype: true });
 
-describe('the fragment', () => {
+describe('the URL fragment', () => {
   it('keeps a heading’s anchor and a widget’s settings apart', () => {
     const fragment = parseFragment('#die-formel?calculator=mttf:26280,unit:h');
     expect(fragment.anchor).toBe('die-formel');
@@ -27,7 +27,7 @@ describe('the fragment', () => {
     expect(formatFragment(parseFragment(''))).toBe('');
   });
 
-  it('gives back any fields it was given, with any other part kept', () => {
+  it('round-trips any fields, independently of other parts', () => {
     fc.assert(
       fc.property(name, fields, name, fields, (one, its, other, others) => {
         fc.pre(one !== other);
@@ -40,16 +40,16 @@ describe('the fragment', () => {
     );
   });
 
-  it('keeps parts nobody knows as they were written', () => {
+  it('preserves unknown parts verbatim', () => {
     const changed = withPart(parseFragment('#?later=%7Bx&calculator=a:1'), 'calculator', { a: '2' });
     expect(formatFragment(changed)).toBe('#?later=%7Bx&calculator=a:2');
   });
 
-  it.each(['noColon', ':value', 'a:%E0%A4%A', 'a:1,,b:2', ''])('calls %j damaged', (part) => {
+  it.each(['noColon', ':value', 'a:%E0%A4%A', 'a:1,,b:2', ''])('reports %j as damaged', (part) => {
     expect(readPart(parseFragment(`#?calculator=${part}`), 'calculator')).toEqual({ kind: 'damaged' });
   });
 
-  it('survives any text in the address', () => {
+  it('parses any text without throwing', () => {
     fc.assert(
       fc.property(fc.string(), (hash) => {
         const fragment = parseFragment(hash);
@@ -65,7 +65,7 @@ describe('the fragment', () => {
     expect(formatFragment(after)).toBe('#zwei?calculator=a:1&ruler=b:3');
   });
 
-  it('escapes its own signs', () => {
+  it('escapes its separator characters', () => {
     expect(encodeFields({ 'a:b': '1,2&3=4' })).toBe('a%3Ab:1%2C2%263%3D4');
   });
 });

@@ -201,7 +201,7 @@ describe('the store', () => {
 describe('released data', () => {
   const samples = (['progress', 'quiz', 'cards', 'durations'] as const).flatMap(samplesOf);
 
-  it.each(samples)('migrates whole: $name', ({ local = {} }) => {
+  it.each(samples)('migrates without loss: $name', ({ local = {} }) => {
     const { disk, tab } = browser(null, local);
     expect(tab().problem).toBeUndefined();
     const store = browser(disk.text).tab();

@@ -29,13 +29,13 @@ describe('a cluster from the form', () => {
     for (const host of nodes) expect(isPoolHealthy(world, host, 'tank')).toBe(true);
   });
 
-  it.each(['9.1', '8.4', '7.3'] as const)('has guests with copies, under HA, with release %s', (release) => {
+  it.each(['9.1', '8.4', '7.3'] as const)('has running, replicated guests with release %s', (release) => {
     const { world } = build('2-nodes-qdevice', { pool: 'mirror', hasGuests: true }, release);
     expect(['100', '101'].map((vmid) => answersOn(world, 'PMX1', vmid))).toEqual([true, true]);
     expect(isReplicated(world, 'PMX1', '100-0', '101-0')).toBe(true);
   });
 
-  it('has copies of its guests wherever HA may start them', () => {
+  it('replicates its guests to every other node', () => {
     const { world } = build('5-nodes', { pool: 'raidz2', hasGuests: true });
     const jobs = ['100', '101'].flatMap((vmid) => [0, 1, 2, 3].map((job) => `${vmid}-${job}`));
     expect(isReplicated(world, 'PMX1', ...jobs)).toBe(true);

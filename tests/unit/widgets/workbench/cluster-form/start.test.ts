@@ -4,10 +4,10 @@ import { type Choices, choicesOf, fitting } from '../../../../../src/widgets/wor
 
 const FIRST = choicesOf({ cluster: 'pair-qdevice' });
 
-describe('what a reader begins with', () => {
+describe('the choices in the cluster form', () => {
   const ceph: Choices = { ...FIRST, nodes: 3, bond: 'cluster', ceph: 'running', hasGuests: true };
 
-  it('stays as it is while it goes together', () => {
+  it('stay unchanged when they are compatible', () => {
     expect(fitting(FIRST)).toEqual(FIRST);
     expect(fitting(ceph)).toEqual(ceph);
   });
@@ -18,11 +18,11 @@ describe('what a reader begins with', () => {
     ['Ceph on nodes that are apart', { ...ceph, bond: 'apart' }, { ceph: 'none' }],
     ['an older release with Ceph', { ...ceph, release: '7.3' }, { release: '9.1', ceph: 'running' }],
     ['guests without a storage', { ...FIRST, hasGuests: true }, { hasGuests: false }],
-  ] satisfies [string, Choices, Partial<Choices>][])('loses %s', (_, start, rest) => {
+  ] satisfies [string, Choices, Partial<Choices>][])('drop %s', (_, start, rest) => {
     expect(fitting(start)).toMatchObject(rest);
   });
 
-  it('follows the cluster that runs', () => {
+  it('are derived from the current Start', () => {
     const found = choicesOf({ cluster: '5-nodes', release: '8.4' });
     expect(found).toMatchObject({ nodes: 5, bond: 'cluster', release: '8.4' });
     expect(choicesOf(DUAL_NODE)).toMatchObject({

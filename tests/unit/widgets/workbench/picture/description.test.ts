@@ -55,7 +55,7 @@ function clusterOf(scenario: string) {
 }
 
 describe('the fault model', () => {
-  it('lets every part fail in every way, and mends it again', () => {
+  it('can inject and repair every fault of every part', () => {
     const { view, harm, toggle, wait, type } = clusterOf('pair-qdevice');
     type('PMX1', 'zpool create tank mirror sda sdb');
     type('PMX1', 'qm create 100 --name web');
@@ -85,7 +85,7 @@ describe('the fault model', () => {
     ['pair-7.3', ['PMX1 and PMX2 have quorum: 2 of 2 votes, 2 needed.']],
     ['trio-ceph', ['PMX1, PMX2 and PMX3 have quorum: 3 of 3 votes, 2 needed.']],
     ['5-nodes', ['PMX1, PMX2, PMX3, PMX4 and PMX5 have quorum: 5 of 5 votes, 3 needed.']],
-  ] as const)('says how %s begins', (scenario, said) => {
+  ] as const)('describes the initial state of %s', (scenario, said) => {
     expect(clusterOf(scenario).said()).toEqual(expect.arrayContaining([...said]));
   });
 
@@ -96,7 +96,7 @@ describe('the fault model', () => {
     expect(toggleInputs(world, drawn, whole)).toEqual([]);
   });
 
-  it('tells a dead direction from a pulled cable', () => {
+  it('distinguishes a one-way failure from an unplugged cable', () => {
     const { toggle, view } = clusterOf('trio');
     const carries = () => {
       const unit = view().rack.find(({ part }) => part.name === 'PMX2');
@@ -108,7 +108,7 @@ describe('the fault model', () => {
     expect(carries()).toEqual(['heard', 'sent', 'nothing']);
   });
 
-  it('takes everything on it down with the UPS, and names what is gone', () => {
+  it('powers off everything on a failed UPS, and names those nodes', () => {
     const { toggle, said } = clusterOf('pair-qdevice');
     toggle('feed  ups', 'feed');
     expect(said()).toEqual(['zeuge is up, but no node receives its vote.', 'PMX1 and PMX2 have no power.']);
@@ -143,7 +143,7 @@ describe('the description', () => {
     expect(states['Switch LAN']).toEqual(['on', 'PMX1, cable LAN: connected', 'PMX2, cable LAN: unplugged']);
   });
 
-  it('says who has quorum, and who does not know yet', () => {
+  it('says which nodes have quorum, and which still count a failed node', () => {
     const { toggle, wait, said } = clusterOf('pair-qdevice');
     toggle(host('PMX2'), 'power');
     expect(said()).toEqual([
@@ -159,7 +159,7 @@ describe('the description', () => {
     expect(said()).toContain('PMX1 has no quorum: 1 of 3 votes, 2 needed.');
   });
 
-  it('names whom one dead link cuts off from the others, and a slow network', () => {
+  it('reports a node that has lost one link, and increased latency', () => {
     const { toggle, wait, said } = clusterOf('trio');
     toggle(port('PMX2', 'eno3'), 'cable');
     wait(10_000);
@@ -172,7 +172,7 @@ describe('the description', () => {
     expect(said()).not.toContain(left);
   });
 
-  it('tells to the second when the watchdog resets a node', () => {
+  it('predicts the watchdog reset of a node to the second', () => {
     const { toggle, wait, said, type, world } = clusterOf('trio');
     type('PMX1', 'qm create 100 --name web');
     type('PMX1', 'ha-manager add vm:100');
@@ -190,7 +190,7 @@ describe('the description', () => {
     expect(world.os[node]?.bootCount).toBe(boots + 1);
   });
 
-  it('says which guest is away, what it waits for, and when it is back', () => {
+  it('says which guest is down, what it waits for, and when it will be back', () => {
     const { toggle, wait, type, world, view } = clusterOf('trio');
     type('PMX1', 'qm create 100 --name web');
     type('PMX1', 'ha-manager add vm:100');
@@ -229,7 +229,7 @@ describe('the description', () => {
     expect(said()).toContain('Pool tank on PMX1 is DEGRADED.');
   });
 
-  it('says that Ceph holds its requests without a majority', () => {
+  it('says that Ceph blocks I/O without a majority', () => {
     const { toggle, wait, said } = clusterOf('trio-ceph');
     toggle(host('PMX2'), 'power');
     wait(60_000);
@@ -239,7 +239,7 @@ describe('the description', () => {
     expect(said().join()).toContain('Ceph is blocking all I/O');
   });
 
-  it('says of the old node after a takeover that it still has the disk, not that there is no copy yet', () => {
+  it('says after a failover that the old node still has the disk, rather than that there is no replica', () => {
     const { toggle, wait, said, type } = clusterOf('pair-qdevice');
     for (const node of ['PMX1', 'PMX2']) type(node, 'zpool create tank mirror sda sdb');
     type('PMX1', 'pvesm add zfspool vmdata --pool tank --content images,rootdir --sparse 1');

@@ -74,7 +74,7 @@ describe('a failover in the cluster picture', () => {
     expect(seconds().downtime).toBe(30);
   });
 
-  it('offers no fault that could only be repaired in a missing shell', () => {
+  it('offers no fault whose repair needs a shell when there is none', () => {
     expect(
       operate(startDualNode())
         .actions('host  PMX1')

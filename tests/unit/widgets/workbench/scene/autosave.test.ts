@@ -111,7 +111,7 @@ it('lets only the tab that was opened last write or count help', async () => {
   expect(reload).toHaveBeenCalledOnce();
 });
 
-it('takes unchanged work back without a reload', async () => {
+it('takes over unchanged work again without a reload', async () => {
   const [first, second] = [await openTab('a'), await openTab('b')];
   first.ownership.takeOver();
   expect([first.state(), second.state()]).toEqual(['owner', 'elsewhere']);
@@ -127,7 +127,7 @@ it('keeps an input from just before the second tab opened, and loads it there', 
   expect(reload).toHaveBeenCalledOnce();
 });
 
-it('leaves the work where it is for a tab that only follows, or is not shown yet', async () => {
+it('does not pass ownership to a tab that only follows or is still hidden', async () => {
   const first = await openTab('a');
   const follower = await openTab('b', { isBegunElsewhere: true });
   const background = await openTab('c', { hidden: true });

@@ -8,6 +8,6 @@ it.each([
   [3_599_999, '59:59'],
   [3_600_000, '1:00:00'],
   [90_061_000, '25:01:01'],
-])('%i ms read %s', (ms, text) => {
+])('%i ms is shown as %s', (ms, text) => {
   expect(clockText(ms)).toBe(text);
 });

@@ -18,7 +18,7 @@ const shownOf = (simulation: ReturnType<typeof begin>) => ({
 });
 
 describe('a cluster that follows another window', () => {
-  it('is the same World after each thing that happens there', () => {
+  it("has the same World after each of the leader's inputs", () => {
     const [leading, following] = [begin(), begin()];
     const acts = [
       () => leading.apply({ kind: 'advance', ms: 700 }),
@@ -34,7 +34,7 @@ describe('a cluster that follows another window', () => {
     }
   });
 
-  it('goes back with it, and forward again', () => {
+  it('follows a rewind and a seek forward', () => {
     const [leading, following] = [begin(), begin()];
     leading.apply({ kind: 'advance', ms: 5000 });
     leading.apply(line('hostname'));
@@ -49,7 +49,7 @@ describe('a cluster that follows another window', () => {
     expect(following.world).toEqual(leading.world);
   });
 
-  it('forgets what was undone there', () => {
+  it('discards what the leader has undone', () => {
     const [leading, following] = [begin(), begin()];
     leading.apply(line('touch /root/a'));
     leading.apply({ kind: 'advance', ms: 2000 });
@@ -61,7 +61,7 @@ describe('a cluster that follows another window', () => {
     expect(following.world).toEqual(leading.world);
   });
 
-  it('lets time that it had run ahead pass once more', () => {
+  it('resynchronises after its clock has run ahead', () => {
     const [leading, following] = [begin(), begin()];
     leading.apply({ kind: 'advance', ms: 1000 });
     following.apply({ kind: 'advance', ms: 1400 });

@@ -85,7 +85,7 @@ describe('opening a run', () => {
     expect([isOpen, scene.scenario, scene.runs.value]).toEqual([false, 'other', 1]);
   });
 
-  it('moves the inputs along when the setup now ends at another time', async () => {
+  it('shifts the inputs when the setup now ends at a different time', async () => {
     const scene = toyScene();
     await scene.open(link({ startMs: 7500, entries: entries.slice(8) }));
     expect(scene.run?.entries.map(({ atMs }) => atMs)).toEqual([500, 1500]);

@@ -10,14 +10,14 @@ async function awake() {
 }
 
 describe('a scene', () => {
-  it('does nothing until it is woken', () => {
+  it('ignores inputs until it is loaded', () => {
     const scene = toyScene();
     scene.apply({ kind: 'toy.count', name: 'a' });
     expect(scene.world).toBeUndefined();
     expect(scene.status.value).toBe('asleep');
   });
 
-  it('loads once, however often it is woken', async () => {
+  it('loads only once, however often wake is called', async () => {
     let loads = 0;
     const scene = toyScene(() => {
       loads++;
@@ -28,7 +28,7 @@ describe('a scene', () => {
     expect(scene.status.value).toBe('ready');
   });
 
-  it('keeps the pace that is chosen while it loads', async () => {
+  it('keeps a speed chosen while it loads', async () => {
     const scene = toyScene();
     const waking = scene.wake();
     scene.setPace('60');
@@ -55,7 +55,7 @@ describe('a scene', () => {
     expect(scene.notice.value).toBeUndefined();
   });
 
-  it('raises its version when the World changed, and not when only time passed', async () => {
+  it('increments its version when the World changes, but not when only time passes', async () => {
     const scene = await awake();
     const before = scene.version.value;
     scene.tick(50);
@@ -66,7 +66,7 @@ describe('a scene', () => {
     expect(scene.world?.counters.a).toBe(1);
   });
 
-  it('runs at the pace that was chosen', async () => {
+  it('runs at the chosen speed', async () => {
     const scene = await awake();
     scene.setPace('60');
     scene.tick(100);
@@ -76,7 +76,7 @@ describe('a scene', () => {
     expect(scene.nowMs.value).toBe(6_000);
   });
 
-  it('computes as much as there is time for, and makes up for the rest unless it is too much', async () => {
+  it('stays within its time budget, and later catches up on a limited backlog', async () => {
     const scene = await awake();
     const inAHurry = () => false;
     scene.setPace('60');
@@ -94,14 +94,14 @@ describe('a scene', () => {
     expect(scene.nowMs.value).toBe(value + 50);
   });
 
-  it('keeps the pace that was chosen before the simulator was there', async () => {
+  it('keeps a speed chosen before it loads', async () => {
     const scene = toyScene();
     scene.setPace('60');
     await scene.wake();
     expect(scene.pace.value).toBe('60');
   });
 
-  it('returns to a moment that was marked, and nothing after it is left', async () => {
+  it('returns to a mark and discards everything after it', async () => {
     const scene = await awake();
     scene.apply({ kind: 'toy.count', name: 'a' });
     scene.advance(500);
@@ -113,7 +113,7 @@ describe('a scene', () => {
     expect(scene.world?.counters).toEqual({ a: 1 });
   });
 
-  it('goes back to the present at the pace it had', async () => {
+  it('returns to the present at its previous speed', async () => {
     const scene = await awake();
     scene.setPace('10');
     scene.advance(60_000);
@@ -123,7 +123,7 @@ describe('a scene', () => {
     expect([scene.nowMs.value, scene.pace.value, scene.isInPast.value]).toEqual([60_000, '10', false]);
   });
 
-  it('runs until something happens, then holds', async () => {
+  it('runs until the next noteworthy event, then pauses', async () => {
     const scene = await awake();
     scene.apply({ kind: 'toy.start', name: 'a', times: 5 });
     scene.setPace('event');
@@ -132,7 +132,7 @@ describe('a scene', () => {
     expect(scene.world?.counters.a).toBe(3);
   });
 
-  it('gives up looking when nothing happens for a day', async () => {
+  it('stops searching for an event after 24 simulated hours', async () => {
     const scene = await awake();
     scene.setPace('event');
     for (let i = 0; i < 30; i++) scene.tick(50);
@@ -141,7 +141,7 @@ describe('a scene', () => {
     expect(scene.endMs.value).toBeLessThan(3_600_000);
   });
 
-  it('shows the past, plays it again, and forgets the future at the next input', async () => {
+  it('rewinds, replays, and discards the later history at the next input', async () => {
     const scene = await awake();
     scene.setPace('10');
     scene.apply({ kind: 'toy.count', name: 'a' });
@@ -160,7 +160,7 @@ describe('a scene', () => {
     expect(scene.pace.value).toBe('10');
   });
 
-  it('takes back the last thing a person did, and what the widgets did after it', async () => {
+  it("undoes the user's last input together with the housekeeping inputs after it", async () => {
     const scene = await awake();
     scene.apply({ kind: 'toy.count', name: 'a' });
     scene.apply({ kind: 'toy.count', name: 'b' });
@@ -186,7 +186,7 @@ describe('a scene', () => {
   it.each([
     ['no run at all', '%%%', 'not-readable'],
     ['nothing', '', 'not-readable'],
-  ])('answers %s with a notice and a fresh start', async (_, saved, problem) => {
+  ])('shows a notice and starts afresh when the saved text is %s', async (_, saved, problem) => {
     const scene = toyScene();
     await scene.wake(() => scene.open(saved));
     expect(scene.notice.value).toEqual({ code: 'damaged', problem });
@@ -202,7 +202,7 @@ describe('a scene', () => {
     expect(scene.notice.value).toEqual({ code: 'damaged', problem: 'other-scene' });
   });
 
-  it('takes the run of a scenario that the reader may choose, and begins there again', async () => {
+  it('opens the run of another scenario if the reader may choose one, and resets to that scenario', async () => {
     const scene = await awake();
     await scene.begin({ cluster: 'other' });
     scene.apply({ kind: 'toy.count', name: 'a' });
@@ -214,7 +214,7 @@ describe('a scene', () => {
     expect(copy.scenario).toBe('other');
   });
 
-  it('stops with a notice when a rule fails, and starts anew on reset', async () => {
+  it('stops with a notice when the simulator throws, and restarts on reset', async () => {
     let fails = true;
     const room = {
       name: 'trap',

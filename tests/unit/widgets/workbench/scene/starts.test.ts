@@ -36,7 +36,7 @@ describe('a scene with a Start', { timeout: 30_000 }, () => {
     expect(scene.world).toEqual(initial);
   });
 
-  it('brings seven nodes through a link and into a second window', async () => {
+  it('restores a seven-node run from a link and in a second window', async () => {
     const scene = await awake(SEVEN_NODES);
     scene.apply({ kind: 'shell.line', session: 'hv-muc-g', text: 'reboot' });
     scene.advance(20_000);

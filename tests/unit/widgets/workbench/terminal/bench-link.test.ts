@@ -27,8 +27,8 @@ const starts: fc.Arbitrary<BenchStart> = fc.record({
   }),
 });
 
-describe('the start state of a terminal in the link', () => {
-  it('comes back from the address as it went there', () => {
+describe('the link to a terminal with a ZFS sandbox', () => {
+  it('round-trips through the URL', () => {
     fc.assert(
       fc.property(starts, (start) => {
         const hash = fragmentTo('terminal', encodeBenchStart(start));
@@ -38,7 +38,7 @@ describe('the start state of a terminal in the link', () => {
     );
   });
 
-  it.each(Object.keys(presetDesigns))('takes the line of the builder’s example %s', (name) => {
+  it.each(Object.keys(presetDesigns))('accepts the command of the builder’s example %s', (name) => {
     const line = writeCommand(presetDesigns[name]);
     const { ok } = decodeBenchStart(encodeBenchStart({ bench, lines: [line] }));
     expect(ok).toBe(true);
@@ -58,7 +58,7 @@ describe('the start state of a terminal in the link', () => {
     expect(decodeBenchStart(fields)).toEqual({ ok: false, problem });
   });
 
-  it('answers any fields', () => {
+  it('decodes any fields without throwing', () => {
     fc.assert(
       fc.property(fc.string(), fc.string(), (text, type) => {
         const read = decodeBenchStart({ bench: text, type });
@@ -74,8 +74,8 @@ function labScene() {
 
 const begin = startWithBench({ cluster: 'empty-pair' }, 'PMX1', { bench, lines: [create] });
 
-describe('a terminal that begins with a bench', () => {
-  it('has the disks and makes the pool by the command itself', async () => {
+describe('a terminal that starts with a ZFS sandbox', () => {
+  it("has the sandbox's disks and creates the pool by running the command", async () => {
     const scene = labScene();
     await scene.wake(() => scene.begin(begin));
     scene.advance(60_000);
@@ -91,7 +91,7 @@ describe('a terminal that begins with a bench', () => {
     expect(Object.values(scene.world?.zfs.PMX1?.pools ?? {})).toHaveLength(1);
   });
 
-  it('can be saved and opened again, and a refused link leads back to the lab’s own disks', async () => {
+  it('can be saved and reopened, and falls back to the lab’s own disks after a rejected link', async () => {
     const scene = labScene();
     await scene.wake(() => scene.begin(begin));
     scene.advance(60_000);

@@ -11,7 +11,7 @@ function clusterScene(scenario: string) {
   return openScene('test', { scenario, lang: 'de' });
 }
 
-describe('the desk', () => {
+describe('the terminal controller', () => {
   let scene: ClusterScene;
   let desk: Desk;
   const shown = (host: string) => transcript(screenOf(scene.world?.output ?? [], host));
@@ -24,7 +24,7 @@ describe('the desk', () => {
     desk.choose('PMX1');
   });
 
-  it('gives a pager each key, and what was typed in the plain field before Enter', () => {
+  it('passes each key to a pager, including text typed in the plain input field before Enter', () => {
     const last = () => shown('PMX1').split('\n').slice(-2);
     type('PMX1', 'seq 100 | less');
     expect(last()).toEqual(['23', ':']);
@@ -47,7 +47,7 @@ describe('the desk', () => {
     for (const host of HOSTS) expect(shown(host)).toMatch(new RegExp(`root@${host}:~#$`));
   });
 
-  it('runs what is typed, and the cluster answers with its votes', () => {
+  it('runs a typed command and shows its output', () => {
     type('PMX1', 'pvecm status');
     scene.advance(5_000);
     expect(shown('PMX1')).toContain('root@PMX1:~# pvecm status');
@@ -55,7 +55,7 @@ describe('the desk', () => {
     expect(desk.line('PMX1').text).toBe('');
   });
 
-  it('keeps lines that came before the simulator', async () => {
+  it('queues lines typed before the simulator has loaded', async () => {
     const late = clusterScene('pair');
     const early = new Desk(late, HOSTS);
     early.type('PMX2', 'echo here\r');
@@ -72,14 +72,14 @@ describe('the desk', () => {
     expect(desk.line('PMX1').text).toBe('echo three');
   });
 
-  it('keeps a line per machine', () => {
+  it('keeps a separate input line for each host', () => {
     desk.insert('PMX1', 'first');
     desk.choose('PMX2');
     desk.insert('PMX2', 'second');
     expect([desk.line('PMX1').text, desk.line('PMX2').text]).toEqual(['first', 'second']);
   });
 
-  it('runs a command of the text without touching what is being typed', () => {
+  it('runs a command programmatically without changing the line being typed', () => {
     desk.insert('PMX1', 'half a line');
     desk.run('PMX1', 'echo here');
     scene.advance(1_000);
@@ -103,7 +103,7 @@ describe('the desk', () => {
     expect(desk.isSearching('PMX1')).toBe(false);
   });
 
-  it('completes, and lists what is possible', async () => {
+  it('completes a word, and lists the candidates', async () => {
     await loadCompletion();
     desk.insert('PMX1', 'pvever');
     desk.press('PMX1', key('Tab'));
@@ -114,7 +114,7 @@ describe('the desk', () => {
     expect(desk.hint.value).toMatchObject({ kind: 'candidates', words: expect.arrayContaining(['hosts']) });
   });
 
-  it('lets the next Tab leave after Escape, until something else is pressed', () => {
+  it('lets Tab move the focus out after Escape, until another key is pressed', () => {
     desk.press('PMX1', key('Escape'));
     expect(desk.isLeaving.value).toBe(true);
     desk.insert('PMX1', 'x');
@@ -152,14 +152,14 @@ describe('the desk', () => {
     expect(shown('PMX1')).toContain('\n42\n');
   });
 
-  it('tells the session its size with the next line, not before', () => {
+  it('sends a new size to the session only with the next line', () => {
     desk.resize(61, 8);
     expect(scene.world?.shell.sessions.PMX1?.columns).not.toBe(61);
     type('PMX1', 'true');
     expect(scene.world?.shell.sessions.PMX1?.columns).toBe(61);
   });
 
-  it('takes back a typed line together with what it did', () => {
+  it('undoes a typed line together with its effects', () => {
     type('PMX1', 'echo 1 > /root/x');
     scene.advance(1_000);
     scene.undo();
@@ -169,8 +169,8 @@ describe('the desk', () => {
   });
 });
 
-describe('a password question', () => {
-  it('shows nothing of what is typed', async () => {
+describe('a password prompt', () => {
+  it('does not echo what is typed', async () => {
     const scene = clusterScene('empty-pair');
     const desk = new Desk(scene, HOSTS);
     await scene.wake();

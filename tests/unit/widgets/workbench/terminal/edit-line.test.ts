@@ -51,7 +51,7 @@ const shown = fc
   .chain((text) => fc.record({ text: fc.constant(text), cursor: fc.integer({ min: 0, max: text.length }) }));
 
 describe('redraw', () => {
-  it('shows the new line and puts the cursor where it belongs, whatever stood there before', () => {
+  it('shows the new line and cursor position, whatever was shown before', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 0, max: 19 }),
@@ -77,7 +77,7 @@ describe('redraw', () => {
     );
   });
 
-  it('leaves with the cursor behind the last character', () => {
+  it('puts the cursor after the last character when the line is left', () => {
     const grid = new Grid(20);
     grid.write('> ');
     grid.write(redraw(2, 20, { text: '', cursor: 0 }, { text: 'pvecm status', cursor: 3 }));

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { isKeyForDesk, keyOf } from '../../../../../src/widgets/workbench/terminal/keys.ts';
 
-describe('a key in the plain field', () => {
+describe("a key in the terminal's plain input field", () => {
   const event = (name: string, held: Partial<KeyboardEvent> = {}) => ({
     key: name,
     ctrlKey: false,
@@ -30,7 +30,7 @@ describe('a key in the plain field', () => {
     expect(isKeyForDesk(pressed, field)).toBe(isForDesk);
   });
 
-  it('keeps capitals of text and lowers those of shortcuts', () => {
+  it('keeps its case as text, and is lower-cased in a shortcut', () => {
     expect(keyOf(event('N')).name).toBe('N');
     expect(keyOf(event('C', { ctrlKey: true })).name).toBe('c');
   });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { keepParts, parseFragment, readPart } from '../../../../../src/widgets/ui/frame/fragment.ts';
 import { newParts } from '../../../../../src/widgets/workbench/scene/linked-run.ts';
 
-describe('the terminal’s part of the address', () => {
+describe('the terminal’s part of the URL fragment', () => {
   it('is acted on when it changes, not when a heading is clicked', () => {
     const part = (hash: string) => readPart(parseFragment(hash), 'terminal');
     const link = '#terminal?terminal=bench:2.4';

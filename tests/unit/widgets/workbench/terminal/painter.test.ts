@@ -17,8 +17,8 @@ function painter() {
   return { sent, paint: new Painter((text) => sent.push(text)) };
 }
 
-describe('the painter', () => {
-  it('sends what is new and nothing twice', () => {
+describe('the terminal painter', () => {
+  it('writes only new output', () => {
     const { sent, paint } = painter();
     const first = [chunk(1, 'one\n'), chunk(2, 'elsewhere\n', 'PMX2')];
     const picture = { session: 'PMX1', generation: 1, columns: 80, line: EMPTY };
@@ -31,7 +31,7 @@ describe('the painter', () => {
     expect(sent).toEqual(['two\n']);
   });
 
-  it('leaves out skipped output that arrives after its end is known', () => {
+  it('omits output before outputFrom, even if it arrives later', () => {
     const { sent, paint } = painter();
     const picture = { session: 'PMX1', generation: 1, columns: 80, line: EMPTY, outputFrom: 2 };
     const output = [chunk(1, 'skipped\n'), chunk(2, 'skipped\n'), chunk(3, 'shown\n')];
@@ -40,7 +40,7 @@ describe('the painter', () => {
     expect(sent.join('')).not.toContain('skipped');
   });
 
-  it('takes the typed line away before output and shows it again behind it', () => {
+  it('erases the input line before new output and redraws it afterwards', () => {
     const { sent, paint } = painter();
     const picture = { session: 'PMX1', generation: 1, columns: 80 };
     paint.paint({ ...picture, output: [chunk(1, '$ ')], line: EMPTY });
@@ -54,7 +54,7 @@ describe('the painter', () => {
     expect(sent.at(-1)).toMatch(/\$ \nnews\n\$ .*\$ ab$/s);
   });
 
-  it('starts from an empty screen when the past has changed', () => {
+  it('clears the screen and redraws when the history has changed', () => {
     const { sent, paint } = painter();
     const picture = { session: 'PMX1', columns: 80, line: EMPTY };
     paint.paint({ ...picture, generation: 1, output: [chunk(1, 'one\n'), chunk(2, 'two\n')] });
@@ -64,8 +64,8 @@ describe('the painter', () => {
   });
 });
 
-describe('new lines for the ear', () => {
-  it('are at most twenty, and the rest is counted', () => {
+describe('new lines for screen readers', () => {
+  it('are limited to twenty, with a count of the rest', () => {
     const lines = Array.from({ length: 30 }, (_, at) => `line ${at}`);
     expect(newLines([], lines)).toEqual({ lines: lines.slice(0, 20), left: 10 });
     expect(newLines(lines, lines)).toEqual({ lines: [], left: 0 });

@@ -19,7 +19,7 @@ it.each([
     '# a – b\n10.0.0.1\tpmx3\n\tpool tank\n',
   ],
   ['echo "a – “b”" > /root/f\r', 'a – “b”\n'],
-])('takes %j as text, without a hint', (pasted, content) => {
+])('pastes %j as text, without a hint', (pasted, content) => {
   desk.paste('PMX1', pasted);
   scene.advance(1000);
   expect(scene.world?.os.PMX1?.files['/root/f']?.content).toBe(content);

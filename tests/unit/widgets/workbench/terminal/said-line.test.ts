@@ -11,6 +11,6 @@ it.each([
   ['pvecm st', 'pvecm status ', 'pvecm status '],
   ['ls', 'df', 'df'],
   ['pvecm status', '', ''],
-])('of "%s", then "%s", it says %j', (before, now, said) => {
+])('when the input line changes from "%s" to "%s", screen readers announce %j', (before, now, said) => {
   expect(saidLine(before, now)).toBe(said);
 });

@@ -8,8 +8,8 @@ import {
 
 const shown = (text: string) => write(EMPTY_SCREEN, text);
 
-describe('the plain screen', () => {
-  it('keeps finished lines apart from the line of the cursor', () => {
+describe('the plain-text screen', () => {
+  it("separates completed lines from the cursor's line", () => {
     expect(shown('one\ntwo\nroot@PMX1:~# ')).toEqual({
       lines: ['one', 'two'],
       last: 'root@PMX1:~# ',
@@ -30,12 +30,12 @@ describe('the plain screen', () => {
     expect(shown(text).last).toBe(last);
   });
 
-  it('leaves out what a program shows on a screen of its own', () => {
+  it('omits the output on the alternate screen', () => {
     const text = 'one\nroot@PMX1:~# nano\n\x1b[?1049h\x1b[2J\x1b[1;1Htwo\nthree\x1b[?1049lroot@PMX1:~# ';
     expect(shown(text)).toMatchObject({ lines: ['one', 'root@PMX1:~# nano'], last: 'root@PMX1:~# ' });
   });
 
-  it('clears', () => {
+  it('is emptied by the clear sequence', () => {
     expect(shown('one\ntwo\n\x1b[H\x1b[2J\x1b[3Jroot@PMX1:~# ')).toEqual({
       lines: [],
       last: 'root@PMX1:~# ',
@@ -44,7 +44,7 @@ describe('the plain screen', () => {
     });
   });
 
-  it('is the same in one piece and in many', () => {
+  it('is the same whether text is written at once or character by character', () => {
     const text = 'one\r\ntwo\tx\nthr\bee';
     const inPieces = [...text].reduce(write, EMPTY_SCREEN);
     expect(inPieces).toEqual(shown(text));
@@ -61,7 +61,7 @@ describe('the plain screen', () => {
     expect(screenOf([chunk('PMX1', 'a\n'), chunk('PMX2', 'b\n')], 'PMX2').lines).toEqual(['b']);
   });
 
-  it('gives a transcript without blank end', () => {
+  it('trims trailing whitespace from the transcript', () => {
     expect(transcript(shown('$ true\n$ '))).toBe('$ true\n$');
   });
 });

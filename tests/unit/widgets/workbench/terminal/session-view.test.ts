@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { startSimulation } from '../../../../../src/shell/simulation.ts';
 import { SessionReader } from '../../../../../src/widgets/workbench/terminal/session-view.ts';
 
-it('gives the same view until its own session has something new', () => {
+it('returns the same view object until its own session changes', () => {
   const simulation = startSimulation('pair');
   for (const host of ['PMX1', 'PMX2']) simulation.apply({ kind: 'shell.open', session: host, host });
   const reader = new SessionReader('PMX1');
@@ -16,7 +16,7 @@ it('gives the same view until its own session has something new', () => {
   expect([after.lastExit, reader.view(simulation.world, 0)]).toEqual([1, after]);
 });
 
-it('leaves out skipped output that arrives after its end is known, as in the audience window', () => {
+it('omits output before its start index even if that arrives later, as in the audience window', () => {
   const [leader, follower] = [startSimulation('pair'), startSimulation('pair')];
   const skipped = { kind: 'shell.line', session: 'PMX1', text: 'echo skipped' } as const;
   for (const one of [leader, follower]) one.apply({ kind: 'shell.open', session: 'PMX1', host: 'PMX1' });

@@ -46,7 +46,7 @@ function begun(start: BenchStart | undefined) {
   return { pool, said, disks: world.hardware.hosts.PMX1?.disks ?? [] };
 }
 
-describe('the terminal that a widget leads to', () => {
+describe('the terminal that a widget links to', () => {
   it.each(Object.keys(presetDesigns).filter((name) => name !== 'empty'))(
     'has the pool of the builder’s %s',
     (name) => {
@@ -64,11 +64,11 @@ describe('the terminal that a widget leads to', () => {
     },
   );
 
-  it('does not begin with an empty design', () => {
+  it('is not offered for an empty design', () => {
     expect(builderStart(presetDesigns.empty)).toBeUndefined();
   });
 
-  it.each(puzzleNames)('has pool A of %s, and the free disks beside it', (name) => {
+  it.each(puzzleNames)('has the starting pool and the free disks of the puzzle %s', (name) => {
     const { pool, disks } = begun(journeyStart(puzzles[name]));
     const { start, free } = taskOf(puzzles[name]);
     expect(disks).toHaveLength(start.flatMap((vdev) => vdev.disks).length + free.length);
@@ -91,7 +91,7 @@ describe('the terminal that a widget leads to', () => {
     expect(pool?.spares).toHaveLength(name === 'aux' ? 1 : 0);
   });
 
-  it('has every vdev of any case, whatever purposes and sectors it mixes', () => {
+  it('has every vdev of any removal case, with any mix of classes and sector sizes', () => {
     const row: fc.Arbitrary<CaseRow> = fc.record({
       purpose: fc.constantFrom(...purposes),
       kind: fc.constantFrom(...KINDS_WITHOUT_DRAID),
@@ -127,7 +127,7 @@ describe('the terminal that a widget leads to', () => {
     expect(begun(removeStart({ ...presets.mirrors, trouble: 'checkpoint' })).pool?.checkpoint).toBeDefined();
   });
 
-  it('has the one disk that is filled', () => {
+  it('has the single disk of the fill-level widget', () => {
     const { pool, disks } = begun(fillStart);
     expect(disks.map(({ sizeBytes }) => wholeDiskBytes(sizeBytes))).toEqual([wholeDiskBytes(100 * 2 ** 30)]);
     expect(pool?.name).toBe('tank');

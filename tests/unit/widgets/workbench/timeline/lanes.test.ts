@@ -74,7 +74,7 @@ describe('a story drawn to scale', () => {
     );
   });
 
-  it('has two to five round times on its axis', () => {
+  it('has two to five ticks at round times', () => {
     fc.assert(
       fc.property(fc.integer({ min: 10_000, max: 86_400_000 }), (lengthMs) => {
         const ticks = ticksOf(lengthMs);
@@ -85,7 +85,7 @@ describe('a story drawn to scale', () => {
     );
   });
 
-  it('puts two faults at the same place, and a minute is as long in both', () => {
+  it('aligns the faults of two stories and uses the same scale for both', () => {
     fc.assert(
       fc.property(story, story, (one, other) => {
         const [a, b] = [stretchOf(one), stretchOf(other)];

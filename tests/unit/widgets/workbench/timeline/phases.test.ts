@@ -45,7 +45,7 @@ test('a clean shutdown reports the downtime of the guests that it stopped first'
   ).toEqual(['CT 101', 'VM 100']);
 });
 
-test('a second fault keeps the open outages in view, and a container stays one with all nodes off', () => {
+test('a second fault keeps the open outages in view, and a container keeps its CT label with all nodes off', () => {
   const run = simulationOf(DUAL_NODE);
   for (const host of ['PMX1', 'PMX2']) {
     run.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host } });

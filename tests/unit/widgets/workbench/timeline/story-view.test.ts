@@ -7,7 +7,7 @@ describe('the story of a scene', () => {
     expect(storyView(haCluster([100]).world, 'de')).toMatchObject({ steps: [], outages: [] });
   });
 
-  it('has the steps in order, and the time a guest was away', () => {
+  it("lists the steps in order, with a guest's downtime", () => {
     const { world, wait, fault } = haCluster([100]);
     wait(SETTLED_MS);
     const host = Object.keys(world.guests.running).find((name) => world.guests.running[name]?.['100']) ?? '';

@@ -25,17 +25,17 @@ function losePower(scenario: string) {
   return { world: simulation.world, run, faultMs, endMs: simulation.nowMs };
 }
 
-describe('a run beside another', () => {
+describe('a what-if twin of a run', () => {
   const { world, run, faultMs, endMs } = losePower('pair-qdevice');
 
-  it('is the same run when nothing is changed, at each moment', async () => {
+  it('equals the original at every moment when nothing is changed', async () => {
     const twin = await createTwin(run, faultMs, undefined);
     expect(twin.worldAt(endMs).events).toEqual(world.events);
     expect(twin.worldAt(faultMs - 1).guests.running.PMX1).toHaveProperty('100');
     expect(twin.worldAt(endMs).guests.running).toEqual(world.guests.running);
   });
 
-  it('offers only what would matter', () => {
+  it('offers only the changes that apply to the run', () => {
     expect(changesFor(world, run, faultMs).map(({ kind }) => kind)).toEqual([
       'no-device',
       'shut-down',
@@ -49,7 +49,7 @@ describe('a run beside another', () => {
     ]);
   });
 
-  it('shows that nobody takes the guest over without the QDevice', async () => {
+  it('shows that the guest is not recovered without the QDevice', async () => {
     expect(storyView(world, 'en')?.outages[0]).toHaveProperty('untilAtMs');
     const twin = await createTwin(run, faultMs, { kind: 'no-device', host: 'zeuge' });
     const story = storyView(twin.worldAt(endMs), 'en');
@@ -73,7 +73,7 @@ describe('a run beside another', () => {
     expect(off?.data).toEqual({ reason: 'shutdown' });
   });
 
-  it('moves the fault, and its clock with it', async () => {
+  it('delays the fault and the current time by the same amount', async () => {
     const twin = await createTwin(run, faultMs, { kind: 'later' });
     const story = storyView(twin.worldAt(endMs), 'en');
     expect(story?.startMs).toBe(faultMs + 5 * MINUTE_MS);

@@ -29,7 +29,7 @@ describe('the web interface', () => {
     expect(items.map(({ label }) => label)).toContain('local (PMX2)');
   });
 
-  it('tells a button that is disabled from one that is not simulated', () => {
+  it('distinguishes a disabled button from one that is not simulated', () => {
     const { buttons } = pairWithMachine().look(machine).panel;
     const stateOf = (name) => {
       const { gesture, isEnabled } = buttons.find(({ label }) => label === name);
@@ -61,7 +61,7 @@ describe('the web interface', () => {
     expect(belowHa('pair-7.3')).toEqual(['ha-groups', 'fencing']);
   });
 
-  it('shows nothing of a dead node but that it cannot be reached', () => {
+  it('shows a failed node only as unreachable', () => {
     const { fault, wait, look } = pairWithMachine();
     const { upid } = clusterTaskTable(look()).rows[0];
     expect(look().panel.parts[0].tiles[0]).toMatchObject({
@@ -83,7 +83,7 @@ describe('the web interface', () => {
     expect(taskView(seen, upid)).toMatchObject({ output: NO_ROUTE, result: undefined });
   });
 
-  it('leaves out a selection, a dialog and a task that have vanished', () => {
+  it('drops a selection, a dialog and a task that no longer exist', () => {
     const { type, look } = pairWithMachine();
     const dialog = { ...machine, action: 'guest.notes' };
     expect(look({ ...machine, dialog }).tab).toMatchObject({ ...machine, dialog });
@@ -97,7 +97,7 @@ describe('the web interface', () => {
     expect(look({ resource: 'storage/PMX2/gone' }).panel.title).toBe("Node 'PMX2'");
   });
 
-  it('draws a page from resources that the World has lost since the last repaint', () => {
+  it('renders a page whose resources were removed from the World since the last repaint', () => {
     const { type, look } = pairWithMachine();
     type('PMX1', 'pvesm add dir spare --path /mnt/spare --content images');
     const before = look();
@@ -111,7 +111,7 @@ describe('the web interface', () => {
   });
 
   it.each(['empty-pair', 'pair-7.3', 'trio-ceph', 'talk-screenshot'] as const)(
-    '%s has something on every page',
+    '%s has content on every simulated page',
     (scenario) => {
       const { look } = browserOn(scenario);
       for (const { id: resource } of look().items) {

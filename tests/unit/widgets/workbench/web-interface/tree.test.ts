@@ -34,7 +34,7 @@ function walk(from: string, ...keys: readonly string[]) {
   return [selected, ...folded];
 }
 
-describe('the keys of the tree', () => {
+describe('keyboard navigation in the tree', () => {
   it.each([
     ['down and up stay inside', ['root', 'ArrowUp', 'ArrowDown', 'ArrowDown'], ['a1']],
     ['the ends', ['a', 'End', 'ArrowDown'], ['b1']],
@@ -56,7 +56,7 @@ describe('the keys of the tree', () => {
     ['more letters stay where they fit', 'b1', 'b1', 'b1'],
     ['or lead there', 'root', 'A1', 'a1'],
     ['what nobody is called leads nowhere', 'a', 'x', undefined],
-  ] as const)('typing: %s', (_, from, typed, to) => {
+  ] as const)('type-ahead: %s', (_, from, typed, to) => {
     expect(typedTo(typed, items, from)).toBe(to);
   });
 });

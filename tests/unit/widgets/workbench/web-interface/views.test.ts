@@ -15,7 +15,7 @@ function tagged(scenario: 'pair' | 'pair-7.3' = 'pair') {
   return { ...browser, tree };
 }
 
-describe('the views of the tree', () => {
+describe('the resource tree', () => {
   it('has a folder for each type in Folder View, in the order of their ids', () => {
     expect(tagged().tree('folder')).toEqual([
       'Nodes',
@@ -52,7 +52,7 @@ describe('the views of the tree', () => {
     expect(old.look({ view: 'tag' }).view).toBe('server');
   });
 
-  it('shows what stands in a folder', () => {
+  it('lists the contents of a folder or pool', () => {
     const { rows, look } = tagged();
     const place = { view: 'folder', resource: 'type/qemu' } as const;
     expect(look(place).panel.title).toBe('Virtual Machine');

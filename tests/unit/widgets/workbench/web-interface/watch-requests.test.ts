@@ -22,8 +22,8 @@ async function withOpenRequest() {
   return { scene, tab };
 }
 
-describe('a request that has not been answered', { timeout: 30_000 }, () => {
-  it('gets its answer when time passes', async () => {
+describe('a pending request', { timeout: 30_000 }, () => {
+  it('gets its response as time passes', async () => {
     const { scene, tab } = await withOpenRequest();
     scene.advance(6000);
     expect(tab()).toMatchObject({ sent: undefined, error: 'refused' });
@@ -33,7 +33,7 @@ describe('a request that has not been answered', { timeout: 30_000 }, () => {
     ['an undo', (scene) => scene.undo()],
     ['a rewind', (scene) => scene.rewindTo(0)],
     ['a reset', (scene) => scene.reset()],
-  ])('is forgotten after %s', async (_, takeBack) => {
+  ])('is discarded after %s', async (_, takeBack) => {
     const { scene, tab } = await withOpenRequest();
     await takeBack(scene);
     expect([tab().sent, tab().error]).toEqual([undefined, undefined]);

@@ -37,14 +37,14 @@ describe('presets are the worked examples', () => {
   });
 });
 
-describe('what the builder says', () => {
-  it('names the block that gains most', () => {
+describe("the builder's description", () => {
+  it('names the block whose improvement saves the most downtime', () => {
     expect(plain(happened('de', build(preset('chain'))))).toBe(
       'Der Dienst ist zu 99,79 % verfügbar und steht 18,4 h im Jahr. Am meisten lohnt „Gast/App“: Die halbe Ausfallzeit dort spart 4,38 h im Jahr.',
     );
   });
 
-  it('says where the selected block stands', () => {
+  it('gives the position of the selected block', () => {
     expect(selection('en', preset('chain'), 'n2')).toBe('“Switch” is selected, at position 2 of 5.');
     expect(selection('en', preset('chain'), '')).toBe('');
   });
@@ -65,7 +65,7 @@ describe('what the builder says', () => {
     expect(build(preset('pair')).steps.map(({ name }) => name)).toEqual(['Server', '2 × Server']);
   });
 
-  it('keeps names short enough for an index', () => {
+  it('keeps names short enough for a subscript', () => {
     const long = paletteBlock('server', text);
     const group = preset('chain');
     const named = {
@@ -90,12 +90,12 @@ describe('two ways to rate a block', () => {
 });
 
 describe('the link', () => {
-  it.each(Object.keys(presetDiagrams(text)))('brings %s back', (name) => {
+  it.each(Object.keys(presetDiagrams(text)))('round-trips %s', (name) => {
     const diagram = preset(name);
     expect(readDiagram(writeDiagram(diagram))).toEqual(diagram);
   });
 
-  it('carries names with any signs', () => {
+  it('round-trips names with special characters', () => {
     const block = { ...paletteBlock('ups', text), id: 'n1', name: 'USV (A)*~%' };
     const diagram = { ...preset('chain'), members: [block] };
     expect(readDiagram(writeDiagram(diagram))).toEqual(diagram);

@@ -27,21 +27,21 @@ const chain = presetDiagrams(text).chain;
 const names = (root: Group) => blocksOf(root).map(({ name }) => name);
 const written = (root: Group) => writeDiagram(root).replaceAll(/\*[\d.-]+(?=[~)])/gu, '');
 
-describe('changes', () => {
-  it('a twin of the switch makes a group of two, one more joins it', () => {
+describe('editing a block diagram', () => {
+  it('adding a parallel switch creates a group of two, and a third joins it', () => {
     const two = addInParallel(chain, 'n2');
     expect(written(two)).toBe('s(bUPS~r1*0(bSwitch~bSwitch)~bServer~bHypervisor~bGuest%2Fapp)');
     expect(written(addInParallel(two, 'n2'))).toContain('r1*0(bSwitch~bSwitch~bSwitch)');
   });
 
-  it('a block added behind a branch makes that branch a series', () => {
+  it('a block added after a branch makes that branch a series', () => {
     const two = addInParallel(chain, 'n2');
     const longer = addInSeries(two, 'n2', paletteBlock('server', text));
     expect(written(longer)).toContain('r1*0(s(bSwitch~bServer)~bSwitch)');
     expect(names(addInSeries(chain, 'n1', paletteBlock('guest', text)))[1]).toBe('Guest/app');
   });
 
-  it('a group of one dissolves, and asks for no more than it has', () => {
+  it('removing a member lowers the required count, and dissolves a group of one', () => {
     const two = addInParallel(chain, 'n2');
     const strict = setRedundant(addInParallel(two, 'n2'), 'n7', { required: 3 });
     expect(written(strict)).toContain('r3*0(');
@@ -49,14 +49,14 @@ describe('changes', () => {
     expect(written(removeNode(two, 'n2'))).toBe(written(chain));
   });
 
-  it('moves within its group, and out of it at the edge', () => {
+  it('a block moves within its group, and out of it at the edge', () => {
     expect(names(moveNode(chain, 'n2', -1)).slice(0, 2)).toEqual(['Switch', 'UPS']);
     expect(moveNode(chain, 'n1', -1)).toBe(chain);
     const triple = addInParallel(addInParallel(chain, 'n2'), 'n2');
     expect(written(moveNode(triple, 'n2', -1))).toContain('s(bUPS~bSwitch~r1*0(bSwitch~bSwitch)');
   });
 
-  it('can be dragged into a group, but not into itself', () => {
+  it('a block can be dragged into a group, but a group not into itself', () => {
     const two = addInParallel(chain, 'n2');
     const inside = moveBeside(two, 'n1', 'n2', 'after');
     expect(written(inside)).toContain('s(r1*0(bSwitch~bUPS~bSwitch)');
@@ -99,7 +99,7 @@ describe('any sequence of changes', () => {
     ),
   );
 
-  it('leaves a sound diagram with unique ids that its link brings back', () => {
+  it('leaves a valid diagram with unique ids that round-trips through its link', () => {
     const run = fc.array(fc.tuple(change, fc.nat(100), fc.nat(100)), { maxLength: 30 });
     fc.assert(
       fc.property(fc.constantFrom(...Object.keys(presetDiagrams(text))), run, (preset, changes) => {

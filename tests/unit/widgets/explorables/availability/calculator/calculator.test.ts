@@ -51,8 +51,8 @@ const settings: fc.Arbitrary<CalculatorSettings> = fc.record({
   year: fc.constantFrom(...yearLengths),
 });
 
-describe('what the calculator shows', () => {
-  it('first: a server of 3 years and 8 hours', () => {
+describe('the calculator', () => {
+  it('computes the availability of a server with an MTBF of 3 years and an MTTR of 8 hours', () => {
     const view = calculate(server);
     expect(view).toMatchObject({ kind: 'result', nines: 3, slideClass: { id: 'raised' } });
     expect(plain(happened('de', server, view))).toBe(
@@ -64,7 +64,7 @@ describe('what the calculator shows', () => {
     );
   });
 
-  it('the other way round: the MTBF for five nines with a failover of 190 s', () => {
+  it('solves for the MTBF that gives five nines with a failover of 190 s', () => {
     const view = calculate(failover);
     expect(view.kind === 'result' && view.foundHours).toBeCloseTo(5_277.7, 1);
     expect(plain(happened('de', failover, view))).toBe(
@@ -72,32 +72,32 @@ describe('what the calculator shows', () => {
     );
   });
 
-  it('a task that matches the fields', () => {
+  it('shows a task that matches the fields', () => {
     const slower: CalculatorSettings = { ...failover, mttr: { value: 230, unit: 's' } };
     expect(plain(questionText('en', 'failover', slower))).toContain('takes 230 seconds');
     expect(questionText('en', 'failover', server)).not.toContain('target');
     expect(questionText('en', 'server', failover)).toContain('target');
   });
 
-  it('the MTTR for 99.99 %', () => {
+  it('solves for the MTTR that gives 99.99 %', () => {
     const view = calculate({ ...server, sought: 'mttr', goal: 0.9999 });
     expect(view.kind === 'result' && view.foundHours).toBeCloseTo(2.628, 3);
   });
 
-  it('both readings of the same times', () => {
+  it('shows the result under both MTBF conventions', () => {
     const view = calculate(close);
     expect(view.kind === 'result' && view.value.availability).toBeCloseTo(0.909, 3);
     expect(view.kind === 'result' && view.otherConvention?.availability).toBeCloseTo(0.9, 12);
   });
 
-  it('a repair that is longer than the cycle is explained at the MTTR', () => {
+  it('marks the MTTR field if the repair is longer than the cycle', () => {
     const impossible: CalculatorSettings = { ...close, convention: 'cycle', mttr: { value: 200, unit: 'h' } };
     const view = calculate(impossible);
     expect(view).toMatchObject({ kind: 'impossible', issues: [{ field: 'mttrHours' }] });
     expect(happened('en', impossible, view)).toContain('Correct the marked field');
   });
 
-  it('what is found reaches the goal', () => {
+  it('solves for a value that reaches the goal', () => {
     fc.assert(
       fc.property(settings, (drawn) => {
         const found = calculate(drawn);
@@ -113,7 +113,7 @@ describe('what the calculator shows', () => {
     );
   });
 
-  it('twice and half of a time keep its unit', () => {
+  it('keeps the unit when a time is doubled or halved', () => {
     expect(scaled({ value: 3, unit: 'a' }, 2)).toEqual({ value: 6, unit: 'a' });
     expect(hoursOf(scaled({ value: 0.3, unit: 'min' }, 0.5))).toBeCloseTo(0.0025, 12);
   });
@@ -155,11 +155,11 @@ describe('the advice', () => {
   });
 });
 
-describe('the two offers', () => {
+describe('the two offers, double MTBF and half MTTR,', () => {
   const doubled = toggleOffer(server, 'mtbf');
   const halved = toggleOffer(doubled, 'mttr');
 
-  it('never add up, in any order', () => {
+  it('never combine, in any order', () => {
     fc.assert(
       fc.property(settings, fc.array(fc.constantFrom(...OFFERS)), (start, presses) => {
         const alone = OFFERS.map((offer) => toggleOffer(start, offer));
@@ -191,7 +191,7 @@ describe('the two offers', () => {
 describe('the link', () => {
   const codec = calculatorCodec('calculator', server);
 
-  it('brings the settings back', () => {
+  it('round-trips the settings', () => {
     fc.assert(
       fc.property(settings, settings, (drawn, before) => {
         for (const state of [drawn, { ...drawn, before }, toggleOffer(drawn, 'mttr')])
@@ -200,7 +200,7 @@ describe('the link', () => {
     );
   });
 
-  it('may leave things out, but nothing in it may be wrong', () => {
+  it('may omit fields, but is rejected if one is invalid', () => {
     expect(codec.decode({ mttr: '4h' })).toEqual({ ...server, mttr: { value: 4, unit: 'h' } });
     const damaged: Fields[] = [
       { mttr: 'four' },

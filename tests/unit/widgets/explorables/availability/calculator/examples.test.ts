@@ -20,7 +20,7 @@ import {
 describe('the architectures in the calculator', () => {
   const { rates } = requestOf(yearsCodec('years').initial, 1);
 
-  it('assume what the thousand years and lesson 2.4 assume', () => {
+  it('use the same assumptions as the thousand-year simulation and lesson 2.4', () => {
     expect(rates).toEqual({ ...SERVER, commonShare: COMMON_SHARE, unnoticedHours: 0 });
     expect(mttrValues['mean.seconds'].value).toBeCloseTo(meanFailoverSeconds('dual-node'));
   });

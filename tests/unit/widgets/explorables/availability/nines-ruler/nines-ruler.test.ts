@@ -23,8 +23,8 @@ const year = (availability: number): RulerSettings => ({ availability, period: '
 const area = (field: ReturnType<typeof fill>) =>
   field.filled.reduce((total, { width, height }) => total + width * height, 0);
 
-describe('fields of cells', () => {
-  it('cover exactly as many cells as asked, without overlap', () => {
+describe('cell grids', () => {
+  it('fill exactly the requested number of cells, within their bounds', () => {
     const shape = fc.record({ columns: fc.integer({ min: 1, max: 120 }), rows: fc.constant(73) });
     fc.assert(
       fc.property(shape, fc.double({ min: 0, max: 1, noNaN: true }), (field, share) => {
@@ -67,19 +67,19 @@ describe('what the ruler shows', () => {
   });
 });
 
-describe('places on the ruler', () => {
+describe('positions on the ruler', () => {
   it('every class of the slide can be reached', () => {
     for (const { availability } of slideClasses)
       expect(availabilityAt(placeOf(fromAvailability(availability).unavailability))).toBe(availability);
   });
 
-  it('every place stays where it is, so that no arrow key gets stuck', () => {
+  it('every position round-trips through its availability, so that no arrow key gets stuck', () => {
     for (let place = 0; place <= rulerSteps; place++) {
       expect(placeOf(fromAvailability(availabilityAt(place)).unavailability)).toBe(place);
     }
   });
 
-  it('what lies outside stands at the end', () => {
+  it('values out of range are clamped to the ends', () => {
     expect([placeOf(1), placeOf(0)]).toEqual([0, rulerSteps]);
     expect([0.1, 0.01, 1e-6, 0].map((value) => positionOf(value, RESULT_ENDS))).toEqual([
       { share: 0, beyond: 'left' },
@@ -92,11 +92,11 @@ describe('places on the ruler', () => {
 
 describe('the link', () => {
   const codec = rulerCodec('nines-ruler', 'year');
-  it('brings the settings back', () => {
+  it('round-trips the settings', () => {
     const settings: RulerSettings = { availability: 0.99963, period: 'week' };
     expect(codec.decode(codec.encode(settings))).toEqual(settings);
   });
-  it('refuses what cannot be', () => {
+  it('rejects invalid fields', () => {
     const damaged: Fields[] = [{ a: '1' }, { a: 'x' }, { a: '-0.5' }, { per: 'decade' }];
     for (const broken of damaged) expect(codec.decode(broken)).toBeNull();
   });

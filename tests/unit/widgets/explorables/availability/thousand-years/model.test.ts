@@ -19,8 +19,8 @@ describe('simulated years', () => {
   });
 });
 
-describe('what the formula expects', () => {
-  it('is a repair every three years for one node, and common failures for several', () => {
+describe('the downtime predicted by the formula', () => {
+  it('comes from one repair every three years for one node, and from common-cause failures for several', () => {
     const hours = (common: typeof initial.common) =>
       expectations({ ...initial, common }).map(({ formula }) => hoursOf(formula));
     expect(hours('0')[0]).toBeCloseTo(2.67, 2);

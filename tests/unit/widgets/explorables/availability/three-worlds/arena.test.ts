@@ -22,13 +22,13 @@ function withOutage(sinceS: number, untilS: number): WorldResult {
   return { ...spans, isBack: true, steps: [] };
 }
 
-describe('the link of the arena', () => {
-  it.each(presetNames)('brings %s back', (preset) => {
+describe('the link of the architecture comparison', () => {
+  it.each(presetNames)('round-trips %s', (preset) => {
     const settings = codec.decode(codec.encode(presetSettings(preset)));
     expect(settings && presetOf(settings)).toBe(preset);
   });
 
-  it('carries faults in any order; they come in theirs', () => {
+  it('accepts faults in any order and sorts them by time', () => {
     const settings = codec.decode({ faults: 'node~2h_witness~90s', master: 'with-guest' });
     expect(settings && timelineOf(settings)).toEqual({
       faults: [
@@ -40,22 +40,22 @@ describe('the link of the arena', () => {
   });
 
   it.each(['nothing~4min', 'node~49h', 'node~4min~1h', Array(9).fill('node~1h').join('_')])(
-    'is damaged by %s',
+    'is rejected with the faults %s',
     (faults) => expect(codec.decode({ faults })).toBeNull(),
   );
 });
 
-describe('the axis of the arena', () => {
+describe('the time axis of the architecture comparison', () => {
   const timeline = timelineOf(presetSettings('F8'));
   const results = { 'single-node': withOutage(11_040, 39_917), 'dual-node': withOutage(11_040, 11_202) };
 
-  it('holds all that is drawn, with marks that have room', () => {
+  it('covers all outages, with well-spaced ticks', () => {
     const whole = wholeAxis(timeline, results);
     expect(whole.lengthS).toBeGreaterThan(39_917);
     expect(marksOf(whole)).toEqual([0, 14_400, 28_800]);
   });
 
-  it('has an excerpt around the first outage where the whole is long', () => {
+  it('has an excerpt around the first outage if it is long', () => {
     const excerpt = excerptOf(wholeAxis(timeline, results), results);
     expect(excerpt).toEqual({ fromS: 10_500, lengthS: 900 });
     expect(excerpt && marksOf(excerpt)).toEqual([10_500, 10_800, 11_100]);
@@ -65,6 +65,6 @@ describe('the axis of the arena', () => {
   });
 });
 
-it('counts moments from the beginning, also those before it', () => {
+it('formats times as signed offsets from the start', () => {
   expect([240_000, -2000, 29_040_000].map(momentText)).toEqual(['+04:00', '−00:02', '+8:04:00']);
 });

@@ -23,8 +23,8 @@ const { tight, server } = timelinePresets;
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');
 const hours = (value: number) => ({ value, unit: 'h' }) as const;
 
-describe('what is weighed', () => {
-  it('10 h after 100 h: the reading of MTBF matters', () => {
+describe('the figures derived from a timeline', () => {
+  it('10 h down after 100 h: the MTBF convention matters', () => {
     const { observed, readings } = weigh(tight);
     expect(observed).toMatchObject({ mttfHours: 100, mttrHours: 10, cycleHours: 110, failures: 1 });
     expect(readings?.asMeant.availability).toBeCloseTo(100 / 110, 12);
@@ -34,7 +34,7 @@ describe('what is weighed', () => {
     );
   });
 
-  it('8 h after 3 years: it does not', () => {
+  it('8 h down after 3 years: the MTBF convention hardly matters', () => {
     const { readings } = weigh(server);
     expect(readings?.asMeant.availability).toBeCloseTo(0.99969568, 8);
     expect(readings?.misread?.availability).toBeCloseTo(0.99969559, 8);
@@ -66,7 +66,7 @@ describe('drawing', () => {
     expect(observed).toMatchObject({ failures: 2, mttfHours: 50, mttrHours: 5 });
   });
 
-  it('split until full: A stays, the number of failures doubles at most', () => {
+  it('repeated splitting keeps A, and stops at the maximum number of outages', () => {
     let settings = tight;
     for (let i = 0; i < 20; i++) {
       settings = splitLongest(settings);
@@ -77,13 +77,13 @@ describe('drawing', () => {
     expect(addInLongestUptime(settings)).toBe(settings);
   });
 
-  it('a new outage stands in the middle of the longest uptime', () => {
+  it('a new outage is placed in the middle of the longest uptime', () => {
     const [, added] = addInLongestUptime(tight).outages;
     expect(added?.start.value).toBeCloseTo(28, 6);
     expect(weigh(addInLongestUptime(tight)).observed.failures).toBe(2);
   });
 
-  it('outages can be added, changed and removed', () => {
+  it('outages can be added and changed', () => {
     const added = addOutage(tight, { startHours: 5, lengthHours: 2 });
     const changed = changeOutage(added, 1, { length: { value: 30, unit: 'min' } });
     expect(changed.outages[1]).toEqual({ start: hours(5), length: { value: 30, unit: 'min' } });
@@ -107,7 +107,7 @@ describe('the link', () => {
       unit: fc.constantFrom('min' as const, 'h' as const, 'd' as const),
     });
 
-  it('brings the drawing back', () => {
+  it('round-trips the timeline', () => {
     const settings: fc.Arbitrary<TimelineSettings> = fc.record({
       record: duration(0.01),
       outages: fc.array(fc.record({ start: duration(0), length: duration(0.01) }), {
@@ -122,7 +122,7 @@ describe('the link', () => {
     );
   });
 
-  it('refuses what cannot be', () => {
+  it('rejects invalid fields', () => {
     const tooMany = Array(maximumOutages + 1)
       .fill('1h~1h')
       .join('_');

@@ -23,14 +23,14 @@ const plain = (sentence: string) => sentence.replace(/[\u00a0\u202f]/g, ' ');
 
 const MIB = 2 ** 20;
 
-describe('where writes go', () => {
-  it('every metaslab is written to half before one is written further', () => {
+describe('block allocation', () => {
+  it('fills every metaslab to half before filling any further', () => {
     let store = emptyStore(4, 512 * MIB);
     for (let file = 0; file < 36; file++) store = write(store, 256, 128 * 1024, 'zfs').store;
     expect(store.metaslabs.map(({ freeBytes }) => freeBytes / MIB)).toEqual([224, 224, 224, 224]);
   });
 
-  it('the next stretch behind the cursor is taken, and below 4 % free the smallest that fits', () => {
+  it('takes the next free segment after the cursor, or the best fit below 4 % free', () => {
     const full = write(emptyStore(1, 128 * MIB), 1024, 128 * 1024, 'zfs').store;
     const hole = (from: number, to: number) => ({ metaslab: 0, from: from * MIB, to: to * MIB });
     const roomy = release(full, [hole(2, 6), hole(20, 22)]);
@@ -40,7 +40,7 @@ describe('where writes go', () => {
     expect(write(low, 1, 128 * 1024, 'next-fit').extents[0]?.from).toBe(2 * MIB);
   });
 
-  it('never gives a byte twice, and gets back what it gave', () => {
+  it('never allocates a byte twice, and frees what it allocated', () => {
     const step = fc.record({ blocks: fc.integer({ min: 1, max: 60 }), search: fc.constantFrom(...searches) });
     fc.assert(
       fc.property(fc.array(fc.tuple(step, fc.boolean()), { maxLength: 40 }), (steps) => {
@@ -63,7 +63,7 @@ describe('where writes go', () => {
 });
 
 describe('a pool that fills up', () => {
-  it('searches by size in few metaslabs at 80 %, in many at the end', () => {
+  it('uses best fit in few metaslabs at 80 %, and in many when full', () => {
     const [low, high, end] = [see({ level: 60 }), see({ level: 80 }), see({ level: 100 })];
     expect(low.bySize).toBeLessThan(10);
     expect(high.bySize).toBeGreaterThan(low.bySize);
@@ -72,7 +72,7 @@ describe('a pool that fills up', () => {
     expect([low, high, end].map(({ capacity }) => capacity)).toEqual([60, 80, 96]);
   });
 
-  it('ends where the slop begins, and says so', () => {
+  it('is reported as full when only slop space is left', () => {
     const end = see({ level: 100 });
     expect(end.isFull).toBe(true);
     expect(end.availableBytes).toBe(0);
@@ -83,7 +83,7 @@ describe('a pool that fills up', () => {
     expect(see({ level: 96 }).isFull).toBe(false);
   });
 
-  it('is half empty after deleting, unless a snapshot holds it', () => {
+  it('frees deleted data unless a snapshot holds it', () => {
     const [gone, held] = [true, false].map((isGone) =>
       see({ level: 100, deleted: 50, hasSnapshot: !isGone }),
     );
@@ -97,7 +97,7 @@ describe('a pool that fills up', () => {
     expect(happened('en', held)).toMatch(/has been deleted but is still held by the snapshot/);
   });
 
-  it('is the same for the same settings, and another for another seed', () => {
+  it('is deterministic for the same settings, and differs by seed', () => {
     expect(see({ level: 70 })).toEqual(see({ level: 70 }));
     expect(see({ level: 70, seed: 2 }).metaslabs).not.toEqual(see({ level: 70 }).metaslabs);
     expect(nextSeed(9_999)).toBe(1);
@@ -130,7 +130,7 @@ describe('a pool that fills up', () => {
 });
 
 describe('the link', () => {
-  it('brings the settings back', () => {
+  it('round-trips the settings', () => {
     const settings: FillSettings = {
       ...first,
       level: 97,
@@ -151,7 +151,7 @@ describe('the link', () => {
     ['files', 'none'],
     ['search', 'luck'],
     ['snapshot', '1'],
-  ])('with %s:%s in it is told', (name, value) => {
+  ])('is rejected with %s:%s', (name, value) => {
     expect(codec.decode({ [name]: value })).toBeNull();
   });
 });

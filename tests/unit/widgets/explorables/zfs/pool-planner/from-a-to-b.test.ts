@@ -41,12 +41,12 @@ const ways: Readonly<Record<PuzzleName, readonly string[]>> = {
   parity: ['plan.parity-stays'],
 };
 
-describe('the tasks of the course', () => {
+describe('the puzzles of the course', () => {
   it.each(puzzleNames)('%s', (name) => {
     expect(outcome(puzzles[name])).toEqual(ways[name]);
   });
 
-  it('the expansion is possible from 2.3 on, and for good', () => {
+  it('the expansion is possible from 2.3 on, and is irreversible', () => {
     const journey = { ...puzzles.expand, version: '2.3' } as const;
     expect(outcome(journey)).toEqual(['zpool attach tank raidz1-0 sdd', 'zpool attach tank raidz1-0 sde']);
     expect(plain(happened('de', journey, journeyView(journey)))).toBe(
@@ -59,14 +59,14 @@ describe('the tasks of the course', () => {
     expect(happened('en', puzzles.expand, view)).toMatch(/This requires at least OpenZFS 2\.3\.$/);
   });
 
-  it('data that does not fit keeps a vdev in', () => {
+  it('a vdev is not removed if its data would not fit', () => {
     const full = { ...puzzles['undo-mirror'], used: 95 };
     expect(outcome(full)).not.toEqual(ways['undo-mirror']);
   });
 });
 
-describe('what cannot be searched', () => {
-  it('is told: pools that are empty, cannot be, or are too large', () => {
+describe('an invalid plan request', () => {
+  it('is reported for a pool that is empty, impossible or too large', () => {
     expect(journeyView({ ...puzzles.grow, wanted: [] }).kind).toBe('unclear');
     const narrow = journeyView({
       ...puzzles.grow,
@@ -94,10 +94,10 @@ const anyJourney: fc.Arbitrary<Journey> = fc.record({
   used: fc.integer({ min: 0, max: limits.used }),
 });
 
-describe('any journey', () => {
+describe('any plan request', () => {
   const codec = journeyCodec('from-a-to-b', puzzles.expand);
 
-  it('survives the link', () => {
+  it('round-trips through the link', () => {
     fc.assert(
       fc.property(anyJourney, (journey) => {
         expect(codec.decode(codec.encode(journey))).toEqual(journey);
@@ -116,7 +116,7 @@ describe('any journey', () => {
     );
   });
 
-  it('has an answer without open places, in both languages', () => {
+  it('has an answer without unfilled placeholders, in both languages', () => {
     const small = anyJourney.filter(({ start, free }) => diskCount([...start, ...free]) <= 8);
     fc.assert(
       fc.property(small, fc.constantFrom<Lang>('de', 'en'), (journey, lang) => {
@@ -142,12 +142,12 @@ describe('any journey', () => {
     ['zfs', '3.0'],
     ['used', '96'],
     ['used', '-1'],
-  ])('with %s:%s in the link is told', (name, value) => {
+  ])('is rejected with %s:%s in the link', (name, value) => {
     expect(codec.decode({ [name]: value })).toBeNull();
   });
 });
 
-it('answers every preset at once, and leaves a long search for later', () => {
+it('answers every preset at once, and defers a long search', () => {
   for (const puzzle of Object.values(puzzles)) expect(beginSearch(puzzle).view).toEqual(journeyView(puzzle));
   const mirror = { kind: 'mirror', count: 2, sizes: [catalogue.hdd4] } as const;
   const large = beginSearch({

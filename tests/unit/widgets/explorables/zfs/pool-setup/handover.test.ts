@@ -91,7 +91,7 @@ function testRoundTrip<Settings extends object>(
   });
 }
 
-describe('a pool comes back unchanged from', () => {
+describe('a pool round-trips through', () => {
   testRoundTrip(gameAdapter, gameCodec('the expansion tool', 'free'));
   testRoundTrip(builderAdapter, builderCodec('the builder', presetDesigns['six-raidz2']));
   testRoundTrip(plannerAdapter, journeyCodec('the planner', puzzles.grow));

@@ -27,7 +27,7 @@ function verdict(preset: RemovePreset, change: Partial<RemoveCase> = {}): string
   return view.verdict.isAllowed ? view.verdict.plan.kind : view.verdict.refusal.rule;
 }
 
-describe('may it go?', () => {
+describe('the vdev removal check', () => {
   it.each([
     ['mirrors', {}, 'evacuation'],
     ['mirrors', { used: 60 }, 'remove.no-space'],
@@ -48,7 +48,7 @@ describe('may it go?', () => {
     expect(verdict(preset, change)).toBe(expected);
   });
 
-  it('says by which rule, in both languages', () => {
+  it('explains its verdict in both languages', () => {
     const said = (lang: Lang, preset: RemovePreset) => plain(happened(lang, removeView(presets[preset])));
     expect(said('de', 'mirrors')).toMatch(
       /^mirror-1 lässt sich entfernen\. ZFS kopiert 266,\d GiB im laufenden Betrieb/,
@@ -58,7 +58,7 @@ describe('may it go?', () => {
   });
 
   it.each([{ used: 90 }, { trouble: 'checkpoint' }] as const)(
-    'names the lasting obstacle despite %o',
+    'names the permanent obstacle despite %o',
     (change) => {
       expect(happened('en', removeView({ ...presets['beside-raidz'], ...change }))).toMatch(
         /contains a RAIDZ.*first obstacle/,
@@ -69,7 +69,7 @@ describe('may it go?', () => {
     },
   );
 
-  it('pools that cannot be are told', () => {
+  it('reports impossible pools', () => {
     const row = { purpose: 'data', kind: 'mirror', count: 1, sizes: [1e12], ashift: 12 } as const;
     expect(verdict('mirrors', { rows: [row] })).toBe('unclear');
     expect(verdict('mirrors', { rows: [] })).toBe('unclear');
@@ -97,7 +97,7 @@ const anyCase: fc.Arbitrary<RemoveCase> = fc.record({
 describe('any case', () => {
   const codec = removeCodec('remove-check', presets.mirrors);
 
-  it('has an answer without open places, and survives the link', () => {
+  it('has an answer without unfilled placeholders, and round-trips through the link', () => {
     fc.assert(
       fc.property(anyCase, fc.constantFrom<Lang>('de', 'en'), (one, lang) => {
         expect(happened(lang, removeView(one))).not.toMatch(/\{\w+\}|undefined|NaN/);
@@ -106,7 +106,7 @@ describe('any case', () => {
     );
   });
 
-  it('is a pool filled as far as it says', () => {
+  it('has a sample pool filled to the stated level', () => {
     // SIZE counts special vdevs as well, which hold no data here.
     for (const name of presetNames.filter((one) => one !== 'special')) {
       const { capacity } = poolRawSpace(samplePool(presets[name]));
@@ -124,7 +124,7 @@ describe('any case', () => {
     ['used', '96'],
     ['zfs', '9'],
     ['trouble', 'ghost'],
-  ])('with %s:%s in the link is told', (name, value) => {
+  ])('is rejected with %s:%s in the link', (name, value) => {
     expect(codec.decode({ [name]: value })).toBeNull();
   });
 });

@@ -17,8 +17,8 @@ const issue = (line: string) => {
   return read.ok ? 'none' : read.issue.code;
 };
 
-describe('the line', () => {
-  it('is what one would type', () => {
+describe('the zpool create command', () => {
+  it('is generated from a design', () => {
     expect(writeCommand(six)).toBe('zpool create -o ashift=12 tank raidz2 sda sdb sdc sdd sde sdf');
     expect(writeCommand(presetDesigns.accident)).toBe(
       'zpool create -o ashift=12 tank sdd raidz1 sda sdb sdc',
@@ -29,7 +29,7 @@ describe('the line', () => {
     expect(writeCommand(presetDesigns.draid)).toContain('tank draid2:8d:24c:2s sda');
   });
 
-  it('is read in all its forms', () => {
+  it('is parsed with sudo, attached options and device paths', () => {
     const typed = '# sudo zpool create -f -oashift=9 data mirror /dev/sda sdb mirror sdc sdd';
     const read = readCommand(typed.replace('# ', ''), six);
     expect(read.ok && read.value).toMatchObject({
@@ -84,7 +84,7 @@ describe('the line', () => {
     expect(issue(line)).toBe(code);
   });
 
-  it('of a pool that can be gives the same pool again', () => {
+  it('round-trips every valid design', () => {
     fc.assert(
       fc.property(anyDesign, (design) => {
         const read = readCommand(writeCommand(design), { ...design, vdevs: [], ashift: 9, pool: 'other' });
@@ -95,7 +95,7 @@ describe('the line', () => {
     );
   });
 
-  it('of any words never fails', () => {
+  it('is parsed from arbitrary text without throwing', () => {
     const word = fc.constantFrom(
       'zpool',
       'create',
@@ -175,7 +175,7 @@ describe('a line as admins write it', () => {
 describe('the link', () => {
   const codec = builderCodec('vdev-builder', six);
 
-  it('brings any design back', () => {
+  it('round-trips any design', () => {
     fc.assert(
       fc.property(anyDesign, (design) => {
         expect(codec.decode(codec.encode(design))).toEqual(design);
@@ -183,11 +183,11 @@ describe('the link', () => {
     );
   });
 
-  it.each(rubbish)('with rubbish in it is told: %o', (fields) => {
+  it.each(rubbish)('is rejected with invalid fields: %o', (fields) => {
     expect(codec.decode(fields)).toBeNull();
   });
 
-  it('takes what is missing from the first values', () => {
+  it('takes missing fields from the initial design', () => {
     expect(codec.decode({ ashift: '13' })).toEqual({ ...six, ashift: 13 });
   });
 });

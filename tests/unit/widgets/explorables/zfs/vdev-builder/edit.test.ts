@@ -16,41 +16,41 @@ import { anyDesign } from './designs.ts';
 
 const six = presetDesigns['six-raidz2'];
 
-describe('changes', () => {
-  it('a count takes free disks of the vdev’s size and gives the last ones back', () => {
+describe('editing a design', () => {
+  it('raising the disk count takes free disks of the vdev’s size, and lowering it releases the last ones', () => {
     const mixed = addDisks(addDisks(six, catalogue.ssd960, 1), catalogue.hdd4, 1);
     expect(setDiskCount(mixed, 0, 9).vdevs[0]?.disks).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 9]);
     expect(setDiskCount(mixed, 0, 4).vdevs[0]?.disks).toEqual([0, 1, 2, 3]);
   });
 
-  it('one more vdev is like the last one, as far as there are disks', () => {
+  it("a new vdev copies the last one's layout, as far as free disks allow", () => {
     expect(addVdev(presetDesigns['six-mirrors']).vdevs).toHaveLength(4);
     expect(addVdev(six).vdevs[1]).toEqual({ layout: { type: 'raidz', parity: 2 }, disks: [6, 7] });
     expect(addVdev(addVdev(six)).vdevs).toHaveLength(2);
   });
 
-  it('single disks stand together in front', () => {
+  it('single disks are grouped at the front', () => {
     const three = moveDisks(moveDisks(six, [7], 'new'), [6], 'new');
     expect(three.vdevs.map(kindOf)).toEqual(['stripe', 'raidz2']);
     expect(three.vdevs[0]?.disks).toEqual([7, 6]);
     expect(setKind(three, 1, 'stripe').vdevs).toHaveLength(1);
   });
 
-  it('disks in use stay in the rack, and places keep their names', () => {
+  it('disks in use cannot be removed from the rack, and slots keep their numbers', () => {
     const less = removeDisks(six, [0, 6]);
     expect(less.vdevs).toEqual(six.vdevs);
     expect(freePlaces(less)).toEqual([7]);
     expect(freePlaces(addDisks(less, catalogue.hdd8, 1))).toEqual([6, 7]);
   });
 
-  it('dRAID gets a spare where there is room', () => {
+  it('dRAID gets a spare if it has enough disks', () => {
     const wide = setKind(setDiskCount(six, 0, 8), 0, 'draid2');
     expect(wide.vdevs[0]?.layout).toEqual({ type: 'draid', parity: 2, data: 5, spares: 1 });
   });
 });
 
 describe('any sequence of changes', () => {
-  it('keeps every disk in one place, and the rack within its limit', () => {
+  it('uses each disk at most once, and keeps the rack within its limit', () => {
     fc.assert(
       fc.property(anyDesign, ({ rack, vdevs }) => {
         const used = vdevs.flatMap(({ disks }) => disks);
@@ -64,6 +64,6 @@ describe('any sequence of changes', () => {
   });
 });
 
-it('disks are called as Linux calls them', () => {
+it('disks are named as in Linux', () => {
   expect([0, 25, 26, 51, 52, 99].map(diskName)).toEqual(['sda', 'sdz', 'sdaa', 'sdaz', 'sdba', 'sdcv']);
 });

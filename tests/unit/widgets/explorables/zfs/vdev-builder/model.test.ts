@@ -18,14 +18,14 @@ describe('the lesson’s designs', () => {
     expect(capacityOf(small).blocks[0]).toMatchObject({ allocatedBytes: 24_576, physicalBytes: 8192 });
   });
 
-  it('data that shrinks to half doubles what fits, as far as sectors allow', () => {
+  it('a compression ratio of 2 doubles the capacity, subject to rounding to sectors', () => {
     expect(capacityOf({ ...six, ratio: 2 }).dataBytes / capacityOf(six).dataBytes).toBeCloseTo(2, 2);
     const volumes = { ...six, owner: 'volume' as const, ratio: 1.7 };
     expect(capacityOf(volumes).blocks[0]?.physicalBytes).toBe(12_288);
     expect(capacityOf(volumes).dataBytes).toBe(capacityOf({ ...volumes, ratio: 1 }).dataBytes);
   });
 
-  it('three mirrors survive two of three failures by luck, the accident none for sure', () => {
+  it('three mirrors survive one to three failures, and a raidz with a stray single disk zero to one', () => {
     const mirrors = view(presetDesigns['six-mirrors']);
     expect(mirrors.kind === 'result' && mirrors.survival).toEqual({ guaranteed: 1, best: 3 });
     const accident = view(presetDesigns.accident);
@@ -33,7 +33,7 @@ describe('the lesson’s designs', () => {
     expect(accident.kind === 'result' && accident.survival).toEqual({ guaranteed: 0, best: 1 });
   });
 
-  it('twins are told once', () => {
+  it('the next operations are listed once for identical vdevs', () => {
     const mirrors = view(presetDesigns['six-mirrors']);
     expect(mirrors.kind === 'result' && mirrors.moves.map(({ kind }) => kind)).toEqual([
       'attach',
@@ -44,7 +44,7 @@ describe('the lesson’s designs', () => {
     ]);
   });
 
-  it('without vdevs there is nothing to count, and dRAID needs its version', () => {
+  it('a design without vdevs is empty, and dRAID is impossible in an old version', () => {
     expect(view(presetDesigns.empty).kind).toBe('empty');
     expect(view({ ...presetDesigns.draid, version: '0.8' }).kind).toBe('impossible');
   });

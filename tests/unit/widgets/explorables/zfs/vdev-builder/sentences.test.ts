@@ -26,8 +26,8 @@ const said = (lang: Lang, preset: BuilderPreset) => {
   return plain(happened(lang, design, view(design)));
 };
 
-describe('what the builder says', () => {
-  it('about pools that can be, and one that cannot', () => {
+describe("the builder's texts", () => {
+  it('describe valid, empty and invalid pools', () => {
     expect(said('de', 'six-mirrors')).toBe(
       '3 × Mirror mit 2 Disks: 10,75 TiB nutzbar. Verkraftete Disk-Ausfälle: 1, bestenfalls 3.',
     );
@@ -52,7 +52,7 @@ describe('what the builder says', () => {
     expect(read.ok ? '' : issueSentence('en', read.issue, six)).toMatch(sentence);
   });
 
-  it('a chance looks certain or impossible only when it is', () => {
+  it('show 0 % or 100 % only if the probability is exactly that', () => {
     expect([0, 1e-9, 0.4, 0.99999, 1].map((share) => plain(shareText('en', share)))).toEqual([
       '0 %',
       '< 0.1 %',
@@ -62,7 +62,7 @@ describe('what the builder says', () => {
     ]);
   });
 
-  it('about any design leaves no place open, in both languages', () => {
+  it('have no unfilled placeholder for any design, in both languages', () => {
     fc.assert(
       fc.property(anyDesign, fc.constantFrom<Lang>('de', 'en'), (design, lang) => {
         const shown = view(design);

@@ -8,7 +8,7 @@ import { builderCodec } from '../../../../../../src/widgets/explorables/zfs/vdev
 import { anyDesign } from './designs.ts';
 
 describe('the estimate of a pool’s speed', () => {
-  it('gives a raidz the random work of one disk and the streams of its data disks', () => {
+  it('gives a raidz the IOPS of one disk and the sequential throughput of its data disks', () => {
     expect(poolSpeed(presetDesigns['six-raidz2'])).toEqual({
       randomRead: 1,
       randomWrite: 1,
@@ -50,8 +50,8 @@ describe('the estimate of a pool’s speed', () => {
   });
 });
 
-describe('a link that names a single disk behind a mirror', () => {
-  it('is read with the single disk in front, where a command can have it', () => {
+describe('a link that lists a single disk after a mirror', () => {
+  it('is read with the single disk first, as the command syntax requires', () => {
     const { decode } = builderCodec('b', presetDesigns.empty);
     const design = decode({ disks: '3*hdd4', vdevs: 'mirror.0.1~stripe.2' });
     expect(design && writeCommand(design)).toMatch(/ sdc mirror sda sdb$/);
