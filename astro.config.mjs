@@ -23,7 +23,7 @@ import { buildSettings } from './src/site/build/settings.ts';
 import { slidesPlugin } from './src/site/build/slides.ts';
 import { starlightOptions } from './src/site/build/starlight-options.ts';
 import { tablePlugin } from './src/site/build/tables.ts';
-import { unbrokenPlugin } from './src/site/build/unbroken.ts';
+import { noWrapPlugin } from './src/site/build/unbroken.ts';
 import { watchData } from './src/site/build/watch-data.ts';
 import { zodCopyPlugin } from './src/site/build/zod-copy.ts';
 import { buildStamp } from './tools/start/build-stamp.ts';
@@ -48,7 +48,7 @@ export default defineConfig({
     processor: satteri({
       features: { math: true, directive: true },
       mdastPlugins: [glossaryPlugin(base), baseLinksPlugin(base), katexPlugin],
-      hastPlugins: [tablePlugin, unbrokenPlugin],
+      hastPlugins: [tablePlugin, noWrapPlugin],
     }),
   },
   vite: {

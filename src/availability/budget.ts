@@ -1,7 +1,12 @@
 /** Downtime budgets: how many interruptions fit, and how failovers and maintenance add to unavailability. */
 import { type Period, periodHours, type YearLength, yearHours } from './downtime.ts';
 import { type Expression, number, product, quantity, quotient, sum } from './expression.ts';
-import { type AvailabilityResult, fromAvailability, fromUnavailability, type Step } from './step.ts';
+import {
+  type AvailabilityResult,
+  type CalculationStep,
+  fromAvailability,
+  fromUnavailability,
+} from './step.ts';
 
 /** How many whole interruptions of `lengthHours` fit into the budget of `goal` in a period. */
 export function interruptionsInBudget(
@@ -9,11 +14,11 @@ export function interruptionsInBudget(
   lengthHours: number,
   period: Period = 'year',
   year: YearLength = 'common',
-): { readonly count: number; readonly step: Step } {
+): { readonly count: number; readonly step: CalculationStep } {
   const hours = periodHours(period, year);
   const ratio = (fromAvailability(goal).unavailability * hours) / lengthHours;
   const u = quantity('U', fromAvailability(goal).unavailability);
-  const step: Step = {
+  const step: CalculationStep = {
     formula: 'failovers-in-budget',
     symbol: 'n',
     expression: quotient(product(u, quantity('T', hours, 'hours')), quantity('t', lengthHours, 'hours')),
@@ -45,7 +50,7 @@ export function withInterruptions(
   const isAllDown = unavailability + added / yearHours.common > 1;
   const total = sum(quantity('U', unavailability), ...parts);
   const value = isAllDown ? 1 : unavailability + added / yearHours.common;
-  const step: Step = {
+  const step: CalculationStep = {
     formula: 'unavailability-sum',
     symbol: 'U',
     expression: isAllDown ? { kind: 'minimum', of: [number(1), total] } : total,
@@ -62,9 +67,9 @@ export function withInterruptions(
 export function failureWithin(
   hours: number,
   mttfHours: number,
-): { readonly probability: number; readonly step: Step } {
+): { readonly probability: number; readonly step: CalculationStep } {
   const probability = -Math.expm1(-hours / mttfHours);
-  const step: Step = {
+  const step: CalculationStep = {
     formula: 'failure-during-repair',
     symbol: 'P',
     expression: quotient(quantity('t', hours, 'hours'), quantity('MTTF', mttfHours, 'hours')),

@@ -48,10 +48,10 @@ export function slideClassOf(unavailability: number): SlideClass | undefined {
  * Infinity for an unavailability of 0.
  */
 export function ninesOf(unavailability: number): number {
-  return unavailability <= 0 ? Number.POSITIVE_INFINITY : Math.floor(nineness(unavailability));
+  return unavailability <= 0 ? Number.POSITIVE_INFINITY : Math.floor(fractionalNines(unavailability));
 }
 
 /** Like `ninesOf`, but not rounded down, for drawing scales. 99.95 % is about 3.3. */
-export function nineness(unavailability: number): number {
+export function fractionalNines(unavailability: number): number {
   return Math.max(0, -Math.log10(unavailability) + roundingSlack);
 }

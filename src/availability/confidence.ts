@@ -2,7 +2,7 @@
 import { chiSquareQuantile } from './chi-square.ts';
 import { number, product, quantity, quotient } from './expression.ts';
 import { type FieldIssue, fieldIssues } from './issue.ts';
-import type { Step } from './step.ts';
+import type { CalculationStep } from './step.ts';
 
 /** `failures` seen in `observedHours` of operation (device-hours of all units together). */
 export interface Observation {
@@ -16,7 +16,7 @@ export interface MttfConfidence {
   readonly lowerHours: number;
   /** Infinity if no failure was observed. */
   readonly upperHours: number;
-  readonly steps: readonly Step[];
+  readonly steps: readonly CalculationStep[];
 }
 
 /** Requires a whole number of failures up to 10,000, a time above 0 and a level between 0 and 1. */
@@ -49,7 +49,7 @@ export function mttfConfidence({ failures, observedHours }: Observation, level =
       steps: [lower],
     };
   const upper = bound('mttf-confidence-upper', observedHours, chiSquareQuantile(alpha / 2, failures));
-  const estimate: Step = {
+  const estimate: CalculationStep = {
     formula: 'mttf-estimate',
     symbol: 'MTTF',
     expression: quotient(quantity('T', observedHours, 'hours'), quantity('n', failures, 'count')),
@@ -64,7 +64,11 @@ export function mttfConfidence({ failures, observedHours }: Observation, level =
   };
 }
 
-function bound(formula: Step['formula'], observedHours: number, chiSquare: number): Step {
+function bound(
+  formula: CalculationStep['formula'],
+  observedHours: number,
+  chiSquare: number,
+): CalculationStep {
   const twice = product(number(2), quantity('T', observedHours, 'hours'));
   return {
     formula,
@@ -76,7 +80,7 @@ function bound(formula: Step['formula'], observedHours: number, chiSquare: numbe
 }
 
 /** Rule of three: after no failure in T the rate is at most 3/T with 95 % confidence (one-sided). Per hour. */
-export function ruleOfThree(observedHours: number): Step {
+export function ruleOfThree(observedHours: number): CalculationStep {
   return {
     formula: 'rule-of-three',
     symbol: 'λ',

@@ -1,6 +1,6 @@
 /** Converts between availability and downtime per period: D = (1 − A) · period. */
 import { complement, product, quantity } from './expression.ts';
-import type { Step } from './step.ts';
+import type { CalculationStep } from './step.ts';
 
 /**
  * Hours of a year: 365 days (what the course uses), the Julian mean of 365.25 days, a leap year.
@@ -30,14 +30,14 @@ export interface Downtime {
   readonly period: Period;
   readonly periodHours: number;
   readonly downtimeHours: number;
-  readonly step: Step;
+  readonly step: CalculationStep;
 }
 
 /** Downtime in one period, in hours. */
 export function downtimeIn(period: Period, unavailability: number, year: YearLength = 'common'): Downtime {
   const hours = periodHours(period, year);
   const downtimeHours = unavailability * hours;
-  const step: Step = {
+  const step: CalculationStep = {
     formula: 'downtime',
     symbol: 'D',
     expression: product(complement(quantity('A', 1 - unavailability)), quantity('T', hours, 'hours')),

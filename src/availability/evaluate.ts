@@ -7,9 +7,9 @@ import { availabilityFromRepair } from './repair.ts';
 import {
   type AvailabilityResult,
   type AvailabilityValue,
+  type CalculationStep,
   fromAvailability,
   fromUnavailability,
-  type Step,
 } from './step.ts';
 
 export interface DiagramResult extends AvailabilityResult {
@@ -34,7 +34,7 @@ export function evaluateDiagram(diagram: Diagram, names: (id: string) => string 
     return quantity('A', members[index]?.availability ?? 0, 'ratio', name);
   });
   const value = fromUnavailability(groupUnavailability(diagram, unavailabilities));
-  const step: Step = {
+  const step: CalculationStep = {
     ...groupFormula(diagram, symbols),
     symbol: diagram.id,
     value: value.availability,

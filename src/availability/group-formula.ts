@@ -12,9 +12,9 @@ import {
   quantity,
   sum,
 } from './expression.ts';
-import type { Step } from './step.ts';
+import type { CalculationStep } from './step.ts';
 
-type Formula = Pick<Step, 'formula' | 'expression'>;
+type Formula = Pick<CalculationStep, 'formula' | 'expression'>;
 
 /** Which formula a group uses, and that formula as a tree over its members' availabilities. */
 export function groupFormula(group: Series | Redundant, members: readonly Quantity[]): Formula {

@@ -1,6 +1,6 @@
 /** Mean times and availability from a recorded time line. */
 import { difference, quantity, quotient } from './expression.ts';
-import { type AvailabilityResult, fromUnavailability, type Step } from './step.ts';
+import { type AvailabilityResult, type CalculationStep, fromUnavailability } from './step.ts';
 
 /** One outage, in hours since the start of the record. */
 export interface Outage {
@@ -43,7 +43,7 @@ export function normaliseOutages(outages: readonly Outage[], recordHours: number
  * A = uptime / record; MTTF = uptime / n, MTTR = downtime / n, MTBF (cycle) = record / n. The record is taken as
  * n whole cycles, so that both conventions give the same A from it.
  */
-export function observe(outages: readonly Outage[], recordHours: number): ObservedResult {
+export function observedAvailability(outages: readonly Outage[], recordHours: number): ObservedResult {
   const normal = normaliseOutages(outages, recordHours);
   const failures = normal.length;
   const downtimeHours = normal.reduce((total, { lengthHours }) => total + lengthHours, 0);
@@ -52,7 +52,7 @@ export function observe(outages: readonly Outage[], recordHours: number): Observ
   const record = quantity('T', recordHours, 'hours');
   const down = quantity('D', downtimeHours, 'hours');
   const n = quantity('n', failures, 'count');
-  const steps: Step[] = [
+  const steps: CalculationStep[] = [
     {
       formula: 'availability-observed',
       symbol: 'A',

@@ -5,7 +5,7 @@
  */
 import { difference, type Expression, quantity, quotient, sum } from './expression.ts';
 import { type FieldIssue, fieldIssues, type Range } from './issue.ts';
-import { type AvailabilityResult, fromUnavailability, type Step } from './step.ts';
+import { type AvailabilityResult, type CalculationStep, fromUnavailability } from './step.ts';
 
 export type MtbfConvention = 'uptime' | 'cycle';
 
@@ -46,14 +46,14 @@ export function availabilityFromRepair(params: RepairParams): RepairResult {
   const mttfHours = convention === 'uptime' ? mtbfHours : mtbfHours - mttrHours;
   const cycleHours = mttfHours + mttrHours;
   const both = fromUnavailability(mttrHours / cycleHours);
-  const step = (formula: Step['formula'], expression: Expression): Step => ({
+  const step = (formula: CalculationStep['formula'], expression: Expression): CalculationStep => ({
     formula,
     symbol: 'A',
     expression,
     value: both.availability,
     unit: 'ratio',
   });
-  const steps: Step[] =
+  const steps: CalculationStep[] =
     convention === 'uptime'
       ? [step('availability-uptime', quotient(mtbf, sum(mtbf, mttr)))]
       : [

@@ -2,11 +2,11 @@
 import { complement, product, quantity, quotient } from './expression.ts';
 import { type FieldIssue, fieldIssues, type Range } from './issue.ts';
 import type { MtbfConvention } from './repair.ts';
-import { fromAvailability, type Step } from './step.ts';
+import { type CalculationStep, fromAvailability } from './step.ts';
 
-export interface Required {
+export interface RequiredMeanTime {
   readonly hours: number;
-  readonly steps: readonly Step[];
+  readonly steps: readonly CalculationStep[];
 }
 
 const goalRange: Range = { minimumExclusive: 0, maximumExclusive: 1 };
@@ -21,13 +21,13 @@ export function validateGoal(goal: number, keptHours: number): FieldIssue[] {
  * The MTBF that reaches `goal` with the given MTTR. Uptime: MTTF = MTTR · A / (1 − A).
  * Cycle: MTBF = MTTR / (1 − A). In hours.
  */
-export function requiredMtbf(convention: MtbfConvention, goal: number, mttrHours: number): Required {
+export function requiredMtbf(convention: MtbfConvention, goal: number, mttrHours: number): RequiredMeanTime {
   const { unavailability } = fromAvailability(goal);
   const a = quantity('A', goal);
   const mttr = quantity('MTTR', mttrHours, 'hours');
   const uptime = convention === 'uptime';
   const hours = uptime ? (mttrHours * goal) / unavailability : mttrHours / unavailability;
-  const step: Step = {
+  const step: CalculationStep = {
     formula: uptime ? 'required-mttf' : 'required-mtbf-cycle',
     symbol: uptime ? 'MTTF' : 'MTBF',
     expression: quotient(uptime ? product(mttr, a) : mttr, complement(a)),
@@ -41,14 +41,14 @@ export function requiredMtbf(convention: MtbfConvention, goal: number, mttrHours
  * The MTTR that reaches `goal` with the given MTBF. Uptime: MTTR = MTTF · (1 − A) / A.
  * Cycle: MTTR = MTBF · (1 − A). In hours.
  */
-export function requiredMttr(convention: MtbfConvention, goal: number, mtbfHours: number): Required {
+export function requiredMttr(convention: MtbfConvention, goal: number, mtbfHours: number): RequiredMeanTime {
   const { unavailability } = fromAvailability(goal);
   const a = quantity('A', goal);
   const uptime = convention === 'uptime';
   const mtbf = quantity(uptime ? 'MTTF' : 'MTBF', mtbfHours, 'hours');
   const down = product(mtbf, complement(a));
   const hours = uptime ? (mtbfHours * unavailability) / goal : mtbfHours * unavailability;
-  const step: Step = {
+  const step: CalculationStep = {
     formula: uptime ? 'required-mttr-uptime' : 'required-mttr-cycle',
     symbol: 'MTTR',
     expression: uptime ? quotient(down, a) : down,

@@ -28,7 +28,7 @@ type FormulaId =
   | 'rule-of-three';
 
 /** One line of a calculation: the formula, its values and the result. */
-export interface Step {
+export interface CalculationStep {
   readonly formula: FormulaId;
   /** Name of the result: a symbol (`A`, `MTTF`) or the id of a diagram node. */
   readonly symbol: string;
@@ -45,7 +45,7 @@ export interface AvailabilityValue {
 
 /** An availability with the steps of its calculation. */
 export interface AvailabilityResult extends AvailabilityValue {
-  readonly steps: readonly Step[];
+  readonly steps: readonly CalculationStep[];
 }
 
 /** Builds an `AvailabilityValue` from the unavailability. */

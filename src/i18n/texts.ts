@@ -15,9 +15,9 @@ type Area<Key extends string> = Readonly<Record<typeof FALLBACK_LANGUAGE, Table<
   Partial<Translated<Partial<Table<NoInfer<Key>>>>>;
 
 /** Fills `{name}` placeholders. One without a value is left as it is, so that the mistake is visible. */
-export function fillPlaces(text: string, values?: TextValues): string {
+export function fillPlaceholders(text: string, values?: TextValues): string {
   if (!values) return text;
-  return text.replace(/\{(\w+)\}/g, (place, name: string) => String(values[name] ?? place));
+  return text.replace(/\{(\w+)\}/g, (placeholder, name: string) => String(values[name] ?? placeholder));
 }
 
 /** All texts of one area in one language. */
@@ -30,5 +30,5 @@ export function tableFor<Key extends string>(lang: Lang, area: Area<Key>): Table
  * build omits the others.
  */
 export function textsFor<Key extends string>(lang: Lang, area: Area<Key>): Texts<Key> {
-  return (key, values) => fillPlaces(area[lang]?.[key] ?? area[FALLBACK_LANGUAGE][key], values);
+  return (key, values) => fillPlaceholders(area[lang]?.[key] ?? area[FALLBACK_LANGUAGE][key], values);
 }

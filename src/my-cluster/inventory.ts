@@ -139,7 +139,7 @@ const replica = z.object({
 });
 
 /** A local resource that pins a guest to its node. Disks on storages are in `storages` instead. */
-const tie = z.object({
+const localResource = z.object({
   /**
    * `mapping`: a mapped device, which other nodes may have too. `path`: a bind mount or a raw disk. `iso` and `snippet`: a file on a
    * storage that is not shared. `unreplicated`: a disk with `replicate=0`. `other`: an older link does not say which.
@@ -169,7 +169,7 @@ const guest = z.object({
   startsOnBoot: flag,
   /** Its whole configuration was read and understood. */
   isConfigRead: flag,
-  ties: z.optional(list(tie, 32)),
+  ties: z.optional(list(localResource, 32)),
   /** Shared storages that it needs only for an ISO image or a snippet. */
   fileStorages: z.optional(list(name, 16)),
   bridges: z.optional(list(name, 32)),
@@ -206,7 +206,7 @@ const guest = z.object({
   /** The storages that enabled backup jobs write it to. Empty if there is no job, absent if the text does not show it. */
   backups: z.optional(list(name, 16)),
   /** The disks that backups leave out, such as `scsi1`. */
-  unsavedDisks: z.optional(list(z.object({ key: tie.shape.key, isSystem: flag }), 32)),
+  unsavedDisks: z.optional(list(z.object({ key: localResource.shape.key, isSystem: flag }), 32)),
 });
 
 const guestId = integer(100, 999_999_999);
@@ -258,7 +258,7 @@ const ceph = z.object({
 });
 
 /** A problem in the pasted text that leaves a topic or a guest incompletely read. */
-const flaw = z.object({
+const inputIssue = z.object({
   /**
    * `unclear`: a line that was not understood. `failed`: a command. `unreachable`: a node. `cutOff`: the text ends early.
    * `flat`: a pool has lost its indentation.
@@ -295,7 +295,7 @@ export const inventorySchema = z.object({
   read: z.optional(list(z.enum(CLUSTER_TOPICS), CLUSTER_TOPICS.length)),
   /** Topics that are not in `read`, although the text has some of their output. */
   partlyRead: z.optional(list(z.enum(CLUSTER_TOPICS), CLUSTER_TOPICS.length)),
-  flaws: z.optional(list(flaw, 200)),
+  flaws: z.optional(list(inputIssue, 200)),
   /** All names were replaced for a share link. */
   isAnonymised: flag,
   /** Names that were changed by sanitising, and so do not exist on the real cluster. */
@@ -330,9 +330,9 @@ export type Storage = z.infer<typeof storage>;
 export type Guest = z.infer<typeof guest>;
 export type Uplink = z.infer<typeof uplink>;
 export type Replica = z.infer<typeof replica>;
-export type Tie = z.infer<typeof tie>;
+export type LocalResource = z.infer<typeof localResource>;
 export type Ceph = z.infer<typeof ceph>;
-export type Flaw = z.infer<typeof flaw>;
+export type InputIssue = z.infer<typeof inputIssue>;
 
 export const ASSUMPTION_RANGES = { diskGb: [10, 100_000], bootSeconds: [1, 900] } as const;
 export const STORAGE_GUESSES = ['unknown', 'local', 'replicated', 'ceph'] as const;

@@ -1,6 +1,6 @@
 /** Version 1 of the link of "My cluster". */
 import * as z from 'zod/mini';
-import type { Flaw, Tie } from './inventory.ts';
+import type { InputIssue, LocalResource } from './inventory.ts';
 import type { ClusterTopic } from './topics.ts';
 
 const flag = z.optional(z.boolean());
@@ -26,8 +26,8 @@ const linkSchema = z.looseObject({
   }),
 });
 
-const UNNAMED_TIE: Tie = { kind: 'other', key: 'other', value: '' };
-const UNREAD_RULES: Flaw = { kind: 'unclear', topic: 'haRules', text: 'resource-affinity' };
+const UNNAMED_TIE: LocalResource = { kind: 'other', key: 'other', value: '' };
+const UNREAD_RULES: InputIssue = { kind: 'unclear', topic: 'haRules', text: 'resource-affinity' };
 
 function migrateGuest({ constraint, replicas, ...guest }: z.infer<typeof guestSchema>) {
   return {

@@ -5,8 +5,8 @@ import type { Lang } from '../i18n/texts.ts';
 import { spanText } from '../simulator/story/span-text.ts';
 import { demoTexts } from '../widgets/activities/demo/texts.ts';
 import { type GuessKind, guessKinds } from '../widgets/study/bet/model.ts';
-import { wagerTexts } from '../widgets/study/bet/texts.ts';
-import { usePlacedWager } from '../widgets/study/bet/usePlacedWager.ts';
+import { betTexts } from '../widgets/study/bet/texts.ts';
+import { usePlacedBet } from '../widgets/study/bet/usePlacedWager.ts';
 import { demoResult } from './demo-result.ts';
 
 export interface BetRow extends Readonly<Record<GuessKind, string>> {
@@ -22,8 +22,8 @@ interface Props {
 
 export default function BetTable({ lang, rows }: Props) {
   const text = demoTexts(lang);
-  const wagerText = wagerTexts(lang);
-  const wager = usePlacedWager();
+  const betText = betTexts(lang);
+  const wager = usePlacedBet();
   const cut = demoResult.value;
   const live = cut && {
     downtime: spanText(cut.downtimeMs, lang),
@@ -34,7 +34,7 @@ export default function BetTable({ lang, rows }: Props) {
     <table class="bet-table">
       <thead>
         <tr>
-          <th scope="col">{wagerText('architecture')}</th>
+          <th scope="col">{betText('architecture')}</th>
           {guessKinds.map((kind) => (
             <th key={kind} scope="col">
               {text(kind)}
@@ -50,7 +50,7 @@ export default function BetTable({ lang, rows }: Props) {
           return (
             <tr key={architecture}>
               <th scope="row">
-                {wagerText(`place.${architecture}`)}{' '}
+                {betText(`place.${architecture}`)}{' '}
                 <small>{text(measured ? 'fromDemo' : 'fromReference')}</small>
               </th>
               {guessKinds.map((kind) => (
@@ -59,7 +59,7 @@ export default function BetTable({ lang, rows }: Props) {
                   {guess ? <small>{text('bet', { time: formatDuration(guess[kind], lang) })}</small> : null}
                   {kind === 'lostData' && worstLossMs !== undefined ? (
                     <small class="bet-worst">
-                      {wagerText('worstLoss', { time: spanText(worstLossMs, lang) })}
+                      {betText('worstLoss', { time: spanText(worstLossMs, lang) })}
                     </small>
                   ) : null}
                 </td>

@@ -3,7 +3,7 @@ import { useLayoutEffect } from 'preact/hooks';
 import type { Lang } from '../i18n/texts.ts';
 import { planOnPage } from '../widgets/activities/demo/page-plan.ts';
 import { AddressCode } from './AddressCode.tsx';
-import { addressOf } from './address-of.ts';
+import { audienceUrlOf } from './address-of.ts';
 import styles from './controls.css?inline';
 import { DemoNotes } from './DemoNotes.tsx';
 import { Keys } from './Keys.tsx';
@@ -11,7 +11,7 @@ import type { Command } from './keys.ts';
 import { Overview } from './Overview.tsx';
 import { PrintBar } from './PrintBar.tsx';
 import { SpeakerBar } from './SpeakerBar.tsx';
-import type { Spot } from './show.ts';
+import type { SlidePoint } from './show.ts';
 import { type Demos, demoOn } from './slide-demo.ts';
 import type { Talk } from './talk.ts';
 import { presenterTexts } from './texts.ts';
@@ -54,10 +54,10 @@ export function Controls({ lang, talk, demos, dialog, command, onClose }: Props)
         {isDark ? text('isDark') : text('slideOf', { index: index + 1, count: slides.length, title })}
       </p>
       {view === 'audience' ? null : (
-        <SpeakerBar {...{ text, show, view, command }} link={() => addressOf(slide, lang, demo)} />
+        <SpeakerBar {...{ text, show, view, command }} link={() => audienceUrlOf(slide, lang, demo)} />
       )}
       {view !== 'audience' && typeof demo === 'object' && notes ? (
-        <DemoNotes key={slide} lang={lang} performer={demo} notes={notes} />
+        <DemoNotes key={slide} lang={lang} playback={demo} notes={notes} />
       ) : null}
       {isDark && view !== 'speaker' ? <div class="stage-dark" /> : null}
       {address ? <AddressCode lang={lang} address={address} warns={view !== 'audience'} /> : null}
@@ -71,7 +71,7 @@ export function Controls({ lang, talk, demos, dialog, command, onClose }: Props)
 }
 
 /** The laser pointer, at the same position on the slide in every window. */
-function Pointer({ spot }: { readonly spot: Spot }) {
+function Pointer({ spot }: { readonly spot: SlidePoint }) {
   const sheet = document.querySelector('.slide[data-place="current"] .slide-sheet')?.getBoundingClientRect();
   if (!sheet) return null;
   const left = sheet.left + spot.x * sheet.width;

@@ -3,33 +3,33 @@ import { createPortal } from 'preact/compat';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Lang } from '../i18n/texts.ts';
 import { usePlayback } from '../widgets/activities/demo/controls.ts';
-import { rememberTalkForm } from '../widgets/activities/demo/demo-form.ts';
+import { saveTalkInputMode } from '../widgets/activities/demo/demo-form.ts';
 import { isOffScript, shownIndex } from '../widgets/activities/demo/model.ts';
 import { shownSteps } from '../widgets/activities/demo/outline.ts';
 import { PlayerBar } from '../widgets/activities/demo/PlayerBar.tsx';
-import type { Performer } from '../widgets/activities/demo/performer.ts';
-import { FormSwitch, StepInput } from '../widgets/activities/demo/StepInput.tsx';
+import type { DemoPlayback } from '../widgets/activities/demo/performer.ts';
+import { DemoInputModeSwitch, StepInput } from '../widgets/activities/demo/StepInput.tsx';
 import { fitNotes } from './fit-text.ts';
 import { presenterTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
-  readonly performer: Performer;
+  readonly playback: DemoPlayback;
   /** The notes of the slide. */
   readonly notes: Element;
 }
 
-export function DemoNotes({ lang, performer, notes }: Props) {
+export function DemoNotes({ lang, playback, notes }: Props) {
   const text = presenterTexts(lang);
-  const play = performer.play.value;
-  const playback = usePlayback(performer);
+  const play = playback.play.value;
+  const controls = usePlayback(playback);
   const index = shownIndex(play);
-  const { steps } = performer;
+  const { steps } = playback;
   const step = steps[index];
   // Until the current step has started, it is also the next one.
-  const nextIndex = play.phase === 'ready' ? index : performer.chosen.find((one) => one > index);
+  const nextIndex = play.phase === 'ready' ? index : playback.chosen.find((one) => one > index);
   const next = nextIndex === undefined ? undefined : steps[nextIndex];
-  const hasBegun = index !== performer.from || play.phase !== 'ready' || isOffScript(play);
+  const hasBegun = index !== playback.from || play.phase !== 'ready' || isOffScript(play);
   useEffect(() => {
     notes.scrollTop = 0;
     fitNotes(notes);
@@ -49,11 +49,11 @@ export function DemoNotes({ lang, performer, notes }: Props) {
         }}
       >
         <PlayerBar
-          {...{ lang, play, performer, playback }}
-          steps={shownSteps(steps, performer.chosen)}
+          {...{ lang, play, playback, controls }}
+          steps={shownSteps(steps, playback.chosen)}
           onUse={releaseFocus}
         >
-          <FormSwitch lang={lang} play={play} performer={performer} remember={rememberTalkForm} />
+          <DemoInputModeSwitch lang={lang} play={play} playback={playback} remember={saveTalkInputMode} />
         </PlayerBar>
       </div>
       {step && hasBegun ? (
@@ -65,7 +65,7 @@ export function DemoNotes({ lang, performer, notes }: Props) {
       {createPortal(
         <section class="slide-demo-next not-content">
           <p class="slide-cue">{next ? text('demoNext', { title: next.title }) : text('demoLast')}</p>
-          {next ? <StepInput {...{ lang, play, performer }} step={next} detail="where" /> : null}
+          {next ? <StepInput {...{ lang, play, playback }} step={next} detail="where" /> : null}
         </section>,
         notes.parentElement ?? notes,
       )}

@@ -3,13 +3,13 @@ import { useId } from 'preact/hooks';
 import type { Texts } from '../i18n/texts.ts';
 import { Dialog } from '../widgets/ui/frame/Dialog.tsx';
 import { viewAddress } from './place-slides.ts';
-import type { Show } from './show.ts';
+import type { SlideShow } from './show.ts';
 import { Thumbnail } from './Thumbnail.tsx';
 import type { PresenterText } from './texts.ts';
 
 interface Props {
   readonly text: Texts<PresenterText>;
-  readonly show: Show;
+  readonly show: SlideShow;
   /** Whether to focus the slide number field initially. */
   readonly wantsNumber: boolean;
   readonly onClose: () => void;

@@ -5,14 +5,14 @@
 
 import { useId, useLayoutEffect, useState } from 'preact/hooks';
 import { planOfDeck } from '../course/demo/plan.ts';
-import { rememberTalkForm, talkForm } from '../widgets/activities/demo/demo-form.ts';
-import { download } from '../widgets/ui/frame/download.ts';
+import { saveTalkInputMode, talkInputMode } from '../widgets/activities/demo/demo-form.ts';
+import { importWithRetry } from '../widgets/ui/frame/download.ts';
 import '../widgets/ui/controls/fields.css';
 import type { Lang, Texts } from '../i18n/texts.ts';
 import { CopyControls } from '../widgets/study/offline/CopyControls.tsx';
 import { useOffline } from '../widgets/study/offline/useOffline.ts';
 import { Select } from '../widgets/ui/controls/Select.tsx';
-import { guarded } from '../widgets/ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../widgets/ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
 import { ownRoot, parsePublicAddress } from '../widgets/ui/frame/public-address.ts';
 import { useModule } from '../widgets/ui/frame/useModule.ts';
@@ -25,7 +25,7 @@ import type { View } from './place-slides.ts';
 import { toChoice } from './slides.ts';
 import './preparation.css';
 import { type Presenter, storedPresenter, storePresenter } from './presenter.ts';
-import type { Rehearsal } from './rehearse-demo.ts';
+import type { DryRunStatus } from './rehearse-demo.ts';
 import type { Format } from './show.ts';
 import { type PresenterText, presenterTexts } from './texts.ts';
 
@@ -49,23 +49,23 @@ function DemoCheck({
   form,
   deck,
 }: CheckProps & { readonly form: InputMode; readonly deck: string }) {
-  const [rehearsal, setRehearsal] = useState<Rehearsal | undefined>(undefined);
-  const rehearse = async () => {
-    const { rehearseDemo } = await download(() => import('./rehearse-demo.ts'));
-    await rehearseDemo(lang, form, planOfDeck(deck), setRehearsal);
+  const [dryRun, setDryRun] = useState<DryRunStatus | undefined>(undefined);
+  const startDryRun = async () => {
+    const { dryRunDemo } = await importWithRetry(() => import('./rehearse-demo.ts'));
+    await dryRunDemo(lang, form, planOfDeck(deck), setDryRun);
   };
   const sentence = () => {
-    if (!rehearsal) return text('prep.demo.open');
-    if (rehearsal.kind === 'failed') return text('prep.demo.no', { title: rehearsal.title });
-    const { step, steps } = rehearsal;
-    return text(rehearsal.kind === 'passed' ? 'prep.demo.yes' : 'prep.demo.running', { step, steps });
+    if (!dryRun) return text('prep.demo.open');
+    if (dryRun.kind === 'failed') return text('prep.demo.no', { title: dryRun.title });
+    const { step, steps } = dryRun;
+    return text(dryRun.kind === 'passed' ? 'prep.demo.yes' : 'prep.demo.running', { step, steps });
   };
-  const mark = rehearsal?.kind === 'passed' ? 'yes' : rehearsal?.kind === 'failed' ? 'no' : 'open';
+  const mark = dryRun?.kind === 'passed' ? 'yes' : dryRun?.kind === 'failed' ? 'no' : 'open';
   return (
     <Check text={text} mark={mark}>
       <span role="status">{sentence()}</span>{' '}
       {mark === 'yes' ? null : (
-        <button type="button" class="button" disabled={rehearsal?.kind === 'running'} onClick={rehearse}>
+        <button type="button" class="button" disabled={dryRun?.kind === 'running'} onClick={startDryRun}>
           {text('prep.demo.try')}
         </button>
       )}
@@ -134,7 +134,7 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
   useLayoutEffect(() => {
     setPresenter(storedPresenter());
     setRoot(ownRoot());
-    setForm(talkForm());
+    setForm(talkInputMode());
     setChoice(toChoice(new URLSearchParams(location.search).get('deck') ?? 'webinar'));
     setCan({ connect: 'BroadcastChannel' in window, stayAwake: 'wakeLock' in navigator });
   }, []);
@@ -198,7 +198,7 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
         value={form}
         onChange={(chosen) => {
           setForm(chosen);
-          rememberTalkForm(chosen);
+          saveTalkInputMode(chosen);
         }}
       />
       <p class="prep-go">
@@ -248,4 +248,4 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
   );
 }
 
-export default guarded(Preparation);
+export default withErrorBoundary(Preparation);

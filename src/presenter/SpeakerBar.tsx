@@ -6,13 +6,13 @@ import { CopyButton } from '../widgets/ui/frame/CopyButton.tsx';
 import { clockText } from '../widgets/workbench/scene/clock-text.ts';
 import type { Command } from './keys.ts';
 import { type View, viewAddress } from './place-slides.ts';
-import type { Show } from './show.ts';
+import type { SlideShow } from './show.ts';
 import type { PresenterText } from './texts.ts';
 import { timingOf } from './timing.ts';
 
 interface Props {
   readonly text: Texts<PresenterText>;
-  readonly show: Show;
+  readonly show: SlideShow;
   readonly view: View;
   readonly command: (command: Command) => void;
   /** The audience's address for what the slide shows now. */

@@ -2,12 +2,12 @@
 
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Lang } from '../i18n/texts.ts';
-import { download } from '../widgets/ui/frame/download.ts';
+import { importWithRetry } from '../widgets/ui/frame/download.ts';
 import { useModule } from '../widgets/ui/frame/useModule.ts';
 import type { Dialog } from './Controls.tsx';
-import { carryOut } from './direct.ts';
+import { executeCommand } from './direct.ts';
 import { type Command, commandOf } from './keys.ts';
-import type { Spot } from './show.ts';
+import type { SlidePoint } from './show.ts';
 import { type Demos, demoOn, useDemos } from './slide-demo.ts';
 import { onSwipe } from './swipe.ts';
 import { openTalk, type Talk } from './talk.ts';
@@ -35,7 +35,7 @@ const isPressing = (event: KeyboardEvent) =>
   event.target.closest('button, a, summary') !== null;
 
 /** Returns the mouse position on the current slide, from 0 to 1. */
-function spotOf(event: MouseEvent): Spot | undefined {
+function spotOf(event: MouseEvent): SlidePoint | undefined {
   const sheet = document.querySelector('.slide[data-place="current"] .slide-sheet')?.getBoundingClientRect();
   if (!sheet) return undefined;
   const x = (event.clientX - sheet.left) / sheet.width;
@@ -45,17 +45,17 @@ function spotOf(event: MouseEvent): Spot | undefined {
 
 /** Returns a function that executes commands, and binds it to keys and swipes. */
 function useCommands(lang: Lang, talk: Talk | undefined, demos: Demos, open: (dialog: Dialog) => void) {
-  const spot = useRef<Spot>({ x: 0.5, y: 0.5 });
+  const spot = useRef<SlidePoint>({ x: 0.5, y: 0.5 });
   const size = useRef(1);
   const command = (wanted: Command) => {
     if (!talk) return;
-    carryOut(wanted, talk.show, {
+    executeCommand(wanted, talk.show, {
       demo: () => demoOn(talk.show, demos),
       spot: () => spot.current,
       open,
       address: async () => {
-        const { addressOf } = await download(() => import('./address-of.ts'));
-        return addressOf(talk.show.state.peek().slide, lang, demoOn(talk.show, demos));
+        const { audienceUrlOf } = await importWithRetry(() => import('./address-of.ts'));
+        return audienceUrlOf(talk.show.state.peek().slide, lang, demoOn(talk.show, demos));
       },
       resizeNotes: (steps) => {
         size.current = Math.min(Math.max(0, size.current + steps), NOTES_SIZES.length - 1);
@@ -103,7 +103,7 @@ function useCommands(lang: Lang, talk: Talk | undefined, demos: Demos, open: (di
   return command;
 }
 
-export default function Stage({ lang }: { readonly lang: Lang }) {
+export default function SlideViewport({ lang }: { readonly lang: Lang }) {
   const [talk, setTalk] = useState<Talk | undefined>(undefined);
   const [dialog, setDialog] = useState<Dialog | undefined>(undefined);
   useEffect(() => void openTalk(lang).then(setTalk), []);

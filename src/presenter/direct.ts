@@ -1,14 +1,14 @@
 /** Executes the commands of the presenter's keys and buttons. */
-import type { Performer } from '../widgets/activities/demo/performer.ts';
+import type { DemoPlayback } from '../widgets/activities/demo/performer.ts';
 import type { Command } from './keys.ts';
-import type { Show, Spot } from './show.ts';
+import type { SlidePoint, SlideShow } from './show.ts';
 
 /** The dependencies of a command besides the slide show. */
-export interface Surroundings {
+export interface CommandContext {
   /** The demo on the slide that is shown. */
-  readonly demo: () => Performer | 'loading' | undefined;
+  readonly demo: () => DemoPlayback | 'loading' | undefined;
   /** Returns the mouse position on the slide. */
-  readonly spot: () => Spot;
+  readonly spot: () => SlidePoint;
   readonly open: (dialog: 'overview' | 'help' | 'go-to') => void;
   readonly resizeNotes: (steps: number) => void;
   /** Returns the URL at which the audience can open the slide's content. */
@@ -16,14 +16,14 @@ export interface Surroundings {
 }
 
 /** Advances the demo by one step or, after its last step, advances the talk. */
-function next(show: Show, demo: Performer | undefined): void {
+function next(show: SlideShow, demo: DemoPlayback | undefined): void {
   const kind = demo?.play.peek().state.kind;
   if (demo && kind !== 'finished') demo.next();
   else show.forward();
 }
 
 /** Goes back one step in the demo, or from its start to the previous slide. */
-function back(show: Show, demo: Performer | undefined): void {
+function back(show: SlideShow, demo: DemoPlayback | undefined): void {
   const play = demo?.play.peek();
   const isAtStart = play?.phase === 'ready' && [0, demo?.from].includes(play.stepIndex);
   if (demo && !isAtStart) void demo.back();
@@ -35,13 +35,13 @@ async function toggleFullScreen(): Promise<void> {
   else await document.documentElement.requestFullscreen();
 }
 
-export function carryOut(command: Command, show: Show, surroundings: Surroundings): void {
-  const { spot, open, resizeNotes, address } = surroundings;
-  const found = surroundings.demo();
+export function executeCommand(command: Command, show: SlideShow, context: CommandContext): void {
+  const { spot, open, resizeNotes, address } = context;
+  const found = context.demo();
   // A second key press while the demo is loading must not skip it.
   if (found === 'loading' && command === 'next') return;
   const demo = found === 'loading' ? undefined : found;
-  const acts: Readonly<Record<Command, () => void>> = {
+  const handlers: Readonly<Record<Command, () => void>> = {
     next: () => next(show, demo),
     back: () => back(show, demo),
     skip: () => show.move(1),
@@ -62,5 +62,5 @@ export function carryOut(command: Command, show: Show, surroundings: Surrounding
     address: () => void address().then((link) => show.toggleAddress(link)),
     panic: () => void demo?.returnToStep(),
   };
-  acts[command]();
+  handlers[command]();
 }

@@ -19,7 +19,7 @@ export type Command =
   | 'panic'
   | 'address';
 
-export interface Pressed {
+export interface KeyPress {
   readonly key: string;
   readonly ctrlKey: boolean;
   readonly altKey: boolean;
@@ -60,7 +60,7 @@ const CLICKER: Readonly<Record<string, Command>> = { PageDown: 'next', PageUp: '
  * Returns the command for a key; undefined if the key is left to the browser or, with `isTyping`, to the focused
  * element.
  */
-export function commandOf(pressed: Pressed, isTyping: boolean): Command | undefined {
+export function commandOf(pressed: KeyPress, isTyping: boolean): Command | undefined {
   const { key, ctrlKey, altKey, metaKey, shiftKey } = pressed;
   if (ctrlKey || altKey || metaKey) return undefined;
   const fromClicker = CLICKER[key];

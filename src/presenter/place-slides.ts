@@ -2,7 +2,7 @@
 import { computed, effect } from '@preact/signals';
 import { fitNotes } from './fit-text.ts';
 import { revealCount, showRevealed } from './reveals.ts';
-import type { Show } from './show.ts';
+import type { SlideShow } from './show.ts';
 import type { SlideInfo } from './slides.ts';
 
 /** A window's role: the audience's screen, the speaker's, both on one screen, or print. */
@@ -40,7 +40,7 @@ export function slidesOnPage(): readonly SlideInfo[] {
 }
 
 /** Numbers the slides' footers to match the overview. */
-function numberSlides({ slides }: Show): void {
+function numberSlides({ slides }: SlideShow): void {
   for (const [index, { id }] of slides.entries()) {
     const number = document.querySelector(`#${id} .slide-foot > span`);
     if (number) number.textContent = `${index + 1} / ${slides.length}`;
@@ -48,7 +48,7 @@ function numberSlides({ slides }: Show): void {
 }
 
 /** Keeps the notes of the current slide within their box. */
-function keepNotesFitted(show: Show): void {
+function keepNotesFitted(show: SlideShow): void {
   const observer = new ResizeObserver((entries) => {
     for (const { target } of entries) fitNotes(target);
   });
@@ -59,7 +59,7 @@ function keepNotesFitted(show: Show): void {
 }
 
 /** Shows all slides of the talk below each other, in its order. */
-function placeForPrint({ slides, state }: Show): void {
+function placeForPrint({ slides, state }: SlideShow): void {
   Object.assign(document.documentElement.dataset, {
     print: 'slides',
     format: state.peek().format,
@@ -86,7 +86,7 @@ function fitSheet(frame: Element): void {
 }
 
 /** Scales each slide now, and again when its frame or the aspect ratio changes. */
-function fitSheets(show: Show): void {
+function fitSheets(show: SlideShow): void {
   const frames = [...document.querySelectorAll('.slide-frame')];
   const observer = new ResizeObserver((entries) => {
     for (const { target } of entries) fitSheet(target);
@@ -100,7 +100,7 @@ function fitSheets(show: Show): void {
 }
 
 /** Displays the talk's slides in this view and keeps them in sync with its state. */
-export function placeSlides(show: Show, view: View): void {
+export function placeSlides(show: SlideShow, view: View): void {
   numberSlides(show);
   if (view === 'print') {
     placeForPrint(show);

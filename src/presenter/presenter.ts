@@ -1,5 +1,5 @@
 /** The presenter's details. They are saved in this browser and shown on the slides, but never sent anywhere. */
-import { remembered } from '../widgets/ui/browser/browser-memory.ts';
+import { readStorage } from '../widgets/ui/browser/browser-memory.ts';
 import { storeOrReport } from '../widgets/ui/frame/unsaved.ts';
 
 export interface Presenter {
@@ -14,7 +14,7 @@ const PARTS = ['name', 'contact', 'address'] as const;
 
 /** Reads the saved details. Missing ones are empty strings. */
 export function storedPresenter(): Presenter {
-  const read = (part: keyof Presenter) => remembered(`${KEY}.${part}`) ?? '';
+  const read = (part: keyof Presenter) => readStorage(`${KEY}.${part}`) ?? '';
   return { name: read('name'), contact: read('contact'), address: read('address') };
 }
 
@@ -24,7 +24,7 @@ export function storePresenter(presenter: Presenter): boolean {
 }
 
 /** Fills the slides' placeholders with the name, contact and address. An empty value leaves the default text. */
-export function introducePresenter(): void {
+export function showPresenterDetails(): void {
   const presenter = storedPresenter();
   for (const part of PARTS) {
     if (presenter[part] === '') continue;

@@ -5,28 +5,28 @@ import { type ClickedForm, DemoPlayer } from '../course/demo/player.ts';
 import { typedCommands } from '../course/demo/typed-commands.ts';
 import type { Step } from '../course/exercise/exercise.ts';
 import { DEMO_ID } from '../course/exercise/play.ts';
-import { type Stage, simulationStage } from '../course/script/stage.ts';
+import { type ScriptTarget, simulationTarget } from '../course/script/stage.ts';
 import { simulationOf } from '../course/start/simulation.ts';
 import { NEW_BROWSER } from '../course/web-interface/browser.ts';
 import type { Lang } from '../i18n/texts.ts';
 import type { OutputChunk } from '../shell/types.ts';
 import { stepNumber } from '../widgets/activities/demo/model.ts';
-import { download } from '../widgets/ui/frame/download.ts';
+import { importWithRetry } from '../widgets/ui/frame/download.ts';
 import { loadExercise } from '../widgets/workbench/exercises.ts';
 import type { InputMode } from '../widgets/workbench/input-mode.ts';
 import { screenOf } from '../widgets/workbench/terminal/screen.ts';
 
-export type Rehearsal =
+export type DryRunStatus =
   | { readonly kind: 'running' | 'passed'; readonly step: number; readonly steps: number }
   | { readonly kind: 'failed'; readonly title: string };
 
-function hasDecidingLines(step: Step, output: readonly OutputChunk[]): boolean {
+function hasHighlightedLines(step: Step, output: readonly OutputChunk[]): boolean {
   const { lines } = screenOf(output, typedCommands(step).at(-1)?.host ?? '');
   return step.show.every((pattern) => lines.some((line) => pattern.test(line)));
 }
 
-async function loadClickedForm(stage: Stage, lang: Lang): Promise<ClickedForm> {
-  const [{ clickedInstructions }, { clusterViewTexts }] = await download(() =>
+async function loadClickedForm(stage: ScriptTarget, lang: Lang): Promise<ClickedForm> {
+  const [{ clickedInstructions }, { clusterViewTexts }] = await importWithRetry(() =>
     Promise.all([
       import('../course/demo/clicked-step.ts'),
       import('../widgets/workbench/web-interface/texts.ts'),
@@ -44,30 +44,30 @@ async function loadClickedForm(stage: Stage, lang: Lang): Promise<ClickedForm> {
 }
 
 /** Reports progress at each step, and yields between steps so that the page can render. */
-export async function rehearseDemo(
+export async function dryRunDemo(
   lang: Lang,
   form: InputMode,
   plan: DemoPlan,
-  tell: (rehearsal: Rehearsal) => void,
+  onProgress: (status: DryRunStatus) => void,
 ): Promise<void> {
   const demo = await loadExercise(DEMO_ID, lang);
   if (!demo.start) throw new Error('The live demo has no cluster.');
-  const stage = simulationStage(simulationOf(demo.start));
+  const stage = simulationTarget(simulationOf(demo.start));
   const player = new DemoPlayer(demo.steps, stage);
   if (form === 'click') player.clickedForm = await loadClickedForm(stage, lang);
   const chosen = chosenIndexes(demo.steps, plan.steps);
   const steps = chosen.length;
   for (const [index, step] of stepsToPlay(demo.steps, chosen).entries()) {
-    tell({ kind: 'running', step: stepNumber(index, chosen), steps });
+    onProgress({ kind: 'running', step: stepNumber(index, chosen), steps });
     await new Promise((resolve) => setTimeout(resolve));
     const from = stage.world.output.length;
     if (
       player.completeStep() ||
-      (form === 'type' && !hasDecidingLines(step, stage.world.output.slice(from)))
+      (form === 'type' && !hasHighlightedLines(step, stage.world.output.slice(from)))
     ) {
-      tell({ kind: 'failed', title: step.title });
+      onProgress({ kind: 'failed', title: step.title });
       return;
     }
   }
-  tell({ kind: 'passed', step: steps, steps });
+  onProgress({ kind: 'passed', step: steps, steps });
 }

@@ -3,7 +3,7 @@ import { computed, type Signal, signal } from '@preact/signals';
 import type { SlideInfo } from './slides.ts';
 
 /** A point on the slide, from 0 to 1 on both axes. */
-export interface Spot {
+export interface SlidePoint {
   readonly x: number;
   readonly y: number;
 }
@@ -30,7 +30,7 @@ export interface ShowState {
   readonly startedAtMs?: number;
   readonly slideSinceMs?: number;
   /** The centre of the zoom, if the slide is zoomed. */
-  readonly zoomedTo?: Spot;
+  readonly zoomedTo?: SlidePoint;
   /** The URL that is shown to the audience as a QR code. */
   readonly address?: string;
 }
@@ -45,9 +45,9 @@ export interface WidgetSteps {
 
 const noWidget = (_slide: string): WidgetSteps => ({ count: 0, marked: [], show: () => undefined });
 
-export class Show {
+export class SlideShow {
   readonly state: Signal<ShowState>;
-  readonly pointer: Signal<Spot | undefined> = signal(undefined);
+  readonly pointer: Signal<SlidePoint | undefined> = signal(undefined);
   readonly #nowMs: () => number;
   readonly #widgetOn: (slide: string) => WidgetSteps;
 
@@ -148,7 +148,7 @@ export class Show {
   }
 
   /** Zooms in on a point, or back out. */
-  toggleZoom(spot: Spot): void {
+  toggleZoom(spot: SlidePoint): void {
     const { zoomedTo, ...rest } = this.state.peek();
     this.state.value = zoomedTo ? rest : { ...rest, zoomedTo: spot };
   }

@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'preact/hooks';
-import { pagePerformers } from '../widgets/activities/demo/page-performers.ts';
-import type { Performer } from '../widgets/activities/demo/performer.ts';
-import type { Show } from './show.ts';
+import { pageDemoPlaybacks } from '../widgets/activities/demo/page-performers.ts';
+import type { DemoPlayback } from '../widgets/activities/demo/performer.ts';
+import type { SlideShow } from './show.ts';
 
-export type Demos = ReadonlyMap<string, Performer>;
+export type Demos = ReadonlyMap<string, DemoPlayback>;
 
 /** Returns the demo on the current slide, `loading` until it is ready, or undefined if the slide has none. */
-export function demoOn(show: Show, demos: Demos): Performer | 'loading' | undefined {
+export function demoOn(show: SlideShow, demos: Demos): DemoPlayback | 'loading' | undefined {
   const slide = document.getElementById(show.state.peek().slide);
   if (!slide?.matches('[data-demo], :has(.demo)')) return undefined;
   return demos.get(slide.querySelector('[data-workbench]')?.id ?? '') ?? 'loading';
@@ -17,7 +17,7 @@ export function useDemos(): Demos {
   const [demos, setDemos] = useState<Demos>(new Map());
   useEffect(
     () =>
-      pagePerformers.each(({ name, performer }) => setDemos((known) => new Map(known).set(name, performer))),
+      pageDemoPlaybacks.each(({ name, playback }) => setDemos((known) => new Map(known).set(name, playback))),
     [],
   );
   return demos;

@@ -1,18 +1,19 @@
 /** Changes slides with a horizontal swipe on a touch screen. */
 import type { Command } from './keys.ts';
 
-export interface Touched {
+export interface TouchPoint {
   readonly x: number;
   readonly y: number;
 }
 
 /** In CSS pixels. A shorter movement is a tap. */
-const SHORTEST = 60;
+const MIN_SWIPE_DISTANCE = 60;
 
 /** Returns the command for a touch movement; undefined for a tap or a scroll. */
-export function swipeOf(from: Touched, to: Touched): Command | undefined {
+export function swipeOf(from: TouchPoint, to: TouchPoint): Command | undefined {
   const across = to.x - from.x;
-  if (Math.abs(across) < SHORTEST || Math.abs(across) < 2 * Math.abs(to.y - from.y)) return undefined;
+  if (Math.abs(across) < MIN_SWIPE_DISTANCE || Math.abs(across) < 2 * Math.abs(to.y - from.y))
+    return undefined;
   return across < 0 ? 'next' : 'back';
 }
 
@@ -21,8 +22,8 @@ export function swipeOf(from: Touched, to: Touched): Command | undefined {
  * listeners.
  */
 export function onSwipe(act: (command: Command) => void): () => void {
-  let from: Touched | undefined;
-  const touchOf = (event: TouchEvent): Touched | undefined => {
+  let from: TouchPoint | undefined;
+  const touchOf = (event: TouchEvent): TouchPoint | undefined => {
     const [touch, ...others] = event.changedTouches;
     return touch && others.length === 0 ? { x: touch.clientX, y: touch.clientY } : undefined;
   };

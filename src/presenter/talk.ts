@@ -3,14 +3,14 @@ import { effect } from '@preact/signals';
 import type { Lang } from '../i18n/texts.ts';
 import { talkBet } from '../widgets/study/bet/talk-bet.ts';
 import { anchorInAddress, onAddressChange, writeAnchor } from '../widgets/ui/frame/address.ts';
-import { download } from '../widgets/ui/frame/download.ts';
+import { importWithRetry } from '../widgets/ui/frame/download.ts';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
-import { stayAwake } from './awake.ts';
+import { keepScreenAwake } from './awake.ts';
 import { placeSlides, slidesOnPage, toView, type View } from './place-slides.ts';
-import { introducePresenter } from './presenter.ts';
-import { Show, toFormat } from './show.ts';
+import { showPresenterDetails } from './presenter.ts';
+import { SlideShow, toFormat } from './show.ts';
 import { type Choice, chosenSlides, type SlideInfo, slidesOfParts, toChoice } from './slides.ts';
-import { Lead } from './sync/lead.ts';
+import { LeaderElection } from './sync/lead.ts';
 import { mirror } from './sync/mirror.ts';
 import { hideUnusedPresets, widgetStepsOn } from './widget-steps.ts';
 
@@ -24,11 +24,11 @@ function loadFonts(): void {
 /** Downloads in a later task than the one that shows the first slide. */
 async function afterFirstSlide<Module>(load: () => Promise<Module>): Promise<Module> {
   await new Promise((resolve) => setTimeout(resolve));
-  return download(load);
+  return importWithRetry(load);
 }
 
 export interface Talk {
-  readonly show: Show;
+  readonly show: SlideShow;
   readonly view: View;
 }
 
@@ -39,14 +39,14 @@ async function deckOf(choice: Choice, lang: Lang, view: View): Promise<[readonly
     return [slidesOfParts(slidesOnPage(), JSON.parse(parts ?? '[]')), choice];
   }
   if (choice !== 'own') return [chosenSlides(slidesOnPage(), choice), choice];
-  const { mountOwnDeck, ownTalkName } = await download(() => import('./own/mount.tsx'));
+  const { mountOwnDeck, ownTalkName } = await importWithRetry(() => import('./own/mount.tsx'));
   const ids = await mountOwnDeck(lang, view === 'print');
   const slides = slidesOnPage();
   return [ids.flatMap((id) => slides.find((slide) => slide.id === id) ?? []), ownTalkName()];
 }
 
 /** Keeps the URL's anchor and the current slide in sync, in both directions. */
-function linkToAddress(show: Show, lead: Lead): void {
+function linkToAddress(show: SlideShow, leader: LeaderElection): void {
   let written = '';
   effect(() => {
     written = show.slides[show.index.value]?.id ?? '';
@@ -57,7 +57,7 @@ function linkToAddress(show: Show, lead: Lead): void {
     if (anchorInAddress() === written) return;
     const index = show.slides.findIndex(({ id }) => id === anchorInAddress());
     if (index < 0 || index === show.index.peek()) return;
-    lead.claim();
+    leader.claim();
     show.goTo(index);
   });
 }
@@ -66,7 +66,7 @@ function linkToAddress(show: Show, lead: Lead): void {
  * The webinar has a page of its own, so that neither it nor the talk loads the other's slides. Own decks and the
  * workshop need the page with all slides. False if the deck is on another page.
  */
-function reachPage(lang: Lang): boolean {
+function ensureDeckPage(lang: Lang): boolean {
   const url = new URL(location.href);
   if (document.querySelector('.deck[data-webinar]')) {
     url.searchParams.set('deck', 'webinar');
@@ -87,16 +87,16 @@ function reachPage(lang: Lang): boolean {
 
 /** Opens the talk that the address asks for. Call it once. Undefined if the talk is on another page. */
 export async function openTalk(lang: Lang): Promise<Talk | undefined> {
-  if (!reachPage(lang)) return undefined;
+  if (!ensureDeckPage(lang)) return undefined;
   const query = new URLSearchParams(location.search);
   const view = toView(query.get('view'));
   const choice = toChoice(query.get('deck'));
   const [slides, deck] = await deckOf(choice, lang, view);
   const linked = slides.find(({ id }) => id === anchorInAddress());
-  const show = new Show(slides, toFormat(query.get('format')), () => Date.now(), linked, widgetStepsOn);
+  const show = new SlideShow(slides, toFormat(query.get('format')), () => Date.now(), linked, widgetStepsOn);
   placeSlides(show, view);
   hideUnusedPresets();
-  introducePresenter();
+  showPresenterDetails();
   if (slides.some(({ id }) => document.querySelector(`#${id} .course-code`)))
     void afterFirstSlide(() => import('./course-code.tsx')).then(({ showCourseCodes }) =>
       showCourseCodes(lang),
@@ -104,36 +104,36 @@ export async function openTalk(lang: Lang): Promise<Talk | undefined> {
   if (view === 'print') return { show, view };
   // Only windows with the same deck are synchronised.
   const name = `quorate-talk/${deck}`;
-  const lead = new Lead(name);
-  for (const touch of ['pointerdown', 'keydown', 'input'] as const) {
-    addEventListener(touch, () => lead.claim(), { capture: true });
+  const leader = new LeaderElection(name);
+  for (const eventType of ['pointerdown', 'keydown', 'input'] as const) {
+    addEventListener(eventType, () => leader.claim(), { capture: true });
   }
-  mirror(`${name}/show`, lead, {
+  mirror(`${name}/show`, leader, {
     read: () => show.state.value,
     write: (state) => {
       show.state.value = state;
     },
     restores: ({ slide }) => !linked || linked.id === slide,
   });
-  mirror(`${name}/pointer`, lead, {
+  mirror(`${name}/pointer`, leader, {
     read: () => ({ spot: show.pointer.value }),
     write: ({ spot }) => {
       show.pointer.value = spot;
     },
   });
-  mirror(`${name}/bet`, lead, {
+  mirror(`${name}/bet`, leader, {
     read: () => ({ bet: talkBet.value }),
     write: ({ bet }) => {
       talkBet.value = bet;
     },
   });
-  linkToAddress(show, lead);
+  linkToAddress(show, leader);
   // Loaded later, because it pulls in the terminal and demo code.
   void afterFirstSlide(() => import('./sync/mirror-page.ts')).then(({ mirrorPage }) => {
-    mirrorPage(name, lead);
+    mirrorPage(name, leader);
     loadFonts();
   });
-  addEventListener('storage', introducePresenter);
-  stayAwake();
+  addEventListener('storage', showPresenterDetails);
+  keepScreenAwake();
   return { show, view };
 }

@@ -3,7 +3,7 @@ import { answeredSpans } from '../simulator/guests/client-reach.ts';
 import { localFileSystem } from '../simulator/os/files/filesystem.ts';
 import { placeFile } from '../simulator/os/files/local-space.ts';
 import type { FileSystem } from '../simulator/os/types.ts';
-import { secondsAt } from '../simulator/os/wall-clock.ts';
+import { epochSecondsOf } from '../simulator/os/wall-clock.ts';
 import { CLIENT_LOG } from './client-log-place.ts';
 import { deviceFileSystem } from './devices.ts';
 import type { ShellContext, ShellWorld } from './types.ts';
@@ -18,7 +18,9 @@ function guestLines(world: ShellWorld, vmid: string): readonly Line[] {
     const lost = world.guests.lostData[vmid]?.find(({ foundAtMs }) => foundAtMs === sinceMs);
     return [
       { atMs: sinceMs, text: `${vmid} UP   on ${host}` },
-      ...(lost ? [{ atMs: sinceMs, text: `${vmid} data lost since ${secondsAt(world, lost.fromMs)}` }] : []),
+      ...(lost
+        ? [{ atMs: sinceMs, text: `${vmid} data lost since ${epochSecondsOf(world, lost.fromMs)}` }]
+        : []),
       ...(untilAtMs === undefined ? [] : [{ atMs: untilAtMs, text: `${vmid} DOWN on ${host}` }]),
     ];
   });
@@ -31,7 +33,7 @@ function allLines(world: ShellWorld): readonly Line[] {
 }
 
 function logText(world: ShellWorld): string {
-  const lines = allLines(world).map(({ atMs, text }) => `${secondsAt(world, atMs)} ${text}\n`);
+  const lines = allLines(world).map(({ atMs, text }) => `${epochSecondsOf(world, atMs)} ${text}\n`);
   return `# seconds since 1970, guest, state\n${lines.join('')}`;
 }
 

@@ -1,20 +1,20 @@
 /** A write to /etc/pve hangs while corosync's token is lost: commands wait here before they write. */
 import { isBelowMountPoint } from '../simulator/pmxcfs/paths.ts';
 import { beginWrite, isWriteHanging } from '../simulator/pmxcfs/token.ts';
-import { type Place, realPath } from './files.ts';
+import { type PathContext, realPath } from './files.ts';
 import type { Resume, ShellContext, Wait } from './types.ts';
 
 /** The maximum wait between two checks. Every event also triggers one, and events are frequent after a token loss. */
-const LOOK_EVERY_MS = 500;
+const POLL_INTERVAL_MS = 500;
 
 /** Waits until this host's write to /etc/pve can be delivered or is rejected. */
 export function* waitForDelivery(ctx: ShellContext, host: string): Generator<Wait, void, Resume> {
   if (!beginWrite(ctx, host)) return;
-  while (isWriteHanging(ctx, host)) yield { for: 'event', ms: LOOK_EVERY_MS };
+  while (isWriteHanging(ctx, host)) yield { for: 'event', ms: POLL_INTERVAL_MS };
 }
 
 /** Like `waitForDelivery`, for a write to `path`. Returns at once if the path is outside /etc/pve. */
-export function* waitForToken(place: Place, path: string): Generator<Wait, void, Resume> {
+export function* waitForToken(place: PathContext, path: string): Generator<Wait, void, Resume> {
   const real = realPath(place, path);
   if (real.ok && isBelowMountPoint(real.value)) yield* waitForDelivery(place.ctx, place.host);
 }
@@ -26,7 +26,7 @@ const WRITERS: ReadonlySet<string> = new Set(
 
 /** Waits before a program that changes files, if one of its operands or its working directory is in /etc/pve. */
 export function* waitBeforeWriting(
-  place: Place,
+  place: PathContext,
   program: string,
   args: readonly string[],
 ): Generator<Wait, void, Resume> {

@@ -57,7 +57,7 @@ const report =
 
 const ARC_STATISTICS = '/proc/spl/kstat/zfs/arcstats';
 
-const PROCESSES: Readonly<Record<string, Content>> = {
+const PROC_FILES: Readonly<Record<string, Content>> = {
   '/proc/uptime': uptimeText,
   '/proc/loadavg': () => '0.08 0.03 0.01 1/412 1984\n',
   '/proc/sys/kernel/hostname': (ctx, host) => `${ctx.world.os[host]?.hostname ?? host}\n`,
@@ -72,7 +72,7 @@ const PROCESSES: Readonly<Record<string, Content>> = {
   },
 };
 
-const FILES: Readonly<Record<string, Content>> = { ...DEVICES, ...PROCESSES };
+const FILES: Readonly<Record<string, Content>> = { ...DEVICES, ...PROC_FILES };
 
 /** Does reading this file never come to an end? */
 export function isEndless(path: string): boolean {

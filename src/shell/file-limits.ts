@@ -6,8 +6,8 @@ import type { FileSystem } from '../simulator/os/types.ts';
 import { runningPmxcfs } from '../simulator/pmxcfs/cluster-link.ts';
 import { clusterFileSystem } from '../simulator/pmxcfs/filesystem.ts';
 import { zfsFileSystem } from '../simulator/zfs/dataset/file-system.ts';
-import { placeOf } from '../simulator/zfs/dataset/place.ts';
-import { COST, checkTextLength, countStoredText, LimitExceeded, spend } from './limits.ts';
+import { locateFile } from '../simulator/zfs/dataset/place.ts';
+import { COST, chargeWork, checkTextLength, countStoredText, LimitExceeded } from './limits.ts';
 import type { ShellContext } from './types.ts';
 
 const FILES_MAX = 12_000;
@@ -25,7 +25,7 @@ type Files = FileSystem<ShellContext>;
 /** Call before any operation on a file. */
 export function checkAccess({ ctx, host }: Host, files: Files): void {
   const size = files.imageSize?.(ctx, host);
-  if (size) spend(size.files * COST.imageFile, IMAGE_CAUSE);
+  if (size) chargeWork(size.files * COST.imageFile, IMAGE_CAUSE);
 }
 
 /** Call before creating, changing or removing `path`. */
@@ -34,12 +34,12 @@ export function checkChange({ ctx, host }: Host, files: Files, path: string): vo
     throw new LimitExceeded(`more than ${DEPTH_MAX} nested directories`);
   if (files === clusterFileSystem) {
     const count = Object.keys(runningPmxcfs(ctx.world, host)?.pmxcfs.database.entries ?? {}).length;
-    spend(count * COST.clusterFile, 'too many files in /etc/pve for one command');
+    chargeWork(count * COST.clusterFile, 'too many files in /etc/pve for one command');
   }
-  spend((files.imageSize?.(ctx, host).characters ?? 0) * COST.imageCharacter, IMAGE_CAUSE);
+  chargeWork((files.imageSize?.(ctx, host).characters ?? 0) * COST.imageCharacter, IMAGE_CAUSE);
   if (files === zfsFileSystem) {
-    const count = Object.keys(placeOf(ctx, host, path)?.tree.objects ?? {}).length;
-    spend(count * COST.datasetFile, 'too many files in a ZFS dataset for one command');
+    const count = Object.keys(locateFile(ctx, host, path)?.tree.objects ?? {}).length;
+    chargeWork(count * COST.datasetFile, 'too many files in a ZFS dataset for one command');
   }
   const local = files === localFileSystem ? ctx.world.os[host]?.files : undefined;
   if (local && !local[path] && fileCount(local) >= FILES_MAX) {
@@ -59,7 +59,7 @@ export function checkWrite(
   const old = keepsContent ? files.stat(ctx, host, path, true) : undefined;
   const content = old?.ok ? old.value.content : '';
   checkTextLength(content.length + text.length);
-  spend(text.length * COST.writtenCharacter);
+  chargeWork(text.length * COST.writtenCharacter);
   if (isBulk(text) && piecesOf(content).length + piecesOf(text).length > FRAGMENTS_MAX) {
     throw new LimitExceeded(`more than ${FRAGMENTS_MAX} fragments of binary data in one file`);
   }

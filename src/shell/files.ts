@@ -17,13 +17,13 @@ import { clientLogFileSystem, isClientLog } from './client-log.ts';
 import { deviceFileSystem } from './devices.ts';
 import { checkAccess, checkChange, checkWrite } from './file-limits.ts';
 import { sysFileSystem } from './kernel-controls.ts';
-import { COST, spend } from './limits.ts';
-import { isMissingFile } from './missing-files.ts';
+import { COST, chargeWork } from './limits.ts';
+import { isUnsimulatedFile } from './missing-files.ts';
 import { PID_DIRECTORY, pidFileSystem } from './pid-files.ts';
 import type { ContainerView, ShellContext } from './types.ts';
 
 /** The host, container and working directory that paths are resolved against. A `Process` satisfies this interface. */
-export interface Place {
+export interface PathContext {
   readonly ctx: ShellContext;
   readonly host: string;
   /** If set, paths refer to this container's files. */
@@ -48,8 +48,8 @@ interface Located {
 }
 
 /** Maps a symlink-free path to its file system. A container's files are in a directory or an image on its host. */
-function locate(place: Place, path: string): Located {
-  const { container, ctx, host } = place;
+function locate(context: PathContext, path: string): Located {
+  const { container, ctx, host } = context;
   const mounts = container
     ? [{ at: '', source: container.root }, ...container.mounts]
     : (ctx.world.os[host]?.binds ?? []);
@@ -59,7 +59,7 @@ function locate(place: Place, path: string): Located {
       (deepest, each) => (deepest && deepest.at.length > each.at.length ? deepest : each),
       undefined,
     );
-  if (!mount || (container && SHARED_DEVICE.test(path))) return { files: fileSystemOf(place, path), path };
+  if (!mount || (container && SHARED_DEVICE.test(path))) return { files: fileSystemOf(context, path), path };
   if (container?.isVm && mount.at === '') return { files: vmFileSystem(container.vmid), path };
   const below = path === '/' ? '' : path.slice(mount.at.length);
   if (ctx.world.os[host]?.files[mount.source]?.kind === 'file')
@@ -67,11 +67,11 @@ function locate(place: Place, path: string): Located {
   if (mappedContent(ctx.world, mount.source) !== undefined)
     return { files: mappedFileSystem(mount.source), path: below || '/' };
   const real = mount.source + below;
-  return { files: fileSystemOf(place, real), path: real };
+  return { files: fileSystemOf(context, real), path: real };
 }
 
 /** Returns the file system that holds a symlink-free host path. */
-function fileSystemOf({ ctx, host }: Place, path: string): FileSystem<ShellContext> {
+function fileSystemOf({ ctx, host }: PathContext, path: string): FileSystem<ShellContext> {
   if (isBelow(path, CLUSTER_MOUNT) && runningPmxcfs(ctx.world, host)) return clusterFileSystem;
   if (isBelow(path, '/dev') || isBelow(path, '/proc')) return deviceFileSystem;
   if (isBelow(path, PID_DIRECTORY) && ctx.world.hardware.hosts[host]?.role === 'pve') return pidFileSystem;
@@ -80,14 +80,19 @@ function fileSystemOf({ ctx, host }: Place, path: string): FileSystem<ShellConte
   return mountAt(ctx.world, host, path) ? zfsFileSystem : localFileSystem;
 }
 
-function statReal(place: Place, path: string, followLink: boolean): FileResult<FileStat> {
-  spend(COST.fileAccess + path.length * COST.scannedCharacter, 'too many files for one command');
-  const real = locate(place, path);
-  checkAccess(place, real.files);
-  return real.files.stat(place.ctx, place.host, real.path, followLink);
+function statReal(context: PathContext, path: string, followLink: boolean): FileResult<FileStat> {
+  chargeWork(COST.fileAccess + path.length * COST.scannedCharacter, 'too many files for one command');
+  const real = locate(context, path);
+  checkAccess(context, real.files);
+  return real.files.stat(context.ctx, context.host, real.path, followLink);
 }
 
-function follow(place: Place, path: string, followLast: boolean, linksLeft: number): FileResult<string> {
+function resolveLinks(
+  context: PathContext,
+  path: string,
+  followLast: boolean,
+  linksLeft: number,
+): FileResult<string> {
   const names = path.split('/').slice(1);
   let at = '/';
   for (const [index, name] of names.entries()) {
@@ -95,13 +100,18 @@ function follow(place: Place, path: string, followLast: boolean, linksLeft: numb
     const next = join(at, name);
     const isLast = index === names.length - 1;
     if (isLast && !followLast) return { ok: true, value: next };
-    const found = statReal(place, next, false);
+    const found = statReal(context, next, false);
     if (!found.ok) return isLast ? { ok: true, value: next } : found;
     if (found.value.kind === 'symlink') {
       if (linksLeft === 0) return { ok: false, errno: 'ELOOP' };
       const target = normalise(found.value.content, at);
       const rest = names.slice(index + 1).join('/');
-      return follow(place, normalise(rest === '' ? target : `${target}/${rest}`), followLast, linksLeft - 1);
+      return resolveLinks(
+        context,
+        normalise(rest === '' ? target : `${target}/${rest}`),
+        followLast,
+        linksLeft - 1,
+      );
     }
     if (!isLast && found.value.kind !== 'directory') return { ok: false, errno: 'ENOTDIR' };
     at = next;
@@ -110,143 +120,157 @@ function follow(place: Place, path: string, followLast: boolean, linksLeft: numb
 }
 
 /** Resolves `path` to an absolute path, following symlinks. The last component need not exist. */
-export function realPath(place: Place, path: string, followLast = true): FileResult<string> {
+export function realPath(context: PathContext, path: string, followLast = true): FileResult<string> {
   if (path === '') return { ok: false, errno: 'ENOENT' };
-  const found = follow(place, normalise(path, place.cwd), followLast, LINKS_MAX);
+  const found = resolveLinks(context, normalise(path, context.cwd), followLast, LINKS_MAX);
   if (!found.ok || !path.endsWith('/') || found.value === '/') return found;
-  const status = statReal(place, found.value, true);
+  const status = statReal(context, found.value, true);
   if (status.ok && status.value.kind !== 'directory') return { ok: false, errno: 'ENOTDIR' };
   return found;
 }
 
 /** Turns "no such file" into "not simulated" if a real host has the file. */
-function markMissing<T>(place: Place, path: string, result: FileResult<T>): FileResult<T> {
-  if (result.ok || place.container) return result;
-  const absolute = normalise(path, place.cwd);
+function markUnsimulated<T>(context: PathContext, path: string, result: FileResult<T>): FileResult<T> {
+  if (result.ok || context.container) return result;
+  const absolute = normalise(path, context.cwd);
   // The kernel's file systems answer an attempt to create a file with EACCES.
   const isAbsent =
-    result.errno === 'ENOENT' || (result.errno === 'EACCES' && !statReal(place, absolute, false).ok);
-  return isAbsent && isMissingFile(place.ctx.world, place.host, absolute)
+    result.errno === 'ENOENT' || (result.errno === 'EACCES' && !statReal(context, absolute, false).ok);
+  return isAbsent && isUnsimulatedFile(context.ctx.world, context.host, absolute)
     ? { ok: false, errno: 'ENOTSIM' }
     : result;
 }
 
 /** Resolves a path and runs an operation on its file system. */
-function reach<T>(
-  place: Place,
+function accessPath<T>(
+  context: PathContext,
   path: string,
   followLast: boolean,
   act: (files: FileSystem<ShellContext>, path: string) => FileResult<T>,
 ): FileResult<T> {
-  const found = realPath(place, path, followLast);
-  if (!found.ok) return markMissing(place, path, found);
-  const { files, path: real } = locate(place, found.value);
-  checkAccess(place, files);
-  return markMissing(place, path, act(files, real));
+  const found = realPath(context, path, followLast);
+  if (!found.ok) return markUnsimulated(context, path, found);
+  const { files, path: real } = locate(context, found.value);
+  checkAccess(context, files);
+  return markUnsimulated(context, path, act(files, real));
 }
 
 /** Like `accessPath`, for operations that change a file. */
-const change: typeof reach = (place, path, followLast, act) =>
-  reach(place, path, followLast, (files, real) => {
-    checkChange(place, files, real);
+const modifyPath: typeof accessPath = (context, path, followLast, act) =>
+  accessPath(context, path, followLast, (files, real) => {
+    checkChange(context, files, real);
     return act(files, real);
   });
 
 /** Like stat(2). The result's `path` is absolute. */
-export function statFile(place: Place, path: string, followLink = true): FileResult<FileStat> {
-  const real = realPath(place, path, followLink || path.endsWith('/'));
-  if (!real.ok) return markMissing(place, path, real);
-  const found = statReal(place, real.value, followLink);
+export function statFile(context: PathContext, path: string, followLink = true): FileResult<FileStat> {
+  const real = realPath(context, path, followLink || path.endsWith('/'));
+  if (!real.ok) return markUnsimulated(context, path, real);
+  const found = statReal(context, real.value, followLink);
   return found.ok
     ? { ok: true, value: { ...found.value, path: real.value } }
-    : markMissing(place, path, found);
+    : markUnsimulated(context, path, found);
 }
 
 /** Names in a directory, sorted by code point, without `.` and `..`. */
-export function listDirectory(place: Place, path: string): FileResult<readonly string[]> {
-  return reach(place, path, true, (files, real) => files.list(place.ctx, place.host, real));
+export function listDirectory(context: PathContext, path: string): FileResult<readonly string[]> {
+  return accessPath(context, path, true, (files, real) => files.list(context.ctx, context.host, real));
 }
 
-export function readFile(place: Place, path: string): FileResult<string> {
-  return reach(place, path, true, (files, real) => files.read(place.ctx, place.host, real));
+export function readFile(context: PathContext, path: string): FileResult<string> {
+  return accessPath(context, path, true, (files, real) => files.read(context.ctx, context.host, real));
 }
 
 /** Writes or appends to a file, creating it if necessary. */
-export function writeFile(place: Place, path: string, text: string, append = false): FileResult<void> {
+export function writeFile(
+  context: PathContext,
+  path: string,
+  text: string,
+  append = false,
+): FileResult<void> {
   if (path.endsWith('/')) return { ok: false, errno: 'EISDIR' };
-  return change(place, path, true, (files, real) => {
-    checkWrite(place, files, real, text, append);
-    return files.write(place.ctx, place.host, real, text, append);
+  return modifyPath(context, path, true, (files, real) => {
+    checkWrite(context, files, real, text, append);
+    return files.write(context.ctx, context.host, real, text, append);
   });
 }
 
 /** Overwrites the file from byte offset `at`. Returns the number of bytes written. */
-export function writeFileAt(place: Place, path: string, at: number, part: string): FileResult<number> {
-  return change(place, path, true, (files, real) => {
-    checkWrite(place, files, real, part, true);
-    return files.writeAt(place.ctx, place.host, real, at, part);
+export function writeFileAt(
+  context: PathContext,
+  path: string,
+  at: number,
+  part: string,
+): FileResult<number> {
+  return modifyPath(context, path, true, (files, real) => {
+    checkWrite(context, files, real, part, true);
+    return files.writeAt(context.ctx, context.host, real, at, part);
   });
 }
 
 /** Sets a file's length. */
-export function resizeFile(place: Place, path: string, sizeBytes: number): FileResult<void> {
-  return change(place, path, true, (files, real) => files.resize(place.ctx, place.host, real, sizeBytes));
+export function resizeFile(context: PathContext, path: string, sizeBytes: number): FileResult<void> {
+  return modifyPath(context, path, true, (files, real) =>
+    files.resize(context.ctx, context.host, real, sizeBytes),
+  );
 }
 
 /** Clones a file by sharing its blocks. Returns undefined if the file systems involved cannot do that. */
-export function cloneFile(place: Place, from: string, to: string): FileResult<void> | undefined {
-  const [source, target] = [realPath(place, from), realPath(place, to)];
+export function cloneFile(context: PathContext, from: string, to: string): FileResult<void> | undefined {
+  const [source, target] = [realPath(context, from), realPath(context, to)];
   if (!source.ok || !target.ok) return undefined;
-  const [one, other] = [locate(place, source.value), locate(place, target.value)];
+  const [one, other] = [locate(context, source.value), locate(context, target.value)];
   return one.files === other.files
-    ? one.files.clone?.(place.ctx, place.host, one.path, other.path)
+    ? one.files.clone?.(context.ctx, context.host, one.path, other.path)
     : undefined;
 }
 
-export function makeDirectory(place: Place, path: string): FileResult<void> {
-  return change(place, path.replace(/(?<=.)\/+$/, ''), false, (files, real) =>
-    files.makeDirectory(place.ctx, place.host, real),
+export function makeDirectory(context: PathContext, path: string): FileResult<void> {
+  return modifyPath(context, path.replace(/(?<=.)\/+$/, ''), false, (files, real) =>
+    files.makeDirectory(context.ctx, context.host, real),
   );
 }
 
 /** Removes a file, a link or an empty directory. */
-export function removeFile(place: Place, path: string): FileResult<void> {
-  return change(place, path, false, (files, real) =>
-    real === CLUSTER_MOUNT ? { ok: false, errno: 'EBUSY' } : files.remove(place.ctx, place.host, real),
+export function removeFile(context: PathContext, path: string): FileResult<void> {
+  return modifyPath(context, path, false, (files, real) =>
+    real === CLUSTER_MOUNT ? { ok: false, errno: 'EBUSY' } : files.remove(context.ctx, context.host, real),
   );
 }
 
 /** Renames a file. Across file systems, it is copied and then removed. */
-export function renameFile(place: Place, from: string, to: string): FileResult<void> {
-  const source = realPath(place, from, false);
+export function renameFile(context: PathContext, from: string, to: string): FileResult<void> {
+  const source = realPath(context, from, false);
   if (!source.ok) return source;
-  const target = realPath(place, to, false);
+  const target = realPath(context, to, false);
   if (!target.ok) return target;
-  const [one, other] = [locate(place, source.value), locate(place, target.value)];
-  checkChange(place, one.files, one.path);
-  if (one.files === other.files) return one.files.rename(place.ctx, place.host, one.path, other.path);
-  const text = readFile(place, from);
+  const [one, other] = [locate(context, source.value), locate(context, target.value)];
+  checkChange(context, one.files, one.path);
+  if (one.files === other.files) return one.files.rename(context.ctx, context.host, one.path, other.path);
+  const text = readFile(context, from);
   if (!text.ok) return text;
-  const written = writeFile(place, to, text.value);
-  return written.ok ? removeFile(place, from) : written;
+  const written = writeFile(context, to, text.value);
+  return written.ok ? removeFile(context, from) : written;
 }
 
 /** Sets the modification time to now. */
-export function touchFile(place: Place, path: string): FileResult<void> {
-  return change(place, path, true, (files, real) => files.setTimes(place.ctx, place.host, real));
+export function touchFile(context: PathContext, path: string): FileResult<void> {
+  return modifyPath(context, path, true, (files, real) => files.setTimes(context.ctx, context.host, real));
 }
 
-export function changeMode(place: Place, path: string, mode: number): FileResult<void> {
-  return change(place, path, true, (files, real) => files.chmod(place.ctx, place.host, real, mode));
+export function changeMode(context: PathContext, path: string, mode: number): FileResult<void> {
+  return modifyPath(context, path, true, (files, real) => files.chmod(context.ctx, context.host, real, mode));
 }
 
-export function linkFile(place: Place, target: string, path: string): FileResult<void> {
-  return change(place, path, false, (files, real) => files.symlink(place.ctx, place.host, target, real));
+export function linkFile(context: PathContext, target: string, path: string): FileResult<void> {
+  return modifyPath(context, path, false, (files, real) =>
+    files.symlink(context.ctx, context.host, target, real),
+  );
 }
 
 /** Is this an existing directory? */
-export function isDirectory(place: Place, path: string): boolean {
-  const found = statFile(place, path);
+export function isDirectory(context: PathContext, path: string): boolean {
+  const found = statFile(context, path);
   return found.ok && found.value.kind === 'directory';
 }
 

@@ -1,7 +1,7 @@
 /** Predicts when unreachable guests recover without intervention, by running a copy of the cluster ahead. */
 import { createEngine } from '../simulator/kernel/engine.ts';
 import { cloneWorld } from '../simulator/kernel/simulation.ts';
-import { shellRooms } from './on-demand.ts';
+import { shellSubsystems } from './on-demand.ts';
 import type { ShellWorld } from './types.ts';
 
 /** The horizon in virtual milliseconds, longer than any chain of timeouts. */
@@ -20,7 +20,7 @@ export function* forecast(world: Readonly<ShellWorld>, vmids: readonly string[])
   const copy: ShellWorld = cloneWorld({ ...world }, ['events', 'output']);
   const engine = createEngine(
     copy,
-    shellRooms.map((make) => make()),
+    shellSubsystems.map((make) => make()),
   );
   const found = new Map<string, { atMs: number; host: string }>();
   const endMs = copy.kernel.nowMs + FORECAST_MS;

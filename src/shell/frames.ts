@@ -23,7 +23,7 @@ export interface FrameSlot {
 /** The parent frame of a call, and whether the scheduler is resuming saved commands. */
 export interface Caller {
   readonly frame: FrameSlot;
-  readonly machine: { readonly scheduler: { readonly isResuming: boolean } };
+  readonly runtime: { readonly scheduler: { readonly isResuming: boolean } };
 }
 
 function isOfKind<K extends FrameKind>(frame: Frame | undefined, kind: K): frame is FrameOf<K> {
@@ -32,24 +32,24 @@ function isOfKind<K extends FrameKind>(frame: Frame | undefined, kind: K): frame
 
 /** Attaches a new frame to the caller's. Throws while resuming, when a saved frame should exist. */
 export function begin<K extends FrameKind>(caller: Caller, frame: FrameOf<K> & Frame): FrameOf<K> {
-  if (caller.machine.scheduler.isResuming) throw new Error(`Nothing was kept of '${frame.kind}'.`);
+  if (caller.runtime.scheduler.isResuming) throw new Error(`Nothing was kept of '${frame.kind}'.`);
   caller.frame.inner = frame;
   return frame;
 }
 
 /** Returns this call's saved frame while resuming; undefined on the first call. */
-export function recall<K extends FrameKind>(caller: Caller, kind: K): FrameOf<K> | undefined {
-  const kept = caller.machine.scheduler.isResuming ? caller.frame.inner : undefined;
-  return isOfKind(kept, kind) ? kept : undefined;
+export function restoredFrame<K extends FrameKind>(caller: Caller, kind: K): FrameOf<K> | undefined {
+  const saved = caller.runtime.scheduler.isResuming ? caller.frame.inner : undefined;
+  return isOfKind(saved, kind) ? saved : undefined;
 }
 
 /** Returns this call's saved frame, or creates one. */
-export function enter<K extends FrameKind>(
+export function enterFrame<K extends FrameKind>(
   caller: Caller,
   kind: K,
   make: () => FrameOf<K> & Frame,
 ): FrameOf<K> {
-  return recall(caller, kind) ?? begin<K>(caller, make());
+  return restoredFrame(caller, kind) ?? begin<K>(caller, make());
 }
 
 /** A slot outside the saved chain, for callers with unsaved state. Calls below it cannot be resumed. */

@@ -1,4 +1,4 @@
-import type { Resume, Run } from './types.ts';
+import type { ProgramRun, Resume } from './types.ts';
 
 /**
  * Thrown into a waiting program by Ctrl-C. A program can catch it around its `yield` to print a summary (as `ping`
@@ -18,7 +18,7 @@ export class Interrupted extends Error {
  * Runs a child command for a program such as `watch` or `xargs`, and delivers Ctrl-C to both. The child may handle it
  * first (`ping` prints statistics); then it is rethrown in the parent.
  */
-export function* besides(run: Run): Run {
+export function* withSharedInterrupt(run: ProgramRun): ProgramRun {
   try {
     for (let step = run.next(); ; ) {
       if (step.done) return step.value;

@@ -29,7 +29,7 @@ function zfsParameter(ctx: ShellContext, host: string, name: string): Control {
   };
 }
 
-function shown(value: number): Control {
+function readOnlyValue(value: number): Control {
   return { read: () => `${value}\n` };
 }
 
@@ -37,9 +37,9 @@ function shown(value: number): Control {
 function diskRemoval(ctx: ShellContext, host: string, device: string): Control {
   return {
     write: (text) => {
-      const isMeant = /^\d+$/.test(text);
-      if (isMeant) pullDisk(ctx, host, device);
-      return isMeant;
+      const isValid = /^\d+$/.test(text);
+      if (isValid) pullDisk(ctx, host, device);
+      return isValid;
     },
   };
 }
@@ -50,10 +50,10 @@ function diskControls(ctx: ShellContext, host: string, disk: Disk): readonly (re
   const isRemovable = disk.device.startsWith('sd') && disk !== ctx.world.hardware.hosts[host]?.systemDisk;
   const removal = diskRemoval(ctx, host, disk.device);
   return [
-    [`${directory}/size`, shown(Math.floor(sizeBytes / SECTOR))],
-    [`${directory}/queue/rotational`, shown(isRotational ? 1 : 0)],
-    [`${directory}/queue/logical_block_size`, shown(sectorBytes)],
-    [`${directory}/queue/physical_block_size`, shown(physicalSectorBytes)],
+    [`${directory}/size`, readOnlyValue(Math.floor(sizeBytes / SECTOR))],
+    [`${directory}/queue/rotational`, readOnlyValue(isRotational ? 1 : 0)],
+    [`${directory}/queue/logical_block_size`, readOnlyValue(sectorBytes)],
+    [`${directory}/queue/physical_block_size`, readOnlyValue(physicalSectorBytes)],
     ...(isRemovable ? [[`${directory}/device/delete`, removal] as const] : []),
   ];
 }
@@ -134,8 +134,8 @@ function writeControl(ctx: ShellContext, host: string, path: string, text: strin
   const control = controls(ctx, host).get(path);
   if (!control) return { ok: false, errno: statusOf(ctx, host, path) ? 'EISDIR' : 'EACCES' };
   if (!control.write) return { ok: false, errno: 'EACCES' };
-  const isTaken = text === '' || control.write(text.trim());
-  return isTaken ? { ok: true, value: undefined } : { ok: false, errno: 'EINVAL' };
+  const isAccepted = text === '' || control.write(text.trim());
+  return isAccepted ? { ok: true, value: undefined } : { ok: false, errno: 'EINVAL' };
 }
 
 export const sysFileSystem: FileSystem<ShellContext> = {

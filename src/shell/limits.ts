@@ -65,7 +65,7 @@ export function withWorkBudget(act: () => void): void {
  * Charges work to the current budget, and throws `LimitExceeded` once that is used up. `units` must depend only on
  * the World and the input.
  */
-export function spend(units: number, cause = 'too much data for one command'): void {
+export function chargeWork(units: number, cause = 'too much data for one command'): void {
   if (!budget) return;
   budget.spent += units;
   total.units += Math.min(units, WORK_MAX);

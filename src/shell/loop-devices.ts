@@ -32,8 +32,8 @@ function containerDevices(world: World, host: string): readonly string[] {
 export function mountedImage(world: World, host: string, path: string): MountedImage | undefined {
   const { files = {}, binds = [] } = world.os[host] ?? {};
   const onCeph = mappedContent(world, path);
-  const contentAt = (place: string) =>
-    onCeph === undefined ? files[place]?.content : mappedContent(world, place);
+  const contentAt = (imagePath: string) =>
+    onCeph === undefined ? files[imagePath]?.content : mappedContent(world, imagePath);
   const content = contentAt(path) ?? '';
   const tree = treeOfImage(content);
   if (!tree) return undefined;

@@ -7,7 +7,7 @@ import { isPveAtLeast } from '../simulator/os/version-order.ts';
 import { readSections } from '../simulator/pmxcfs/section-config.ts';
 import { isListed } from './not-simulated.ts';
 
-const OF_DEBIAN = `
+const DEBIAN_FILES = `
   /boot/{System.map-*,config-*,efi,grub*,initrd.img-*,vmlinuz-*}
   /dev/{console,disk/by-label*,disk/by-path*,disk/by-uuid*,fd*,fuse,kmsg,net*,ptmx,pts*,rtc*,shm,tty1,ttyS0}
   /etc/{aliases,alternatives*,apparmor*,bash.bashrc,chrony*,cron.*,crontab,environment,group,grub.d*}
@@ -33,7 +33,7 @@ const OF_DEBIAN = `
   /run/{chrony*,dbus*,sshd,sshd.pid,user*} /sys/module/{ahci,bridge,fuse,ixgbe,libata,nvme,scsi_mod,sd_mod}*
   /usr/local/{etc,include,lib,man,share,src} /var/{cache/debconf*,cache/man*,lib/wtmpdb*,local,opt}`;
 
-const OF_NODES = `
+const NODE_FILES = `
   /dev/vhost-net /etc/{fuse.conf,network/ifupdown2*,network/run,samba*} /etc/default/{lxc*,smartmontools}
   /root/.forward /sys/module/{dm_mod,tun,veth,vhost}* /var/lib/{nfs,postfix,smartmontools}* /var/spool/postfix*
   /dev/{kvm,watchdog,watchdog0,zfs}
@@ -45,10 +45,10 @@ const OF_NODES = `
   /etc/ceph /run/{corosync.pid,pve-cluster.pid,pvedaemon.pid,pveproxy*,pvestatd.pid} /var/lib/ceph
   /var/log/{ceph*,corosync,ifupdown2*,lxc,pve-firewall.log,pveam.log,pveproxy*}`;
 
-const OF_RSYSLOG = '/var/log/{auth.log,daemon.log,kern.log,messages,syslog}';
+const RSYSLOG_FILES = '/var/log/{auth.log,daemon.log,kern.log,messages,syslog}';
 
 /** Below `/sys/block/DISK/`. */
-const OF_DISKS = `
+const DISK_ATTRIBUTES = `
   dev device device/{model,rescan,serial,state,timeout,vendor} holders queue/* removable ro slaves stat wwid`;
 
 /** From zfs(4). */
@@ -76,13 +76,13 @@ function isRuntimeFile(world: World, host: string, path: string): boolean {
 }
 
 /** Whether a real host would have a file at this absolute path, where the simulator has none. */
-export function isMissingFile(world: World, host: string, path: string): boolean {
+export function isUnsimulatedFile(world: World, host: string, path: string): boolean {
   const machine = world.hardware.hosts[host];
   const [, device, attribute = ''] = /^\/sys\/block\/(\w+)\/(.*)/.exec(path) ?? [];
   if (device)
     return (
       disksOf(world, host).some((disk) => disk.device === device && !disk.isPulled) &&
-      isListed(OF_DISKS, attribute)
+      isListed(DISK_ATTRIBUTES, attribute)
     );
   const controller = /^\/dev\/nvme\d+$/.test(path) && path.slice('/dev/'.length);
   if (controller)
@@ -94,14 +94,14 @@ export function isMissingFile(world: World, host: string, path: string): boolean
       !!machine?.nics.some(({ name, bridge }) => card === name || card === bridge)
     );
   const resolved = path.replace(/^\/var(?=\/run\/)/, '').replace(/^(?=\/s?bin\/)/, '/usr');
-  if (isListed(OF_DEBIAN, resolved) || isRuntimeFile(world, host, resolved)) return true;
+  if (isListed(DEBIAN_FILES, resolved) || isRuntimeFile(world, host, resolved)) return true;
   if (machine?.role !== 'pve') return false;
   // Since Proxmox VE 8, rsyslog is no longer installed.
-  if (isListed(OF_RSYSLOG, path)) return !isPveAtLeast(world.os[host], '8');
+  if (isListed(RSYSLOG_FILES, path)) return !isPveAtLeast(world.os[host], '8');
   const parameter = /^\/sys\/module\/zfs\/parameters\/(.*)/.exec(path)?.[1];
   if (parameter) return isListed(ZFS_PARAMETERS, parameter);
   const mounted = /^\/mnt\/pve(?:$|\/([^/]+))/.exec(path);
-  if (!mounted) return isListed(OF_NODES, resolved);
+  if (!mounted) return isListed(NODE_FILES, resolved);
   return readSections(readText(world, host, 'storage.cfg') ?? '').some(
     ({ type, id }) => (type === 'cephfs' || type === 'nfs') && id === (mounted[1] ?? id),
   );

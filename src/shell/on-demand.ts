@@ -2,22 +2,25 @@
  * Creates cluster simulations with shells whose programs load on demand. Running one that is not loaded throws
  * `NotLoaded`.
  */
-import { clusterRooms } from '../simulator/cluster.ts';
-import { cloneWorld, type Definition, Simulation } from '../simulator/kernel/simulation.ts';
-import type { RoomFactory } from '../simulator/kernel/types.ts';
+import { clusterSubsystems } from '../simulator/cluster.ts';
+import { cloneWorld, Simulation, type SimulationDefinition } from '../simulator/kernel/simulation.ts';
+import type { SubsystemFactory } from '../simulator/kernel/types.ts';
 import { bootWorld, type ClusterSpec, createWorld } from '../simulator/scenario.ts';
-import { benchSpec } from '../simulator/scenarios/bench.ts';
-import { readBench, splitName } from '../simulator/scenarios/bench-name.ts';
+import { zfsSandboxSpec } from '../simulator/scenarios/bench.ts';
+import { readZfsSandbox, splitName } from '../simulator/scenarios/bench-name.ts';
 import { ownCluster } from '../simulator/scenarios/own-cluster.ts';
 import { readOwnCluster } from '../simulator/scenarios/own-cluster-name.ts';
 import { presets } from '../simulator/scenarios/presets.ts';
 import { atRelease, splitRelease } from '../simulator/scenarios/releases.ts';
 import { registry } from './programs/registry.ts';
-import { emptyShellState, shellRoom } from './session/room.ts';
+import { emptyShellState, shellSubsystem } from './session/room.ts';
 import type { ShellWorld } from './types.ts';
 
 /** All subsystems of a cluster with shells, lower layers first. */
-export const shellRooms: readonly RoomFactory<ShellWorld>[] = [...clusterRooms, () => shellRoom(registry)];
+export const shellSubsystems: readonly SubsystemFactory<ShellWorld>[] = [
+  ...clusterSubsystems,
+  () => shellSubsystem(registry),
+];
 
 const scenarios: Readonly<Record<string, ClusterSpec>> = presets;
 
@@ -43,10 +46,10 @@ export function specOf(scenario: string | ClusterSpec): ClusterSpec {
   if (typeof scenario !== 'string') return scenario;
   const { lab, bench } = splitName(scenario);
   const spec = specNamed(lab);
-  const read = bench === undefined ? undefined : readBench(bench);
+  const read = bench === undefined ? undefined : readZfsSandbox(bench);
   if (!spec || read?.ok === false)
     throw new RangeError(`There is no scenario '${scenario}'. Known: ${Object.keys(scenarios).join(', ')}.`);
-  return read ? benchSpec(spec, read.bench) : spec;
+  return read ? zfsSandboxSpec(spec, read.bench) : spec;
 }
 
 /** The initial World of a scenario, with no sessions open. */
@@ -59,7 +62,10 @@ export function shellWorld(spec: ClusterSpec, seed: number): ShellWorld {
  * because booting its hosts is slow.
  * @throws RangeError when there is no scenario of that name.
  */
-export function shellDefinition(scenario: string | ClusterSpec, seed: number): Definition<ShellWorld> {
+export function shellDefinition(
+  scenario: string | ClusterSpec,
+  seed: number,
+): SimulationDefinition<ShellWorld> {
   const spec = specOf(scenario);
   let first: ShellWorld | undefined;
   return {
@@ -70,14 +76,14 @@ export function shellDefinition(scenario: string | ClusterSpec, seed: number): D
     *prepare() {
       first ??= { ...(yield* bootWorld(spec, seed)), ...emptyShellState() };
     },
-    rooms: shellRooms,
+    subsystems: shellSubsystems,
     clone,
   };
 }
 
 /** The simulation definition for an existing initial World. */
-export function definitionOf(world: ShellWorld): Definition<ShellWorld> {
-  return { start: () => clone(world), rooms: shellRooms, clone };
+export function definitionOf(world: ShellWorld): SimulationDefinition<ShellWorld> {
+  return { start: () => clone(world), subsystems: shellSubsystems, clone };
 }
 
 /** A fresh run of a scenario. Sessions are opened with the input `shell.open`. */

@@ -2,8 +2,8 @@ import { blockNodes, withChildren } from './block-devices/nodes.ts';
 import { swapsText } from './block-devices/swap.ts';
 import { arcStatisticsText } from './programs/arc/statistics.ts';
 import { swapUsage } from './programs/processes/memory.ts';
-import { memoryText } from './programs/processes/memory-text.ts';
-import { processorsText } from './programs/system/processors.ts';
+import { meminfoText } from './programs/processes/memory-text.ts';
+import { cpuinfoText } from './programs/system/processors.ts';
 import type { ShellContext } from './types.ts';
 
 type Report = 'partitions' | 'swaps' | 'meminfo' | 'cpuinfo' | 'arcstats';
@@ -21,7 +21,7 @@ function partitionsText(ctx: ShellContext, host: string): string {
 export const procReports: ProcReports = {
   partitions: partitionsText,
   swaps: (ctx, host) => swapsText(ctx.world, host, swapUsage(ctx.world, host).used),
-  meminfo: (ctx, host) => memoryText(ctx.world, host),
-  cpuinfo: () => processorsText(),
+  meminfo: (ctx, host) => meminfoText(ctx.world, host),
+  cpuinfo: () => cpuinfoText(),
   arcstats: (ctx, host) => arcStatisticsText(ctx.world, host),
 };

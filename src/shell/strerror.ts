@@ -1,7 +1,7 @@
 import type { Errno } from '../simulator/os/types.ts';
 
 /** The C library's message for each error code. */
-const SENTENCES: Readonly<Record<Errno, string>> = {
+const MESSAGES: Readonly<Record<Errno, string>> = {
   ENOENT: 'No such file or directory',
   ENOTSIM: 'not simulated yet',
   EACCES: 'Permission denied',
@@ -57,5 +57,5 @@ export function errorNumber(errno: Errno): number {
 }
 
 export function strerror(errno: Errno): string {
-  return SENTENCES[errno];
+  return MESSAGES[errno];
 }

@@ -2,10 +2,10 @@
 import type { Lang } from '../i18n/language.ts';
 import type { World } from '../simulator/cluster.ts';
 import type { Context } from '../simulator/kernel/types.ts';
-import type { Bind } from '../simulator/os/types.ts';
+import type { BindMount } from '../simulator/os/types.ts';
 import type { Frame, FrameSlot } from './frames.ts';
 import type { Command } from './language/syntax.ts';
-import type { Memory, MemoryKind, MemoryOf } from './memory.ts';
+import type { ProgramState, ProgramStateKind, ProgramStateOf } from './memory.ts';
 
 export type ShellContext = Context<ShellWorld>;
 
@@ -27,7 +27,7 @@ export interface ContainerView {
   readonly root: string;
   readonly hostname: string;
   /** Mount points backed by other paths on the host. */
-  readonly mounts: readonly Bind[];
+  readonly mounts: readonly BindMount[];
 }
 
 /** The shell state that persists between commands. A subshell works on a copy. */
@@ -140,9 +140,9 @@ export interface ShellState {
   /** Characters written to files and terminals in large pieces (see limits.ts). */
   storedText?: number;
   /** The next coroutine id. Timers refer to coroutines by id. */
-  nextStrandId: number;
+  nextCoroutineId: number;
   /** The running coroutines, foreground and background, in the order they were started. */
-  strands: readonly StrandState[];
+  coroutines: readonly CoroutineState[];
   /** Commands in the background or stopped, by session. */
   jobs: Readonly<Record<string, readonly JobState[]>>;
 }
@@ -151,7 +151,7 @@ export interface ShellState {
  * The saved state of a coroutine, which runs one command or pipeline stage. It suffices to resume it in a copy of the
  * World.
  */
-export interface StrandState {
+export interface CoroutineState {
   readonly id: number;
   readonly session: string;
   /** The ids of its ancestor coroutines, parent first. Some may have ended. */
@@ -181,7 +181,7 @@ export interface JobState {
   readonly number: number;
   readonly pid: number;
   readonly source: string;
-  readonly strand: number;
+  readonly coroutine: number;
   /** Null while it runs. */
   readonly exitCode: number | null;
   readonly isReported: boolean;
@@ -237,7 +237,7 @@ export type Resume = { readonly line: string | null } | undefined;
 /**
  * A running program, as a generator that yields waits and returns its exit code. Ctrl-C throws `Interrupted` into it.
  */
-export type Run = Generator<Wait, number, Resume>;
+export type ProgramRun = Generator<Wait, number, Resume>;
 
 export interface SpawnOptions {
   /** Receives the command's output, including standard error, instead of the parent's streams. */
@@ -285,17 +285,20 @@ export interface Process {
    * resume, or else the result of `make`. From then on, rerunning the program with the same arguments and this state
    * must reach the same wait or spawned command without any visible side effect.
    */
-  memory<K extends MemoryKind>(kind: K, make: () => MemoryOf<K> & Memory): MemoryOf<K>;
+  ensureState<K extends ProgramStateKind>(
+    kind: K,
+    make: () => ProgramStateOf<K> & ProgramState,
+  ): ProgramStateOf<K>;
   /** Returns the saved state if the program is being resumed, and undefined otherwise. */
-  recall<K extends MemoryKind>(kind: K): MemoryOf<K> | undefined;
+  savedState<K extends ProgramStateKind>(kind: K): ProgramStateOf<K> | undefined;
   /** Makes the program non-resumable, for a wait in the middle of an operation. */
-  forget(): void;
+  discardState(): void;
   out(text: string): void;
   /**
    * Clones the blocks of `path` into the file that standard output is redirected to (`copy_file_range()`). Returns
    * false and writes nothing if that is not possible.
    */
-  shareOut(path: string): boolean;
+  cloneToStdout(path: string): boolean;
   err(text: string): void;
   /** The whole of standard input; waits until it ends. */
   readAll(): Generator<Wait, string, Resume>;
@@ -309,7 +312,7 @@ export interface Process {
    * Runs an interactive shell on another host or in a container, in this terminal, and returns its exit code. `env`
    * replaces the default login variables.
    */
-  login(host: string, container?: ContainerView, env?: Process['env']): Run;
+  login(host: string, container?: ContainerView, env?: Process['env']): ProgramRun;
   /** Commands in the background of this terminal that have not ended. */
   jobs(): readonly BackgroundJob[];
   /** Sends a signal to a service's process or to a job; false when no process has this id. */
@@ -319,7 +322,7 @@ export interface Process {
   /** Called when the program starts a Proxmox VE task. */
   readonly begunTask?: (upid: string) => void;
   /** Runs another command line on a host (for `watch`, `ssh HOST command`, `xargs`) and returns its exit code. */
-  spawn(host: string, line: string, options?: SpawnOptions): Run;
+  spawn(host: string, line: string, options?: SpawnOptions): ProgramRun;
 }
 
 /** One tab completion candidate. If `isFinal` is set, a space follows it. */
@@ -339,7 +342,7 @@ export interface Program {
     /** For a program that only some versions of its package have. */
     readonly isPresent?: (world: World, host: string) => boolean;
   };
-  readonly run: (process: Process) => Run;
+  readonly run: (process: Process) => ProgramRun;
   /**
    * Returns the completions at the cursor; without this function, file names are offered. `words` begins with the
    * program's name and ends with the partial word being completed.

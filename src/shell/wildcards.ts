@@ -1,6 +1,6 @@
 /** Pathname expansion (globbing). */
 
-import { listDirectory, type Place, statFile } from './files.ts';
+import { listDirectory, type PathContext, statFile } from './files.ts';
 import { matchesGlob } from './language/patterns.ts';
 
 /** Whether the path segment contains an unescaped wildcard. */
@@ -19,7 +19,7 @@ function namesMatching(names: readonly string[], segment: string): string[] {
 }
 
 /** Matching paths in the order of `ls`; empty if none match. Backslashes escape characters. */
-export function filesMatching(place: Place, pattern: string): string[] {
+export function filesMatching(context: PathContext, pattern: string): string[] {
   const segments = pattern.split('/');
   let found = [segments[0] === '' ? '' : undefined];
   for (const [index, segment] of segments.entries()) {
@@ -28,9 +28,9 @@ export function filesMatching(place: Place, pattern: string): string[] {
       const prefix = base === undefined ? '' : `${base}/`;
       if (!isPattern(segment)) {
         const path = prefix + withoutBackslashes(segment);
-        return segment === '' || statFile(place, path, false).ok ? [path] : [];
+        return segment === '' || statFile(context, path, false).ok ? [path] : [];
       }
-      const names = listDirectory(place, prefix === '' ? '.' : prefix);
+      const names = listDirectory(context, prefix === '' ? '.' : prefix);
       return names.ok ? namesMatching(names.value, segment).map((name) => prefix + name) : [];
     });
   }

@@ -4,14 +4,14 @@
 const INSTANT = /(?:^at|At|[sS]ince)Ms$/;
 
 /** Caches the result per field name: a few names recur on very many objects. */
-const known = new Map<string, boolean>();
+const isInstantCache = new Map<string, boolean>();
 
 function isInstant(name: string): boolean {
-  const before = known.get(name);
+  const before = isInstantCache.get(name);
   if (before !== undefined) return before;
   const found = INSTANT.test(name);
   // Ids and host names are keys too, but only field names are worth caching.
-  if (name.endsWith('Ms')) known.set(name, found);
+  if (name.endsWith('Ms')) isInstantCache.set(name, found);
   return found;
 }
 

@@ -3,7 +3,7 @@
 import { CEPH_CONF } from './ceph/config.ts';
 import { addOsdUnit } from './ceph/osd-units.ts';
 import { buildCephCluster, type CephSpec, cephConfigOf } from './ceph/spec.ts';
-import { clusterRooms, type World } from './cluster.ts';
+import { clusterSubsystems, type World } from './cluster.ts';
 import { emptyGuestsState } from './guests/room.ts';
 import { emptyHaState } from './ha/live/room.ts';
 import type { Disk, Host, HostRole, Nic } from './hardware/types.ts';
@@ -286,7 +286,7 @@ export function* bootWorld(spec: ClusterSpec, seed: number): Generator<number, W
   world.kernel.startEpochMs -= runningForMs;
   const engine = createEngine(
     world,
-    clusterRooms.map((make) => make()),
+    clusterSubsystems.map((make) => make()),
   );
   for (const host of spec.hosts) {
     if (!host.isOff) engine.apply({ kind: 'hardware.fault', fault: { kind: 'power-on', host: host.name } });

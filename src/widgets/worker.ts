@@ -8,14 +8,14 @@ import type { Cluster } from '../my-cluster/inventory.ts';
 import { judgeLab, type LabRequest } from '../my-cluster/lab-check/judge.ts';
 import { simulateFailures } from '../my-cluster/report/simulate.ts';
 import { gradeHandIns } from './activities/results/grade-job.ts';
-import { playYears } from './explorables/availability/thousand-years/job.ts';
+import { runYearsJob } from './explorables/availability/thousand-years/job.ts';
 import type { YearsRequest } from './explorables/availability/thousand-years/settings.ts';
-import { playArena } from './explorables/availability/three-worlds/job.ts';
-import type { ArenaRequest } from './explorables/availability/three-worlds/request.ts';
+import { runComparisonJob } from './explorables/availability/three-worlds/job.ts';
+import type { ComparisonRequest } from './explorables/availability/three-worlds/request.ts';
 import type { JobMessage, JobRequest } from './ui/job/messages.ts';
 
 type AnyRequest =
-  | JobRequest<'arena', ArenaRequest>
+  | JobRequest<'arena', ComparisonRequest>
   | JobRequest<'exercise-check', CheckRequest>
   | JobRequest<'grade', GradeRequest>
   | JobRequest<'lab-check', LabRequest>
@@ -27,7 +27,7 @@ function partsOf(job: AnyRequest): Iterable<unknown> | AsyncIterable<unknown> {
   if (job.name === 'grade') return gradeHandIns(job.request);
   if (job.name === 'my-cluster') return simulateFailures(job.request);
   if (job.name === 'lab-check') return [judgeLab(job.request)];
-  return job.name === 'arena' ? playArena(job.request) : playYears(job.request);
+  return job.name === 'arena' ? runComparisonJob(job.request) : runYearsJob(job.request);
 }
 
 const send = (message: JobMessage<unknown>) => postMessage(message);

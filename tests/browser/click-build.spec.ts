@@ -1,8 +1,8 @@
 import { expect, test } from '@playwright/test';
 import { Admin, PATIENT } from './support/admin.ts';
-import { complaintsOf } from './support/complaints.ts';
+import { collectPageErrors } from './support/complaints.ts';
 import { keyboard, mouse } from './support/hands.ts';
-import { awakeWidget } from './support/widgets.ts';
+import { waitForWidget } from './support/widgets.ts';
 
 const DATACENTER = /^Datacenter/;
 const VM = /^100 \(web1\)/;
@@ -14,14 +14,14 @@ test.use({
   permissions: ['clipboard-read', 'clipboard-write'],
 });
 
-async function startWithEmptyNodes({ page, hands }: Admin) {
+async function startWithEmptyNodes({ page, input }: Admin) {
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/en/sandbox/');
-  await awakeWidget(page, 'sandbox');
-  await hands.press(page.locator('summary', { hasText: 'Build another cluster' }));
-  await hands.choose(page.getByRole('combobox', { name: 'Cluster', exact: true }), 'standalone nodes');
-  await hands.choose(page.getByRole('combobox', { name: 'Pool on each node' }), 'none');
-  await hands.press(page.getByRole('button', { name: 'Build this cluster' }));
+  await waitForWidget(page, 'sandbox');
+  await input.press(page.locator('summary', { hasText: 'Build another cluster' }));
+  await input.choose(page.getByRole('combobox', { name: 'Cluster', exact: true }), 'standalone nodes');
+  await input.choose(page.getByRole('combobox', { name: 'Pool on each node' }), 'none');
+  await input.press(page.getByRole('button', { name: 'Build this cluster' }));
   await expect(page.getByText('The new cluster is running.')).toBeVisible();
 }
 
@@ -32,7 +32,7 @@ async function createCluster(admin: Admin) {
   await admin.press('Cluster Information', 'Create Cluster');
   await admin.fill('Cluster Name', 'demo');
   await admin.choose('Link 0', '10.10.10.11 (eno2)');
-  await admin.hands.press(admin.field('button', 'Add: Link 1'));
+  await admin.input.press(admin.field('button', 'Add: Link 1'));
   await admin.choose('Link 1', '10.10.20.11 (eno3)');
   await admin.submit('Create');
   await admin.closeTask('Create Cluster');
@@ -46,7 +46,7 @@ async function joinCluster(admin: Admin) {
   await admin.openTab(/pmx2:8006/);
   await admin.open(DATACENTER, 'Cluster');
   await admin.press('Cluster Information', 'Join Cluster');
-  await admin.hands.enter(admin.field('textbox', 'Information'));
+  await admin.input.enter(admin.field('textbox', 'Information'));
   await admin.page.keyboard.press('ControlOrMeta+v');
   await admin.fill('Password', 'proxmox');
   await admin.choose('Link 0', '10.10.10.12 (eno2)');
@@ -58,9 +58,9 @@ async function joinCluster(admin: Admin) {
 
 /** Uses the shell, because the web interface cannot add a QDevice and the third host has no web interface. */
 async function addQdevice(admin: Admin) {
-  const { page, hands } = admin;
+  const { page, input } = admin;
   await admin.openTab(/^Terminal/);
-  await hands.press(page.getByRole('tab', { name: 'zeuge' }));
+  await input.press(page.getByRole('tab', { name: 'zeuge' }));
   await admin.type('zeuge', 'apt install corosync-qnetd', [YES]);
   await admin.openTab(/pmx1:8006/);
   for (const node of ['PMX2', 'PMX1']) {
@@ -91,7 +91,7 @@ async function createVm(admin: Admin) {
   await admin.choose('Node', 'PMX1');
   await admin.fill('Name', 'web1');
   await admin.submit('Next');
-  await admin.hands.press(admin.field('radio', 'Do not use any media'));
+  await admin.input.press(admin.field('radio', 'Do not use any media'));
   await admin.submit('Next');
   await admin.submit('Next');
   await admin.choose('Storage', 'tank');
@@ -111,7 +111,7 @@ async function meetStorageTrap(admin: Admin) {
   const job = admin.row('Replication', /PMX2/);
   await expect(job).toContainText('failed: exit code 255', PATIENT);
   await expect(admin.tree.getByRole('treeitem', { name: /^tank \(PMX2\)/ })).toBeHidden();
-  await admin.hands.press(job);
+  await admin.input.press(job);
   await admin.press('Replication', 'Log');
   await expect(admin.dialog.getByRole('log')).toContainText("storage 'tank' is not available on node 'PMX2'");
   await admin.submit('Close');
@@ -119,16 +119,16 @@ async function meetStorageTrap(admin: Admin) {
 
 async function repairStorage(admin: Admin) {
   await admin.open(DATACENTER, 'Storage');
-  await admin.hands.press(admin.row('Storage', /^tank /));
+  await admin.input.press(admin.row('Storage', /^tank /));
   await admin.press('Storage', 'Edit');
-  await admin.hands.press(admin.field('button', 'Nodes PMX1'));
+  await admin.input.press(admin.field('button', 'Nodes PMX1'));
   await admin.tick('PMX2');
   await admin.submit('OK');
   await admin.expectCommand('PMX1# pvesm set tank --nodes PMX1,PMX2');
   await expect(admin.tree.getByRole('treeitem', { name: /^tank \(PMX2\)/ })).toBeVisible();
   await admin.open(VM, 'Replication');
   const job = admin.row('Replication', /PMX2/);
-  await admin.hands.press(job);
+  await admin.input.press(job);
   await admin.press('Replication', 'Schedule now');
   await expect(job).toHaveAccessibleName(/ OK \d{4}-\d\d-\d\d /, PATIENT);
 }
@@ -142,7 +142,7 @@ async function addToHa(admin: Admin) {
   await expect(admin.row('Resources', /^vm:100 started PMX1/)).toBeVisible(PATIENT);
   await admin.open(DATACENTER, 'Affinity Rules');
   await admin.press('HA Node Affinity Rules', 'Add');
-  await admin.hands.press(admin.field('button', /^HA Resources/));
+  await admin.input.press(admin.field('button', /^HA Resources/));
   await admin.tick('100 (web1)');
   await admin.page.keyboard.press('Escape');
   await admin.fill('Priority: PMX1', '2');
@@ -152,17 +152,17 @@ async function addToHa(admin: Admin) {
 }
 
 async function watchFailover(admin: Admin) {
-  const { page, hands, tree } = admin;
+  const { page, input, tree } = admin;
   const silence = page.getByRole('alert').filter({ hasText: 'https://pmx1:8006 is not responding' });
-  await hands.press(page.getByRole('button', { name: /^Cut power: .*PMX1$/ }));
+  await input.press(page.getByRole('button', { name: /^Cut power: .*PMX1$/ }));
   await expect(silence).toBeVisible();
   await admin.scan('a node that does not answer', '#sandbox');
   await admin.openTab(/pmx2:8006/);
   await expect(tree.getByRole('treeitem', { name: 'PMX1 Offline' })).toBeVisible(PATIENT);
-  await hands.choose(page.getByRole('combobox', { name: 'Speed' }), '60×');
+  await input.choose(page.getByRole('combobox', { name: 'Speed' }), '60×');
   const start = admin.row('Tasks', /PMX2 root@pam VM 100 - Start OK/);
   await expect(start).toBeVisible(PATIENT);
-  await hands.press(page.getByRole('button', { name: 'Pause', exact: true }));
+  await input.press(page.getByRole('button', { name: 'Pause', exact: true }));
   await expect(start).toBeInViewport();
   await expect(tree).toHaveText(/PMX1 Offline.*PMX2 Online.*100 \(web1\) Running/);
   await admin.scan('after the failover', '#sandbox');
@@ -172,7 +172,7 @@ async function watchFailover(admin: Admin) {
 
 async function buildAndFailOver(admin: Admin) {
   test.setTimeout(600_000);
-  const complaints = complaintsOf(admin.page);
+  const complaints = collectPageErrors(admin.page);
   await test.step('two empty nodes', () => startWithEmptyNodes(admin));
   await test.step('create the cluster', () => createCluster(admin));
   await test.step('join it', () => joinCluster(admin));

@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { loadExercise } from '../../src/site/exercises/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { complaintsOf } from './support/complaints.ts';
+import { collectPageErrors } from './support/complaints.ts';
 import { expectResultOnScreen, expectStep, finishStep, jumpToStep } from './support/demo.ts';
 import { test } from './support/network.ts';
 
@@ -14,7 +14,7 @@ test('the whole demo plays by keyboard on one screen, and ends with its result b
   page,
 }) => {
   test.slow();
-  const complaints = complaintsOf(page);
+  const complaints = collectPageErrors(page);
   await page.addInitScript(() =>
     localStorage.setItem('quorate.wager', 'v1|single-node:8h,0s|dual-node:7min,13s|ceph:1min,0s'),
   );
@@ -123,7 +123,7 @@ test('the demo plays by clicking, can be taken over in a dialog, and follows the
   page,
 }) => {
   test.slow();
-  const complaints = complaintsOf(page);
+  const complaints = collectPageErrors(page);
   await page.addInitScript(() => localStorage.setItem('quorate-input-mode', 'click'));
   await page.goto('/en/live-demo/setting-up/#live-demo');
   await expectStep(page, 'look-around', 'ready');

@@ -3,7 +3,7 @@ import { caseNumberOf, parseCase } from '../../src/course/drill/case-number.ts';
 import { namesOf } from '../../src/course/exercise/ticket-names.ts';
 import { ticketSummaries } from '../../src/site/exercises/tickets.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { complaintsOf } from './support/complaints.ts';
+import { collectPageErrors } from './support/complaints.ts';
 import { test } from './support/network.ts';
 import { chooseInMenu } from './support/workbench.ts';
 
@@ -67,7 +67,7 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   await page.close({ runBeforeUnload: true });
 
   const next = await context.newPage();
-  const complaints = complaintsOf(next);
+  const complaints = collectPageErrors(next);
   await next.goto('/en/drills/');
   await expect(next.locator('#vm-start')).toContainText('In progress');
   await press(next, next.getByRole('link', { name: 'A VM will not start' }));

@@ -1,10 +1,10 @@
 /** Input in a widget before its script has loaded. */
 import { expect, type Page } from '@playwright/test';
 import { type Network, test } from './support/network.ts';
-import { unfold } from './support/widgets.ts';
+import { expandSection } from './support/widgets.ts';
 
 /** Opens a page and holds back its widgets' scripts until the returned function is called. */
-async function openAsleep(page: Page, network: Network, path: string): Promise<() => void> {
+async function openUnhydrated(page: Page, network: Network, path: string): Promise<() => void> {
   const addresses = async () =>
     page
       .locator('astro-island')
@@ -17,31 +17,31 @@ async function openAsleep(page: Page, network: Network, path: string): Promise<(
 }
 
 test('settings changed before hydration are applied', async ({ page, network }) => {
-  const wake = await openAsleep(page, network, '/en/tools/availability-calculator/');
+  const hydrate = await openUnhydrated(page, network, '/en/tools/availability-calculator/');
   const calculator = page.locator('#calculator');
   await calculator.scrollIntoViewIfNeeded();
   await calculator.getByLabel('Time between failures (MTBF)', { exact: true }).fill('5');
-  await unfold(calculator, /^Other targets/);
+  await expandSection(calculator, /^Other targets/);
   await calculator.getByRole('radio', { name: '8,784 h' }).check();
-  wake();
+  hydrate();
   await expect(calculator.locator('.widget-happened')).toContainText('MTBF 5');
   await expect(calculator.getByRole('radio', { name: '8,784 h' })).toBeChecked();
 });
 
 test('a button pressed before hydration takes effect', async ({ page, network }) => {
-  const wake = await openAsleep(page, network, '/en/availability/formula/');
+  const hydrate = await openUnhydrated(page, network, '/en/availability/formula/');
   const calculator = page.locator('#calculator');
   await calculator.getByRole('button', { name: 'Double the MTBF' }).click();
-  wake();
+  hydrate();
   await expect(calculator.locator('.widget-happened')).toContainText('MTBF 6');
 });
 
 test('lines entered before the terminal hydrates run in order', async ({ page, network }) => {
-  const wake = await openAsleep(page, network, '/en/terminal/');
+  const hydrate = await openUnhydrated(page, network, '/en/terminal/');
   await expect(page.locator('[data-node=PMX1]')).toBeVisible();
   await page.locator('.term-entry input').click();
   await page.keyboard.type('x=early\necho "[$x]"\nech');
-  wake();
+  hydrate();
   await expect(page.locator('.term-panel')).toContainText('[early]');
   await expect(page.locator('.xterm-helper-textarea')).toBeFocused();
   await page.keyboard.type('o "<$x>"\n');
@@ -52,27 +52,27 @@ test('a bet form submitted before hydration is validated without leaving the pag
   page,
   network,
 }) => {
-  const wake = await openAsleep(page, network, '/en/getting-started/arriving/');
+  const hydrate = await openUnhydrated(page, network, '/en/getting-started/arriving/');
   await page.getByRole('button', { name: 'Place your bet' }).click();
-  wake();
+  hydrate();
   await expect(page.getByText('guesses are still missing')).toBeVisible();
   await expect(page).toHaveURL(/arriving\/$/);
 });
 
 test('a talk and a name entered before hydration are kept', async ({ page, network }) => {
-  const wake = await openAsleep(page, network, '/en/presenter/');
+  const hydrate = await openUnhydrated(page, network, '/en/presenter/');
   await page.locator('.prep select').first().selectOption('short');
   await page.getByRole('textbox').first().fill('Erika');
-  wake();
+  hydrate();
   await expect(page.locator('.prep-go a').first()).toHaveAttribute('href', /deck=short/);
   await expect(page.getByRole('textbox').first()).toHaveValue('Erika');
 });
 
 test('a simulation of 1,000 years started before hydration runs', async ({ page, network }) => {
-  const wake = await openAsleep(page, network, '/en/stages/same-faults/');
+  const hydrate = await openUnhydrated(page, network, '/en/stages/same-faults/');
   const begin = page.getByRole('button', { name: 'Simulate 1,000 years' });
   await begin.click();
-  wake();
+  hydrate();
   await expect(page.getByText('The simulation is running.')).toBeVisible();
   await page.getByRole('button', { name: 'Cancel' }).click();
 });

@@ -1,7 +1,7 @@
 /** The incidents of the practical exam, and the certificate that follows them. */
 import { expect, type Page, test } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { complaintsOf } from './support/complaints.ts';
+import { collectPageErrors } from './support/complaints.ts';
 import { examBeforeLastIncident } from './support/exam.ts';
 
 const PATIENT = { timeout: 60_000 };
@@ -78,7 +78,7 @@ test('an incident cannot be undone, and a retry after failing gets a different o
 });
 
 test('the second incident ends in a certificate of one page @main', async ({ page }) => {
-  const complaints = complaintsOf(page);
+  const complaints = collectPageErrors(page);
   const { file, fix, cause } = examBeforeLastIncident();
   await open(page, file);
   await press(page, 'Start incident 2');

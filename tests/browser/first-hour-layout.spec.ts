@@ -1,8 +1,8 @@
 import { expect, type Page, test } from '@playwright/test';
 import { loadExercise } from '../../src/site/exercises/index.ts';
 import { expectNoViolations } from './support/accessibility.ts';
-import { complaintsOf } from './support/complaints.ts';
-import { expectFewButtons, goOn } from './support/guide.ts';
+import { collectPageErrors } from './support/complaints.ts';
+import { expectFewButtons, goToNextStep } from './support/guide.ts';
 
 const PATIENT = { timeout: 60_000 };
 
@@ -31,7 +31,7 @@ for (const [lang, mode] of [
 ] as const) {
   test(`each step of the first hour and its result fit the screen: ${lang}, ${mode}`, async ({ page }) => {
     test.setTimeout(400_000);
-    const complaints = complaintsOf(page);
+    const complaints = collectPageErrors(page);
     const { steps } = await loadExercise('first-hour', lang);
     await page.addInitScript((value) => localStorage.setItem('quorate-input-mode', value), mode);
     await page.goto(lang === 'de' ? '/first-hour/' : '/en/first-hour/');
@@ -62,7 +62,7 @@ for (const [lang, mode] of [
         await expect(page.locator('.guide-result')).toContainText(steps[0].done);
         await page.locator('.guide-actions button').press('Enter');
       }
-      await goOn(page);
+      await goToNextStep(page);
     }
     await expect(page.locator('.tour-figure')).toHaveCount(2);
     await expect(page.locator('.guide a, .guide-actions button')).toHaveCount(1);

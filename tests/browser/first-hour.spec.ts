@@ -1,8 +1,8 @@
 import { expect, test } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { Admin, PATIENT } from './support/admin.ts';
-import { complaintsOf } from './support/complaints.ts';
-import { goOn } from './support/guide.ts';
+import { collectPageErrors } from './support/complaints.ts';
+import { goToNextStep } from './support/guide.ts';
 import { keyboard, mouse } from './support/hands.ts';
 import { changeLanguage, speedUp } from './support/workbench.ts';
 
@@ -16,14 +16,14 @@ const button = ({ page }: Admin, name: string) =>
   page.locator('.lab').getByRole('button', { name, exact: true });
 
 async function goOnTo({ page }: Admin, title: string) {
-  await goOn(page);
+  await goToNextStep(page);
   await expect(page.locator('.guide h2')).toHaveText(title, PATIENT);
   await expect(page.locator('.guide h2')).toBeInViewport();
 }
 
-async function answer({ page, hands }: Admin, option: RegExp) {
-  await hands.press(page.locator('.lab').getByRole('radio', { name: option }));
-  await hands.press(page.locator('.guide [type=submit]'));
+async function answer({ page, input }: Admin, option: RegExp) {
+  await input.press(page.locator('.lab').getByRole('radio', { name: option }));
+  await input.press(page.locator('.guide [type=submit]'));
 }
 
 async function expectAccessible({ page }: Admin, state: string) {
@@ -46,10 +46,10 @@ async function joinCluster(admin: Admin) {
   await admin.press('Cluster Information', 'Join Information');
   await admin.submit('Copy Information');
   await admin.submit('Close');
-  await admin.hands.press(button(admin, 'Open the web interface of PMX2'));
+  await admin.input.press(button(admin, 'Open the web interface of PMX2'));
   await admin.open(DATACENTER, 'Cluster');
   await admin.press('Cluster Information', 'Join Cluster');
-  await admin.hands.enter(admin.field('textbox', 'Information'));
+  await admin.input.enter(admin.field('textbox', 'Information'));
   await admin.page.keyboard.press('ControlOrMeta+v');
   await admin.fill('Password', 'proxmox');
   await admin.choose('Link 0', '10.10.10.12 (eno2)');
@@ -58,8 +58,8 @@ async function joinCluster(admin: Admin) {
 }
 
 async function startVm(admin: Admin) {
-  await admin.hands.press(admin.tree.getByRole('treeitem', { name: VM }));
-  await admin.hands.press(
+  await admin.input.press(admin.tree.getByRole('treeitem', { name: VM }));
+  await admin.input.press(
     admin.page.getByRole('toolbar').getByRole('button', { name: 'Start', exact: true }),
   );
 }
@@ -67,7 +67,7 @@ async function startVm(admin: Admin) {
 async function loseQuorum(admin: Admin) {
   await goOnTo(admin, 'Cut the power to PMX2');
   await answer(admin, /loses quorum/);
-  await admin.hands.press(button(admin, 'Cut power to PMX2'));
+  await admin.input.press(button(admin, 'Cut power to PMX2'));
   await expect(admin.page.getByText('Predicted correctly')).toBeInViewport(PATIENT);
   await goOnTo(admin, 'Try to start the VM');
   await startVm(admin);
@@ -75,7 +75,7 @@ async function loseQuorum(admin: Admin) {
   await admin.page.keyboard.press('Escape');
   await answer(admin, /no quorum/);
   await goOnTo(admin, 'Bring PMX2 back');
-  await admin.hands.press(button(admin, 'Power on PMX2'));
+  await admin.input.press(button(admin, 'Power on PMX2'));
   await goOnTo(admin, 'Start the VM');
   await startVm(admin);
 }
@@ -83,7 +83,7 @@ async function loseQuorum(admin: Admin) {
 async function addThirdVote(admin: Admin) {
   const type = async (host: string, line: string, answers: Parameters<Admin['type']>[2] = []) => {
     await expect(admin.page.locator('.lab-where')).toContainText(line);
-    if (host === 'PMX2') await admin.hands.press(button(admin, `Open the terminal of ${host}`));
+    if (host === 'PMX2') await admin.input.press(button(admin, `Open the terminal of ${host}`));
     // After a power cut, Enter logs in again.
     await admin.page.getByLabel(`Command line on ${host}`).press('Enter');
     await admin.type(host, line, answers);
@@ -99,9 +99,9 @@ async function addThirdVote(admin: Admin) {
   ]);
   await goOnTo(admin, 'Cut the power again');
   await answer(admin, /keeps quorum/);
-  await admin.hands.press(button(admin, 'Cut power to PMX2'));
+  await admin.input.press(button(admin, 'Cut power to PMX2'));
   await goOnTo(admin, 'Bring PMX2 back again');
-  await admin.hands.press(button(admin, 'Power on PMX2'));
+  await admin.input.press(button(admin, 'Power on PMX2'));
 }
 
 async function replicate(admin: Admin) {
@@ -117,9 +117,9 @@ async function replicate(admin: Admin) {
   await admin.closeTask('ZFS Storage tank - Create');
   await goOnTo(admin, 'Allow the storage on both nodes');
   await admin.open(DATACENTER, 'Storage');
-  await admin.hands.press(admin.row('Storage', /^tank /));
+  await admin.input.press(admin.row('Storage', /^tank /));
   await admin.press('Storage', 'Edit');
-  await admin.hands.press(admin.field('button', 'Nodes PMX1'));
+  await admin.input.press(admin.field('button', 'Nodes PMX1'));
   await admin.tick('PMX2');
   await admin.submit('OK');
   await goOnTo(admin, 'Replicate the VM');
@@ -138,37 +138,37 @@ async function pullPlug(admin: Admin) {
   await admin.submit('Add');
   await goOnTo(admin, 'Pull the plug on PMX1');
   await answer(admin, /^One to six/);
-  await admin.hands.press(button(admin, 'Cut power to PMX1'));
+  await admin.input.press(button(admin, 'Cut power to PMX1'));
   await expect(admin.page.locator('[data-pane=timeline]')).toBeInViewport();
   await goOnTo(admin, 'Bring PMX1 back');
-  await admin.hands.press(button(admin, 'Power on PMX1'));
+  await admin.input.press(button(admin, 'Power on PMX1'));
 }
 
 async function solveIncident(admin: Admin) {
   const job = admin.row('Replication', /PMX1/);
   await goOnTo(admin, 'Find out what is wrong');
   await admin.open(/^PMX2/, 'Replication');
-  await admin.hands.press(job);
+  await admin.input.press(job);
   await admin.press('Replication', 'Log');
   await expect(admin.dialog.getByRole('log')).toContainText('port 22: Connection refused');
   await admin.submit('Close');
   await answer(admin, /SSH/);
   await goOnTo(admin, 'Repair the replication');
   await admin.open(/^PMX1/, 'System');
-  await admin.hands.press(admin.page.getByRole('row', { name: /^sshd/ }));
-  await admin.hands.press(
+  await admin.input.press(admin.page.getByRole('row', { name: /^sshd/ }));
+  await admin.input.press(
     admin.page.getByRole('tabpanel').getByRole('button', { name: 'Start', exact: true }),
   );
   await admin.submit('Close');
   await admin.openTab(/pmx2:8006/);
   await admin.open(/^PMX2/, 'Replication');
-  await admin.hands.press(job);
+  await admin.input.press(job);
   await admin.press('Replication', 'Schedule now');
 }
 
 test('a newcomer clicks through the first hour and keeps the result @main', async ({ page, context }) => {
   test.setTimeout(600_000);
-  const complaints = complaintsOf(page);
+  const complaints = collectPageErrors(page);
   const admin = new Admin(page, mouse(), { runsAxe: false });
   const keys = new Admin(page, keyboard(page), { runsAxe: false });
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -185,7 +185,7 @@ test('a newcomer clicks through the first hour and keeps the result @main', asyn
   for (const chapter of [joinCluster, loseQuorum, addThirdVote, replicate, pullPlug, solveIncident])
     await test.step(chapter.name, () => chapter(admin));
 
-  await goOn(page);
+  await goToNextStep(page);
   const figures = page.locator('.tour-figure');
   await expect(figures).toHaveText([/^[2-5]\smin/, /\d\s(s|min)/], PATIENT);
   const measured = await figures.allInnerTexts();

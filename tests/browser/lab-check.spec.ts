@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { build, collect } from '../unit/my-cluster/lab-check/builds.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { complaintsOf } from './support/complaints.ts';
+import { collectPageErrors } from './support/complaints.ts';
 
 const PATIENT = { timeout: 60_000 };
 test.describe.configure({ timeout: 180_000 });
@@ -13,7 +13,7 @@ test('pasted output is checked with its own node names, and only the verdicts ar
   const output = collect(build('ha', 'PMX1# pvesr disable 100-0'))
     .replaceAll('PMX1', 'castor')
     .replaceAll('PMX2', 'pollux');
-  const complaints = complaintsOf(page);
+  const complaints = collectPageErrors(page);
   const goal = (key: string) => page.locator(`[data-goal="${key}"]`);
   const press = (name: string) => page.getByRole('button', { name, exact: true }).press('Enter');
   const box = page.getByRole('textbox', { name: 'Command output' });

@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { expectNoViolations } from './support/accessibility.ts';
-import { complaintsOf } from './support/complaints.ts';
-import { goOn } from './support/guide.ts';
+import { collectPageErrors } from './support/complaints.ts';
+import { goToNextStep } from './support/guide.ts';
 import { test } from './support/network.ts';
 
 const PATIENT = { timeout: 60_000 };
@@ -10,7 +10,7 @@ test.describe.configure({ timeout: 180_000 });
 test.use({ viewport: { width: 1366, height: 768 } });
 
 test('LAB-01 is done by clicking, with help that is counted', async ({ page, network }) => {
-  const complaints = complaintsOf(page);
+  const complaints = collectPageErrors(page);
   const guide = page.getByRole('region', { name: 'Guide' });
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   const sentence = guide.locator('.lab-sentence');
@@ -51,14 +51,14 @@ test('LAB-01 is done by clicking, with help that is counted', async ({ page, net
 
   await page.reload();
   await expect(button('Click')).toHaveAttribute('aria-pressed', 'true', PATIENT);
-  await goOn(page);
+  await goToNextStep(page);
   await takeHints();
   await expect(guide.locator('.click-path')).toContainText('Link 1: 10.10.20.12');
   await button('Help: show me where').click();
   await button('Help: do it for me').click();
   await expect(page.getByRole('dialog', { name: 'Cluster Join', exact: true })).toBeVisible(PATIENT);
   await expect(button('Help: stop')).toBeFocused();
-  await goOn(page);
+  await goToNextStep(page);
 
   await expect(guide.locator('.lab-where')).toContainText(/On PMX1: Terminal.*files on a node/);
   await page.locator('[data-control="tab:PMX1"]').click();
@@ -67,7 +67,7 @@ test('LAB-01 is done by clicking, with help that is counted', async ({ page, net
   await page.keyboard.type('touch /etc/pve/probe.txt\n');
   await guide.getByRole('radio', { name: 'Yes' }).check(PATIENT);
   await page.keyboard.press('Enter');
-  await goOn(page);
+  await goToNextStep(page);
   await expect(guide).toContainText('Finished with help (hints: 6, solutions shown: 1)');
   expect(complaints).toEqual([]);
 });

@@ -2,7 +2,7 @@
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { goOn } from './support/guide.ts';
+import { goToNextStep } from './support/guide.ts';
 import { speedUp } from './support/workbench.ts';
 
 const PATIENT = { timeout: 60_000 };
@@ -44,7 +44,7 @@ test('a node is isolated under HA without a terminal @main', async ({ page }) =>
   await dialog.getByLabel(/Priority.*PMX1/).fill('2');
   await control(dialog, 'submit').click();
 
-  await goOn(page);
+  await goToNextStep(page);
   await choose('PMX1 shuts it down cleanly.');
   await lab.getByRole('button', { name: 'Disconnect PMX1' }).click();
   await control(lab, 'tab:PMX2').click();
@@ -52,17 +52,17 @@ test('a node is isolated under HA without a terminal @main', async ({ page }) =>
   await letTimeRun();
   await expect(lab.locator('[data-pane=cluster]')).toBeVisible();
   await expect(lab).toContainText('What happened: It stops because PMX1 resets itself.', PATIENT);
-  await goOn(page);
+  await goToNextStep(page);
   await choose('One to six minutes');
   await letTimeRun();
   await choose('The agent lock of PMX1');
-  await goOn(page);
+  await goToNextStep(page);
   await control(lab, 'tab:PMX2').click();
   const resource = lab.getByRole('row', { name: /vm:100/ }).first();
   await expect(resource).toContainText('PMX2');
   await expectNoViolations(page, { within: '#lab-10', state: 'the lab with its web interface' });
   await lab.getByRole('button', { name: 'Reconnect the networks' }).click();
-  await goOn(page);
+  await goToNextStep(page);
   await expect(lab).toContainText('Lab complete');
   await control(lab, 'tab:PMX2').click();
   await expect(resource).toContainText('PMX1');
@@ -81,7 +81,7 @@ test.describe('on a phone', () => {
       await page.getByRole('dialog').getByRole('button', { name: 'Migrate' }).tap();
     };
     await moveTo(/^100/, 'PMX2');
-    await goOn(page);
+    await goToNextStep(page);
     await expectNoSidewaysScroll(page);
     await lab.getByRole('button', { name: 'Enlarge guide' }).tap();
     await lab.getByRole('button', { name: 'Skip', exact: true }).tap();

@@ -1,9 +1,9 @@
 import { expect, type Page } from '@playwright/test';
 import { labIds, loadExercise } from '../../src/site/exercises/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { complaintsOf } from './support/complaints.ts';
-import { goOn } from './support/guide.ts';
-import { LabHands } from './support/lab-hands.ts';
+import { collectPageErrors } from './support/complaints.ts';
+import { goToNextStep } from './support/guide.ts';
+import { LabDriver } from './support/lab-hands.ts';
 import { test } from './support/network.ts';
 import { changeLanguage } from './support/workbench.ts';
 
@@ -33,7 +33,7 @@ const SOLVED = ['LAB-01', 'LAB-02', 'LAB-10', 'LAB-11'];
 
 for (const lab of labs.filter(({ id }) => SOLVED.includes(id))) {
   test(`${lab.id} is done with the keyboard alone, on one screen`, async ({ page }) => {
-    const hands = new LabHands(page, lab);
+    const hands = new LabDriver(page, lab);
     await hands.open();
     for (const step of lab.steps) {
       await expectInView(page, WORKBENCH);
@@ -43,9 +43,9 @@ for (const lab of labs.filter(({ id }) => SOLVED.includes(id))) {
 }
 
 test('every other lab opens on one screen', async ({ page }) => {
-  const complaints = complaintsOf(page);
+  const complaints = collectPageErrors(page);
   for (const lab of labs.filter(({ id, guided }) => !SOLVED.includes(id) && !guided)) {
-    await new LabHands(page, lab).open();
+    await new LabDriver(page, lab).open();
     await expectInView(page, WORKBENCH);
   }
   expect(complaints).toEqual([]);
@@ -54,7 +54,7 @@ test('every other lab opens on one screen', async ({ page }) => {
 test('an attempt survives a reload, a link to the lesson and a change of language @main', async ({
   page,
 }) => {
-  const hands = new LabHands(page, joinCluster);
+  const hands = new LabDriver(page, joinCluster);
   await hands.open();
   for (const step of joinCluster.steps.slice(0, 1)) await hands.solve(step);
   const { hash } = new URL(await hands.link());
@@ -108,7 +108,7 @@ test('a lab starts after a failed download is retried, and its states pass axe',
   await page.setViewportSize({ width: 390, height: 844 });
   await page.keyboard.press('Enter');
   await expectInView(page, ['.guide-result']);
-  await goOn(page);
+  await goToNextStep(page);
   await expect(page.locator('.guide-steps > button')).toHaveText('Step 2 of 4');
   await expectInView(page, TASK);
   await page.setViewportSize({ width: 320, height: 640 });

@@ -2,7 +2,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { WEBINAR_SLIDES } from '../../src/presenter/slides.ts';
 import { LANGUAGES } from './support/accessibility.ts';
 import { expectStep, finishStep } from './support/demo.ts';
-import { lettersIn } from './support/letters.ts';
+import { textSizesIn } from './support/letters.ts';
 
 const PATIENT = { timeout: 30_000 };
 
@@ -21,7 +21,7 @@ const sheet = (page: Page) => page.locator('.slide[data-place="current"] .slide-
 
 /** Returns the text on the slide that is too small to read from the last row. */
 async function tooSmall(page: Page, scale: number) {
-  const letters = await lettersIn(sheet(page));
+  const letters = await textSizesIn(sheet(page));
   expect(letters).not.toEqual([]);
   return letters.filter(
     ({ px, isTerminal }) => px < (isTerminal ? SMALLEST.terminal : SMALLEST.text) * scale - 0.1,

@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { EXAMPLE } from '../../src/widgets/activities/my-cluster/example.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { complaintsOf } from './support/complaints.ts';
+import { collectPageErrors } from './support/complaints.ts';
 
 const PATIENT = { timeout: 60_000 };
 
@@ -24,7 +24,7 @@ async function press(page: Page, element: Locator): Promise<void> {
 test('a pasted cluster gets a verdict and a fix, fails over in the workbench and is shared without its names, by keyboard @main', async ({
   page,
 }) => {
-  const complaints = complaintsOf(page);
+  const complaints = collectPageErrors(page);
   const finished = page.getByText('Simulation finished');
   await page.goto('/en/my-cluster/');
   await expect(page.locator('astro-island[ssr]:has(#my-cluster)')).toHaveCount(0);

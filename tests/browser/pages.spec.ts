@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { test as base, expect, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
-import { complaintsOf } from './support/complaints.ts';
+import { collectPageErrors } from './support/complaints.ts';
 
 const DOCS = new URL('../../content/docs/', import.meta.url);
 
@@ -28,7 +28,7 @@ const test = base.extend<object, { visitor: { page: Page; complaints: string[] }
     async ({ browser }, use, { project }) => {
       const { baseURL, locale } = project.use;
       const page = await browser.newPage({ baseURL, locale });
-      await use({ page, complaints: complaintsOf(page) });
+      await use({ page, complaints: collectPageErrors(page) });
       await page.close();
     },
     { scope: 'worker' },

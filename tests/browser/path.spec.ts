@@ -2,12 +2,12 @@ import { expect, test } from '@playwright/test';
 import { formatRecord } from '../../src/course/record/format.ts';
 import { EMPTY_RECORD, withEntry } from '../../src/course/record/record.ts';
 import { expectNoViolations } from './support/accessibility.ts';
-import { complaintsOf } from './support/complaints.ts';
+import { collectPageErrors } from './support/complaints.ts';
 
 test('one button leads from the finished first hour through module 0 into module 1 @main', async ({
   page,
 }) => {
-  const complaints = complaintsOf(page);
+  const complaints = collectPageErrors(page);
   const record = withEntry(EMPTY_RECORD, 'labs', 'first-hour', { finishedAt: 1, hints: 2, solutions: 3 }, 1);
   await page.goto('/en/about/');
   await page.evaluate((text) => localStorage.setItem('quorate.record /', text), formatRecord(record));

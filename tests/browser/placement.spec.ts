@@ -4,7 +4,7 @@ import { shownOrder } from '../../src/course/quiz/shuffle.ts';
 import { parseRecord } from '../../src/course/record/format.ts';
 import { readEntry } from '../../src/course/record/record.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { complaintsOf } from './support/complaints.ts';
+import { collectPageErrors } from './support/complaints.ts';
 
 /** The keys to press for someone who knows modules 0 and 2, and nothing else. */
 async function keysOf(page: Page): Promise<string[]> {
@@ -29,7 +29,7 @@ test('the placement test works by keyboard, survives a reload and moves the star
   page,
 }) => {
   test.setTimeout(180_000);
-  const complaints = complaintsOf(page);
+  const complaints = collectPageErrors(page);
   await page.setViewportSize({ width: 320, height: 640 });
   await page.goto('/en/progress/');
   await expect(page.locator('[data-control=next-step]')).toHaveAttribute('href', '/en/first-hour/');

@@ -21,7 +21,7 @@ const quizOf = (page: Page): Locator => page.locator('.quiz');
 const questionText = (quiz: Locator): Promise<string> => quiz.locator('.quiz-question').innerText();
 
 /** Finds the displayed question in the bank by its text. */
-async function presentQuestion(page: Page, lang: 'de' | 'en') {
+async function currentQuestion(page: Page, lang: 'de' | 'en') {
   const words = (await questionText(quizOf(page))).trim();
   const all = [...byKey(localBank(lang, 'M2')).values()];
   const found = all.find(({ question }) => question.replaceAll('`', '') === words);
@@ -32,7 +32,7 @@ async function presentQuestion(page: Page, lang: 'de' | 'en') {
 /** Answers the focused question by keyboard, correctly or incorrectly. */
 async function answerByKeyboard(page: Page, lang: 'de' | 'en', isRight: boolean): Promise<void> {
   const quiz = quizOf(page);
-  const question = await presentQuestion(page, lang);
+  const question = await currentQuestion(page, lang);
   await expect(quiz.locator('legend')).toBeFocused();
   switch (question.type) {
     case 'numeric':

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { needsBrowser, type Sample, SECOND_RELEASE, THIRD_RELEASE } from '../released/samples.ts';
 import { askCluster, expectRun, openSample } from './support/released.ts';
-import { awakeWidget } from './support/widgets.ts';
+import { waitForWidget } from './support/widgets.ts';
 
 const RELEASES = [
   { version: '0.2.0', clock: '2026-12-26T02:36:18Z', samples: SECOND_RELEASE },
@@ -108,7 +108,7 @@ for (const { version, clock, samples } of RELEASES)
       const { says = [], matches = [], settings = [], pictures = [] } = sample.expected.kept;
       await openSample(page, { clock, ...sample });
       if (sample.kind in BY_KIND) await BY_KIND[sample.kind](page, sample);
-      else if (sample.id) await awakeWidget(page, sample.id);
+      else if (sample.id) await waitForWidget(page, sample.id);
       for (const text of says) await expect.poll(() => readText(page)).toContain(text);
       for (const pattern of matches)
         await expect.poll(() => readText(page)).toMatch(new RegExp(pattern, 'i'));

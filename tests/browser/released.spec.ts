@@ -10,7 +10,7 @@ import {
   samplesOf,
 } from '../released/samples.ts';
 import { expectRun, openSample } from './support/released.ts';
-import { awakeWidget } from './support/widgets.ts';
+import { waitForWidget } from './support/widgets.ts';
 import { openMenu } from './support/workbench.ts';
 
 async function expectChosen(page: Page, { expected }: Sample) {
@@ -59,7 +59,7 @@ for (const sample of samplesOf('fields')) {
   test(`released setting: ${sample.name}`, async ({ page }) => {
     const { theme, isPlain, chosen } = sample.expected.kept;
     await openSample(page, sample);
-    if (sample.id) await openMenu(await awakeWidget(page, sample.id));
+    if (sample.id) await openMenu(await waitForWidget(page, sample.id));
     if (chosen) await expectChosen(page, sample);
     if (theme) await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
     if (isPlain) await expect(page.getByRole('button', { name: /full terminal/i })).toBeVisible();

@@ -4,11 +4,11 @@ import { outcomeOf } from '../../src/course/run/outcome.ts';
 import { checkEntries } from '../../src/course/run/replay.ts';
 import { decodeRun, encodeRun } from '../../src/course/run/saved-run.ts';
 import { startSimulation } from '../../src/shell/simulation.ts';
-import { ownRun } from '../unit/course/run/long-runs.ts';
+import { explorationRun } from '../unit/course/run/long-runs.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
-import { complaintsOf } from './support/complaints.ts';
+import { collectPageErrors } from './support/complaints.ts';
 import { type Network, test } from './support/network.ts';
-import { awakeWidget, openWidget, tabTo } from './support/widgets.ts';
+import { openWidget, tabTo, waitForWidget } from './support/widgets.ts';
 import { chooseInMenu, expectPictureReady } from './support/workbench.ts';
 
 /** A size threshold: the simulator and the full terminal are above it, and the scripts needed for hydration below. */
@@ -45,7 +45,7 @@ const powerButton = (panel: Locator, action: string, host: string) =>
 
 /** Opens the text description and switches to real time, so that no state passes before it is checked. */
 async function describeCluster(page: Page): Promise<Locator> {
-  const workbench = await awakeWidget(page, 'sandbox');
+  const workbench = await waitForWidget(page, 'sandbox');
   await workbench.getByRole('checkbox', { name: /^(Als Text|As text)$/ }).check();
   await expect(workbench.locator('.pic-description li').first()).toBeVisible();
   await workbench.locator('.wb-controls select').selectOption('1');
@@ -70,7 +70,7 @@ async function build(page: Page, lang: 'de' | 'en', choose: (form: Locator) => P
 
 /** Checks that the terminal has a tab for each of these hosts. */
 async function expectMachines(page: Page, lang: 'de' | 'en', names: readonly string[]): Promise<void> {
-  await awakeWidget(page, 'sandbox');
+  await waitForWidget(page, 'sandbox');
   await expect(page.getByRole('tablist', { name: TEXT[lang].machines }).getByRole('tab')).toHaveText([
     ...names,
   ]);
@@ -107,7 +107,7 @@ test('web interface and timeline show the same cluster as the picture', async ({
   const panel = await openSandbox(page, '/sandbox/');
   await build(page, 'de', (form) => form.getByLabel('Nodes').selectOption('3').then());
   await powerButton(panel, text.cut, 'PMX3').click();
-  const terminal = await awakeWidget(page, 'sandbox');
+  const terminal = await waitForWidget(page, 'sandbox');
   await terminal.getByRole('button', { name: 'https://pmx1:8006' }).click();
   await expect(terminal.getByRole('treeitem', { name: /^PMX3/ })).toBeVisible();
   await expect(nodeIn(panel, 'PMX3')).toHaveAttribute('data-power', 'off');
@@ -121,23 +121,23 @@ test('web interface and timeline show the same cluster as the picture', async ({
 for (const { lang, root, colorScheme } of LANGUAGES) {
   test(`a cluster is broken, repaired and replaced by keyboard (${lang})`, async ({ page }) => {
     const text = TEXT[lang];
-    const complaints = complaintsOf(page);
+    const complaints = collectPageErrors(page);
     await page.emulateMedia({ colorScheme });
     const panel = await openSandbox(page, `${root}sandbox/`);
-    const truths = panel.locator('.pic-description');
+    const description = panel.locator('.pic-description');
 
     await expectPictureReady(panel);
     // Start at the panel's first button, because the terminal before it captures Tab.
     await panel.getByRole('button').first().focus();
     await tabTo(page, powerButton(panel, text.cut, 'PMX2'));
     await page.keyboard.press('Enter');
-    await expect(truths).toContainText(text.off);
+    await expect(description).toContainText(text.off);
     await expect(panel.locator('.pic-readout [aria-live]')).toContainText(text.off);
-    await expect(truths).toContainText(text.noticed);
+    await expect(description).toContainText(text.noticed);
     await expectNoViolations(page);
     await expect(powerButton(panel, text.restore, 'PMX2')).toBeFocused();
     await page.keyboard.press('Space');
-    await expect(truths).not.toContainText(text.off);
+    await expect(description).not.toContainText(text.off);
 
     const guide = panel.locator('[data-for-cluster]:visible');
     await expect(guide).toHaveAttribute('data-for-cluster', 'page');
@@ -149,7 +149,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
 
     await page.setViewportSize({ width: 320, height: 640 });
     await expectNoSidewaysScroll(page);
-    expect(await truths.evaluate((view) => view.scrollWidth - view.clientWidth)).toBe(0);
+    expect(await description.evaluate((view) => view.scrollWidth - view.clientWidth)).toBe(0);
     expect(complaints).toEqual([]);
   });
 }
@@ -228,7 +228,7 @@ test('typing appears before the simulator has loaded, and carries over to the fu
   const release = await holdHeavyParts(network);
   await page.goto('/sandbox/');
   const field = page.locator('.term-entry input');
-  await awakeWidget(page, 'sandbox');
+  await waitForWidget(page, 'sandbox');
   // The full terminal loads after the first command.
   await field.fill('true');
   await field.press('Enter');
@@ -259,7 +259,7 @@ test('a link with 200 inputs leads to the same World in the browser as in Node, 
   context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const { scenario, entries } = ownRun();
+  const { scenario, entries } = explorationRun();
   const simulation = startSimulation(scenario);
   const journal = { entries, endMs: (entries.at(-1)?.atMs ?? 0) + 5_000 };
   simulation.replay(journal);

@@ -3,9 +3,9 @@ import { chromium, expect, type Page, test } from '@playwright/test';
 import { loadExercise } from '../../src/site/exercises/index.ts';
 import { CHROMIUM_FLAGS, findChromium } from '../../tools/browser/chromium.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { complaintsOf } from './support/complaints.ts';
+import { collectPageErrors } from './support/complaints.ts';
 import { nearlyPassedExam } from './support/exam.ts';
-import { LabHands } from './support/lab-hands.ts';
+import { LabDriver } from './support/lab-hands.ts';
 
 const joinCluster = await loadExercise('LAB-01', 'de');
 
@@ -66,7 +66,7 @@ test('a lab and an exam survive closing the browser, and export, delete and impo
     });
   let browser = await launch();
   let page = await browser.newPage();
-  const hands = new LabHands(page, joinCluster);
+  const hands = new LabDriver(page, joinCluster);
   await hands.open();
   const unsolved = await hands.link();
   for (const step of joinCluster.steps) await hands.solve(step);
@@ -117,7 +117,7 @@ test('a lab and an exam survive closing the browser, and export, delete and impo
 test('the practical part resumes, is graded on its cluster and ends in a certificate @main', async ({
   page,
 }) => {
-  const complaints = complaintsOf(page);
+  const complaints = collectPageErrors(page);
   const { file, failover, vmid } = nearlyPassedExam();
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/en/progress/');

@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { COURSE, lessonSlug } from '../../src/site/course/course-map.ts';
 import { expectNoViolations, LANGUAGES } from './support/accessibility.ts';
-import { complaintsOf } from './support/complaints.ts';
+import { collectPageErrors } from './support/complaints.ts';
 
 const LESSON = 'availability/formula/';
 
@@ -101,7 +101,7 @@ test.describe('reading progress', () => {
 
   for (const stored of ['{"version":1,"re', '42']) {
     test(`shows a notice once when storage holds the damaged value ${stored}`, async ({ page }) => {
-      const complaints = complaintsOf(page);
+      const complaints = collectPageErrors(page);
       await page.goto('/about/');
       await page.evaluate((text) => localStorage.setItem('quorate.progress', text), stored);
       await page.goto('/');
@@ -113,7 +113,7 @@ test.describe('reading progress', () => {
   }
 
   test('can be marked when storage fails, and shows an alert', async ({ page }) => {
-    const complaints = complaintsOf(page);
+    const complaints = collectPageErrors(page);
     await page.addInitScript(() => {
       const { setItem } = Storage.prototype;
       Storage.prototype.setItem = function (key, value) {
@@ -130,7 +130,7 @@ test.describe('reading progress', () => {
 });
 
 /** Reads a check question's solution: the index of the right option, or the expected number. */
-function factsOf(check: Locator): Promise<{ right: number; value: number }> {
+function solutionOf(check: Locator): Promise<{ right: number; value: number }> {
   return check.evaluate((element) => {
     const { options = [], value = Number.NaN } = JSON.parse(
       element.querySelector('script')?.textContent ?? '{}',
@@ -149,7 +149,7 @@ test.describe('check questions', () => {
     await check.getByRole('radio').first().focus();
     await page.keyboard.press('Enter');
     await expect(check.getByRole('status')).toContainText('Wählen Sie zuerst eine Antwort');
-    const { right } = await factsOf(check);
+    const { right } = await solutionOf(check);
     await check.locator(`input[value="${right}"]`).focus();
     await page.keyboard.press('Space');
     await page.keyboard.press('Enter');
@@ -168,7 +168,7 @@ test.describe('check questions', () => {
       .filter({ has: page.getByRole('textbox') })
       .first();
     const field = check.getByRole('textbox');
-    const answer = String((await factsOf(check)).value);
+    const answer = String((await solutionOf(check)).value);
     for (const typed of [answer, answer.replace('.', ',')]) {
       await field.fill(typed);
       await field.press('Enter');
@@ -212,7 +212,7 @@ test('the 404 page uses the language of the URL', async ({ page }) => {
 });
 
 test('the search finds a lesson by keyboard, and loads only on demand @main', async ({ page }) => {
-  const complaints = complaintsOf(page);
+  const complaints = collectPageErrors(page);
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(request.url()));
   await page.goto('/');

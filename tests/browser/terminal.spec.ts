@@ -12,13 +12,13 @@ const TEXT = {
 };
 
 /** Stores the preference for the plain or the full terminal, as the widget does. */
-async function chooseScreen(page: Page, kind: 'plain' | 'rich'): Promise<void> {
+async function chooseTerminal(page: Page, kind: 'plain' | 'rich'): Promise<void> {
   await page.addInitScript((value) => localStorage.setItem('quorate-terminal', value), kind);
 }
 
 /** Opens the terminal page with the plain input field and waits for the login banner. */
 async function openPlain(page: Page, root = '/'): Promise<void> {
-  await chooseScreen(page, 'plain');
+  await chooseTerminal(page, 'plain');
   await page.goto(`${root}terminal/`);
   await expect(log(page)).toContainText('Debian GNU/Linux');
 }
@@ -142,7 +142,7 @@ test('everything works with the keyboard alone, and Tab does not trap @main', as
 });
 
 test('text typed before the scripts have loaded is kept', async ({ page, network }) => {
-  await chooseScreen(page, 'plain');
+  await chooseTerminal(page, 'plain');
   const release = await network.hold('**/*.js');
   await page.goto('/terminal/', { waitUntil: 'commit' });
   await field(page).pressSequentially('echo early');
@@ -174,7 +174,7 @@ test('a Run button in the text runs its command in the terminal', async ({ page 
 
 test('a command of a lesson loads and docks a terminal that is out of view', async ({ page }) => {
   await page.setViewportSize({ width: 1100, height: 560 });
-  await chooseScreen(page, 'plain');
+  await chooseTerminal(page, 'plain');
   await page.goto('/getting-started/arriving/');
   const command = page.locator('[data-line="pveversion"]');
   await command.evaluate((element) => element.scrollIntoView({ block: 'end' }));
@@ -206,7 +206,7 @@ test('a link restores the run, and a damaged link shows a notice and starts afre
 });
 
 test('unfinished input survives switching between the full and the plain terminal', async ({ page }) => {
-  await chooseScreen(page, 'rich');
+  await chooseTerminal(page, 'rich');
   await page.goto('/terminal/');
   const rich = page.locator('.xterm-helper-textarea');
   await expect(rich).toBeAttached();
@@ -227,7 +227,7 @@ test('unfinished input survives switching between the full and the plain termina
 test('the full terminal announces output once to screen readers, and announces a recalled command', async ({
   page,
 }) => {
-  await chooseScreen(page, 'rich');
+  await chooseTerminal(page, 'rich');
   await page.goto('/terminal/');
   await expect(page.locator('.term-twin')).toContainText('root@PMX1');
   const said: string[] = [];
@@ -256,7 +256,7 @@ test('the full terminal announces output once to screen readers, and announces a
 });
 
 test('nano changes a file in the full terminal, and cat shows it', async ({ page }) => {
-  await chooseScreen(page, 'rich');
+  await chooseTerminal(page, 'rich');
   await page.goto('/terminal/');
   const rich = page.locator('.xterm-helper-textarea');
   const screen = page.locator('.term-twin');
@@ -337,7 +337,7 @@ for (const [kind, rows] of [
   test(`a tall output can be read from its start, and typing returns to the prompt (${kind})`, async ({
     page,
   }) => {
-    await chooseScreen(page, kind);
+    await chooseTerminal(page, kind);
     await page.goto('/en/terminal/');
     const line = (hasText: RegExp) => page.locator(rows).filter({ hasText });
     const input = page.locator(kind === 'rich' ? '.xterm-helper-textarea' : '.term-entry input');

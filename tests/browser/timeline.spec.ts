@@ -2,8 +2,8 @@ import { expect, type Page, test } from '@playwright/test';
 import { encodeRun } from '../../src/course/run/saved-run.ts';
 import { startSimulation } from '../../src/shell/simulation.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
-import { complaintsOf } from './support/complaints.ts';
-import { awakeWidget, openWidget, tabTo } from './support/widgets.ts';
+import { collectPageErrors } from './support/complaints.ts';
+import { openWidget, tabTo, waitForWidget } from './support/widgets.ts';
 import { openMenu } from './support/workbench.ts';
 
 const SCENARIO = 'pair-qdevice';
@@ -55,7 +55,7 @@ async function openStory(page: Page, root: string) {
 for (const { lang, root, colorScheme } of LANGUAGES) {
   test(`a what-if run shows the alternative outcome, by keyboard (${lang})`, async ({ page }) => {
     const text = TEXT[lang];
-    const complaints = complaintsOf(page);
+    const complaints = collectPageErrors(page);
     await page.emulateMedia({ colorScheme });
     const timeline = await openStory(page, root);
     await expect(timeline).toContainText(text.back, PATIENT);
@@ -89,7 +89,7 @@ test('the version chosen in one terminal applies on other pages', async ({ page 
   await expect(release).toHaveValue('9.1');
   await release.selectOption('7.3');
   await page.goto('/clustering/quorum/#quorum');
-  await openMenu(await awakeWidget(page, 'quorum'));
+  await openMenu(await waitForWidget(page, 'quorum'));
   await expect(page.getByLabel(/^Version/).first()).toHaveValue('7.3', PATIENT);
 });
 

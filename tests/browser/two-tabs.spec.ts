@@ -2,7 +2,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { packFile } from '../../src/course/files/packed.ts';
 import { CHROMIUM_FLAGS, findChromium } from '../../tools/browser/chromium.ts';
-import { PASSED_DRILL, PASSED_PAPER } from '../unit/course/exercise/passed-files.ts';
+import { SHARED_DRILL, SHARED_PAPER_LAB } from '../unit/course/exercise/passed-files.ts';
 import { compose, share, tasksOf } from './support/assignment.ts';
 import { nearlyPassedExam } from './support/exam.ts';
 
@@ -43,7 +43,7 @@ const PLACES: Record<string, (page: Page) => Promise<unknown>> = {
   'a drill': (page) => page.goto('/en/drills/ticket/#drill?drill=case:128766'),
   'an assigned drill @main': (page) => openAssigned(page, 'Drill', { Ticket: 'space', Cause: 'space-2' }),
   'an assigned lab': (page) => openAssigned(page, 'Lab', { Lab: 'LAB-02' }),
-  'a shared exercise': (page) => page.goto(`/en/exercise/#?exercise=file:${packFile(PASSED_DRILL)}`),
+  'a shared exercise': (page) => page.goto(`/en/exercise/#?exercise=file:${packFile(SHARED_DRILL)}`),
   'a recording': (page) => page.goto('/en/trainer/exercise/'),
   'the build of the exam': async (page) => {
     await page.goto('/en/about/');
@@ -78,7 +78,7 @@ for (const [place, open] of Object.entries(PLACES)) {
 }
 
 test('two tabs lose nothing in a paper lab', async ({ page, context }) => {
-  await page.goto(`/en/exercise/#?exercise=file:${packFile(PASSED_PAPER)}`);
+  await page.goto(`/en/exercise/#?exercise=file:${packFile(SHARED_PAPER_LAB)}`);
   await expect(page.getByRole('textbox')).toBeVisible();
   const other = await context.newPage();
   await other.goto(page.url());

@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { LESSONS } from '../unit/widgets/activities/transcript/lesson-sessions.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { complaintsOf } from './support/complaints.ts';
+import { collectPageErrors } from './support/complaints.ts';
 import { tabTo } from './support/widgets.ts';
 import { chooseInMenu, expectPanesInViewport, expectPictureReady } from './support/workbench.ts';
 
@@ -25,7 +25,7 @@ const LESSON_BY_KIND = new Map(
 
 for (const [at, slug] of [...LESSON_BY_KIND.values()].entries()) {
   test(`the last Run button of ${slug} prints its output beside the text`, async ({ page }) => {
-    const complaints = complaintsOf(page);
+    const complaints = collectPageErrors(page);
     await page.goto(`${at % 2 === 0 ? '' : '/en'}/${slug}/`);
     await page.locator('details.in-depth').evaluateAll((folds) => {
       for (const fold of folds) fold.setAttribute('open', '');
@@ -111,7 +111,7 @@ test('the sandbox shows a failover on one screen, by keyboard @main', async ({ p
 test('the sandbox opens in the chosen input mode, and a node’s Shell is its terminal @main', async ({
   page,
 }) => {
-  const complaints = complaintsOf(page);
+  const complaints = collectPageErrors(page);
   const control = (name: string) => page.locator(`[data-control="${name}"]`);
   const log = page.locator('.term-log');
   await page.goto('/en/sandbox/');

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { QuorumRecording, QuorumStep } from '../../tools/conformance/recording.ts';
-import { compareQuorum, replayQuorum, type Shown } from '../../tools/conformance/replay-quorum.ts';
+import { compareQuorum, type ReplayedStep, replayQuorum } from '../../tools/conformance/replay-quorum.ts';
 import { quorumRecordings } from './quorum-recordings.ts';
 
 /** Lines that may differ between two runs. A change in any other line must be detected. */
@@ -115,13 +115,13 @@ function changesOf(recording: QuorumRecording, passed: ReadonlySet<number>): Cha
   });
 }
 
-function passedSteps(recording: QuorumRecording, shown: readonly Shown[]): Set<number> {
+function passedSteps(recording: QuorumRecording, shown: readonly ReplayedStep[]): Set<number> {
   const { steps } = compareQuorum(recording, shown);
   return new Set(steps.filter((step) => step.isEqual).map((step) => step.step - 1));
 }
 
 /** Whether the change fails its own step or, for a counter or ring id, a later one. */
-function isNoticed(change: Change, shown: readonly Shown[], passed: ReadonlySet<number>): boolean {
+function isNoticed(change: Change, shown: readonly ReplayedStep[], passed: ReadonlySet<number>): boolean {
   const { steps } = compareQuorum(change.recording, shown);
   return steps.some((step) => !step.isEqual && passed.has(step.step - 1) && step.step - 1 >= change.step);
 }

@@ -3,7 +3,7 @@ import { compareQuorum, replayQuorum } from '../../tools/conformance/replay-quor
 import { quorumRecordings } from './quorum-recordings.ts';
 
 /** According to its note, this recording shows a state that never settles. */
-const MOVING = 'l3-crossed-links';
+const UNSETTLED_RECORDING = 'l3-crossed-links';
 const WANTED_SHARE = 0.95;
 
 describe('the quorum recordings', () => {
@@ -14,7 +14,7 @@ describe('the quorum recordings', () => {
 
   it('match the simulator in every observed state of every node', () => {
     const wrong = results
-      .filter(({ recording }) => recording.name !== MOVING)
+      .filter(({ recording }) => recording.name !== UNSETTLED_RECORDING)
       .flatMap(({ result }) =>
         result.steps
           .filter((step) => step.command.startsWith('observed') && !step.isEqual)

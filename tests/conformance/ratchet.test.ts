@@ -3,7 +3,12 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { type Results, replayAll } from '../../tools/conformance/families.ts';
 import { knownDifferences } from '../../tools/conformance/known-differences.ts';
 import { pageData, readPageData } from '../../tools/conformance/page-data.ts';
-import { formatRatchet, grownRatchet, lossesAgainst, parseRatchet } from '../../tools/conformance/ratchet.ts';
+import {
+  findRegressions,
+  formatRatchet,
+  grownRatchet,
+  parseRatchet,
+} from '../../tools/conformance/ratchet.ts';
 import { familyReport, type ScenarioResult } from '../../tools/conformance/result.ts';
 
 function result(scenario: string, ...isEqual: readonly boolean[]): ScenarioResult {
@@ -18,17 +23,17 @@ function result(scenario: string, ...isEqual: readonly boolean[]): ScenarioResul
 }
 
 /** All recordings are replayed; on a busy machine that takes a while. */
-const PATIENCE_MS = 600_000;
+const TIMEOUT_MS = 600_000;
 
 describe('all recordings, replayed', () => {
   let families: Results['families'] = {};
   beforeAll(() => {
     families = replayAll({ folder: 'tests/recordings', withUpstream: true }).families;
-  }, PATIENCE_MS);
+  }, TIMEOUT_MS);
 
   it('pass at least as many steps as the ratchet requires', () => {
     const ratchet = parseRatchet(readFileSync('tests/conformance/ratchet.json', 'utf8'));
-    expect(lossesAgainst(ratchet, families)).toEqual([]);
+    expect(findRegressions(ratchet, families)).toEqual([]);
   });
 
   it('differ in exactly the steps listed as known differences', () => {
@@ -54,15 +59,17 @@ describe('the ratchet', () => {
   it('finds a scenario that lost steps or is gone', () => {
     const ratchet = { quorum: { a: 2, b: 1, c: 1 } };
     const results = { quorum: [result('a', true, false), result('b', true)] };
-    expect(lossesAgainst(ratchet, results).map(({ scenario, passedNow }) => [scenario, passedNow])).toEqual([
-      ['a', 1],
-      ['c', 0],
-    ]);
+    expect(findRegressions(ratchet, results).map(({ scenario, passedNow }) => [scenario, passedNow])).toEqual(
+      [
+        ['a', 1],
+        ['c', 0],
+      ],
+    );
   });
 
   it('keeps entries of a family that is not present', () => {
     const ratchet = { 'ha-upstream': { x: 3 } };
-    expect(lossesAgainst(ratchet, { quorum: [] })).toEqual([]);
+    expect(findRegressions(ratchet, { quorum: [] })).toEqual([]);
     expect(grownRatchet(ratchet, {})).toEqual(ratchet);
   });
 

@@ -3,7 +3,7 @@
  * fail.
  */
 import { describe, expect, it } from 'vitest';
-import { isUncompared } from '../../tools/conformance/left-out.ts';
+import { isUncomparedZfsStep } from '../../tools/conformance/left-out.ts';
 import type { ZfsStep } from '../../tools/conformance/recording.ts';
 import { compareStep } from '../../tools/conformance/zfs/compare-step.ts';
 import { GuidPairs } from '../../tools/conformance/zfs/guid-pairs.ts';
@@ -111,7 +111,7 @@ function unnoticed(step: ZfsStep, stream: Stream, change: Change, seen: Set<stri
 
 describe('a changed value in a zfs scenario', () => {
   const steps = zfsRecordings().flatMap((recording) =>
-    recording.steps.filter((step) => !isUncompared(step.cmd)),
+    recording.steps.filter((step) => !isUncomparedZfsStep(step.cmd)),
   );
 
   it('is not reported for unchanged output', () => {

@@ -1,7 +1,7 @@
 /** Checks the computed pool sizes against the two recorded ZFS tables, and that a wrong number in a row is detected. */
 import { describe, expect, it } from 'vitest';
 import { replayTable } from '../../tools/conformance/compare-zfs-tables.ts';
-import { LEFT_OUT_COLUMNS } from '../../tools/conformance/left-out.ts';
+import { EXCLUDED_COLUMNS } from '../../tools/conformance/left-out.ts';
 import type { TableRecording } from '../../tools/conformance/recording.ts';
 import { zfsTables } from './zfs-tables.ts';
 
@@ -36,7 +36,7 @@ describe('recorded pools', () => {
 });
 
 /** The input columns. All others are results, or are excluded with a reason. */
-const GIVEN = [
+const INPUT_COLUMNS = [
   'layout',
   'disks',
   'ashift',
@@ -66,7 +66,9 @@ function unnoticed(table: TableRecording, column: string, change: (cell: string)
 
 describe('a changed value in a row', () => {
   it.each(tables.map((table) => [table.name, table] as const))('is noticed: %s', (_name, table) => {
-    const results = table.header.filter((column) => !GIVEN.includes(column) && !(column in LEFT_OUT_COLUMNS));
+    const results = table.header.filter(
+      (column) => !INPUT_COLUMNS.includes(column) && !(column in EXCLUDED_COLUMNS),
+    );
     expect(results.length).toBeGreaterThan(6);
     expect(passedRows(table).length).toBeGreaterThan(100);
     const more = (cell: string) => String(Number(cell) + MORE_BYTES);
@@ -91,7 +93,7 @@ describe('a changed value in a row', () => {
   });
 
   it('is exempt only in excluded columns that exist in a table', () => {
-    for (const column of Object.keys(LEFT_OUT_COLUMNS)) {
+    for (const column of Object.keys(EXCLUDED_COLUMNS)) {
       expect(tables.some(({ header }) => header.includes(column))).toBe(true);
     }
   });

@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { readSite } from '../../src/site/build/site-files.ts';
 import { expectNoViolations } from '../browser/support/accessibility.ts';
-import { complaintsOf } from '../browser/support/complaints.ts';
+import { collectPageErrors } from '../browser/support/complaints.ts';
 import { test } from './support/servers.ts';
 
 test('copied code shows the calculator on another site, with its settings and its height', async ({
@@ -22,7 +22,7 @@ test('copied code shows the calculator on another site, with its settings and it
   const code = await page.evaluate(() => navigator.clipboard.readText());
 
   const host = await serve(() => `<!doctype html><title>Wiki</title><p style="height:800px">Text</p>${code}`);
-  const complaints = complaintsOf(page);
+  const complaints = collectPageErrors(page);
   await page.goto(host.origin);
   const frame = page.frameLocator('iframe');
   await expect(frame.locator('.calc-result')).toHaveText(result, { useInnerText: true });
@@ -46,7 +46,7 @@ test('every widget with embed code has a bare page that starts', async ({ page, 
   expect([...pages].filter((path) => !site.has(`${path}index.html`))).toEqual([]);
   expect(pages.size).toBeGreaterThan(20);
 
-  const complaints = complaintsOf(page);
+  const complaints = collectPageErrors(page);
   for (const path of [...pages].filter((one) => one.startsWith('en/'))) {
     await page.goto(nginx + path);
     await expect(page.locator('astro-island:not([ssr]) [data-embed]'), path).toHaveCount(1);

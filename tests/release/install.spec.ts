@@ -9,10 +9,10 @@ import { expect, type Page } from '@playwright/test';
 import manifest from '../../package.json' with { type: 'json' };
 import { readSite } from '../../src/site/build/site-files.ts';
 import { USER_ENV as env } from '../../tools/test/user-env.ts';
-import { complaintsOf } from '../browser/support/complaints.ts';
+import { collectPageErrors } from '../browser/support/complaints.ts';
 import { docExample } from '../unit/support/doc-examples.ts';
 import { LESSON, useLessonTerminal } from './support/journeys.ts';
-import { answers, portOf, test } from './support/servers.ts';
+import { portOf, test, waitForServer } from './support/servers.ts';
 
 const run = (cwd: string, command: string, ...args: string[]) =>
   promisify(execFile)(command, args, { cwd, env, maxBuffer: 1e8 });
@@ -35,8 +35,8 @@ async function expectLesson(project: string, page: Page): Promise<void> {
   const closed = once(server, 'close');
   try {
     const root = `http://127.0.0.1:${port}/`;
-    await answers(root);
-    const complaints = complaintsOf(page);
+    await waitForServer(root);
+    const complaints = collectPageErrors(page);
     await page.goto(root + LESSON.slice(0, -1));
     await expect(page).toHaveURL(root + LESSON);
     await useLessonTerminal(page);

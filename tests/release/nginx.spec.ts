@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { readSite } from '../../src/site/build/site-files.ts';
-import { complaintsOf } from '../browser/support/complaints.ts';
+import { collectPageErrors } from '../browser/support/complaints.ts';
 import { DECK, doLabStep, LAB, LESSON, search, turnSlide, useLessonTerminal } from './support/journeys.ts';
 import { linksOf } from './support/links.ts';
 import { test } from './support/servers.ts';
@@ -20,7 +20,7 @@ test('search, a lesson, a lab and the deck work without a failed request or CSP 
   page,
   nginx,
 }) => {
-  const complaints = complaintsOf(page);
+  const complaints = collectPageErrors(page);
   await page.goto(nginx);
   await expect(page.locator('[data-operator-link=legalNotice]')).toHaveAttribute(
     'href',

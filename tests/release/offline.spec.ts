@@ -12,7 +12,7 @@ import {
   search,
   useLessonTerminal,
 } from './support/journeys.ts';
-import { archive, test } from './support/servers.ts';
+import { readArchive, test } from './support/servers.ts';
 
 const fileOf = (site: SiteFiles, path: string) => site.get(path.replace(/\/$/, '/index.html').slice(1));
 const copyOf = (page: Page, lang: string) => page.locator(`[data-copy=${lang}]`);
@@ -75,7 +75,7 @@ test('an update is announced, survives a broken download and leaves an open lab 
   context,
   serve,
 }) => {
-  let site: SiteFiles = archive('site');
+  let site: SiteFiles = readArchive('site');
   let isBroken = true;
   const first = site;
   const { origin } = await serve((path) =>
@@ -125,7 +125,7 @@ test('a copy of the first release stays until its tabs close, and then becomes a
   await page.evaluate(() => navigator.serviceWorker.register('/service-worker.js'));
   await page.waitForFunction(() => navigator.serviceWorker.controller);
 
-  site = archive('site');
+  site = readArchive('site');
   await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
   await expect
     .poll(() => page.evaluate(async () => (await navigator.serviceWorker.ready).waiting?.state), {

@@ -3,7 +3,7 @@ import { type BrowserContext, expect, type Frame } from '@playwright/test';
 import { formatRecord } from '../../src/course/record/format.ts';
 import { EMPTY_RECORD, withEntry } from '../../src/course/record/record.ts';
 import { LESSONS } from '../../src/site/course/course-map.ts';
-import { complaintsOf } from '../browser/support/complaints.ts';
+import { collectPageErrors } from '../browser/support/complaints.ts';
 import { nearlyPassedExam } from '../browser/support/exam.ts';
 import { asksBeforeLeaving, blockStorage, exportFrom } from '../browser/support/storage.ts';
 import { moodleRuntime } from '../unit/site/lms/moodle-runtime.ts';
@@ -17,7 +17,7 @@ import {
   useLessonTerminal,
 } from './support/journeys.ts';
 import { linksOf } from './support/links.ts';
-import { archive, test } from './support/servers.ts';
+import { readArchive, test } from './support/servers.ts';
 
 const LESSON_ID = LESSONS.find(({ slug }) => slug === 'quorum')?.id ?? '';
 const STATUS = 'cmi.core.lesson_status';
@@ -26,7 +26,7 @@ const STATUS = 'cmi.core.lesson_status';
 const folderOf = (upload: number) => `/my lms/pluginfile.php/7/mod_scorm/content/${upload}/`;
 
 async function startLms(serve, lang: string, kind = `scorm-${lang}`) {
-  const files = archive(kind);
+  const files = readArchive(kind);
   const server = await serve((path: string) =>
     path === '/lms.html'
       ? '<!doctype html><link rel="icon" href="data:,">'
@@ -37,7 +37,7 @@ async function startLms(serve, lang: string, kind = `scorm-${lang}`) {
   async function launch(context: BrowserContext, stored: Record<string, string>, upload = 1) {
     const root = server.origin + encodeURI(folderOf(upload));
     const page = await context.newPage();
-    const complaints = complaintsOf(page);
+    const complaints = collectPageErrors(page);
     await page.goto(`${server.origin}/lms.html`);
     await page.addScriptTag({
       content: `window.server = { values: ${JSON.stringify(stored)}, isDown: false };
@@ -235,7 +235,7 @@ test('a lesson, search, a lab, a quiz and a drill work, and the next learner see
 test('every link names a file of the package, and the manifest lists them all', () => {
   const root = 'http://localhost/some/path/';
   for (const lang of ['de', 'en']) {
-    const files = archive(`scorm-${lang}`);
+    const files = readArchive(`scorm-${lang}`);
     const broken = [...linksOf(files, root)].filter(([url]) => !files.has(url.replace(root, '')));
     expect(broken).toEqual([]);
     const listed = [...String(files.get('imsmanifest.xml')).matchAll(/<file href="([^"]+)"/g)].map(

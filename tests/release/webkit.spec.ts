@@ -11,7 +11,7 @@ import { PAGE_DOWN, test, type WebKit } from './support/webkit.ts';
 test.describe.configure({ timeout: 600_000 });
 
 const CURRENT = '.slide[data-place=current]';
-const TO_COME = '[data-unrevealed], [data-shown] ~ .slide-stage';
+const UNREVEALED = '[data-unrevealed], [data-shown] ~ .slide-stage';
 const DEMO = 'slide-12';
 const TALK = 'presenter/deck/';
 const WEBINAR = 'presenter/webinar/';
@@ -48,9 +48,9 @@ async function showInFull(webkit: WebKit, id: string): Promise<void> {
   await webkit.evaluate((hash) => location.replace(hash), `#${id}`);
   await slideIsReady(webkit, id);
   const hidden = () =>
-    webkit.evaluate((all) => document.querySelectorAll(all).length, `${CURRENT} :is(${TO_COME})`);
+    webkit.evaluate((all) => document.querySelectorAll(all).length, `${CURRENT} :is(${UNREVEALED})`);
   await webkit.type(PAGE_DOWN.repeat(await hidden()));
-  await webkit.waitFor(`${CURRENT}#${id}:not(:has(${TO_COME}))`);
+  await webkit.waitFor(`${CURRENT}#${id}:not(:has(${UNREVEALED}))`);
 }
 
 /** Widgets adapt to their size a frame after they appear. */

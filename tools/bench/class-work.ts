@@ -12,7 +12,7 @@ import { incidentOf } from '../../src/course/drill/incident.ts';
 import type { Exercise } from '../../src/course/exercise/exercise.ts';
 import { nodesOf } from '../../src/course/exercise/facts/since-start.ts';
 import { playSetup, playStep } from '../../src/course/exercise/play.ts';
-import { bindPassed } from '../../src/course/maker/shared-file.ts';
+import { bindStandalone } from '../../src/course/maker/shared-file.ts';
 import { rightAnswer } from '../../src/course/quiz/right-answer.ts';
 import { answerSchema } from '../../src/course/quiz/saved-round.ts';
 import { runAtOnce } from '../../src/course/script/run.ts';
@@ -25,7 +25,14 @@ import { loadTickets } from '../../src/site/exercises/tickets.ts';
 
 const LABS = ['LAB-08', 'LAB-11'];
 const DRILLS = ['replication-1', 'red-node-1'];
-const READING = ['pvecm status', 'zpool status', 'qm list', 'ha-manager status', 'journalctl -n 20', 'df -h'];
+const STATUS_COMMANDS = [
+  'pvecm status',
+  'zpool status',
+  'qm list',
+  'ha-manager status',
+  'journalctl -n 20',
+  'df -h',
+];
 /** Every nth learner skips an exercise's last step. */
 const GIVES_UP_EVERY = 5;
 
@@ -71,7 +78,7 @@ async function collect() {
 
 async function exerciseOf(task: TaskMaterial): Promise<Exercise> {
   if (task.kind === 'lab') return loadExercise(task.compiled.id);
-  if (task.kind === 'exercise') return bindPassed(task.file, 'en', sentences);
+  if (task.kind === 'exercise') return bindStandalone(task.file, 'en', sentences);
   const ticket = task.kind === 'drill' && (await builtIn(task.compiled.id));
   if (!ticket) throw new RangeError(`The benchmark cannot play a task of kind '${task.kind}'.`);
   return incidentOf(ticket, task.cause, task.seed).exercise;
@@ -90,7 +97,7 @@ async function workOn({ id, kind, start, steps }: Exercise, learner: number): Pr
     playSetup(step, run);
     const nodes = nodesOf(run.world).filter((node) => run.world.shell.sessions[node]?.mode === 'prompt');
     for (let left = kind === 'drill' ? draw(10, 30) : draw(2, 6); left > 0; left--) {
-      const line = `${nodes[draw(0, nodes.length - 1)]}# ${READING[draw(0, READING.length - 1)]}`;
+      const line = `${nodes[draw(0, nodes.length - 1)]}# ${STATUS_COMMANDS[draw(0, STATUS_COMMANDS.length - 1)]}`;
       runAtOnce(
         parseSolution(line, () => undefined),
         run,

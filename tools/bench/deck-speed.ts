@@ -39,7 +39,7 @@ async function openWindow(context: BrowserContext, base: string, view: string): 
 }
 
 /** Runs in the speaker's window: records the time of each key press. */
-function noteKeys(): void {
+function recordKeyPresses(): void {
   const moments: number[] = [];
   window.quorateMoments = moments;
   addEventListener('keydown', (event) => moments.push(performance.timeOrigin + event.timeStamp), {
@@ -48,7 +48,7 @@ function noteKeys(): void {
 }
 
 /** Runs in the audience's window: records the time of the frame after each slide change. */
-function noteSlides(): void {
+function recordSlideChanges(): void {
   const moments: number[] = [];
   window.quorateMoments = moments;
   const deck = document.querySelector('.deck');
@@ -59,7 +59,7 @@ function noteSlides(): void {
 }
 
 /** Runs in the page before any other script: records when the first slide appears. */
-function noteFirstSlide(): void {
+function recordFirstSlide(): void {
   const moments: number[] = [];
   window.quorateMoments = moments;
   new MutationObserver(() => moments.push(performance.timeOrigin + performance.now())).observe(document, {
@@ -68,7 +68,7 @@ function noteFirstSlide(): void {
   });
 }
 
-const momentsOf = (page: Page) => page.evaluate(() => window.quorateMoments ?? []);
+const timestampsOf = (page: Page) => page.evaluate(() => window.quorateMoments ?? []);
 
 async function measureLag(browser: Browser, base: string): Promise<DeckSpeed['lag']> {
   const context = await browser.newContext({ viewport: { width: 1280, height: 720 } });
@@ -80,17 +80,17 @@ async function measureLag(browser: Browser, base: string): Promise<DeckSpeed['la
   await speaker.locator('.wb [data-node=PMX2] .pic-power').click();
   await audience.locator('.wb [data-node=PMX2][data-power=off]').waitFor();
   await speaker.keyboard.press('Home');
-  await speaker.evaluate(noteKeys);
-  await audience.evaluate(noteSlides);
+  await speaker.evaluate(recordKeyPresses);
+  await audience.evaluate(recordSlideChanges);
   for (let move = 0; move < MOVES; move++) {
     // Go only to the agenda and back, because the demo's slide would consume the keys.
     await speaker.keyboard.press(move % 6 < 3 ? 'ArrowRight' : 'ArrowLeft');
     await speaker.waitForTimeout(REST_MS);
   }
-  const [keys, pictures] = [await momentsOf(speaker), await momentsOf(audience)];
+  const [keys, frameTimes] = [await timestampsOf(speaker), await timestampsOf(audience)];
   await context.close();
   const lags = keys.map(
-    (key) => (pictures.find((picture) => picture >= key) ?? Number.POSITIVE_INFINITY) - key,
+    (key) => (frameTimes.find((frameTime) => frameTime >= key) ?? Number.POSITIVE_INFINITY) - key,
   );
   return { moves: lags.length, medianMs: quantile(lags, 0.5), p95Ms: quantile(lags, 0.95) };
 }
@@ -99,12 +99,12 @@ async function weighStart(browser: Browser, base: string, deck: string): Promise
   const page = await browser.newPage();
   const responses: Response[] = [];
   page.on('response', (response) => responses.push(response));
-  await page.addInitScript(noteFirstSlide);
+  await page.addInitScript(recordFirstSlide);
   await page.goto(base + deck, { waitUntil: 'commit' });
   await page.locator('.slide[data-place="current"]').waitFor();
   // Use the page's timestamp: on a busy machine, Playwright sees the slide only after later downloads have begun to
   // arrive.
-  const [shownAt = Number.POSITIVE_INFINITY] = await momentsOf(page);
+  const [shownAt = Number.POSITIVE_INFINITY] = await timestampsOf(page);
   const arrived = responses.filter((response) => {
     const { startTime, responseStart } = response.request().timing();
     return startTime + responseStart <= shownAt;

@@ -1,5 +1,5 @@
 /** Benchmarks HA in Node.js: the manager's recorded cases, failovers, and whole clusters with guests. */
-import { clusterRooms, type World } from '../../src/simulator/cluster.ts';
+import { clusterSubsystems, type World } from '../../src/simulator/cluster.ts';
 import { type FailoverRun, measureFailover, type Victim } from '../../src/simulator/experiments/failover.ts';
 import { createEngine } from '../../src/simulator/kernel/engine.ts';
 import { type ClusterSpec, createWorld } from '../../src/simulator/scenario.ts';
@@ -7,7 +7,7 @@ import { LAB, labCluster, labNode } from '../../src/simulator/scenarios/lab-worl
 import { presets } from '../../src/simulator/scenarios/presets.ts';
 import { runCase } from '../conformance/ha/run.ts';
 import { loadRecordings } from '../conformance/load.ts';
-import { computed, quantile } from './measure.ts';
+import { measureCpuMs, quantile } from './measure.ts';
 
 const CASES = 'tests/recordings/ha-generated';
 const HOUR_MS = 3_600_000;
@@ -39,7 +39,7 @@ export interface HaSpeed {
 
 function casesPerSecond(): number {
   const cases = loadRecordings(CASES).flatMap((one) => (one.family === 'ha' ? [one.recording.files] : []));
-  const ms = computed(() => {
+  const ms = measureCpuMs(() => {
     for (const files of cases) runCase(files);
   });
   return (cases.length * 1000) / ms;
@@ -80,13 +80,13 @@ function withGuests(nodes: number, guests: number): ClusterSpec {
 function clusterSeconds(nodes: number, guests: number) {
   const spec = withGuests(nodes, guests);
   const worlds: World[] = [];
-  const bootMs = computed(() => worlds.push(createWorld(spec, 1)));
+  const bootMs = measureCpuMs(() => worlds.push(createWorld(spec, 1)));
   const [world = createWorld(spec, 1)] = worlds;
   const engine = createEngine(
     world,
-    clusterRooms.map((make) => make()),
+    clusterSubsystems.map((make) => make()),
   );
-  const hourMs = computed(() => engine.runUntil(HOUR_MS));
+  const hourMs = measureCpuMs(() => engine.runUntil(HOUR_MS));
   return { guests, hourSeconds: hourMs / 1000, bootSeconds: bootMs / 1000 };
 }
 

@@ -4,7 +4,7 @@ import manifest from '../../package.json' with { type: 'json' };
 import { parsePaste } from '../../src/my-cluster/parse/parse.ts';
 import { EXAMPLE } from '../../src/widgets/activities/my-cluster/example.ts';
 import { largePaste } from './large-paste.ts';
-import { computed, quantile } from './measure.ts';
+import { measureCpuMs, quantile } from './measure.ts';
 
 const NODES = ['pve1', 'pve2', 'pve3'];
 const GUESTS = 30;
@@ -30,7 +30,7 @@ function parseMs(filler: string, megabytes: number): number {
   const text = filler.repeat(Math.floor((megabytes * 1e6) / filler.length));
   return Math.round(
     quantile(
-      [1, 2, 3].map(() => computed(() => parsePaste(text))),
+      [1, 2, 3].map(() => measureCpuMs(() => parsePaste(text))),
       0.5,
     ),
   );

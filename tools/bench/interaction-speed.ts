@@ -5,8 +5,8 @@ import { quantile } from './measure.ts';
 
 const ROUNDS = 8;
 /** Pause between two inputs. No user is faster, and the page needs time to paint a frame. */
-const HAND_MS = 100;
-export const PATIENT = { timeout: 120_000 };
+const INPUT_PAUSE_MS = 100;
+export const LONG_TIMEOUT = { timeout: 120_000 };
 
 export interface InteractionSpeed {
   readonly interactions: number;
@@ -43,8 +43,8 @@ async function openSandbox(browser: Browser, base: string): Promise<Page> {
   const page = await browser.newPage(LAPTOP);
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'rich'));
   await page.goto(`${base}/en/sandbox/`);
-  await page.locator('.xterm-rows').waitFor(PATIENT);
-  await page.getByRole('button', { name: 'Cut power: PMX1' }).click(PATIENT);
+  await page.locator('.xterm-rows').waitFor(LONG_TIMEOUT);
+  await page.getByRole('button', { name: 'Cut power: PMX1' }).click(LONG_TIMEOUT);
   await page.getByLabel('Speed', { exact: true }).selectOption('60');
   return page;
 }
@@ -54,12 +54,12 @@ export async function clickOn(page: Page, target: Locator): Promise<void> {
   await target.scrollIntoViewIfNeeded();
   const box = await target.boundingBox();
   if (box) await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
-  await page.waitForTimeout(HAND_MS);
+  await page.waitForTimeout(INPUT_PAUSE_MS);
 }
 
 async function press(page: Page, key: string): Promise<void> {
   await page.keyboard.press(key);
-  await page.waitForTimeout(HAND_MS);
+  await page.waitForTimeout(INPUT_PAUSE_MS);
 }
 
 /** The time on the cluster's clock, in seconds; 0 on a page without one. */

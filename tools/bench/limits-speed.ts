@@ -5,7 +5,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { startSimulation } from '../../src/shell/simulation.ts';
-import { quantile, timed } from './measure.ts';
+import { measureWallMs, quantile } from './measure.ts';
 
 const POOL = 'zpool create tank sda';
 const REFUSED = [
@@ -30,7 +30,7 @@ function play(lines: readonly string[]) {
   const simulation = startSimulation('pair-qdevice');
   simulation.apply({ kind: 'shell.open', session: 'PMX1', host: 'PMX1' });
   const before = heapBytes();
-  const ms = timed(() => {
+  const ms = measureWallMs(() => {
     for (const text of lines) {
       simulation.apply({ kind: 'shell.line', session: 'PMX1', text });
       while (simulation.world.shell.sessions.PMX1?.mode === 'busy') simulation.advanceToNextTimer(1000);

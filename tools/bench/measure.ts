@@ -1,16 +1,16 @@
 /** Timing and statistics helpers for the benchmarks. */
 
 /** Runs `action` and returns the elapsed time. */
-export function timed(act: () => void): number {
+export function measureWallMs(action: () => void): number {
   const started = process.hrtime.bigint();
-  act();
+  action();
   return Number(process.hrtime.bigint() - started) / 1e6;
 }
 
 /** Runs `action` and returns its CPU time, which excludes other load on the machine. */
-export function computed(act: () => void): number {
+export function measureCpuMs(action: () => void): number {
   const before = process.cpuUsage();
-  act();
+  action();
   const { user, system } = process.cpuUsage(before);
   return (user + system) / 1000;
 }

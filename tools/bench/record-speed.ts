@@ -20,7 +20,7 @@ import { COURSE, LESSONS } from '../../src/site/course/course-map.ts';
 import { labIds, loadExercise, loadSetup } from '../../src/site/exercises/index.ts';
 import { localBank } from '../../src/site/quizzes/bank.ts';
 import { LAPTOP, withBrowser } from './browser.ts';
-import { quantile, timed } from './measure.ts';
+import { measureWallMs, quantile } from './measure.ts';
 
 const CARDS = 500;
 const DRILLS = 30;
@@ -33,7 +33,7 @@ async function solve(lab: Exercise, scenario: Start): Promise<{ run: string; enc
   const { journal, startMs, endMs } = simulation;
   const saved = { scenario, seed: 1, startMs, endMs, entries: journal.entries };
   const run = encodePlainRun(saved);
-  const encodeMs = timed(() => encodePlainRun(saved));
+  const encodeMs = measureWallMs(() => encodePlainRun(saved));
   return { run, encodeMs };
 }
 

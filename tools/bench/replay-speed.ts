@@ -5,7 +5,7 @@ import { replayRun } from '../../src/course/run/replay.ts';
 import { DUAL_NODE } from '../../src/course/start/presets.ts';
 import { simulationOf } from '../../src/course/start/simulation.ts';
 import type { JournalEntry } from '../../src/simulator/kernel/simulation.ts';
-import { computed } from './measure.ts';
+import { measureCpuMs } from './measure.ts';
 
 const LINES = ['pvecm status', 'zfs list', 'ha-manager status', 'qm list', 'pvesr status'];
 const LINE_EVERY_MS = 5000;
@@ -20,7 +20,7 @@ function replayMs(commands: number, endMs = commands * LINE_EVERY_MS): number {
     }),
   );
   const simulation = simulationOf(DUAL_NODE);
-  return computed(() => runSync(replayRun(simulation, { entries, startMs: 0, endMs })));
+  return measureCpuMs(() => runSync(replayRun(simulation, { entries, startMs: 0, endMs })));
 }
 
 const growth = (shortMs: number, longMs: number) => ({ shortMs, longMs, factor: longMs / shortMs });

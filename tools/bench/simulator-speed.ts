@@ -5,7 +5,7 @@ import type { ShellWorld } from '../../src/shell/types.ts';
 import { cloneWorld, type Simulation } from '../../src/simulator/kernel/simulation.ts';
 import { LAB, labCluster, labNode } from '../../src/simulator/scenarios/lab-world.ts';
 
-import { quantile, timed } from './measure.ts';
+import { measureWallMs, quantile } from './measure.ts';
 
 const HOUR_MS = 3_600_000;
 const REWIND_PASSES = 3;
@@ -40,7 +40,7 @@ const LINES = [
 function lineTimes(): number[] {
   const simulation = loggedIn('pair-qdevice');
   return Array.from({ length: 500 }, (_, index) =>
-    timed(() =>
+    measureWallMs(() =>
       simulation.apply({ kind: 'shell.line', session: 'PMX1', text: LINES[index % LINES.length] ?? '' }),
     ),
   );
@@ -130,7 +130,7 @@ function rewindTimes(simulation: Simulation<ShellWorld>, moments: number): numbe
       const atMs = Math.floor((((index * 7919) % 1000) / 1000) * HOUR_MS);
       best[index] = Math.min(
         before,
-        timed(() => simulation.rewindToTime(atMs)),
+        measureWallMs(() => simulation.rewindToTime(atMs)),
       );
     }
   }
@@ -149,7 +149,7 @@ export async function measureSimulator(): Promise<SimulatorSpeed> {
   await bench.run();
   const [snapshot] = bench.tasks;
   const snapshotMs = snapshot?.result.state === 'completed' ? snapshot.result.latency.mean : Number.NaN;
-  const hourMs = timed(faultyHour);
+  const hourMs = measureWallMs(faultyHour);
   const rewinds = rewindTimes(hour, 200);
   return {
     commandToOutputMs: { p50: quantile(times, 0.5), p95: quantile(times, 0.95) },

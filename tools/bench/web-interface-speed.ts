@@ -2,7 +2,7 @@
 import type { Page, Response } from '@playwright/test';
 import { openBarePage } from './bare-page.ts';
 import { LAPTOP, withBrowser } from './browser.ts';
-import { clickOn, type InteractionSpeed, PATIENT, timeRounds } from './interaction-speed.ts';
+import { clickOn, type InteractionSpeed, LONG_TIMEOUT, timeRounds } from './interaction-speed.ts';
 import { weightOf } from './page-weights.ts';
 
 /** The sandbox has two guests. */
@@ -32,7 +32,7 @@ async function enter(page: Page, line: string, lastOutput: string): Promise<void
 
 async function openInterface(page: Page): Promise<void> {
   await control(page, 'tab:PMX1').click();
-  await page.getByRole('tree').waitFor(PATIENT);
+  await page.getByRole('tree').waitFor(LONG_TIMEOUT);
 }
 
 /**

@@ -8,7 +8,7 @@ import { planPool } from '../../src/simulator/zfs/planner/plan.ts';
 import type { PlanDisk, PlanTask, WantedVdev } from '../../src/simulator/zfs/planner/task.ts';
 import { poolSpace } from '../../src/simulator/zfs/space/pool-space.ts';
 import type { Layout } from '../../src/simulator/zfs/vdev/layout.ts';
-import { quantile, timed } from './measure.ts';
+import { measureWallMs, quantile } from './measure.ts';
 
 const HOST = 'PMX1';
 const DISK_BYTES = 4_000_787_030_016;
@@ -40,7 +40,7 @@ function statusTimes(): number[] {
   const vdevs = Array.from({ length: 10 }, (_, n) => `raidz3 ${names.slice(10 * n, 10 * n + 10).join(' ')}`);
   type(`zpool create tank ${vdevs.join(' ')}`);
   simulation.apply({ kind: 'advance', ms: 10_000 });
-  return Array.from({ length: RUNS }, () => timed(() => type('zpool status')));
+  return Array.from({ length: RUNS }, () => measureWallMs(() => type('zpool status')));
 }
 
 /** Generates random vdevs with at most eight disks in total. */
@@ -61,7 +61,7 @@ const eightDisks = fc
     vdevs.map(([layout, count]) => ({ layout, sizes: Array.from({ length: count }, () => DISK_BYTES) })),
   );
 
-function journey([from, wanted]: readonly [readonly WantedVdev[], readonly WantedVdev[]]): PlanTask {
+function conversionTask([from, wanted]: readonly [readonly WantedVdev[], readonly WantedVdev[]]): PlanTask {
   const disks = Array.from({ length: 8 }, (_, n): PlanDisk => ({ name: `sd${n}`, sizeBytes: DISK_BYTES }));
   const start = from.map(({ layout, sizes }, id) => ({
     ...{ id, layout, ashift: 12 },
@@ -78,7 +78,7 @@ function capacityUs(): number {
     sectorBytes: 4096,
     memberBytes: DISK_BYTES + n * 1_048_576,
   }));
-  const ms = timed(() => {
+  const ms = measureWallMs(() => {
     for (const shape of shapes) poolSpace([shape]);
   });
   return (ms * 1000) / shapes.length;
@@ -88,11 +88,11 @@ function capacityUs(): number {
 export function measureZfs(): ZfsSpeed {
   const status = statusTimes();
   const pairs = fc.sample(fc.tuple(eightDisks, eightDisks), { numRuns: 200, seed: 8 });
-  const plans = pairs.map((pair) => timed(() => planPool(journey(pair))));
+  const plans = pairs.map((pair) => measureWallMs(() => planPool(conversionTask(pair))));
   return {
     statusOf100DisksMs: { p50: quantile(status, 0.5), p95: quantile(status, 0.95) },
     puzzleMs: Object.fromEntries(
-      puzzleNames.map((name) => [name, timed(() => planPool(taskOf(puzzles[name])))]),
+      puzzleNames.map((name) => [name, measureWallMs(() => planPool(taskOf(puzzles[name])))]),
     ),
     eightDisksMs: { p50: quantile(plans, 0.5), p95: quantile(plans, 0.95), max: Math.max(...plans) },
     capacityUs: capacityUs(),

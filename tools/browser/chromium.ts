@@ -34,12 +34,12 @@ function isExecutable(file: string): boolean {
   }
 }
 
-function onPath(): string | undefined {
+function findOnPath(): string | undefined {
   const folders = (process.env.PATH ?? '').split(path.delimiter);
   return NAMES.flatMap((name) => folders.map((folder) => path.join(folder, name))).find(isExecutable);
 }
 
-function ofPlaywright(): string | undefined {
+function findPlaywrightChromium(): string | undefined {
   const file = chromium.executablePath();
   return file && existsSync(file) ? file : undefined;
 }
@@ -51,7 +51,7 @@ export function findChromium(): string | undefined {
     if (!isExecutable(named)) throw new Error(`CHROMIUM_PATH names '${named}', which cannot be executed.`);
     return named;
   }
-  return onPath() ?? ofPlaywright();
+  return findOnPath() ?? findPlaywrightChromium();
 }
 
 function run(command: string, args: readonly string[]): boolean {

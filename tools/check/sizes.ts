@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { filesBelow } from './files.ts';
 
-const FILE_MAX = 400;
+const MAX_LINES = 400;
 /** Data tables, type declarations and configuration files may have any length. */
-const TABLES = /(\.d\.ts|\/tables?\/|-table\.ts|\.config\.(ts|mjs))$/;
+const EXEMPT_FILES = /(\.d\.ts|\/tables?\/|-table\.ts|\.config\.(ts|mjs))$/;
 
 export interface CheckResult {
   readonly ok: boolean;
@@ -13,7 +13,7 @@ export interface CheckResult {
 
 function sourceFiles(): string[] {
   return filesBelow(['src', 'labs', 'tools'], /\.(ts|tsx|astro|mjs|css)$/).filter(
-    (file) => !TABLES.test(file),
+    (file) => !EXEMPT_FILES.test(file),
   );
 }
 
@@ -23,7 +23,7 @@ export function checkSizes(): CheckResult {
     lines: readFileSync(file, 'utf8').split('\n').length - 1,
   }));
   const problems = sized
-    .filter(({ lines }) => lines > FILE_MAX)
-    .map(({ file, lines }) => `${file} has ${lines} lines, more than ${FILE_MAX}: split it`);
+    .filter(({ lines }) => lines > MAX_LINES)
+    .map(({ file, lines }) => `${file} has ${lines} lines, more than ${MAX_LINES}: split it`);
   return { ok: problems.length === 0, lines: [`${sized.length} files`, ...problems] };
 }

@@ -31,9 +31,9 @@ function lint(lang: Lang): Promise<{ found: readonly string[]; summary: string }
     child.on('close', (code) => {
       const found = output.found.split('\n').filter((line) => line !== '');
       // A crash of CSpell must not count as a pass.
-      const isSilent = code !== 0 && found.length === 0;
+      const hasCrashed = code !== 0 && found.length === 0;
       resolve({
-        found: isSilent ? output.summary.split('\n') : found,
+        found: hasCrashed ? output.summary.split('\n') : found,
         summary: output.summary.trim().split('\n').at(-1) ?? '',
       });
     });

@@ -1,8 +1,8 @@
 /** Runs a World and lets the replay call simulator functions on it directly, without a shell. */
 import * as z from 'zod/mini';
-import { clusterRooms, type World } from '../../src/simulator/cluster.ts';
+import { clusterSubsystems, type World } from '../../src/simulator/cluster.ts';
 import { createEngine } from '../../src/simulator/kernel/engine.ts';
-import type { Context, Room } from '../../src/simulator/kernel/types.ts';
+import type { Context, Subsystem } from '../../src/simulator/kernel/types.ts';
 
 declare module '../../src/simulator/kernel/types.ts' {
   interface InputMap {
@@ -11,22 +11,22 @@ declare module '../../src/simulator/kernel/types.ts' {
   }
 }
 
-type Act = (ctx: Context<World>) => void;
+type WorldAction = (ctx: Context<World>) => void;
 
-export interface Actor {
+export interface WorldDriver {
   readonly world: World;
-  act(act: Act): void;
+  act(act: WorldAction): void;
   /** Advances simulated time to `atMs`. A time in the past is ignored. */
   runUntil(atMs: number): void;
 }
 
-export function createActor(world: World): Actor {
-  const waiting: Act[] = [];
-  const hands: Room<World> = {
+export function createWorldDriver(world: World): WorldDriver {
+  const waiting: WorldAction[] = [];
+  const actionSubsystem: Subsystem<World> = {
     name: 'lab',
     inputs: { 'lab.act': { schema: z.object({}), apply: (ctx) => waiting.shift()?.(ctx) } },
   };
-  const engine = createEngine(world, [...clusterRooms.map((make) => make()), hands]);
+  const engine = createEngine(world, [...clusterSubsystems.map((make) => make()), actionSubsystem]);
   return {
     world,
     act(act) {

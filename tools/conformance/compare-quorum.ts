@@ -3,7 +3,7 @@ import { RelativeCounters } from './counters.ts';
 import { normaliseOutput } from './normalise-quorum.ts';
 import type { ObservedNode } from './recording.ts';
 import { RingPairs } from './ring-pairs.ts';
-import { isWithin, type Range } from './timing.ts';
+import { isWithin, type SecondsRange } from './timing.ts';
 import { recordedText } from './unreplayed.ts';
 
 export interface Comparison {
@@ -12,7 +12,7 @@ export interface Comparison {
   readonly isEqual: boolean;
 }
 
-interface Shown {
+interface CommandOutput {
   readonly stdout: string;
   readonly stderr: string;
   readonly exit: number;
@@ -37,14 +37,14 @@ export class QuorumComparator {
   output(
     command: string,
     process: string,
-    recorded: Shown,
-    shown: Shown,
-    hungRange: Range | undefined,
+    recorded: CommandOutput,
+    simulated: CommandOutput,
+    hungRange: SecondsRange | undefined,
   ): Comparison {
     const recordedPlain = recordedText(recorded);
-    const aligned = this.#rings.align(recordedPlain, recordedText(shown));
-    const expected = this.#expectedCounters.relate(process, normaliseOutput(command, recordedPlain));
-    const actual = this.#actualCounters.relate(process, normaliseOutput(command, aligned));
+    const aligned = this.#rings.align(recordedPlain, recordedText(simulated));
+    const expected = this.#expectedCounters.toRelative(process, normaliseOutput(command, recordedPlain));
+    const actual = this.#actualCounters.toRelative(process, normaliseOutput(command, aligned));
     return {
       expected,
       actual,
@@ -52,28 +52,28 @@ export class QuorumComparator {
     };
   }
 
-  #hangsAlike(recorded: string, shown: string, range: Range | undefined): boolean {
+  #hangsAlike(recorded: string, simulated: string, range: SecondsRange | undefined): boolean {
     const [, recordedS] = HUNG_SECONDS.exec(recorded) ?? [];
-    const [, shownS] = HUNG_SECONDS.exec(shown) ?? [];
+    const [, shownS] = HUNG_SECONDS.exec(simulated) ?? [];
     if (recordedS === undefined || range === undefined) return true;
     return isWithin(range, Number(recordedS)) && isWithin(range, Number(shownS));
   }
 
   /** Compares the parsed status of every node that runs corosync. */
-  observed(recorded: Record<string, ObservedNode>, shown: Record<string, ObservedNode>): Comparison {
+  observed(recorded: Record<string, ObservedNode>, simulated: Record<string, ObservedNode>): Comparison {
     const aligned = Object.fromEntries(
-      Object.entries(shown).map(([node, status]) => [node, this.#alignRing(recorded[node], status)]),
+      Object.entries(simulated).map(([node, status]) => [node, this.#alignRing(recorded[node], status)]),
     );
     const expected = observedText(recorded);
     const actual = observedText(aligned);
     return { expected, actual, isEqual: expected === actual };
   }
 
-  #alignRing(recorded: ObservedNode | undefined, shown: ObservedNode): ObservedNode {
+  #alignRing(recorded: ObservedNode | undefined, simulated: ObservedNode): ObservedNode {
     const { ring_id: wanted } = recorded ?? {};
-    const { ring_id: found } = shown;
-    if (wanted === undefined || found === undefined || !this.#rings.accept(wanted, found)) return shown;
-    return { ...shown, ring_id: wanted };
+    const { ring_id: found } = simulated;
+    if (wanted === undefined || found === undefined || !this.#rings.accept(wanted, found)) return simulated;
+    return { ...simulated, ring_id: wanted };
   }
 }
 

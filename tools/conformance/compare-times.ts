@@ -1,13 +1,13 @@
 /** Compares the recorded and simulated times of memberships and quorum changes. */
 import type { Comparison } from './compare-quorum.ts';
-import type { Times } from './event-times.ts';
+import type { EventTimes } from './event-times.ts';
 import {
   type EventKind,
   isRepeat,
   isWithin,
+  membershipRangeOf,
   quorumRangeOf,
-  type Range,
-  rangeOf,
+  type SecondsRange,
   startsNodes,
   type TokenSettings,
 } from './timing.ts';
@@ -18,7 +18,11 @@ import {
  */
 type Cause = 'event' | 'repeat' | undefined;
 
-function causesOf({ memberships }: Times, range: Range | undefined, token: TokenSettings): Cause[] {
+function causesOf(
+  { memberships }: EventTimes,
+  range: SecondsRange | undefined,
+  token: TokenSettings,
+): Cause[] {
   return memberships.map((seconds, index) => {
     const before = memberships[index - 1];
     if (range === undefined ? before === undefined : isWithin(range, seconds)) return 'event';
@@ -35,7 +39,7 @@ function count(causes: readonly Cause[], wanted: Cause): number {
  * membership or in two" and there "can be one membership more" (the recordings' README), so their number may vary.
  * Repeated memberships may differ by one, because the recording ends at an arbitrary moment.
  */
-function isNumberFine(recorded: readonly Cause[], shown: readonly Cause[], kind: EventKind): boolean {
+function isCountCompatible(recorded: readonly Cause[], shown: readonly Cause[], kind: EventKind): boolean {
   const [repeats, shownRepeats] = [count(recorded, 'repeat'), count(shown, 'repeat')];
   const isSame = startsNodes(kind)
     ? recorded.length > 0 === shown.length > 0
@@ -47,7 +51,7 @@ function line(what: string, seconds: number, isFine: boolean): string {
   return `${what} after ${seconds.toFixed(3)} s${isFine ? '' : ' out of range'}`;
 }
 
-function rangeLine(what: string, range: Range | undefined): string[] {
+function rangeLine(what: string, range: SecondsRange | undefined): string[] {
   return range === undefined ? [] : [`${what} ${range.from.toFixed(2)} to ${range.to.toFixed(2)} s`];
 }
 
@@ -57,18 +61,18 @@ function rangeLine(what: string, range: Range | undefined): string[] {
  * the consensus timeout, as happens when rings form repeatedly.
  */
 export function compareTimes(
-  recorded: Times,
-  shown: Times,
+  recorded: EventTimes,
+  shown: EventTimes,
   kind: EventKind,
   token: TokenSettings,
 ): Comparison {
-  const range = rangeOf(kind, token);
+  const range = membershipRangeOf(kind, token);
   const quorumRange = quorumRangeOf(kind, token);
   const isQuorumFine = ([what, seconds]: [string, number]): boolean =>
     quorumRange === undefined ||
     (kind.setsExpected && what === 'quorum_gained') ||
     isWithin(quorumRange, seconds);
-  const text = (times: Times, causes: readonly Cause[]): string =>
+  const text = (times: EventTimes, causes: readonly Cause[]): string =>
     [
       ...times.memberships.map((seconds, index) => line('membership', seconds, causes[index] !== undefined)),
       ...Object.entries(times.quorum).map((entry) => line(...entry, isQuorumFine(entry))),
@@ -80,6 +84,6 @@ export function compareTimes(
     Object.keys(recorded.quorum).join() === Object.keys(shown.quorum).join() &&
     [...Object.entries(recorded.quorum), ...Object.entries(shown.quorum)].every(isQuorumFine) &&
     ![...causes, ...shownCauses].includes(undefined) &&
-    isNumberFine(causes, shownCauses, kind);
+    isCountCompatible(causes, shownCauses, kind);
   return { expected: text(recorded, causes), actual: text(shown, shownCauses), isEqual };
 }

@@ -16,7 +16,7 @@ import { parseBytes, parseLayout } from './zfs-layout.ts';
 /** Share by which the space that written data occupies may differ. */
 const OCCUPIED_TOLERANCE = 0.01;
 /** Pool metadata changes `avail` from run to run. The recordings' README gives this tolerance. */
-const NOTES_BYTES = 2 * 2 ** 20;
+const METADATA_TOLERANCE_BYTES = 2 * 2 ** 20;
 
 interface Row {
   readonly text: (column: string) => string;
@@ -67,7 +67,7 @@ function capacityChecks(row: Row, layout: Layout): Check[] {
 }
 
 /** A check with the tolerance for space that written data occupies. */
-function about(what: string, recorded: number, shown: number): Check {
+function approximateCheck(what: string, recorded: number, shown: number): Check {
   return { what, recorded, shown, tolerance: recorded * OCCUPIED_TOLERANCE };
 }
 
@@ -88,13 +88,13 @@ function spaceChecks(row: Row, layout: Layout): Check[] {
   return [
     { what: 'refreservation', recorded: row.number('refreservation'), shown: reserved },
     { what: 'used after creation', recorded: row.number('used_after_create'), shown: created },
-    { what: 'taken from the pool', recorded: taken, shown: created, tolerance: NOTES_BYTES },
-    about('referenced', row.number('referenced'), full.referencedBytes),
-    about('logicalreferenced', row.number('logicalreferenced'), full.logicalBytes),
+    { what: 'taken from the pool', recorded: taken, shown: created, tolerance: METADATA_TOLERANCE_BYTES },
+    approximateCheck('referenced', row.number('referenced'), full.referencedBytes),
+    approximateCheck('logicalreferenced', row.number('logicalreferenced'), full.logicalBytes),
     isVolume
       ? { what: 'used after writing', recorded: row.number('used_after_write'), shown: reserved }
-      : about('used after writing', row.number('used_after_write'), full.referencedBytes),
-    about('growth of ALLOC', grown, full.rawBytes - fresh.rawBytes),
+      : approximateCheck('used after writing', row.number('used_after_write'), full.referencedBytes),
+    approximateCheck('growth of ALLOC', grown, full.rawBytes - fresh.rawBytes),
   ];
 }
 

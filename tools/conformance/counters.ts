@@ -17,7 +17,7 @@ export class RelativeCounters {
    * Replaces the counters in `text` with their offset from the first value seen. `process` is the host and start time
    * of pmxcfs.
    */
-  relate(process: string, text: string): string {
+  toRelative(process: string, text: string): string {
     return COUNTERS.reduce(
       (result, { name, pattern }) =>
         result.replace(pattern, (digits) => {

@@ -9,7 +9,7 @@ import type { ShellLab } from './shell-lab.ts';
 type QuorumOffset = (typeof QUORUM_OFFSETS)[number];
 
 /** Seconds after the event. */
-export interface Times {
+export interface EventTimes {
   /** Every membership that formed on the node, in order. */
   readonly memberships: readonly number[];
   /** The first loss and the first gain of quorum. */
@@ -20,7 +20,7 @@ const MEMBERSHIP_LINE = /\[TOTEM \] A new membership \(/;
 const EVENT_OF_OFFSET = { quorum_lost: 'quorum.lost', quorum_gained: 'quorum.gained' } as const;
 
 /** Whether there was neither a new membership nor a quorum change. */
-export function isSilent({ memberships, quorum }: Times): boolean {
+export function hasNoChanges({ memberships, quorum }: EventTimes): boolean {
   return memberships.length === 0 && Object.keys(quorum).length === 0;
 }
 
@@ -28,13 +28,13 @@ export function isSilent({ memberships, quorum }: Times): boolean {
  * Reads the times from a recorded `log` step. The first and last membership appear both as log lines and in
  * `seconds_after_event`. If the two sources differ, both values count, so that an error in either is noticed.
  */
-export function recordedTimes({ stdout, line_offsets, seconds_after_event }: QuorumStep): Times {
+export function recordedTimes({ stdout, line_offsets, seconds_after_event }: QuorumStep): EventTimes {
   const { new_membership: first, new_membership_last: last, ...others } = seconds_after_event ?? {};
   const lines = stdout.split('\n');
   const logged = (line_offsets ?? []).filter((_, index) => MEMBERSHIP_LINE.test(lines[index] ?? ''));
-  const told = [first, last].filter((seconds) => seconds !== undefined);
+  const summarized = [first, last].filter((seconds) => seconds !== undefined);
   return {
-    memberships: [...new Set([...logged, ...told])].sort((a, b) => a - b),
+    memberships: [...new Set([...logged, ...summarized])].sort((a, b) => a - b),
     quorum: Object.fromEntries(
       QUORUM_OFFSETS.flatMap((what) => (others[what] === undefined ? [] : [[what, others[what]]])),
     ),
@@ -42,7 +42,7 @@ export function recordedTimes({ stdout, line_offsets, seconds_after_event }: Quo
 }
 
 /** Reads the times from a simulated node's events since `fromMs`, the start of the recorded event. */
-export function timesSince(lab: ShellLab, node: string, fromMs: number): Times {
+export function timesSince(lab: ShellLab, node: string, fromMs: number): EventTimes {
   const own = lab.world.events.filter((event) => event.host === node && event.atMs >= fromMs);
   const secondsOf = (type: string): number[] =>
     own.filter((event) => event.type === type).map((event) => (event.atMs - fromMs) / 1000);

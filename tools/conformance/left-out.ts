@@ -1,12 +1,12 @@
 /** Lists everything that the replay does not compare, with reasons. Nothing is excluded anywhere else. */
 
-interface LeftOut {
+interface Exclusion {
   readonly pattern: RegExp;
   readonly why: string;
 }
 
 /** Commands whose output is not compared; none of them changes the cluster, so they are not run either. */
-const LEFT_OUT_COMMANDS: readonly LeftOut[] = [
+const EXCLUDED_COMMANDS: readonly Exclusion[] = [
   { pattern: /^corosync-cmapctl\b/, why: 'map of internal keys with run-time counters; no lesson shows it' },
   { pattern: /^corosync-cpgtool\b/, why: 'tool of the process groups; not part of the course' },
   {
@@ -37,12 +37,12 @@ export const QUORUM_OFFSETS = ['quorum_lost', 'quorum_gained'] as const;
 /** Matches corosync run in the foreground. That command is excluded, and so is the log that it wrote for its event. */
 export const FOREGROUND_DAEMON = /^timeout \d+ corosync -f$/;
 
-export function isLeftOut(command: string): boolean {
-  return LEFT_OUT_COMMANDS.some(({ pattern }) => pattern.test(command));
+export function isExcludedCommand(command: string): boolean {
+  return EXCLUDED_COMMANDS.some(({ pattern }) => pattern.test(command));
 }
 
 /** Columns of the two ZFS tables that are neither inputs nor results of the replay, with reasons. */
-export const LEFT_OUT_COLUMNS: Readonly<Record<string, string>> = {
+export const EXCLUDED_COLUMNS: Readonly<Record<string, string>> = {
   disks_per_vdev: 'counted in all_disk_sizes',
   vdevs: 'counted in all_disk_sizes',
   disk_size: 'stands in all_disk_sizes, for each disk',
@@ -53,7 +53,7 @@ export const LEFT_OUT_COLUMNS: Readonly<Record<string, string>> = {
 };
 
 /** Steps of the ZFS scenarios that are executed, but whose output is not compared. */
-const UNCOMPARED_ZFS_STEPS: readonly LeftOut[] = [
+const UNCOMPARED_ZFS_STEPS: readonly Exclusion[] = [
   { pattern: /^sleep \S+(?:; zpool sync)?$/, why: 'lets time pass; its output was not kept' },
   { pattern: /^udevadm settle$/, why: 'lets time pass; its output was not kept' },
   { pattern: /^partprobe\b/, why: 'lets time pass; its output was not kept' },
@@ -63,6 +63,6 @@ const UNCOMPARED_ZFS_STEPS: readonly LeftOut[] = [
   { pattern: /^corrupt-file\b/, why: 'damages disks; what it prints is the work of the replay' },
 ];
 
-export function isUncompared(command: string): boolean {
+export function isUncomparedZfsStep(command: string): boolean {
   return UNCOMPARED_ZFS_STEPS.some(({ pattern }) => pattern.test(command));
 }

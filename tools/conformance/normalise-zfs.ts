@@ -4,13 +4,13 @@
  * comparison kinds (see `zfs/kinds.ts`) to the words that may differ. All other words must be equal, and so must the
  * white space between them (`zfs/table-shape.ts`).
  */
-import type { Kind } from './zfs/kinds.ts';
+import type { ComparisonKind } from './zfs/kinds.ts';
 
 /**
  * Comparison kinds of properties, and of `list` columns by heading or by their name after `-o`. A `pool-size`
  * includes pool metadata; a `data-size` is the space of written data.
  */
-export const PROPERTY_KINDS: Readonly<Record<string, Kind>> = {
+export const PROPERTY_KINDS: Readonly<Record<string, ComparisonKind>> = {
   alloc: 'pool-size',
   allocated: 'pool-size',
   free: 'pool-size',
@@ -54,7 +54,7 @@ export const PROPERTY_KINDS: Readonly<Record<string, Kind>> = {
 };
 
 /** Keys in the JSON output (`-j`) that are not properties. */
-export const JSON_KINDS: Readonly<Record<string, Kind>> = {
+export const JSON_KINDS: Readonly<Record<string, ComparisonKind>> = {
   txg: 'number',
   createtxg: 'number',
   pool_guid: 'number',
@@ -65,7 +65,7 @@ export const JSON_KINDS: Readonly<Record<string, Kind>> = {
 };
 
 /** Columns of `zpool status` after name and state. */
-export const STATUS_COLUMNS: Readonly<Record<string, Kind>> = {
+export const STATUS_COLUMNS: Readonly<Record<string, ComparisonKind>> = {
   READ: 'errors',
   WRITE: 'errors',
   CKSUM: 'errors',
@@ -73,7 +73,7 @@ export const STATUS_COLUMNS: Readonly<Record<string, Kind>> = {
 };
 
 /** Columns of `zpool iostat`: each vdev's capacity, then its I/O statistics. */
-export const IOSTAT_COLUMNS: Readonly<Record<string, Kind>> = {
+export const IOSTAT_COLUMNS: Readonly<Record<string, ComparisonKind>> = {
   alloc: 'pool-size',
   free: 'pool-size',
   read: 'rate',
@@ -84,7 +84,7 @@ export interface ProseRule {
   /** The rule applies only to commands that match this pattern. */
   readonly command: RegExp;
   /** If set, the rule applies only to outputs that match this pattern. */
-  readonly beside?: RegExp;
+  readonly output?: RegExp;
   /** Line templates, in which `{kind}` is a placeholder for a word of that kind. */
   readonly lines: readonly string[];
 }
@@ -119,7 +119,7 @@ export const PROSE_RULES: readonly ProseRule[] = [
   },
   {
     command: /(^|\| )dd\b/,
-    beside: /No space left on device|Disk quota exceeded/,
+    output: /No space left on device|Disk quota exceeded/,
     lines: [
       '{dd-records}+0 records in',
       '{dd-records}+0 records out',
@@ -138,7 +138,7 @@ interface Mask {
 }
 
 /** Timestamp formats. Each match is masked with a single word of the same width. */
-export const MOMENTS: readonly Mask[] = [
+export const TIMESTAMP_MASKS: readonly Mask[] = [
   {
     what: 'date and time as ctime() prints them',
     pattern: /\b[A-Z][a-z]{2} [A-Z][a-z]{2} [ \d]\d [ \d]\d:\d\d(?::\d\d)? \d{4}\b/g,

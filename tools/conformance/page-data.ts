@@ -11,9 +11,9 @@ import {
 import { CEPH_TOLERANCES, CEPH_VERSION } from './ceph/facts.ts';
 import type { Results } from './families.ts';
 import type { KnownDifferences } from './known-differences.ts';
-import { type Failure, familyReport } from './result.ts';
+import { type FailedStep, familyReport } from './result.ts';
 import { HA_MANAGER_VERSION, UPSTREAM_FAMILY } from './upstream-suite.ts';
-import { FRAGMENTATION_POINTS, NOTES_BYTES, RESILVERED_SHARE } from './zfs/kinds.ts';
+import { FRAGMENTATION_POINTS, METADATA_TOLERANCE_BYTES, RESILVERED_SHARE } from './zfs/kinds.ts';
 
 const FILE = 'content/conformance.json';
 
@@ -34,7 +34,7 @@ function recordedVersion(family: FamilyName): string {
   return family === 'ceph' ? CEPH_VERSION : HA_MANAGER_VERSION;
 }
 
-function exampleOf(failure: Failure | undefined): Pick<Difference, 'example'> {
+function exampleOf(failure: FailedStep | undefined): Pick<Difference, 'example'> {
   if (failure?.difference === undefined) return {};
   const lines = failure.difference.split('\n').map((line) => line.replace(/^([-+ ])\|/, '$1 '));
   return { example: { command: failure.command, lines } };
@@ -42,7 +42,7 @@ function exampleOf(failure: Failure | undefined): Pick<Difference, 'example'> {
 
 function differencesOf(
   family: FamilyName,
-  failures: readonly Failure[],
+  failures: readonly FailedStep[],
   known: KnownDifferences,
 ): Difference[] {
   return (known[family] ?? []).flatMap(({ id, kind, steps }) => {
@@ -71,7 +71,7 @@ export function pageData(
     differences.push(...differencesOf(name, failures, known));
   }
   const tolerances = {
-    mib: NOTES_BYTES / 2 ** 20,
+    mib: METADATA_TOLERANCE_BYTES / 2 ** 20,
     percent: RESILVERED_SHARE * 100,
     points: FRAGMENTATION_POINTS,
     ...CEPH_TOLERANCES,

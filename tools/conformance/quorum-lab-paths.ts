@@ -5,10 +5,10 @@
  */
 import type { QuorumRecording } from './recording.ts';
 
-const NODES = 'corosync-cfgtool -n';
+const LIST_NODES_COMMAND = 'corosync-cfgtool -n';
 
 /** knet on `from` does not use its links to the node `to`. */
-export interface Overlooked {
+export interface MissedLink {
   readonly from: string;
   readonly to: number;
 }
@@ -22,7 +22,7 @@ function nodeIdOf(recording: QuorumRecording, node: string): number {
 function reachable(recording: QuorumRecording, event: number): Map<string, Set<number>> {
   const found = new Map<string, Set<number>>();
   for (const step of recording.steps) {
-    if (step.event !== event || step.cmd !== NODES || step.exit !== 0) continue;
+    if (step.event !== event || step.cmd !== LIST_NODES_COMMAND || step.exit !== 0) continue;
     const ids = [...step.stdout.matchAll(/^nodeid: (\d+) reachable/gm)].map((match) => Number(match[1]));
     found.set(step.node, new Set(ids));
   }
@@ -30,10 +30,10 @@ function reachable(recording: QuorumRecording, event: number): Map<string, Set<n
 }
 
 /** Returns the node pairs that were reachable in only one direction at the end of an event. */
-export function overlookedLinks(recording: QuorumRecording, event: number): Overlooked[] {
+export function missedLinks(recording: QuorumRecording, event: number): MissedLink[] {
   const seen = reachable(recording, event);
   return [...seen.keys()].flatMap((from) =>
-    [...seen.keys()].flatMap((node): Overlooked[] => {
+    [...seen.keys()].flatMap((node): MissedLink[] => {
       const to = nodeIdOf(recording, node);
       const reaches = seen.get(from)?.has(to) ?? false;
       const isReached = seen.get(node)?.has(nodeIdOf(recording, from)) ?? false;

@@ -23,7 +23,7 @@ function hostSpec(name: string, addresses: Readonly<Record<string, string>>): Ho
 }
 
 /** Each node's corosync.conf and authkey. Deviations of single nodes are parsed from the recording's prose note. */
-function differences(recording: QuorumRecording): NonNullable<ClusterSpec['clusterFiles']> {
+function clusterFilesOf(recording: QuorumRecording): NonNullable<ClusterSpec['clusterFiles']> {
   const config = recording.config['corosync.conf'];
   const note = recording.note ?? '';
   return Object.fromEntries(
@@ -61,7 +61,7 @@ export function labSpec(recording: QuorumRecording): ClusterSpec {
       nic: `link${link}`,
     })),
     hosts: Object.entries(addresses).map(([name, byLink]) => hostSpec(name, byLink)),
-    clusterFiles: differences(recording),
+    clusterFiles: clusterFilesOf(recording),
     // The recorded calls of the certificate tools are not replayed.
     hasDeviceCertificates: true,
     runningForMs: BOOTED_AFTER_MS,

@@ -10,16 +10,16 @@ import { killNode, reloadConfig, setExpectedVotes } from '../../src/simulator/qu
 import { parseLinkKey } from '../../src/simulator/quorum/paths.ts';
 import { quorumView } from '../../src/simulator/quorum/views.ts';
 import { type ClusterSpec, createWorld } from '../../src/simulator/scenario.ts';
-import { type Actor, createActor } from './actor.ts';
-import { type Overlooked, overlookedLinks } from './quorum-lab-paths.ts';
+import { createWorldDriver, type WorldDriver } from './actor.ts';
+import { type MissedLink, missedLinks } from './quorum-lab-paths.ts';
 import { labSpec } from './quorum-lab-spec.ts';
 import type { ObservedNode, QuorumRecording, QuorumStep } from './recording.ts';
 
 export interface QuorumLab {
-  readonly actor: Actor;
+  readonly actor: WorldDriver;
   readonly recording: QuorumRecording;
   /** Links whose return knet misses during the current event. */
-  overlooked: readonly Overlooked[];
+  overlooked: readonly MissedLink[];
   event: number;
   /** Nodes that were removed from the cluster, which the recording no longer observes. */
   removed?: readonly string[];
@@ -28,7 +28,7 @@ export interface QuorumLab {
 /** Builds the hosts of a recording, booted but with no corosync service started. */
 export function createQuorumLab(recording: QuorumRecording, seed: number): QuorumLab {
   const spec: ClusterSpec = labSpec(recording);
-  return { actor: createActor(createWorld(spec, seed)), recording, overlooked: [], event: 0 };
+  return { actor: createWorldDriver(createWorld(spec, seed)), recording, overlooked: [], event: 0 };
 }
 
 const UNIT_ACTIONS: Readonly<Record<string, readonly ['start' | 'stop' | 'kill', readonly string[]]>> = {
@@ -44,7 +44,7 @@ const UNIT_ACTIONS: Readonly<Record<string, readonly ['start' | 'stop' | 'kill',
   'stop-pmxcfs': ['stop', ['pve-cluster']],
 };
 
-function carryOutUnits(lab: QuorumLab, step: QuorumStep): void {
+function executeUnitAction(lab: QuorumLab, step: QuorumStep): void {
   const [verb, units] = UNIT_ACTIONS[step.action ?? ''] ?? ['stop', []];
   lab.actor.act((ctx) => {
     for (const unit of units) {
@@ -110,7 +110,7 @@ function writeUnrecordedConfig(lab: QuorumLab, step: QuorumStep): void {
 }
 
 /** Applies the commands that change the cluster. All others are read-only and are ignored here. */
-function carryOutCommand(lab: QuorumLab, { node, cmd = '' }: QuorumStep): void {
+function executeCommand(lab: QuorumLab, { node, cmd = '' }: QuorumStep): void {
   const expected = /^corosync-quorumtool -e (\d+)$/.exec(cmd)?.[1];
   const killed = /^corosync-cfgtool -k (\d+)$/.exec(cmd)?.[1];
   lab.actor.act((ctx) => {
@@ -121,9 +121,9 @@ function carryOutCommand(lab: QuorumLab, { node, cmd = '' }: QuorumStep): void {
 }
 
 /** A link can only be marked as missed while it is down, so poll often enough to catch it before it comes up. */
-const LOOK_EVERY_MS = 100;
+const LINK_POLL_MS = 100;
 
-function overlookLinks(lab: QuorumLab): void {
+function markMissedLinks(lab: QuorumLab): void {
   for (const { from, to } of lab.overlooked) {
     const links = lab.actor.world.quorum.corosync[from]?.links ?? {};
     for (const [key, link] of Object.entries(links)) {
@@ -134,34 +134,34 @@ function overlookLinks(lab: QuorumLab): void {
 
 function runUntil(lab: QuorumLab, atMs: number): void {
   const { kernel } = lab.actor.world;
-  while (lab.overlooked.length > 0 && kernel.nowMs + LOOK_EVERY_MS < atMs) {
-    lab.actor.runUntil(kernel.nowMs + LOOK_EVERY_MS);
-    overlookLinks(lab);
+  while (lab.overlooked.length > 0 && kernel.nowMs + LINK_POLL_MS < atMs) {
+    lab.actor.runUntil(kernel.nowMs + LINK_POLL_MS);
+    markMissedLinks(lab);
   }
   lab.actor.runUntil(atMs);
 }
 
 /** Advances time to a recorded step and executes it. */
-export function carryOut(lab: QuorumLab, step: QuorumStep): void {
-  if (step.event > lab.event) lab.overlooked = overlookedLinks(lab.recording, step.event);
+export function executeStep(lab: QuorumLab, step: QuorumStep): void {
+  if (step.event > lab.event) lab.overlooked = missedLinks(lab.recording, step.event);
   lab.event = Math.max(lab.event, step.event);
   runUntil(lab, Math.round(step.t * 1000));
   writeUnrecordedConfig(lab, step);
   const nic = `link${step.link ?? 0}`;
-  if (step.cmd !== undefined) carryOutCommand(lab, step);
+  if (step.cmd !== undefined) executeCommand(lab, step);
   else if (step.action === 'cut-link') inject(lab, [{ kind: 'unplug', host: step.node, nic }]);
   else if (step.action === 'restore-link') inject(lab, [{ kind: 'plug', host: step.node, nic }]);
   else if (step.action === 'partition') inject(lab, partitionFaults(lab, step.groups ?? []));
   else if (step.action === 'heal') inject(lab, healFaults(lab));
   else if (step.action === 'config') writeConfig(lab, step);
-  else if (step.action !== undefined && step.action in UNIT_ACTIONS) carryOutUnits(lab, step);
+  else if (step.action !== undefined && step.action in UNIT_ACTIONS) executeUnitAction(lab, step);
 }
 
 /**
  * Returns the quorum status of every node that runs corosync, in the recording's format. Ring ids are omitted,
  * because they vary.
  */
-export function observe(lab: QuorumLab): Record<string, Partial<ObservedNode>> {
+export function observeQuorum(lab: QuorumLab): Record<string, Partial<ObservedNode>> {
   const nodes = lab.recording.nodes.filter((node) => !lab.removed?.includes(node));
   const seen = nodes.flatMap((node) => {
     const view = quorumView(lab.actor.world, node);

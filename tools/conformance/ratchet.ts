@@ -22,7 +22,7 @@ function passedSteps(result: ScenarioResult): number {
   return result.steps.filter((step) => step.isEqual).length;
 }
 
-export interface Loss {
+export interface Regression {
   readonly family: string;
   readonly scenario: string;
   readonly passedBefore: number;
@@ -32,7 +32,7 @@ export interface Loss {
 type Results = Readonly<Record<string, readonly ScenarioResult[]>>;
 
 /** Returns the scenarios that pass fewer steps than the ratchet requires. Families without results are skipped. */
-export function lossesAgainst(ratchet: Ratchet, results: Results): Loss[] {
+export function findRegressions(ratchet: Ratchet, results: Results): Regression[] {
   return Object.entries(ratchet).flatMap(([family, scenarios]) => {
     const own = results[family];
     if (own === undefined) return [];

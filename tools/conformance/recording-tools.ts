@@ -4,17 +4,17 @@
  */
 
 import { strerror } from '../../src/shell/strerror.ts';
-import type { Process, Program, Run } from '../../src/shell/types.ts';
+import type { Process, Program, ProgramRun } from '../../src/shell/types.ts';
 import type { Errno, FileResult } from '../../src/simulator/os/types.ts';
 import { clusterFileSystem } from '../../src/simulator/pmxcfs/filesystem.ts';
 
 const CALL =
   /go\('([^']+)', (?:lambda: os\.(\w+)\((?:os\.open\()?'([^']*)'(?:, (?:'([^']*)'|0o(\d+)))?|(app))/;
 
-type Call = (process: Process, path: string, second: string, mode: number) => FileResult<void>;
+type SystemCall = (process: Process, path: string, second: string, mode: number) => FileResult<void>;
 
 /** System calls by the name the recorder's script has for them. Hard links are refused by FUSE before pmxcfs. */
-const CALLS: Readonly<Record<string, Call>> = {
+const CALLS: Readonly<Record<string, SystemCall>> = {
   mkdir: ({ ctx, host }, path) => clusterFileSystem.makeDirectory(ctx, host, path),
   close: ({ ctx, host }, path) => clusterFileSystem.write(ctx, host, path, '', true),
   utime: ({ ctx, host }, path) => clusterFileSystem.setTimes(ctx, host, path),
@@ -35,14 +35,14 @@ function callLine(process: Process, line: string): string {
   return result.ok ? `${label} ok\n` : `${label} ${result.errno} ${strerror(result.errno)}\n`;
 }
 
-function* runPython(process: Process): Run {
+function* runPython(process: Process): ProgramRun {
   const script = yield* process.readAll();
   for (const line of script.split('\n')) process.out(callLine(process, line));
   return 0;
 }
 
 /** `/usr/bin/time -f "%e s" COMMAND`: runs the command and prints its duration. */
-function* runTime(process: Process): Run {
+function* runTime(process: Process): ProgramRun {
   const [, , ...words] = process.args;
   const startedAtMs = process.ctx.nowMs;
   const quoted = words.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(' ');
@@ -56,7 +56,7 @@ function* runTime(process: Process): Run {
 const DASH_REDIRECT_FAILED = 2;
 
 /** `sh -c COMMAND`, as far as the recorder used it. */
-function* runSh(process: Process): Run {
+function* runSh(process: Process): ProgramRun {
   const [, command = ''] = process.args;
   const exitCode = yield* process.spawn(process.host, command);
   return exitCode === 1 ? DASH_REDIRECT_FAILED : exitCode;

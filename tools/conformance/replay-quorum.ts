@@ -1,24 +1,24 @@
 /** Replays the actions and commands of a quorum recording in the simulator and compares the results. */
 import { type Comparison, QuorumComparator } from './compare-quorum.ts';
 import { compareTimes } from './compare-times.ts';
-import { isSilent, recordedTimes, type Times, timesSince } from './event-times.ts';
-import { FOREGROUND_DAEMON, isLeftOut } from './left-out.ts';
+import { type EventTimes, hasNoChanges, recordedTimes, timesSince } from './event-times.ts';
+import { FOREGROUND_DAEMON, isExcludedCommand } from './left-out.ts';
 import { parseStatus } from './parse-status.ts';
-import { carryOut } from './quorum-lab.ts';
+import { executeStep } from './quorum-lab.ts';
 import type { ObservedNode, QuorumRecording, QuorumStep } from './recording.ts';
 import type { ScenarioResult } from './result.ts';
-import { createShellLab, type ShellLab, type Typed } from './shell-lab.ts';
-import { type EventKind, rangeOf, tokenSettings } from './timing.ts';
+import { createShellLab, type ReplayOutput, type ShellLab } from './shell-lab.ts';
+import { type EventKind, membershipRangeOf, tokenSettings } from './timing.ts';
 
 const SEED = 1;
 
 /** The simulator's result for one step. Empty if the step has nothing to compare. */
-export interface Shown {
-  readonly typed?: Typed;
+export interface ReplayedStep {
+  readonly typed?: ReplayOutput;
   /** Identifies the pmxcfs process by host and start time. */
   readonly process?: string;
   readonly observed?: Record<string, ObservedNode>;
-  readonly times?: Times;
+  readonly times?: EventTimes;
 }
 
 function observe(lab: ShellLab, recording: QuorumRecording): Record<string, ObservedNode> {
@@ -33,11 +33,16 @@ function observe(lab: ShellLab, recording: QuorumRecording): Record<string, Obse
   );
 }
 
-function lookAt(lab: ShellLab, recording: QuorumRecording, step: QuorumStep, eventStartMs: number): Shown {
-  const looking = { ...step, cmd: undefined };
-  carryOut(lab, step.cmd === undefined ? step : looking);
-  if (step.action === 'note' || step.action === 'config') lab.note(step.node, step.detail ?? '');
-  if (step.cmd !== undefined && !isLeftOut(step.cmd)) {
+function replayStep(
+  lab: ShellLab,
+  recording: QuorumRecording,
+  step: QuorumStep,
+  eventStartMs: number,
+): ReplayedStep {
+  const withoutCommand = { ...step, cmd: undefined };
+  executeStep(lab, step.cmd === undefined ? step : withoutCommand);
+  if (step.action === 'note' || step.action === 'config') lab.applyNote(step.node, step.detail ?? '');
+  if (step.cmd !== undefined && !isExcludedCommand(step.cmd)) {
     const startedAtMs = lab.world.pmxcfs.hosts[step.node]?.process?.startedAtMs ?? 0;
     return { typed: lab.type(step.node, step.cmd), process: `${step.node}@${startedAtMs}` };
   }
@@ -46,14 +51,14 @@ function lookAt(lab: ShellLab, recording: QuorumRecording, step: QuorumStep, eve
 }
 
 /** Turns an exception into a failed step, so that the remaining steps still run. */
-function lookOrFail(
+function tryReplayStep(
   lab: ShellLab,
   recording: QuorumRecording,
   step: QuorumStep,
   eventStartMs: number,
-): Shown {
+): ReplayedStep {
   try {
-    return lookAt(lab, recording, step, eventStartMs);
+    return replayStep(lab, recording, step, eventStartMs);
   } catch (error) {
     const stderr = `The replay failed: ${error instanceof Error ? error.message : String(error)}\n`;
     if (step.cmd !== undefined) return { typed: { stdout: '', stderr, exit: -1 }, process: step.node };
@@ -62,13 +67,13 @@ function lookOrFail(
 }
 
 /** Runs a recording through the simulator and returns one entry per step. */
-export function replayQuorum(recording: QuorumRecording): Shown[] {
+export function replayQuorum(recording: QuorumRecording): ReplayedStep[] {
   const lab = createShellLab(recording, SEED);
   const starts = new Map<number, number>();
   return recording.steps.map((step) => {
     const startMs = starts.get(step.event) ?? Math.round(step.t * 1000);
     starts.set(step.event, startMs);
-    return lookOrFail(lab, recording, step, startMs);
+    return tryReplayStep(lab, recording, step, startMs);
   });
 }
 
@@ -99,7 +104,7 @@ function eventKinds(recording: QuorumRecording): Map<number, EventKind> {
 }
 
 /** Compares a recording with the result of `replayQuorum`. */
-export function compareQuorum(recording: QuorumRecording, shown: readonly Shown[]): ScenarioResult {
+export function compareQuorum(recording: QuorumRecording, shown: readonly ReplayedStep[]): ScenarioResult {
   const comparator = new QuorumComparator();
   const kinds = eventKinds(recording);
   const token = tokenSettings(recording);
@@ -112,11 +117,11 @@ export function compareQuorum(recording: QuorumRecording, shown: readonly Shown[
     const command = step.cmd ?? `${step.action} ${step.node}`;
     const named = (comparison: Comparison) => [{ step: index + 1, command, ...comparison }];
     if (typed !== undefined)
-      return named(comparator.output(command, process, step, typed, rangeOf(kind, token)));
+      return named(comparator.output(command, process, step, typed, membershipRangeOf(kind, token)));
     if (observed !== undefined) return named(comparator.observed(step.observed ?? {}, observed));
     const recorded = recordedTimes(step);
     if (times === undefined || foreground.has(step.event)) return [];
-    const hasNothing = isSilent(recorded) && isSilent(times);
+    const hasNothing = hasNoChanges(recorded) && hasNoChanges(times);
     return hasNothing ? [] : named(compareTimes(recorded, times, kind, token));
   });
   return { scenario: recording.name, steps };

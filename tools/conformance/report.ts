@@ -1,5 +1,5 @@
 /** Formats the report of `npm run conformance`. */
-import type { Failure, FamilyReport } from './result.ts';
+import type { FailedStep, FamilyReport } from './result.ts';
 
 const number = new Intl.NumberFormat('en-US');
 
@@ -23,7 +23,7 @@ function indent(text: string): string {
   return text.replace(/^/gm, '      ');
 }
 
-function failureText({ scenario, step, command, expected, actual, difference }: Failure): string {
+function failureText({ scenario, step, command, expected, actual, difference }: FailedStep): string {
   const head = `  ${scenario}, step ${step}: ${command.split('\n')[0]}\n`;
   if (difference !== undefined) return `${head}${indent(difference)}\n`;
   return `${head}    expected\n${indent(expected)}\n    actual\n${indent(actual)}\n`;

@@ -28,7 +28,7 @@ export interface ScenarioResult {
   readonly steps: readonly StepResult[];
 }
 
-export interface Failure {
+export interface FailedStep {
   readonly scenario: string;
   readonly step: number;
   readonly command: string;
@@ -42,7 +42,7 @@ export interface FamilyReport {
   readonly scenariosPassed: number;
   readonly steps: number;
   readonly stepsPassed: number;
-  readonly failures: readonly Failure[];
+  readonly failures: readonly FailedStep[];
 }
 
 function hasPassed(result: ScenarioResult): boolean {
@@ -60,7 +60,7 @@ export function familyReport(results: readonly ScenarioResult[]): FamilyReport {
     failures: results.flatMap(({ scenario, steps: own }) =>
       own
         .filter((step) => !step.isEqual)
-        .map(({ step, command, expected, actual, output }): Failure => {
+        .map(({ step, command, expected, actual, output }): FailedStep => {
           const failure = { scenario, step, command, expected, actual };
           return output === undefined ? failure : { ...failure, difference: output.difference };
         }),

@@ -11,7 +11,7 @@ import { parseArgs } from 'node:util';
 import { FAMILIES, type Results, replayAll, type Selection } from './families.ts';
 import { knownDifferences, renderReasons } from './known-differences.ts';
 import { pageData, readPageData, writePageData } from './page-data.ts';
-import { formatRatchet, grownRatchet, lossesAgainst, parseRatchet } from './ratchet.ts';
+import { findRegressions, formatRatchet, grownRatchet, parseRatchet } from './ratchet.ts';
 import { isClean, type Report, renderReport } from './report.ts';
 import { familyReport } from './result.ts';
 import { renderByCommand, renderGroups } from './summary.ts';
@@ -36,7 +36,7 @@ function options() {
 
 function accept(results: ReturnType<typeof replayAll>): void {
   const before = existsSync(RATCHET) ? parseRatchet(readFileSync(RATCHET, 'utf8')) : {};
-  const losses = lossesAgainst(before, results.families);
+  const losses = findRegressions(before, results.families);
   for (const { family, scenario, passedBefore, passedNow } of losses) {
     console.error(
       `${family}/${scenario}: ${passedBefore} steps passed before, ${passedNow} now: kept in the list.`,

@@ -2,22 +2,22 @@
 
 import * as z from 'zod/mini';
 import { programs } from '../../src/shell/programs/index.ts';
-import { emptyShellState, shellRoom } from '../../src/shell/session/room.ts';
+import { emptyShellState, shellSubsystem } from '../../src/shell/session/room.ts';
 import type { OutputChunk, ShellWorld } from '../../src/shell/types.ts';
-import { clusterRooms } from '../../src/simulator/cluster.ts';
+import { clusterSubsystems } from '../../src/simulator/cluster.ts';
 import { createEngine } from '../../src/simulator/kernel/engine.ts';
-import type { Room } from '../../src/simulator/kernel/types.ts';
+import type { Subsystem } from '../../src/simulator/kernel/types.ts';
 import { dropFile, placeFile } from '../../src/simulator/os/files/local-space.ts';
 import { AUTHKEY_PATH, CONFIG_PATH } from '../../src/simulator/quorum/config-check.ts';
 import { createWorld } from '../../src/simulator/scenario.ts';
-import type { Actor } from './actor.ts';
+import type { WorldDriver } from './actor.ts';
 import { createQuorumLab, type QuorumLab } from './quorum-lab.ts';
 import { labSpec } from './quorum-lab-spec.ts';
 import type { QuorumRecording } from './recording.ts';
 import { recordingTools } from './recording-tools.ts';
 
 /** A command's output and exit status. */
-export interface Typed {
+export interface ReplayOutput {
   readonly stdout: string;
   readonly stderr: string;
   readonly exit: number;
@@ -25,13 +25,13 @@ export interface Typed {
 
 export interface ShellLab extends QuorumLab {
   readonly world: ShellWorld;
-  type(host: string, command: string): Typed;
+  type(host: string, command: string): ReplayOutput;
   /** Applies a recorder's note about a node's files, such as a missing authkey. */
-  note(node: string, text: string): void;
+  applyNote(node: string, text: string): void;
 }
 
 /** A command that takes longer counts as hanging. */
-const PATIENCE_MS = 120_000;
+const COMMAND_TIMEOUT_MS = 120_000;
 const COLUMNS = 200;
 
 function textOf(chunks: readonly OutputChunk[], session: string, stream: OutputChunk['stream']): string {
@@ -42,7 +42,7 @@ function textOf(chunks: readonly OutputChunk[], session: string, stream: OutputC
 }
 
 /** The lab had pmxcfs alone, without the rest of Proxmox VE, and in one recording no corosync.conf at first. */
-function strip(world: ShellWorld, recording: QuorumRecording): void {
+function matchRecordedHosts(world: ShellWorld, recording: QuorumRecording): void {
   for (const os of Object.values(world.os)) {
     delete os.packages['pve-manager'];
     if (recording.title.includes('without corosync.conf')) dropFile(os.files, CONFIG_PATH);
@@ -68,18 +68,22 @@ function withoutTerminal(command: string): string {
 /** Builds the hosts of a recording, with a login on each. */
 export function createShellLab(recording: QuorumRecording, seed: number): ShellLab {
   const world: ShellWorld = Object.assign(createWorld(labSpec(recording), seed), emptyShellState());
-  strip(world, recording);
+  matchRecordedHosts(world, recording);
   const keys = Object.fromEntries(
     Object.entries(world.os).map(([name, os]) => [name, os.files[AUTHKEY_PATH]]),
   );
-  const waiting: Parameters<Actor['act']>[0][] = [];
-  const hands: Room<ShellWorld> = {
+  const waiting: Parameters<WorldDriver['act']>[0][] = [];
+  const actionSubsystem: Subsystem<ShellWorld> = {
     name: 'lab',
     inputs: { 'lab.act': { schema: z.object({}), apply: (ctx) => waiting.shift()?.(ctx) } },
   };
-  const rooms = [...clusterRooms.map((make) => make()), shellRoom([...programs, ...recordingTools]), hands];
-  const engine = createEngine<ShellWorld>(world, rooms);
-  const actor: Actor = {
+  const subsystems = [
+    ...clusterSubsystems.map((make) => make()),
+    shellSubsystem([...programs, ...recordingTools]),
+    actionSubsystem,
+  ];
+  const engine = createEngine<ShellWorld>(world, subsystems);
+  const actor: WorldDriver = {
     world,
     act(act) {
       waiting.push(act);
@@ -88,14 +92,14 @@ export function createShellLab(recording: QuorumRecording, seed: number): ShellL
     runUntil: (atMs) => engine.runUntil(atMs),
   };
 
-  function type(host: string, command: string): Typed {
+  function type(host: string, command: string): ReplayOutput {
     engine.apply({ kind: 'shell.open', session: host, host, columns: COLUMNS, rows: 50 });
     engine.apply({ kind: 'shell.line', session: host, text: 'set -o pipefail' });
     const from = world.output.length;
     for (const text of withoutTerminal(command).split('\n'))
       engine.apply({ kind: 'shell.line', session: host, text });
     const session = world.shell.sessions[host];
-    const giveUpAtMs = world.kernel.nowMs + PATIENCE_MS;
+    const giveUpAtMs = world.kernel.nowMs + COMMAND_TIMEOUT_MS;
     while (session?.mode === 'busy' && engine.step(giveUpAtMs));
     const chunks = world.output.slice(from);
     const exit = session?.mode === 'prompt' ? session.lastExit : -1;
@@ -111,5 +115,5 @@ export function createShellLab(recording: QuorumRecording, seed: number): ShellL
     else placeFile(files, AUTHKEY_PATH, key);
   }
 
-  return { ...createQuorumLab(recording, seed), actor, world, type, note };
+  return { ...createQuorumLab(recording, seed), actor, world, type, applyNote: note };
 }

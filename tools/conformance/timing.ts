@@ -8,7 +8,7 @@
  */
 import type { QuorumRecording } from './recording.ts';
 
-export interface Range {
+export interface SecondsRange {
   readonly from: number;
   readonly to: number;
 }
@@ -20,7 +20,7 @@ const TOLERANCE_S = 0.4;
  * Seconds from a kill or a cut link to the new membership, by node count and token coefficient; the extremes of all
  * runs.
  */
-const TOKEN_LOSS: readonly (Range & { readonly nodes: number; readonly coefficientMs: number })[] = [
+const TOKEN_LOSS: readonly (SecondsRange & { readonly nodes: number; readonly coefficientMs: number })[] = [
   { nodes: 2, coefficientMs: 125, from: 6.17, to: 7.43 },
   { nodes: 2, coefficientMs: 650, from: 6.25, to: 6.7 },
   { nodes: 3, coefficientMs: 125, from: 6.43, to: 7.11 },
@@ -32,19 +32,19 @@ const TOKEN_LOSS: readonly (Range & { readonly nodes: number; readonly coefficie
 ];
 
 /** A node that stops cleanly notifies the others immediately. */
-const CLEAN_STOP: Range = { from: 0, to: 0.09 };
+const CLEAN_STOP: SecondsRange = { from: 0, to: 0.09 };
 /** A link, or a whole network, comes back. */
-const RETURN: Range = { from: 0.9, to: 5.9 };
+const RETURN: SecondsRange = { from: 0.9, to: 5.9 };
 /**
  * corosync starts: first alone (0.35 to 1.2 s in all recordings), then with the others, as a link that comes back;
  * four or five nodes that start together need up to 8.5 s (`n4-kill`, `n5-stop`).
  */
-const START: Range = { from: 0.35, to: 5.9 };
-const START_TOGETHER: Range = { from: 0.35, to: 8.5 };
+const START: SecondsRange = { from: 0.35, to: 5.9 };
+const START_TOGETHER: SecondsRange = { from: 0.35, to: 8.5 };
 /** This many starts in one event count as a boot of the whole cluster. */
 const TOGETHER_MIN = 3;
 /** Peer and qnetd lost together: both sides wait for the device before they decide. */
-const DEVICE_LOST_TOO: Range = { from: 6.1, to: 15.5 };
+const DEVICE_LOST_TOO: SecondsRange = { from: 6.1, to: 15.5 };
 /** "quorum kept or lost 0.0 to 0.6 s after the membership": answer of qnetd. */
 const DEVICE_ANSWER_S = 0.6;
 /**
@@ -58,7 +58,7 @@ const LMS_RETRY_S = 2;
  * Unstable rings re-form after each consensus timeout. With a timeout of 3.75 s, the recorded gaps were 3.72 to 3.86
  * s (`q3-lms`, `l3-crossed-links`).
  */
-const REPEAT_BEYOND_CONSENSUS: Range = { from: -0.03, to: 0.11 };
+const REPEAT_BEYOND_CONSENSUS: SecondsRange = { from: -0.03, to: 0.11 };
 
 export interface TokenSettings {
   readonly nodes: number;
@@ -82,7 +82,7 @@ export function isRepeat(gapS: number, token: TokenSettings): boolean {
   return isWithin(REPEAT_BEYOND_CONSENSUS, gapS - consensusS(token));
 }
 
-function widen({ from, to }: Range, byS: number): Range {
+function widen({ from, to }: SecondsRange, byS: number): SecondsRange {
   return { from: Math.max(0, from - TOLERANCE_S), to: to + TOLERANCE_S + byS };
 }
 
@@ -105,7 +105,7 @@ export function startsNodes({ actions }: EventKind): boolean {
 }
 
 /** The documented range of the first membership after an event; undefined when none is given. */
-export function rangeOf(kind: EventKind, token: TokenSettings): Range | undefined {
+export function membershipRangeOf(kind: EventKind, token: TokenSettings): SecondsRange | undefined {
   const has = (...names: readonly string[]) => names.some((name) => kind.actions.includes(name));
   const deviceS = kind.hasDevice ? DEVICE_ANSWER_S : 0;
   if (kind.losesQnetd && has('partition', 'cut-link', 'kill')) return widen(DEVICE_LOST_TOO, 0);
@@ -125,13 +125,13 @@ export function rangeOf(kind: EventKind, token: TokenSettings): Range | undefine
 }
 
 /** The documented range of a change of quorum after an event; undefined when none is given. */
-export function quorumRangeOf(kind: EventKind, token: TokenSettings): Range | undefined {
-  const range = rangeOf(kind, token);
+export function quorumRangeOf(kind: EventKind, token: TokenSettings): SecondsRange | undefined {
+  const range = membershipRangeOf(kind, token);
   const isLoss = kind.actions.some((action) => ['kill', 'cut-link', 'partition'].includes(action));
   const mayWait = isLoss && kind.isLastMan && !kind.losesQnetd;
   return range && mayWait ? { from: range.from, to: range.to + LMS_RETRY_S } : range;
 }
 
-export function isWithin({ from, to }: Range, seconds: number): boolean {
+export function isWithin({ from, to }: SecondsRange, seconds: number): boolean {
   return seconds >= from && seconds <= to;
 }

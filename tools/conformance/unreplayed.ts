@@ -2,10 +2,10 @@
 import type { TableRecording } from './recording.ts';
 import type { ScenarioResult, StepResult } from './result.ts';
 
-const NOTHING = '(the simulator has no room that carries this out)';
+const NOT_REPLAYED = '(the simulator has no room that carries this out)';
 
 function failed(step: number, command: string, expected: string): StepResult {
-  return { step, command, expected, actual: NOTHING, isEqual: false };
+  return { step, command, expected, actual: NOT_REPLAYED, isEqual: false };
 }
 
 /** A recorded step as one text: both streams and the exit status. */

@@ -108,22 +108,22 @@ export function wordCount(text: string): number {
 }
 
 /** Attributes of components that hold sentences. */
-const SENTENCES = ['why', 'question', 'caption', 'title', 'alt', 'label'];
+const TEXT_ATTRIBUTES = ['why', 'question', 'caption', 'title', 'alt', 'label'];
 
 /** All text on the page, for the typography checks: prose, tables, questions, answers and front matter. */
 export function wordsOnPage(page: Page): string {
   const attributes = elementsOf(page.tree).flatMap(({ attributes: given }) => [
-    ...SENTENCES.flatMap((name) => given[name] ?? []),
+    ...TEXT_ATTRIBUTES.flatMap((name) => given[name] ?? []),
     ...literalsIn(given.options ?? ''),
   ]);
   // A guide's program messages are verbatim quotes, so they are not checked.
   const { guide } = page.frontMatter as { guide?: object };
   const frontMatter = { ...page.frontMatter, guide: { ...guide, messages: [] } };
-  return [textOf(page.lang, page.tree, isTyped), ...attributes, ...stringsIn(frontMatter)].join('\n');
+  return [textOf(page.lang, page.tree, isCodeOrCommand), ...attributes, ...stringsIn(frontMatter)].join('\n');
 }
 
 /** Whether a node is inline code or a command, which the typography rules do not apply to. */
-export function isTyped(node: MdastNode): boolean {
+export function isCodeOrCommand(node: MdastNode): boolean {
   return node.type === 'inlineCode' || isComponent(node, 'Command');
 }
 

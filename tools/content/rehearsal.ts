@@ -44,13 +44,17 @@ function spokenSeconds(lang: Lang, text: string): number {
   return (wordCount(text) * 60) / WORDS_PER_MINUTE[lang];
 }
 
-function rehearse(lang: Lang, slide: Element, place: { lesson: string; module: string }): RehearsedSlide {
+function estimateSlide(
+  lang: Lang,
+  slide: Element,
+  origin: { lesson: string; module: string },
+): RehearsedSlide {
   const { n, title = '', seconds, live = 0, short } = slide.attributes;
   const inside = elementsOf(slide.node);
   const notes = inside.filter(({ name }) => name === 'Notes');
   const spoken = notes.map(({ node }) => textOf(lang, node, (one) => isComponent(one, 'Cue'))).join('\n');
   return {
-    ...place,
+    ...origin,
     n,
     title,
     targetS: Number(seconds),
@@ -65,10 +69,10 @@ function rehearse(lang: Lang, slide: Element, place: { lesson: string; module: s
 export function rehearsedSlides(lang: Lang): readonly RehearsedSlide[] {
   return lessonSlugs().flatMap((slug) => {
     const { tree, frontMatter } = readPage(lang, slug);
-    const place = { lesson: String(frontMatter.id), module: String(frontMatter.module) };
+    const origin = { lesson: String(frontMatter.id), module: String(frontMatter.module) };
     return elementsOf(tree)
       .filter(({ name }) => name === 'Slide')
-      .map((slide) => rehearse(lang, slide, place));
+      .map((slide) => estimateSlide(lang, slide, origin));
   });
 }
 
@@ -78,7 +82,7 @@ export function rehearsedWebinar(lang: Lang): readonly RehearsedSlide[] {
     .filter(({ name }) => name === 'Slide')
     .map((slide) => {
       const { lesson = '', module = '', webinar } = slide.attributes;
-      const rehearsed = rehearse(lang, slide, { lesson, module });
+      const rehearsed = estimateSlide(lang, slide, { lesson, module });
       return { ...rehearsed, liveS: Number(webinar ?? rehearsed.liveS) };
     });
 }
@@ -89,7 +93,7 @@ export function rehearsedModuleSlides(lang: Lang): readonly RehearsedSlide[] {
     .filter(({ name, attributes }) => name === 'Slide' && attributes.lesson === attributes.module)
     .map((slide) => {
       const { module = '' } = slide.attributes;
-      return rehearse(lang, slide, { lesson: module, module });
+      return estimateSlide(lang, slide, { lesson: module, module });
     });
 }
 

@@ -2,7 +2,7 @@
  * Finds hard-coded numbers in a lesson's prose that look like results and should be computed instead. Quotes from the
  * talk's slides are exempt.
  */
-import { isComponent, isTyped, type Page, textOf } from './lesson-page.ts';
+import { isCodeOrCommand, isComponent, type Page, textOf } from './lesson-page.ts';
 import { typedNumbersAllowed } from './typed-numbers-table.ts';
 
 /** A percentage as precise as `99,9696 %` must be computed. Targets made of nines (99,999 %, 99,995 %) are exempt. */
@@ -18,7 +18,7 @@ export function suspiciousNumbers(page: Page): readonly string[] {
     page.lang,
     page.tree,
     (node) =>
-      isTyped(node) ||
+      isCodeOrCommand(node) ||
       ['Value', 'TalkSlide', 'Check', 'Num', 'Quantity'].some((name) => isComponent(node, name)),
   );
   const fine = [...text.matchAll(FINE_PERCENT)].map(([number]) => number);
@@ -27,7 +27,7 @@ export function suspiciousNumbers(page: Page): readonly string[] {
 }
 
 /** The suspicious numbers that no entry of the allow list explains. */
-export function typedNumbers(page: Page): readonly string[] {
+export function hardCodedNumbers(page: Page): readonly string[] {
   const allowed = typedNumbersAllowed.filter(({ slug }) => slug === page.slug).map(({ number }) => number);
   return suspiciousNumbers(page).filter((number) => !allowed.includes(number));
 }

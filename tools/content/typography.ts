@@ -6,7 +6,7 @@ import type { Lang } from '../../src/i18n/texts.ts';
 
 const around = (text: string, at: number): string => text.slice(Math.max(0, at - 25), at + 25).trim();
 
-function spots(text: string, pattern: RegExp): readonly string[] {
+function matchesInContext(text: string, pattern: RegExp): readonly string[] {
   return [...text.matchAll(pattern)].map((match) => `${match[0]} in „${around(text, match.index)}“`);
 }
 
@@ -24,17 +24,17 @@ const EITHER_NOTATION = /\d,\d+ (?:oder|or) \d\.\d+|\d\.\d+ (?:oder|or) \d,\d+/g
 const withoutVersions = (text: string): string => text.replace(ADDRESS, '').replace(VERSION, '');
 
 /** Rules that apply to both languages. */
-function commonSlips(text: string): readonly string[] {
+function commonErrors(text: string): readonly string[] {
   return [
-    ...spots(text, /\d %|\d%/gu),
-    ...spots(text, /\d (?:h|min|s|ms|TiB|GiB|TB)(?![\p{L}\p{N}])/gu),
-    ...spots(text, /\.\.\./gu),
-    ...spots(text, / - /gu),
-    ...spots(text, /"/gu),
-    ...spots(text, /\p{L}'\p{L}/gu),
-    ...spots(text, /\S+@\S+\.\p{L}+/gu),
+    ...matchesInContext(text, /\d %|\d%/gu),
+    ...matchesInContext(text, /\d (?:h|min|s|ms|TiB|GiB|TB)(?![\p{L}\p{N}])/gu),
+    ...matchesInContext(text, /\.\.\./gu),
+    ...matchesInContext(text, / - /gu),
+    ...matchesInContext(text, /"/gu),
+    ...matchesInContext(text, /\p{L}'\p{L}/gu),
+    ...matchesInContext(text, /\S+@\S+\.\p{L}+/gu),
     // Five digits in a row are hard to read: 26.280, 26,280.
-    ...spots(text, /(?<![\p{L}\d.,:/_-])\d{5,}(?![\p{L}\d.,:/_-]*\p{L})/gu),
+    ...matchesInContext(text, /(?<![\p{L}\d.,:/_-])\d{5,}(?![\p{L}\d.,:/_-]*\p{L})/gu),
   ];
 }
 
@@ -43,35 +43,38 @@ function arePaired(marks: readonly string[], opening: string, closing: string): 
   return marks.length % 2 === 0 && marks.every((mark, at) => mark === (at % 2 === 0 ? opening : closing));
 }
 
-function germanSlips(text: string): readonly string[] {
+function germanErrors(text: string): readonly string[] {
   const quotes = [...text.matchAll(/[„“”]/gu)].map(([mark]) => mark);
   return [
-    ...spots(withoutVersions(text), /\d\.(?!\d{3}(?!\d))\d+/gu),
-    ...spots(text, /\b(?:du|dich|dir|dein(?:e[mnrs]?)?|euch|euer|eure[mnrs]?)\b/giu),
+    ...matchesInContext(withoutVersions(text), /\d\.(?!\d{3}(?!\d))\d+/gu),
+    ...matchesInContext(text, /\b(?:du|dich|dir|dein(?:e[mnrs]?)?|euch|euer|eure[mnrs]?)\b/giu),
     ...(arePaired(quotes, '„', '“') ? [] : [`quotes are not in pairs: ${quotes.join(' ')}`]),
-    ...spots(text, /[«»]|(?<!‚[^‚‘]{0,200})‘|‚(?![^‚‘]*‘)/gu),
-    ...spots(text, /(?<![\p{L}.])(?:z|d|u|o|i|s|v)\.(?: |(?=\p{L}))(?:B|h|a|ä|T|U|Ä|E|d|R|o|u)\./gu),
+    ...matchesInContext(text, /[«»]|(?<!‚[^‚‘]{0,200})‘|‚(?![^‚‘]*‘)/gu),
+    ...matchesInContext(
+      text,
+      /(?<![\p{L}.])(?:z|d|u|o|i|s|v)\.(?: |(?=\p{L}))(?:B|h|a|ä|T|U|Ä|E|d|R|o|u)\./gu,
+    ),
   ];
 }
 
-function englishSlips(text: string): readonly string[] {
+function englishErrors(text: string): readonly string[] {
   const quotes = [...text.matchAll(/[“”]/gu)].map(([mark]) => mark);
   return [
-    ...spots(text, /\d,(?!\d{3}(?!\d))\d+/gu),
-    ...spots(text, /[„‚«»]/gu),
+    ...matchesInContext(text, /\d,(?!\d{3}(?!\d))\d+/gu),
+    ...matchesInContext(text, /[„‚«»]/gu),
     ...(arePaired(quotes, '“', '”') ? [] : [`quotes are not in pairs: ${quotes.join(' ')}`]),
   ];
 }
 
 /** Returns every violation of the language's typography rules in a text. */
-export function typographySlips(lang: Lang, written: string): readonly string[] {
+export function typographyErrors(lang: Lang, written: string): readonly string[] {
   const text = written.replace(EITHER_NOTATION, '');
-  return [...commonSlips(text), ...(lang === 'de' ? germanSlips(text) : englishSlips(text))];
+  return [...commonErrors(text), ...(lang === 'de' ? germanErrors(text) : englishErrors(text))];
 }
 
 /** Finds filler phrases such as "in this lesson". */
 export function fillerIn(text: string): readonly string[] {
-  return spots(
+  return matchesInContext(
     text,
     /in dieser lektion (?:werden|lernen)|wie bereits erwähnt|in der heutigen zeit|in this lesson|as mentioned (?:above|before)|in today’s world/giu,
   );

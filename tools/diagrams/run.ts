@@ -3,8 +3,13 @@
  * The SVGs are committed; the site's build only reads them.
  */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { type DiagramSource, drawingOf, readDiagram, rendererOf } from '../../src/site/diagrams/source.ts';
-import { openStudio } from './drawing/draw.ts';
+import {
+  type DiagramSource,
+  readDiagram,
+  rendererOf,
+  svgFileNameOf,
+} from '../../src/site/diagrams/source.ts';
+import { openDiagramRenderer } from './drawing/draw.ts';
 
 const ROOT = new URL('../../', import.meta.url);
 const SOURCES = new URL('content/diagrams/', ROOT);
@@ -23,16 +28,16 @@ const sources = readdirSync(SOURCES)
   .sort()
   .map((file) => readDiagram(file, readFileSync(new URL(file, SOURCES), 'utf8')));
 const current = renderer();
-const wanted = new Map(sources.map((source) => [drawingOf(source, current), source]));
+const wanted = new Map(sources.map((source) => [svgFileNameOf(source, current), source]));
 const present = new Set(readdirSync(RENDERED).filter((file) => file.endsWith('.svg')));
 
 async function drawMissing(missing: readonly (readonly [string, DiagramSource])[]): Promise<number> {
   if (missing.length === 0) return 0;
-  const studio = await openStudio();
+  const diagramRenderer = await openDiagramRenderer();
   let failures = 0;
   for (const [file, source] of missing) {
     try {
-      writeFileSync(new URL(file, RENDERED), `${await studio.draw(source)}\n`);
+      writeFileSync(new URL(file, RENDERED), `${await diagramRenderer.draw(source)}\n`);
       console.log(`drawn ${file}`);
     } catch (error) {
       failures++;
@@ -41,7 +46,7 @@ async function drawMissing(missing: readonly (readonly [string, DiagramSource])[
       );
     }
   }
-  await studio.close();
+  await diagramRenderer.close();
   return failures;
 }
 

@@ -4,7 +4,7 @@
  * Adjusts heading levels to the course's structure and points internal links at anchors in the document. Links to
  * site pages outside the document become plain text.
  */
-export function arrange(): void {
+export function mergePages(): void {
   const articles = [...document.querySelectorAll('article')];
   const idOf = (address: string, anchor: string) => `${address.replaceAll('/', '-')}${anchor}`;
   const known = new Set(articles.map(({ dataset }) => dataset.address));
@@ -19,8 +19,8 @@ export function arrange(): void {
   for (const article of articles) {
     const address = article.dataset.address ?? '';
     const shift = Number(article.dataset.level) - 1;
-    for (const away of article.querySelectorAll('footer, nav, .sl-anchor-link, .progress-notice'))
-      away.remove();
+    for (const unwanted of article.querySelectorAll('footer, nav, .sl-anchor-link, .progress-notice'))
+      unwanted.remove();
     for (const element of article.querySelectorAll('[id]')) element.id = idOf(address, element.id);
     article.id = idOf(address, '');
     for (const link of article.querySelectorAll('a[href]')) {
@@ -35,7 +35,8 @@ export function arrange(): void {
     for (const heading of article.querySelectorAll('h1, h2, h3, h4, h5')) {
       rename(heading, Number(heading.tagName.slice(1)) + shift);
     }
-    for (const fold of article.querySelectorAll('details:not(.widget *)')) fold.setAttribute('open', '');
+    for (const details of article.querySelectorAll('details:not(.widget *)'))
+      details.setAttribute('open', '');
   }
 
   // Every lesson with the live demo lists the same steps, so keep only the first list.

@@ -1,7 +1,7 @@
 /**
  * Runs in the browser: replaces each question's drop-downs with lines to write on, and lists the options below them.
  */
-export function openChoices(): void {
+export function replaceDropDowns(): void {
   for (const question of document.querySelectorAll('.check:has(select)')) {
     const lists = [...question.querySelectorAll('select')];
     const choices = document.createElement('ul');

@@ -9,16 +9,16 @@ import { type Browser, chromium } from '@playwright/test';
 import { LANGUAGES } from '../../src/i18n/language.ts';
 import { CHROMIUM_FLAGS, findChromium } from '../browser/chromium.ts';
 import { courseDocument, deckDocument, SITE } from './pages.ts';
-import { showDocument, type Wishes } from './show-document.ts';
+import { type HandoutOptions, showDocument } from './show-document.ts';
 
 const FOLDER = new URL('../../handout/', import.meta.url);
 const SOLUTIONS = { de: 'Lösungen', en: 'Solutions' } as const;
 const MEGABYTE = 1_000_000;
 
 /** Prints an HTML document to a PDF file. */
-async function print(browser: Browser, html: string, file: URL, wishes: Wishes = {}): Promise<void> {
+async function print(browser: Browser, html: string, file: URL, options: HandoutOptions = {}): Promise<void> {
   const page = await browser.newPage();
-  await showDocument(page, html, wishes);
+  await showDocument(page, html, options);
   await page.pdf({
     path: fileURLToPath(file),
     format: 'A4',
@@ -40,11 +40,11 @@ async function main(): Promise<void> {
   if (!executablePath)
     throw new Error('No Chromium was found. Name one with CHROMIUM_PATH, or run npm test once.');
   if (!existsSync(SITE)) throw new Error('The site has not been built yet: npm run build');
-  const isWithout = process.argv.includes('--without-solutions');
+  const omitsSolutions = process.argv.includes('--without-solutions');
   mkdirSync(FOLDER, { recursive: true });
   const browser = await chromium.launch({ executablePath, args: CHROMIUM_FLAGS });
   for (const lang of LANGUAGES) {
-    const solutions = isWithout ? {} : { solutions: SOLUTIONS[lang] };
+    const solutions = omitsSolutions ? {} : { solutions: SOLUTIONS[lang] };
     await print(browser, courseDocument(lang), new URL(`quorate-course-${lang}.pdf`, FOLDER), solutions);
     await print(browser, deckDocument(lang), new URL(`quorate-talk-${lang}.pdf`, FOLDER));
   }

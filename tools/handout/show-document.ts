@@ -1,13 +1,13 @@
 /** Loads a handout document in a browser page, with the styles and images of the built site. */
 import { existsSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { arrange } from './arrange.ts';
-import { openChoices } from './choices.ts';
+import { mergePages } from './arrange.ts';
+import { replaceDropDowns } from './choices.ts';
 import { fitOutputs } from './outputs.ts';
 import { SITE } from './pages.ts';
 import { moveSolutions } from './solutions.ts';
 
-export interface Wishes {
+export interface HandoutOptions {
   /** The heading of the solutions section at the end. If absent, solutions are omitted. */
   readonly solutions?: string;
 }
@@ -19,7 +19,7 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 /** Loads the document and prepares it for printing. */
-export async function showDocument(page: Page, html: string, wishes: Wishes): Promise<void> {
+export async function showDocument(page: Page, html: string, options: HandoutOptions): Promise<void> {
   await page.route('**/*', async (route) => {
     const { pathname } = new URL(route.request().url());
     if (pathname === '/') return route.fulfill({ body: html, contentType: 'text/html' });
@@ -29,8 +29,8 @@ export async function showDocument(page: Page, html: string, wishes: Wishes): Pr
     return route.fulfill({ body: readFileSync(path), contentType });
   });
   await page.goto('http://handout.invalid/');
-  await page.evaluate(arrange);
-  await page.evaluate(openChoices);
+  await page.evaluate(mergePages);
+  await page.evaluate(replaceDropDowns);
   await page.evaluate(fitOutputs);
-  await page.evaluate(moveSolutions, wishes.solutions);
+  await page.evaluate(moveSolutions, options.solutions);
 }

@@ -11,29 +11,29 @@ export function moveSolutions(heading: string | undefined): void {
     return element;
   };
   /** Returns an answer's content without its `<details>` wrapper. */
-  const unfolded = (answer: Element): readonly Node[] => {
+  const unwrap = (answer: Element): readonly Node[] => {
     if (!(answer instanceof HTMLDetailsElement)) return [answer];
     answer.querySelector('summary')?.remove();
     return [...answer.childNodes];
   };
-  const takenFrom = (place: Element): readonly Node[] => {
-    const answers = [...place.querySelectorAll('.lab-answer, .check-solution')];
+  const extractAnswers = (container: Element): readonly Node[] => {
+    const answers = [...container.querySelectorAll('.lab-answer, .check-solution')];
     for (const answer of answers) answer.remove();
-    return answers.flatMap(unfolded);
+    return answers.flatMap(unwrap);
   };
 
   const takeLab = (sheet: HTMLElement): readonly Node[] => {
     const steps = [...sheet.querySelectorAll(':scope > ol > li')].map((step) =>
-      make('li', make('strong', step.querySelector('strong')?.textContent ?? ''), ...takenFrom(step)),
+      make('li', make('strong', step.querySelector('strong')?.textContent ?? ''), ...extractAnswers(step)),
     );
-    sheet.replaceWith(...unfolded(sheet));
+    sheet.replaceWith(...unwrap(sheet));
     return [make('h3', sheet.dataset.title ?? ''), make('ol', ...steps)];
   };
   const takeQuestions = (article: Element): readonly Node[] => {
     const questions = [...article.querySelectorAll('.check')];
     for (const [index, question] of questions.entries())
       question.querySelector('.question-label')?.append(` · ${index + 1}`);
-    const answers = questions.map((question) => make('li', ...takenFrom(question)));
+    const answers = questions.map((question) => make('li', ...extractAnswers(question)));
     return answers.length > 0 ? [make('ol', ...answers)] : [];
   };
 

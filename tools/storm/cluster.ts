@@ -3,7 +3,7 @@
  * ZFS or on Ceph.
  */
 
-import { shellRooms, shellWorld } from '../../src/shell/simulation.ts';
+import { shellSubsystems, shellWorld } from '../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../src/shell/types.ts';
 import { createEngine, type Engine } from '../../src/simulator/kernel/engine.ts';
 import { drawInt, textSeed } from '../../src/simulator/kernel/random.ts';
@@ -21,10 +21,10 @@ import {
 import { ownCluster } from '../../src/simulator/scenarios/own-cluster.ts';
 import { typeLine } from './typing.ts';
 
-export type Draw = (min: number, max: number) => number;
+export type DrawInt = (min: number, max: number) => number;
 
 /** The number of prepared clusters. Each storm begins with a copy of one. */
-const CLUSTERS = 24;
+const CLUSTER_COUNT = 24;
 /**
  * Node counts, used in rotation. Two is the most frequent, because there a node may run alone and every vote counts.
  */
@@ -37,7 +37,7 @@ const COMMAND_MS = 3000;
 const SETTLED_MS = 300_000;
 /** The HA service ids of the guests. The first has a disk, which is replicated to other nodes. */
 export const GUESTS = ['vm:100', 'vm:101', 'ct:102'] as const;
-export const WITH_DISK = '100';
+export const VMID_WITH_DISK = '100';
 
 const WITH_DEVICE = {
   packages: { 'corosync-qdevice': QDEVICE_VERSION },
@@ -53,14 +53,14 @@ export interface StormCluster {
 }
 
 /** Creates a random integer generator that is seeded by `text`. */
-export function drawFor(text: string): Draw {
+export function seededDraw(text: string): DrawInt {
   const streams: Pick<KernelState, 'seed' | 'streams'> = { seed: textSeed(text), streams: {} };
   return (min, max) => drawInt(streams, 'storm', min, max);
 }
 
 /** The cluster for a seed's storm. Two thirds of those with an even number of nodes have a QDevice. */
 export function clusterOf(seed: number): StormCluster {
-  const at = seed % CLUSTERS;
+  const at = seed % CLUSTER_COUNT;
   const count = NODES[at % NODES.length] ?? 2;
   const hasDevice = count % 2 === 0 && at % (2 * NODES.length) < NODES.length;
   const hasCeph = WITH_CEPH.includes(at);
@@ -73,7 +73,7 @@ export function clusterOf(seed: number): StormCluster {
 }
 
 function specOf({ name, nodes, hasDevice, hasCeph }: StormCluster): ClusterSpec {
-  if (hasCeph) return ownCluster({ nodes: nodes.length, bond: 'cluster', ceph: 'running' });
+  if (hasCeph) return ownCluster({ nodes: nodes.length, topology: 'cluster', ceph: 'running' });
   const device = { host: WITNESS_ADDRESS, algorithm: 'ffsplit', tls: 'on', votes: 1 } as const;
   const witness = labWitness({ packages: { 'corosync-qnetd': QDEVICE_VERSION } });
   const hosts = nodes.map((_, at) => labNode(at + 1, hasDevice ? WITH_DEVICE : {}));
@@ -91,7 +91,7 @@ function guestLines(sid: string, home: string, others: readonly string[]): reado
   const file = `/etc/pve/nodes/${home}/${type === 'vm' ? 'qemu-server' : 'lxc'}/${vmid}.conf`;
   const basics = `echo 'memory: 2048' > ${file}`;
   const enable = `ha-manager add ${sid}`;
-  if (vmid !== WITH_DISK) return [basics, enable];
+  if (vmid !== VMID_WITH_DISK) return [basics, enable];
   const disk = `vm-${vmid}-disk-0`;
   return [
     basics,
@@ -102,7 +102,7 @@ function guestLines(sid: string, home: string, others: readonly string[]): reado
   ];
 }
 
-function setUp(engine: Engine<ShellWorld>, { nodes, hasCeph }: StormCluster, draw: Draw): void {
+function setUp(engine: Engine<ShellWorld>, { nodes, hasCeph }: StormCluster, draw: DrawInt): void {
   const type = (host: string, line: string) => {
     typeLine(engine, host, line);
     engine.runUntil(engine.world.kernel.nowMs + COMMAND_MS);
@@ -115,7 +115,7 @@ function setUp(engine: Engine<ShellWorld>, { nodes, hasCeph }: StormCluster, dra
     const home = nodes[draw(0, nodes.length - 1)] ?? 'PMX1';
     const others = nodes.filter((node) => node !== home);
     // The Ceph scenario already includes the guest with the disk.
-    const exists = hasCeph && sid === `vm:${WITH_DISK}`;
+    const exists = hasCeph && sid === `vm:${VMID_WITH_DISK}`;
     for (const line of exists ? [`ha-manager add ${sid}`] : guestLines(sid, home, others)) type(home, line);
   }
   engine.runUntil(engine.world.kernel.nowMs + SETTLED_MS);
@@ -125,19 +125,19 @@ function makeWorld(cluster: StormCluster, at: number): ShellWorld {
   const world = shellWorld(specOf(cluster), at + 1);
   const engine = createEngine(
     world,
-    shellRooms.map((make) => make()),
+    shellSubsystems.map((make) => make()),
   );
-  setUp(engine, cluster, drawFor(`cluster ${at}`));
+  setUp(engine, cluster, seededDraw(`cluster ${at}`));
   return world;
 }
 
-const made = new Map<number, ShellWorld>();
+const worldCache = new Map<number, ShellWorld>();
 
 /** The World a storm begins with: its cluster has run for some minutes. */
 export function startWorld(seed: number): ShellWorld {
-  const at = seed % CLUSTERS;
-  const first = made.get(at) ?? makeWorld(clusterOf(seed), at);
-  made.set(at, first);
+  const at = seed % CLUSTER_COUNT;
+  const first = worldCache.get(at) ?? makeWorld(clusterOf(seed), at);
+  worldCache.set(at, first);
   const world = cloneWorld(first, ['events', 'output']);
   world.kernel.seed = textSeed(`storm ${seed}`);
   world.kernel.streams = {};

@@ -1,5 +1,5 @@
 /** The random administrator commands of a storm (a randomised fault test). */
-import { CEPH_POOL, type Draw, GUESTS, type StormCluster, WITH_DISK } from './cluster.ts';
+import { CEPH_POOL, type DrawInt, GUESTS, type StormCluster, VMID_WITH_DISK } from './cluster.ts';
 import { loweredVotes, movedConfig, type Override } from './excuses.ts';
 import { pick, pickNode, UNITS } from './faults.ts';
 
@@ -12,13 +12,13 @@ export interface Command {
   readonly override?: Override;
 }
 
-type Maker = (draw: Draw, cluster: StormCluster) => Command;
+type Maker = (draw: DrawInt, cluster: StormCluster) => Command;
 
-function line(name: string, make: (draw: Draw, cluster: StormCluster) => string): Maker {
+function line(name: string, make: (draw: DrawInt, cluster: StormCluster) => string): Maker {
   return (draw, cluster) => ({ name, host: pickNode(draw, cluster), line: make(draw, cluster) });
 }
 
-const guest = (draw: Draw) => pick(draw, GUESTS);
+const guest = (draw: DrawInt) => pick(draw, GUESTS);
 const STATES = ['started', 'started', 'stopped', 'disabled'] as const;
 
 const MAKERS: readonly [Maker, ...Maker[]] = [
@@ -33,13 +33,13 @@ const MAKERS: readonly [Maker, ...Maker[]] = [
   line('reboot', () => 'reboot'),
   line('restart unit', (draw) => `systemctl restart ${pick(draw, UNITS)}`),
 ];
-const replicate = line('replicate', (draw) => `pvesr schedule-now ${WITH_DISK}-${draw(0, 1)}`);
+const replicate = line('replicate', (draw) => `pvesr schedule-now ${VMID_WITH_DISK}-${draw(0, 1)}`);
 const setMinSize = line(
   'min_size',
   (draw) => `ceph osd pool set ${CEPH_POOL} min_size ${pick(draw, [1, 1, 2])}`,
 );
 
-const MOVED_CONFIG = movedConfig(WITH_DISK);
+const MOVED_CONFIG = movedConfig(VMID_WITH_DISK);
 
 const OVERRIDES: readonly [Maker, ...Maker[]] = [
   (draw, cluster) => ({
@@ -50,14 +50,14 @@ const OVERRIDES: readonly [Maker, ...Maker[]] = [
   }),
   (draw, cluster) => {
     const host = pickNode(draw, cluster);
-    const file = `/etc/pve/nodes/${pickNode(draw, cluster)}/qemu-server/${WITH_DISK}.conf`;
+    const file = `/etc/pve/nodes/${pickNode(draw, cluster)}/qemu-server/${VMID_WITH_DISK}.conf`;
     return { name: 'move config', host, line: `mv ${file} /etc/pve/qemu-server/`, override: MOVED_CONFIG };
   },
 ];
 
 /** Fills a pool with a volume that reserves nearly all of it, if that much is free. The repair destroys the volume. */
 export function fillPool(
-  draw: Draw,
+  draw: DrawInt,
   cluster: StormCluster,
 ): { readonly command: Command; readonly repair: Command } {
   const host = pickNode(draw, cluster);
@@ -67,7 +67,7 @@ export function fillPool(
   };
 }
 
-export function stopOsd(draw: Draw, cluster: StormCluster): ReturnType<typeof fillPool> {
+export function stopOsd(draw: DrawInt, cluster: StormCluster): ReturnType<typeof fillPool> {
   const host = pickNode(draw, cluster);
   const unit = `ceph-osd@${cluster.nodes.indexOf(host)}`;
   return {
@@ -77,12 +77,12 @@ export function stopOsd(draw: Draw, cluster: StormCluster): ReturnType<typeof fi
 }
 
 /** Picks a random command. */
-export function drawCommand(draw: Draw, cluster: StormCluster): Command {
+export function drawCommand(draw: DrawInt, cluster: StormCluster): Command {
   const storage = cluster.hasCeph ? [setMinSize, setMinSize, setMinSize] : [replicate];
   return pick(draw, [...MAKERS, ...storage])(draw, cluster);
 }
 
 /** Picks a random command that removes a safeguard. */
-export function drawOverride(draw: Draw, cluster: StormCluster): Command {
+export function drawOverride(draw: DrawInt, cluster: StormCluster): Command {
   return pick(draw, OVERRIDES)(draw, cluster);
 }

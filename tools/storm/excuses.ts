@@ -1,7 +1,7 @@
 /** Situations in which a real cluster breaks an invariant too. Each covers one node or guest and expires. */
 import type { ShellWorld } from '../../src/shell/types.ts';
 import { findGuest } from '../../src/simulator/guests/config.ts';
-import { groupOf } from '../../src/simulator/pmxcfs/cluster-link.ts';
+import { processGroupOf } from '../../src/simulator/pmxcfs/cluster-link.ts';
 import { quorumView } from '../../src/simulator/quorum/views.ts';
 import type { Breach } from './invariants.ts';
 
@@ -26,7 +26,7 @@ function diverged(name: string, node: string, others: readonly string[]): Excuse
     name,
     node,
     covers: ({ law, nodes = [] }) => (law === 'once' || law === 'data') && nodes.includes(node),
-    isResolved: (world) => others.every((other) => groupOf(world, node).includes(other)),
+    isResolved: (world) => others.every((other) => processGroupOf(world, node).includes(other)),
   };
 }
 
@@ -35,7 +35,7 @@ function diverged(name: string, node: string, others: readonly string[]): Excuse
  * that have them, which a QDevice allows. pmxcfs does not check whose files are newer (dcdb.c). When the nodes
  * rejoin, one side's changes are lost.
  */
-export function oldFiles(world: ShellWorld, node: string): Excuse | undefined {
+export function staleFilesExcuse(world: ShellWorld, node: string): Excuse | undefined {
   const { hosts } = world.pmxcfs;
   const version = (host: string) => hosts[host]?.database.version ?? 0;
   const newer = Object.keys(hosts).filter(

@@ -1,6 +1,6 @@
 /** The random faults of a storm (a randomised fault test), each with its repair. */
 import type { Fault } from '../../src/simulator/hardware/types.ts';
-import type { Draw, StormCluster } from './cluster.ts';
+import type { DrawInt, StormCluster } from './cluster.ts';
 
 interface Breakage {
   readonly fault: Fault;
@@ -8,11 +8,11 @@ interface Breakage {
   readonly repair?: Fault;
 }
 
-export function pick<T>(draw: Draw, list: readonly [T, ...T[]]): T {
+export function pick<T>(draw: DrawInt, list: readonly [T, ...T[]]): T {
   return list[draw(0, list.length - 1)] ?? list[0];
 }
 
-export function pickNode(draw: Draw, { nodes }: StormCluster): string {
+export function pickNode(draw: DrawInt, { nodes }: StormCluster): string {
   return nodes[draw(0, nodes.length - 1)] ?? 'PMX1';
 }
 
@@ -23,20 +23,20 @@ const DISKS = ['nvme0n1', 'nvme1n1'] as const;
 export const UNITS = ['corosync', 'pve-cluster', 'pve-ha-crm', 'pve-ha-lrm'] as const;
 export const WITNESS = 'zeuge';
 
-type Maker = (draw: Draw, cluster: StormCluster) => Breakage;
+type Maker = (draw: DrawInt, cluster: StormCluster) => Breakage;
 
 function powerLoss(host: string): Breakage {
   return { fault: { kind: 'power-off', host }, repair: { kind: 'power-on', host } };
 }
 
-function cutOneWay(draw: Draw, cluster: StormCluster): Breakage {
+function cutOneWay(draw: DrawInt, cluster: StormCluster): Breakage {
   const from = pickNode(draw, cluster);
   const others = cluster.nodes.filter((node) => node !== from);
   const path = { from, to: others[draw(0, others.length - 1)] ?? from, network: pick(draw, NETWORKS) };
   return { fault: { kind: 'cut-path', ...path }, repair: { kind: 'restore-path', ...path } };
 }
 
-function failDisk(draw: Draw, cluster: StormCluster): Breakage {
+function failDisk(draw: DrawInt, cluster: StormCluster): Breakage {
   const at = { host: pickNode(draw, cluster), disk: pick(draw, DISKS) };
   if (draw(0, 1) === 0) return { fault: { kind: 'pull-disk', ...at }, repair: { kind: 'plug-disk', ...at } };
   const errors = (percent: number): Fault => ({
@@ -49,7 +49,7 @@ function failDisk(draw: Draw, cluster: StormCluster): Breakage {
 }
 
 /** Picks a disk and makes some of its reads fail. This fault applies to any disk at any time. */
-export function drawReadErrors(draw: Draw, cluster: StormCluster): Breakage {
+export function drawReadErrors(draw: DrawInt, cluster: StormCluster): Breakage {
   const at = { host: pickNode(draw, cluster), disk: pick(draw, DISKS) };
   const repair = { kind: 'disk-errors', ...at, readPercent: 0, writePercent: 0 } as const;
   return { fault: { ...repair, readPercent: draw(1, 20) }, repair };
@@ -92,7 +92,7 @@ const DEVICE_MAKERS: readonly [Maker, ...Maker[]] = [
 const DEVICE_SHARE = 6;
 
 /** Picks a random fault with its repair. */
-export function drawBreakage(draw: Draw, cluster: StormCluster): Breakage {
+export function drawBreakage(draw: DrawInt, cluster: StormCluster): Breakage {
   const isOfDevice = cluster.hasDevice && draw(1, DEVICE_SHARE) === 1;
   return pick(draw, isOfDevice ? DEVICE_MAKERS : MAKERS)(draw, cluster);
 }

@@ -31,7 +31,7 @@ export function isEvent<K extends SimEvent['type']>(event: SimEvent, type: K): e
  * The state of one node that the checks read. It is refreshed for every event, because the objects are replaced over
  * time.
  */
-interface Sight {
+interface NodeView {
   readonly node: string;
   isOn: boolean;
   running: ShellWorld['guests']['running'][string] | undefined;
@@ -40,10 +40,10 @@ interface Sight {
 }
 
 // These checks run on every event, so they allocate nothing unless they find a breach.
-function addGuestsRunningTwice(found: Breach[], sights: readonly Sight[]): void {
+function addGuestsRunningTwice(found: Breach[], views: readonly NodeView[]): void {
   for (const vmid of VMIDS) {
     let first: string | undefined;
-    for (const { node, running } of sights) {
+    for (const { node, running } of views) {
       if (running?.[vmid] === undefined) continue;
       if (first !== undefined)
         found.push({
@@ -57,9 +57,9 @@ function addGuestsRunningTwice(found: Breach[], sights: readonly Sight[]): void 
   }
 }
 
-function addMasters(found: Breach[], sights: readonly Sight[]): void {
+function addMasters(found: Breach[], views: readonly NodeView[]): void {
   let first: string | undefined;
-  for (const { node, crm } of sights) {
+  for (const { node, crm } of views) {
     if (crm?.state.status !== 'master') continue;
     if (first !== undefined)
       found.push({ law: 'once', nodes: [first, node], what: `masters: ${first} and ${node}` });
@@ -67,7 +67,7 @@ function addMasters(found: Breach[], sights: readonly Sight[]): void {
   }
 }
 
-type Locks = NonNullable<Sight['crm']>['locks'] | undefined;
+type Locks = NonNullable<NodeView['crm']>['locks'] | undefined;
 
 /** Whether `locks` contains `lock` and it has not expired. */
 function holds(locks: Locks, lock: string, nowMs: number): boolean {
@@ -76,29 +76,35 @@ function holds(locks: Locks, lock: string, nowMs: number): boolean {
 }
 
 /** Adds a breach for each of these locks that a node after index `at` also holds. */
-function addShared(found: Breach[], sights: readonly Sight[], at: number, locks: Locks, nowMs: number): void {
+function addShared(
+  found: Breach[],
+  views: readonly NodeView[],
+  at: number,
+  locks: Locks,
+  nowMs: number,
+): void {
   for (const lock in locks) {
     if (!holds(locks, lock, nowMs)) continue;
-    for (let later = at + 1; later < sights.length; later++) {
-      const other = sights[later];
+    for (let later = at + 1; later < views.length; later++) {
+      const other = views[later];
       if (holds(other?.crm?.locks, lock, nowMs) || holds(other?.lrm?.locks, lock, nowMs))
         found.push({
           law: 'once',
-          nodes: [sights[at]?.node ?? '', other?.node ?? ''],
-          what: `lock ${lock} of ${sights[at]?.node} and ${other?.node}`,
+          nodes: [views[at]?.node ?? '', other?.node ?? ''],
+          what: `lock ${lock} of ${views[at]?.node} and ${other?.node}`,
         });
     }
   }
 }
 
-function addSharedLocks(found: Breach[], sights: readonly Sight[], nowMs: number): void {
-  for (let at = 0; at < sights.length - 1; at++) {
-    addShared(found, sights, at, sights[at]?.crm?.locks, nowMs);
-    addShared(found, sights, at, sights[at]?.lrm?.locks, nowMs);
+function addSharedLocks(found: Breach[], views: readonly NodeView[], nowMs: number): void {
+  for (let at = 0; at < views.length - 1; at++) {
+    addShared(found, views, at, views[at]?.crm?.locks, nowMs);
+    addShared(found, views, at, views[at]?.lrm?.locks, nowMs);
   }
 }
 
-function addDeedsWithoutQuorum(found: Breach[], world: ShellWorld, { type, host }: SimEvent): void {
+function addActionsWithoutQuorum(found: Breach[], world: ShellWorld, { type, host }: SimEvent): void {
   if (type !== 'pmxcfs.changed' && type !== 'guests.starting') return;
   if (host === undefined || isWritable(world, host)) return;
   const what = type === 'guests.starting' ? 'started a guest' : 'wrote to /etc/pve';
@@ -106,8 +112,8 @@ function addDeedsWithoutQuorum(found: Breach[], world: ShellWorld, { type, host 
 }
 
 /** Returns a powered-off node that has a running guest, if there is one. */
-function deadWithGuest(sights: readonly Sight[]): string | undefined {
-  for (const { node, isOn, running } of sights) {
+function deadWithGuest(views: readonly NodeView[]): string | undefined {
+  for (const { node, isOn, running } of views) {
     if (isOn || running === undefined) continue;
     for (const vmid of VMIDS) if (running[vmid] !== undefined) return node;
   }
@@ -115,7 +121,7 @@ function deadWithGuest(sights: readonly Sight[]): string | undefined {
 }
 
 /** State that the checker keeps between events. */
-interface InspectorMemory {
+interface CheckerState {
   /**
    * Subsystems handle a power loss one after another at the same instant, so only a guest that outlasts that instant
    * is a breach.
@@ -124,38 +130,38 @@ interface InspectorMemory {
 }
 
 /** Creates a function that returns all breaches on these nodes at the time of an event. */
-export function inspector(
+export function createInvariantChecker(
   nodes: readonly string[],
-  memory: InspectorMemory,
+  state: CheckerState,
 ): (world: ShellWorld, event: SimEvent) => readonly Breach[] {
-  const sights = nodes.map(
-    (node): Sight => ({ node, isOn: false, running: undefined, crm: undefined, lrm: undefined }),
+  const views = nodes.map(
+    (node): NodeView => ({ node, isOn: false, running: undefined, crm: undefined, lrm: undefined }),
   );
   const lookUp = ({ hardware, guests, ha }: ShellWorld) => {
-    for (const sight of sights) {
-      const daemons = ha.hosts[sight.node];
-      sight.isOn = hardware.hosts[sight.node]?.power === 'on';
-      sight.running = guests.running[sight.node];
-      sight.crm = daemons?.crm;
-      sight.lrm = daemons?.lrm;
+    for (const view of views) {
+      const daemons = ha.hosts[view.node];
+      view.isOn = hardware.hosts[view.node]?.power === 'on';
+      view.running = guests.running[view.node];
+      view.crm = daemons?.crm;
+      view.lrm = daemons?.lrm;
     }
   };
   const addDead = (found: Breach[], atMs: number) => {
-    const node = deadWithGuest(sights);
-    const { dead } = memory;
-    if (node === undefined) delete memory.dead;
-    else if (dead?.node !== node) memory.dead = { node, atMs };
+    const node = deadWithGuest(views);
+    const { dead } = state;
+    if (node === undefined) delete state.dead;
+    else if (dead?.node !== node) state.dead = { node, atMs };
     else if (atMs > dead.atMs) found.push({ law: 'power', what: `a guest runs on ${node}, which is off` });
   };
   const found: Breach[] = [];
   return (world, event) => {
     found.length = 0;
     lookUp(world);
-    addDeedsWithoutQuorum(found, world, event);
+    addActionsWithoutQuorum(found, world, event);
     addDead(found, event.atMs);
-    addGuestsRunningTwice(found, sights);
-    addMasters(found, sights);
-    addSharedLocks(found, sights, event.atMs);
+    addGuestsRunningTwice(found, views);
+    addMasters(found, views);
+    addSharedLocks(found, views, event.atMs);
     return found;
   };
 }

@@ -3,18 +3,18 @@
  * too.
  */
 import type { ShellWorld } from '../../src/shell/types.ts';
-import type { Room, SimEvent } from '../../src/simulator/kernel/types.ts';
+import type { SimEvent, Subsystem } from '../../src/simulator/kernel/types.ts';
 import { LOCK_LIFETIME_MS } from '../../src/simulator/pmxcfs/locks.ts';
 import { cephWatcher } from './ceph-writes.ts';
-import { type Excuse, type Override, oldFiles } from './excuses.ts';
-import { type Breach, inspector, isEvent } from './invariants.ts';
-import { copyWatcher } from './lost-writes.ts';
+import { type Excuse, type Override, staleFilesExcuse } from './excuses.ts';
+import { type Breach, createInvariantChecker, isEvent } from './invariants.ts';
+import { createLostWriteChecker } from './lost-writes.ts';
 import { WatchdogObserver } from './unguarded.ts';
 
 /** After the nodes agree again, locks that were taken meanwhile stay valid for this long. */
 const GRACE_MS = LOCK_LIFETIME_MS;
 
-export interface Verdict {
+export interface StormVerdict {
   /** The first breach that nothing excuses. */
   readonly violation?: { readonly atMs: number; readonly what: string };
   /** Names of the excuses that were applied to a breach. */
@@ -23,11 +23,11 @@ export interface Verdict {
 
 export class Judge {
   /** Add this subsystem to the engine. It only observes events. */
-  readonly room: Room<ShellWorld> = { name: 'judge', onEvent: (_, event) => this.#observe(event) };
+  readonly subsystem: Subsystem<ShellWorld> = { name: 'judge', onEvent: (_, event) => this.#observe(event) };
   readonly #world: ShellWorld;
   readonly #nodes: readonly string[];
-  readonly #inspect: ReturnType<typeof inspector>;
-  readonly #checkCopies = copyWatcher({ sent: new Map(), copies: new Map() });
+  readonly #inspect: ReturnType<typeof createInvariantChecker>;
+  readonly #checkCopies = createLostWriteChecker({ sent: new Map(), copies: new Map() });
   readonly #checkCeph = cephWatcher();
   readonly #watchdogs = new WatchdogObserver();
   readonly #excuses = new Map<string, { readonly excuse: Excuse; endsAtMs?: number }>();
@@ -37,15 +37,15 @@ export class Judge {
   /** Breaches at the previous event. Each is judged once, when it begins. */
   #ongoing: readonly string[] = [];
   #latestMs = Number.NEGATIVE_INFINITY;
-  #violation: Verdict['violation'];
+  #violation: StormVerdict['violation'];
 
   constructor(world: ShellWorld, nodes: readonly string[]) {
     this.#world = world;
     this.#nodes = nodes;
-    this.#inspect = inspector(nodes, {});
+    this.#inspect = createInvariantChecker(nodes, {});
   }
 
-  get verdict(): Verdict {
+  get verdict(): StormVerdict {
     return { ...(this.#violation && { violation: this.#violation }), excuses: [...this.#used] };
   }
 
@@ -94,7 +94,7 @@ export class Judge {
     if (atMs < this.#latestMs) this.report({ law: 'time', what: `time ran back from ${this.#latestMs} ms` });
     this.#latestMs = atMs;
     for (const effect of this.#pending.values()) this.#grant(effect());
-    if (type === 'pmxcfs.changed') this.#grant(oldFiles(this.#world, host));
+    if (type === 'pmxcfs.changed') this.#grant(staleFilesExcuse(this.#world, host));
     if (type === 'shell.program-failed') this.report({ law: 'progress', what: `internal error on ${host}` });
     this.#watchdogs.observe(event);
     this.report(this.#checkData(event));

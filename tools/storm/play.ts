@@ -2,28 +2,28 @@
 import { Worker } from 'node:worker_threads';
 import type { StormReport } from './report.ts';
 
-export interface Seeds {
+export interface StormOptions {
   readonly from: number;
   readonly count: number;
   /** The number of worker threads. */
   readonly workers: number;
 }
 
-function playShare(workerData: object, hear: (report: StormReport) => void): Promise<void> {
+function runWorker(workerData: object, onReport: (report: StormReport) => void): Promise<void> {
   const worker = new Worker(new URL('./worker.ts', import.meta.url), { workerData });
-  worker.on('message', hear);
+  worker.on('message', onReport);
   return new Promise((resolve, reject) => worker.on('error', reject).on('exit', () => resolve()));
 }
 
 /** Runs one storm per seed and passes each result to `onReport`. Returns the elapsed seconds. */
 export async function playStorms(
-  { from, count, workers }: Seeds,
-  hear: (report: StormReport) => void,
+  { from, count, workers }: StormOptions,
+  onReport: (report: StormReport) => void,
 ): Promise<number> {
   const started = process.hrtime.bigint();
   // Some clusters take longer than others, so workers take their next seed from a shared counter.
   const next = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)).fill(from);
   const share = { until: from + count, next };
-  await Promise.all(Array.from({ length: workers }, () => playShare(share, hear)));
+  await Promise.all(Array.from({ length: workers }, () => runWorker(share, onReport)));
   return Number(process.hrtime.bigint() - started) / 1e9;
 }

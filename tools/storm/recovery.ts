@@ -9,9 +9,9 @@ import { findGuest } from '../../src/simulator/guests/config.ts';
 import { readManagerStatus } from '../../src/simulator/ha/live/files.ts';
 import { resourcesOf } from '../../src/simulator/ha/live/resources.ts';
 import { isUnitActive } from '../../src/simulator/os/units.ts';
-import { groupOf, isWritable } from '../../src/simulator/pmxcfs/cluster-link.ts';
+import { isWritable, processGroupOf } from '../../src/simulator/pmxcfs/cluster-link.ts';
 import { poolByName } from '../../src/simulator/zfs/pool-state.ts';
-import { GUESTS, type StormCluster, WITH_DISK } from './cluster.ts';
+import { GUESTS, type StormCluster, VMID_WITH_DISK } from './cluster.ts';
 import { strayNodes } from './excuses.ts';
 import { UNITS, WITNESS } from './faults.ts';
 
@@ -46,7 +46,7 @@ function moveToDisk(world: ShellWorld, nodes: readonly string[], vmid: string): 
     (node) => poolByName(world, node, 'tank')?.content.datasets[`tank/vm-${vmid}-disk-0`],
   );
   const owner = findGuest(world, ADMIN_NODE, vmid)?.node ?? '';
-  if (vmid !== WITH_DISK || holders.length === 0 || holders.includes(owner)) return [];
+  if (vmid !== VMID_WITH_DISK || holders.length === 0 || holders.includes(owner)) return [];
   return [`mv /etc/pve/nodes/${owner}/qemu-server/${vmid}.conf /etc/pve/nodes/${holders[0]}/qemu-server/`];
 }
 
@@ -93,7 +93,7 @@ function guestProblems(world: ShellWorld, nodes: readonly string[], sid: string)
 /** Lists the remaining problems; empty once the cluster has recovered. */
 export function remainingProblems(world: ShellWorld, { nodes }: StormCluster): readonly string[] {
   const apart = nodes.filter(
-    (node) => !isWritable(world, node) || groupOf(world, node).length < nodes.length,
+    (node) => !isWritable(world, node) || processGroupOf(world, node).length < nodes.length,
   );
   if (apart.length > 0) return [`membership or quorum is incomplete on ${apart.join(', ')}`];
   const masters = nodes.filter((node) => world.ha.hosts[node]?.crm?.state.status === 'master');

@@ -1,10 +1,10 @@
 /** Runs one storm (a randomised fault test) and summarises its result. */
 import { clusterOf } from './cluster.ts';
-import type { Verdict } from './judge.ts';
+import type { StormVerdict } from './judge.ts';
 import { stepText } from './steps.ts';
-import { makeStorm, playStorm, shortened } from './storm.ts';
+import { makeStorm, minimizeStorm, playStorm } from './storm.ts';
 
-export interface StormReport extends Pick<Verdict, 'excuses'> {
+export interface StormReport extends Pick<StormVerdict, 'excuses'> {
   readonly hasCeph: boolean;
   /** The number of faults and commands that had an effect, by kind. */
   readonly kinds: Readonly<Record<string, number>>;
@@ -18,13 +18,13 @@ export function reportStorm(seed: number): StormReport {
   const { kinds, excuses, violation } = playStorm(storm);
   const { hasCeph } = clusterOf(seed);
   if (violation === undefined) return { kinds, excuses, hasCeph };
-  const short = playStorm(shortened(storm));
+  const short = playStorm(minimizeStorm(storm));
   const { what, atMs } = short.violation ?? violation;
   const title = `seed ${seed}, ${clusterOf(seed).name}: ${what} at ${atMs / 1000} s`;
   return {
     kinds,
     excuses,
     hasCeph,
-    violation: [title, ...short.deeds.map((step) => `  ${stepText(step)}`)].join('\n'),
+    violation: [title, ...short.executedSteps.map((step) => `  ${stepText(step)}`)].join('\n'),
   };
 }

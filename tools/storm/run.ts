@@ -12,7 +12,7 @@ import type { StormReport } from './report.ts';
 /** The minimum number of effective faults and commands per storm. */
 const FAULTS_MIN = 15;
 
-interface Sum {
+interface Totals {
   readonly kinds: Record<string, number>;
   /** The number of storms that needed each excuse. */
   readonly excuses: Record<string, number>;
@@ -26,19 +26,19 @@ function count(counts: Record<string, number>, name: string, by = 1): void {
   counts[name] = (counts[name] ?? 0) + by;
 }
 
-function add(sum: Sum, { kinds, excuses, hasCeph, violation }: StormReport): void {
+function add(totals: Totals, { kinds, excuses, hasCeph, violation }: StormReport): void {
   let faults = 0;
   for (const [kind, times] of Object.entries(kinds)) {
-    count(sum.kinds, kind, times);
+    count(totals.kinds, kind, times);
     faults += times;
   }
-  for (const name of excuses) count(sum.excuses, name);
-  if (hasCeph) sum.withCeph += 1;
+  for (const name of excuses) count(totals.excuses, name);
+  if (hasCeph) totals.withCeph += 1;
   if (violation === undefined) {
-    sum.fewest = Math.min(sum.fewest, faults);
+    totals.fewest = Math.min(totals.fewest, faults);
     return;
   }
-  sum.violations += 1;
+  totals.violations += 1;
   console.log(violation);
 }
 
@@ -67,17 +67,23 @@ async function main(): Promise<number> {
     );
     return 2;
   }
-  const sum: Sum = { kinds: {}, excuses: {}, violations: 0, withCeph: 0, fewest: Number.POSITIVE_INFINITY };
-  const seconds = await playStorms({ from, count: seeds, workers }, (report) => add(sum, report));
-  console.log(histogram(sum.kinds));
+  const totals: Totals = {
+    kinds: {},
+    excuses: {},
+    violations: 0,
+    withCeph: 0,
+    fewest: Number.POSITIVE_INFINITY,
+  };
+  const seconds = await playStorms({ from, count: seeds, workers }, (report) => add(totals, report));
+  console.log(histogram(totals.kinds));
   console.log(
-    `${seeds} independent histories (${sum.withCeph} with Ceph) of one hour plus repairs, ` +
-      `at least ${sum.fewest} faults each: ${sum.violations} violations in ${seconds.toFixed(1)} s.`,
+    `${seeds} independent histories (${totals.withCeph} with Ceph) of one hour plus repairs, ` +
+      `at least ${totals.fewest} faults each: ${totals.violations} violations in ${seconds.toFixed(1)} s.`,
   );
-  const excuses = Object.entries(sum.excuses).map(([name, storms]) => `${name} in ${storms}`);
+  const excuses = Object.entries(totals.excuses).map(([name, storms]) => `${name} in ${storms}`);
   console.log(`Histories with an excused breach: ${excuses.join(', ') || 'none'}.`);
-  if (sum.fewest < FAULTS_MIN) console.log(`A storm must have at least ${FAULTS_MIN} faults.`);
-  return sum.violations === 0 ? 0 : 1;
+  if (totals.fewest < FAULTS_MIN) console.log(`A storm must have at least ${FAULTS_MIN} faults.`);
+  return totals.violations === 0 ? 0 : 1;
 }
 
 process.exitCode = await main();

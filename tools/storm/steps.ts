@@ -1,6 +1,6 @@
 /** Generates the random schedule of faults, repairs and commands of a storm (a randomised fault test). */
 import type { Fault } from '../../src/simulator/hardware/types.ts';
-import { clusterOf, type Draw, drawFor, type StormCluster } from './cluster.ts';
+import { clusterOf, type DrawInt, type StormCluster, seededDraw } from './cluster.ts';
 import { type Command, drawCommand, drawOverride, fillPool, stopOsd } from './commands.ts';
 import { drawBreakage, drawReadErrors } from './faults.ts';
 
@@ -20,25 +20,25 @@ const STOPPED_OSD_SHARE = 3;
 /** One in this many storms has a command that removes a safeguard. */
 const OVERRIDE_SHARE = 4;
 
-export type Action =
+export type StormAction =
   | { readonly kind: 'fault'; readonly fault: Fault; readonly repair?: Fault; readonly isRepair?: true }
   | ({ readonly kind: 'command'; readonly isRepair?: true } & Command);
 
-export interface Step {
+export interface StormStep {
   /** Time since the start of the storm. */
   readonly atMs: number;
-  readonly action: Action;
+  readonly action: StormAction;
   /** The fallback if `action` has no effect, such as a command for a host that is booting. */
-  readonly instead?: Action;
+  readonly instead?: StormAction;
 }
 
 /** A fault and its repair. */
 interface Trouble {
-  readonly action: Action;
-  readonly repair?: Action;
+  readonly action: StormAction;
+  readonly repair?: StormAction;
 }
 
-function drawTrouble(draw: Draw, cluster: StormCluster): Trouble {
+function drawTrouble(draw: DrawInt, cluster: StormCluster): Trouble {
   if (draw(1, cluster.hasCeph ? STOPPED_OSD_SHARE : FULL_POOL_SHARE) === 1) {
     const { command, repair } = (cluster.hasCeph ? stopOsd : fillPool)(draw, cluster);
     return {
@@ -53,7 +53,7 @@ function drawTrouble(draw: Draw, cluster: StormCluster): Trouble {
   };
 }
 
-function hostOf(action: Action): string | undefined {
+function hostOf(action: StormAction): string | undefined {
   if (action.kind === 'command') return action.host;
   return 'host' in action.fault ? action.fault.host : undefined;
 }
@@ -68,9 +68,9 @@ function isPointless({ action }: Trouble, broken: readonly Pick<Trouble, 'action
 }
 
 /** Picks `FAULTS` random faults, interleaved with repairs of some of them. */
-function drawFaults(draw: Draw, cluster: StormCluster): Action[] {
+function drawFaults(draw: DrawInt, cluster: StormCluster): StormAction[] {
   const broken: Required<Trouble>[] = [];
-  const actions: Action[] = [];
+  const actions: StormAction[] = [];
   for (let faults = 0; faults < FAULTS; ) {
     const isRepair = broken.length > 0 && draw(1, BROKEN_MAX) <= broken.length;
     const [repaired] = isRepair ? broken.splice(draw(0, broken.length - 1), 1) : [];
@@ -87,7 +87,7 @@ function drawFaults(draw: Draw, cluster: StormCluster): Action[] {
   return actions;
 }
 
-function spread(draw: Draw, cluster: StormCluster, actions: readonly Action[]): Step[] {
+function spread(draw: DrawInt, cluster: StormCluster, actions: readonly StormAction[]): StormStep[] {
   const apartMs = Math.floor(BUSY_MS / actions.length);
   return actions.map((action, at) => ({
     atMs: at * apartMs + draw(0, apartMs - 1),
@@ -97,13 +97,13 @@ function spread(draw: Draw, cluster: StormCluster, actions: readonly Action[]): 
 }
 
 /** The steps of a seed's storm, in order. */
-export function drawSteps(seed: number): readonly Step[] {
+export function drawSteps(seed: number): readonly StormStep[] {
   const cluster = clusterOf(seed);
-  const draw = drawFor(`storm ${seed}`);
+  const draw = seededDraw(`storm ${seed}`);
   const faults = drawFaults(draw, cluster);
   const commands = Array.from(
     { length: COMMANDS },
-    (): Action => ({ kind: 'command', ...drawCommand(draw, cluster) }),
+    (): StormAction => ({ kind: 'command', ...drawCommand(draw, cluster) }),
   );
   const steps = [...spread(draw, cluster, faults), ...spread(draw, cluster, commands)];
   if (draw(1, OVERRIDE_SHARE) === 1)
@@ -112,7 +112,7 @@ export function drawSteps(seed: number): readonly Step[] {
 }
 
 /** A step as a line of a script. */
-export function stepText({ atMs, action }: Step): string {
+export function stepText({ atMs, action }: StormStep): string {
   const what =
     action.kind === 'fault'
       ? `@ fault ${Object.values(action.fault).flat(2).join(' ')}`

@@ -2,15 +2,15 @@
  * Runs one storm: a simulated hour of random faults and commands on a cluster with HA guests, with continuous
  * invariant checks.
  */
-import { shellRooms } from '../../src/shell/simulation.ts';
+import { shellSubsystems } from '../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../src/shell/types.ts';
 import { RefusedFault } from '../../src/simulator/hardware/faults.ts';
 import type { Fault } from '../../src/simulator/hardware/types.ts';
 import { createEngine, type Engine } from '../../src/simulator/kernel/engine.ts';
 import { clusterOf, type StormCluster, startWorld } from './cluster.ts';
-import { Judge, type Verdict } from './judge.ts';
+import { Judge, type StormVerdict } from './judge.ts';
 import { nodesWithStrays, remainingProblems, repairCommands } from './recovery.ts';
-import { type Action, drawSteps, HOUR_MS, type Step } from './steps.ts';
+import { drawSteps, HOUR_MS, type StormAction, type StormStep } from './steps.ts';
 import { hasPrompt, typeLine } from './typing.ts';
 
 const SAMPLE_MS = 5000;
@@ -20,14 +20,14 @@ const REPAIR_ROUNDS = 15;
 
 export interface Storm {
   readonly seed: number;
-  readonly steps: readonly Step[];
+  readonly steps: readonly StormStep[];
 }
 
-export interface Outcome extends Verdict {
+export interface StormOutcome extends StormVerdict {
   /** The number of faults and commands that had an effect, by kind. Repairs are not counted. */
   readonly kinds: Readonly<Record<string, number>>;
   /** The steps that were executed, in order. */
-  readonly deeds: readonly Step[];
+  readonly executedSteps: readonly StormStep[];
   /** The final state. */
   readonly world: Readonly<ShellWorld>;
 }
@@ -48,7 +48,7 @@ function applyFault(engine: Engine<ShellWorld>, fault: Fault): boolean {
 }
 
 /** Executes an action. Returns false if it caused no event, or if its host has no prompt. */
-function carryOut(engine: Engine<ShellWorld>, action: Action): boolean {
+function executeAction(engine: Engine<ShellWorld>, action: StormAction): boolean {
   const { nextEventSeq } = engine.world.kernel;
   const isDone =
     action.kind === 'fault' ? applyFault(engine, action.fault) : typeLine(engine, action.host, action.line);
@@ -56,25 +56,28 @@ function carryOut(engine: Engine<ShellWorld>, action: Action): boolean {
 }
 
 /** The state of a running storm. */
-interface Run {
+interface StormRun {
   readonly engine: Engine<ShellWorld>;
   readonly judge: Judge;
   readonly kinds: Record<string, number>;
-  readonly deeds: Step[];
+  readonly executedSteps: StormStep[];
 }
 
-function carryOutStep({ engine, judge, kinds, deeds }: Run, { atMs, action, instead }: Step): void {
+function executeStep(
+  { engine, judge, kinds, executedSteps }: StormRun,
+  { atMs, action, instead }: StormStep,
+): void {
   if (action.kind === 'command' && action.override && hasPrompt(engine, action.host))
     judge.expectOverride(action.host, action.override);
-  const done = carryOut(engine, action) ? action : instead && carryOut(engine, instead) && instead;
+  const done = executeAction(engine, action) ? action : instead && executeAction(engine, instead) && instead;
   if (!done) return;
-  deeds.push({ atMs, action: done });
+  executedSteps.push({ atMs, action: done });
   const kind = done.kind === 'fault' ? done.fault.kind : done.name;
   if (!done.isRepair) kinds[kind] = (kinds[kind] ?? 0) + 1;
 }
 
 /** Advances simulated time. Stops and returns false at the first violation. */
-function runUntil({ engine, judge }: Run, untilMs: number): boolean {
+function runUntil({ engine, judge }: StormRun, untilMs: number): boolean {
   const { kernel } = engine.world;
   while (kernel.nowMs < untilMs && judge.verdict.violation === undefined) {
     engine.runUntil(Math.min(untilMs, kernel.nowMs + SAMPLE_MS));
@@ -83,7 +86,7 @@ function runUntil({ engine, judge }: Run, untilMs: number): boolean {
   return judge.verdict.violation === undefined;
 }
 
-function administer({ engine, judge, kinds }: Run, cluster: StormCluster): void {
+function administer({ engine, judge, kinds }: StormRun, cluster: StormCluster): void {
   const { world } = engine;
   // Only a missing safeguard can leave a guest process behind.
   if (judge.verdict.excuses.length > 0 || kinds['move config'] !== undefined) {
@@ -98,9 +101,9 @@ function administer({ engine, judge, kinds }: Run, cluster: StormCluster): void 
 }
 
 /** Repairs everything that the storm broke. The cluster must then be healthy in two consecutive checks. */
-function recover(run: Run, cluster: StormCluster): void {
-  const { engine, judge, deeds } = run;
-  for (const { action } of deeds)
+function recover(run: StormRun, cluster: StormCluster): void {
+  const { engine, judge, executedSteps } = run;
+  for (const { action } of executedSteps)
     if (action.kind === 'fault' && action.repair) applyFault(engine, action.repair);
   let wasHealthy = false;
   for (let round = 0; round < REPAIR_ROUNDS; round++) {
@@ -115,23 +118,23 @@ function recover(run: Run, cluster: StormCluster): void {
 }
 
 /** Plays a storm and the repairs after it, to the end or to the first violation. */
-export function playStorm({ seed, steps }: Storm): Outcome {
+export function playStorm({ seed, steps }: Storm): StormOutcome {
   const cluster = clusterOf(seed);
   const world = startWorld(seed);
   const judge = new Judge(world, cluster.nodes);
-  const engine = createEngine(world, [...shellRooms.map((make) => make()), judge.room]);
-  const run: Run = { engine, judge, kinds: {}, deeds: [] };
+  const engine = createEngine(world, [...shellSubsystems.map((make) => make()), judge.subsystem]);
+  const run: StormRun = { engine, judge, kinds: {}, executedSteps: [] };
   const beginMs = world.kernel.nowMs;
-  for (const step of steps) if (runUntil(run, beginMs + step.atMs)) carryOutStep(run, step);
+  for (const step of steps) if (runUntil(run, beginMs + step.atMs)) executeStep(run, step);
   if (runUntil(run, beginMs + HOUR_MS)) recover(run, cluster);
-  return { ...judge.verdict, kinds: run.kinds, deeds: run.deeds, world };
+  return { ...judge.verdict, kinds: run.kinds, executedSteps: run.executedSteps, world };
 }
 
 /**
  * Minimises a failing storm. Removes ranges of steps, halves first and then ever shorter ones, until every remaining
  * step is needed for a violation.
  */
-export function shortened(storm: Storm): Storm {
+export function minimizeStorm(storm: Storm): Storm {
   let { steps } = storm;
   for (let length = Math.ceil(steps.length / 2); length > 0; ) {
     const before = steps.length;

@@ -4,8 +4,8 @@ import * as z from 'zod/mini';
 import { reportStorm } from './report.ts';
 
 /** `next`: the next seed that no worker has taken. */
-const share = z.object({ until: z.int(), next: z.instanceof(Int32Array) });
+const workerDataSchema = z.object({ until: z.int(), next: z.instanceof(Int32Array) });
 
-const { until, next } = share.parse(workerData);
+const { until, next } = workerDataSchema.parse(workerData);
 const takeSeed = () => Atomics.add(next, 0, 1);
 for (let seed = takeSeed(); seed < until; seed = takeSeed()) parentPort?.postMessage(reportStorm(seed));

@@ -20,7 +20,7 @@ export function readPercent(
   range: Range = { minimum: 0, maximum: 1 },
 ): Checked<number> {
   const limits = percentRange(range);
-  const percent = mapped(readQuantity(text, lang, '%', limits), shareOf);
+  const percent = mapChecked(readQuantity(text, lang, '%', limits), shareOf);
   if (/[%\p{L}]\.?$/u.test(text.trim())) return percent;
   const share = readQuantity(text, lang, '', { minimumExclusive: 0, maximumExclusive: 1 });
   if (!share.ok) return percent;
@@ -28,21 +28,21 @@ export function readPercent(
   return issue ? refused(issue) : share;
 }
 
-function mapped(read: Checked<number>, change: (value: number) => number): Checked<number> {
+function mapChecked(read: Checked<number>, change: (value: number) => number): Checked<number> {
   return read.ok ? accepted(change(read.value)) : read;
 }
 
 /** The share of a percentage, by moving the decimal point: 99.99 gives 0.9999 without noise of a division. */
 function shareOf(percent: number): number {
-  return shifted(percent, -2);
+  return shiftDecimalPoint(percent, -2);
 }
 
 /** The percentage of a share, by moving the decimal point: 0.9999 gives 99.99. */
 export function percentOf(share: number): number {
-  return shifted(share, 2);
+  return shiftDecimalPoint(share, 2);
 }
 
-function shifted(value: number, places: number): number {
+function shiftDecimalPoint(value: number, places: number): number {
   const [digits, exponent = '0'] = String(value).split('e');
   return Number(`${digits}e${Number(exponent) + places}`);
 }

@@ -4,7 +4,15 @@ import type { Lang } from '../../i18n/language.ts';
 import { accepted, type Checked, type Range, rangeIssue, refused } from '../issue.ts';
 import { numberReadings } from './read-number.ts';
 import { unitNamed } from './time-unit.ts';
-import { convert, isSizeUnit, isTimeUnit, type Quantity, tidy, type Unit, unitsNamed } from './units.ts';
+import {
+  convert,
+  isSizeUnit,
+  isTimeUnit,
+  type Quantity,
+  roundFloatNoise,
+  type Unit,
+  unitsNamed,
+} from './units.ts';
 
 /** The possible interpretations of a text, the likeliest first. */
 type Readings = Checked<readonly Quantity[]>;
@@ -44,7 +52,7 @@ function termReadings(number: string, suffix: string, lang: Lang, wanted: Unit):
     return refused({ code: isTimeUnit(wanted) ? 'unknown-unit' : 'other-unit', unit: word });
   return accepted(
     values.values.flatMap((value) =>
-      units.map((unit) => ({ value: factor === 1 ? value : tidy(value * factor), unit })),
+      units.map((unit) => ({ value: factor === 1 ? value : roundFloatNoise(value * factor), unit })),
     ),
   );
 }
@@ -71,7 +79,7 @@ function sumReadings(text: string, terms: readonly RegExpExecArray[], lang: Lang
     const read = termReadings(number, word, lang, 's');
     if (!read.ok) return read;
     const [term = total] = read.value;
-    total = { value: tidy(convert(total, term.unit) + term.value), unit: term.unit };
+    total = { value: roundFloatNoise(convert(total, term.unit) + term.value), unit: term.unit };
   }
   return accepted([total]);
 }

@@ -32,7 +32,7 @@ export function isSizeUnit(unit: Unit): boolean {
 }
 
 /** `kB` for `KiB`; undefined for any unit without a binary prefix. */
-export function decimalTwin(unit: Unit): Unit | undefined {
+export function decimalCounterpart(unit: Unit): Unit | undefined {
   return DECIMAL.find((_, power) => power > 0 && BINARY[power] === unit);
 }
 
@@ -46,7 +46,7 @@ function sizeUnits(word: string, wanted: Unit): readonly Unit[] {
   const decimal = DECIMAL.slice(power, power + 1);
   if (binaryPrefix) return binary;
   if (bytes) return decimal;
-  return decimalTwin(wanted) ? binary : [...decimal, ...binary];
+  return decimalCounterpart(wanted) ? binary : [...decimal, ...binary];
 }
 
 /**
@@ -63,7 +63,7 @@ export function unitsNamed(word: string, wanted: Unit): readonly Unit[] {
 }
 
 /** Removes the noise of binary fractions from a computed value. */
-export function tidy(value: number): number {
+export function roundFloatNoise(value: number): number {
   return Number(value.toPrecision(15));
 }
 
@@ -71,6 +71,6 @@ export function tidy(value: number): number {
 export function convert({ value, unit }: Quantity, to: Unit): number {
   if (unit === to) return value;
   if (isTimeUnit(unit) && isTimeUnit(to))
-    return tidy(hoursOf({ value, unit }) / hoursOf({ value: 1, unit: to }));
-  return tidy((value * (BYTES.get(unit) ?? 1)) / (BYTES.get(to) ?? 1));
+    return roundFloatNoise(hoursOf({ value, unit }) / hoursOf({ value: 1, unit: to }));
+  return roundFloatNoise((value * (BYTES.get(unit) ?? 1)) / (BYTES.get(to) ?? 1));
 }

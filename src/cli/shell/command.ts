@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import { decodeFile } from '../../course/files/decode-file.ts';
 import type { Start } from '../../course/start/start.ts';
 import { startSimulation } from '../../shell/simulation.ts';
-import { converse } from './conversation.ts';
+import { runInteractiveShell } from './conversation.ts';
 import { playScript } from './script.ts';
 
 async function clusterOf(lab: string): Promise<Start['cluster']> {
@@ -29,6 +29,6 @@ export async function runShell(args: readonly string[]): Promise<void> {
   const cluster = values.lab === undefined ? (values.scenario ?? 'pair') : await clusterOf(values.lab);
   const simulation = startSimulation(cluster, Number(values.seed));
   const [firstHost = 'PMX1'] = Object.keys(simulation.world.hardware.hosts);
-  if (values.script === undefined) await converse(simulation, firstHost);
+  if (values.script === undefined) await runInteractiveShell(simulation, firstHost);
   else process.stdout.write(playScript(simulation, decodeFile(readFileSync(values.script)), firstHost));
 }

@@ -4,7 +4,7 @@
  */
 import { createInterface } from 'node:readline';
 import { PassThrough } from 'node:stream';
-import { carryOut, ensureSession, parseDirective } from '../../course/script/directives.ts';
+import { applyDirective, ensureSession, parseDirective } from '../../course/script/directives.ts';
 import { completeLine } from '../../shell/lineeditor/completion.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
@@ -22,28 +22,31 @@ const HELP = `:node NAME            go on at another node
 `;
 
 /** Returns stdin for readline, without the input that `intercept` consumes by returning true. */
-function keyboardWithout(take: (data: string) => boolean): NodeJS.ReadableStream {
+function filteredStdin(intercept: (data: string) => boolean): NodeJS.ReadableStream {
   const { stdin } = process;
   if (!stdin.isTTY) return stdin;
   const rest = new PassThrough();
   stdin.setRawMode(true);
   stdin.on('data', (data) => {
-    if (!take(data.toString())) rest.write(data);
+    if (!intercept(data.toString())) rest.write(data);
   });
   return rest;
 }
 
 /** Runs the terminal until `:quit` or the end of the input. */
-export async function converse(simulation: Simulation<ShellWorld>, firstHost: string): Promise<void> {
+export async function runInteractiveShell(
+  simulation: Simulation<ShellWorld>,
+  firstHost: string,
+): Promise<void> {
   let session = firstHost;
   let shown = 0;
-  const isWholeScreen = () => simulation.world.shell.sessions[session]?.mode === 'keys';
+  const isFullScreen = () => simulation.world.shell.sessions[session]?.mode === 'keys';
   const reader = createInterface({
-    input: keyboardWithout((data) => {
-      if (!isWholeScreen()) return false;
-      measure();
+    input: filteredStdin((data) => {
+      if (!isFullScreen()) return false;
+      syncSize();
       simulation.apply({ kind: 'shell.type', session, data });
-      showNews();
+      refresh();
       return true;
     }),
     output: process.stdout,
@@ -67,7 +70,7 @@ export async function converse(simulation: Simulation<ShellWorld>, firstHost: st
   }
 
   /** Passes the terminal's current size to the session. */
-  function measure(): void {
+  function syncSize(): void {
     const { columns, rows } = process.stdout;
     const state = simulation.world.shell.sessions[session];
     if (!process.stdout.isTTY || (state?.columns === columns && state.rows === rows)) return;
@@ -75,12 +78,12 @@ export async function converse(simulation: Simulation<ShellWorld>, firstHost: st
   }
 
   /** Prints new output, followed by the prompt unless a full-screen program is running. */
-  function showNews(keepsCursor = false): void {
+  function refresh(keepsCursor = false): void {
     flush();
-    if (!isWholeScreen()) reader.prompt(keepsCursor);
+    if (!isFullScreen()) reader.prompt(keepsCursor);
   }
 
-  function obey(text: string): boolean {
+  function executeDirective(text: string): boolean {
     const [name, word] = text.split(/\s+/);
     if (name === 'quit') return false;
     if (name === 'help') process.stdout.write(HELP);
@@ -88,18 +91,18 @@ export async function converse(simulation: Simulation<ShellWorld>, firstHost: st
     else if (name === 'node') {
       ensureSession(simulation, word ?? '');
       session = word ?? session;
-    } else carryOut(simulation, session, parseDirective(text));
+    } else applyDirective(simulation, session, parseDirective(text));
     return true;
   }
 
-  function takeLine(line: string): void {
+  function handleLine(line: string): void {
     try {
-      measure();
+      syncSize();
       if (!line.startsWith(':')) {
         // A node that was off may have come back.
         ensureSession(simulation, session);
         simulation.apply({ kind: 'shell.line', session, text: line });
-      } else if (!obey(line.slice(1))) {
+      } else if (!executeDirective(line.slice(1))) {
         flush();
         reader.close();
         return;
@@ -107,23 +110,23 @@ export async function converse(simulation: Simulation<ShellWorld>, firstHost: st
     } catch (error) {
       process.stdout.write(`${error instanceof Error ? error.message : String(error)}\n`);
     }
-    showNews();
+    refresh();
   }
 
   ensureSession(simulation, session);
   process.stdout.write(':help lists what there is besides commands.\n');
-  showNews();
-  reader.on('line', takeLine);
+  refresh();
+  reader.on('line', handleLine);
   reader.on('SIGINT', () => {
     for (const name of ['e', 'u']) reader.write(null, { ctrl: true, name });
     simulation.apply({ kind: 'shell.key', session, key: 'ctrl-c' });
-    showNews();
+    refresh();
   });
   const clock = setInterval(() => {
     const before = simulation.world.output.length;
     simulation.apply({ kind: 'advance', ms: TICK_MS });
     if (simulation.world.output.length === before) return;
-    showNews(true);
+    refresh(true);
   }, TICK_MS);
   await new Promise<void>((resolve) => reader.on('close', resolve));
   clearInterval(clock);

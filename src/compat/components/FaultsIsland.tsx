@@ -1,7 +1,7 @@
 /** The cluster picture of a scene as a widget of its own. */
 
 import { ContinueHere } from '../../widgets/ui/frame/ContinueHere.tsx';
-import { guarded } from '../../widgets/ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
 import { ownerships } from '../../widgets/workbench/scene/owner.ts';
 import { useExercise } from '../../widgets/workbench/useExercise.ts';
 import '../../widgets/ui/frame/frame.css';
@@ -12,7 +12,7 @@ import { Description } from '../../widgets/workbench/picture/Description.tsx';
 import type { ClusterView } from '../../widgets/workbench/picture/view.ts';
 import { workbenchTexts } from '../../widgets/workbench/texts.ts';
 import '../../widgets/activities/living-cluster/living-cluster.css';
-import { Anew } from '../../widgets/workbench/scene/Anew.tsx';
+import { Remount } from '../../widgets/workbench/scene/Anew.tsx';
 import { openScene } from '../../widgets/workbench/scene/page-scenes.ts';
 
 interface FaultsProps {
@@ -38,9 +38,9 @@ function Faults({ lang, scene: name, scenario, initial }: FaultsProps) {
       data-pagefind-ignore
     >
       <div class="widget-head">
-        <Anew scene={scene}>
+        <Remount scene={scene}>
           <ClockControls lang={lang} scene={scene} />
-        </Anew>
+        </Remount>
       </div>
       <div class="living-cluster-picture">
         <ClusterPicture
@@ -52,4 +52,4 @@ function Faults({ lang, scene: name, scenario, initial }: FaultsProps) {
   );
 }
 
-export default guarded(Faults);
+export default withErrorBoundary(Faults);

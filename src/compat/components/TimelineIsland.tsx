@@ -1,5 +1,5 @@
 /** The timeline of a scene as a widget of its own, with its event list open. */
-import { guarded } from '../../widgets/ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
 import '../../widgets/ui/frame/frame.css';
 import type { Lang } from '../../i18n/texts.ts';
 import { openScene } from '../../widgets/workbench/scene/page-scenes.ts';
@@ -20,4 +20,4 @@ function Timeline({ lang, scene: name, scenario }: TimelineProps) {
   );
 }
 
-export default guarded(Timeline);
+export default withErrorBoundary(Timeline);

@@ -38,17 +38,17 @@ function idOf(ticket: Ticket, finding: Finding): string {
 const withoutEmptyLines = (script: string) => script.replace(/^\s*\n/gm, '');
 
 function textsOf({ ticket, title, teaser }: TicketModule, heading: Heading, lang: Lang): Texts {
-  const say = (both: BothLanguages) => inLanguage({ ...both }, lang) ?? both.en;
-  const sentence = (finding: Finding) => [idOf(ticket, finding), say(finding.text).replace(/\.$/, '')];
+  const localise = (both: BothLanguages) => inLanguage({ ...both }, lang) ?? both.en;
+  const sentence = (finding: Finding) => [idOf(ticket, finding), localise(finding.text).replace(/\.$/, '')];
   const variants = ticket.drills.map(({ cause, fix, trap }, index) => [
     `cause-${index + 1}`,
-    { label: say(cause), cause: say(cause), fix: say(fix), trap: say(trap.text) },
+    { label: localise(cause), cause: localise(cause), fix: localise(fix), trap: localise(trap.text) },
   ]);
   return {
-    title: title ? say(title) : heading.title,
-    intro: teaser ? say(teaser) : heading.teaser,
-    from: say(ticket.from),
-    steps: { ticket: { task: say(ticket.text), hints: [say(ticket.hint)] } },
+    title: title ? localise(title) : heading.title,
+    intro: teaser ? localise(teaser) : heading.teaser,
+    from: localise(ticket.from),
+    steps: { ticket: { task: localise(ticket.text), hints: [localise(ticket.hint)] } },
     checks: Object.fromEntries(findingsOf(ticket).map(sentence)),
     variants: Object.fromEntries(variants),
   };

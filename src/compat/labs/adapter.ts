@@ -9,7 +9,7 @@ import type { Lab, LabCheck, LabStep, PaperLab, PaperStep } from './lab.ts';
 import type { AnswerKey } from './question.ts';
 import type { BothLanguages, DemoStep } from './screenplay.ts';
 
-const say = (text: BothLanguages, lang: Lang): string => inLanguage({ ...text }, lang) ?? '';
+const localise = (text: BothLanguages, lang: Lang): string => inLanguage({ ...text }, lang) ?? '';
 
 function linesOf({ faults = [], commands }: DemoStep): readonly ScriptLine[] {
   return [
@@ -42,7 +42,7 @@ function adaptQuestion(
       ? { ...local, value: roundedWithin(local.value, local.tolerance) }
       : local;
   };
-  return { id, text: say(question, lang), ask };
+  return { id, text: localise(question, lang), ask };
 }
 
 function textsOnly(
@@ -56,8 +56,14 @@ function textsOnly(
   lang: Lang,
 ): Step {
   return {
-    ...{ id, title: say(title, lang), task: say(caption, lang), done: say(done, lang), notes: '' },
-    hints: hints.map((hint) => say(hint, lang)),
+    ...{
+      id,
+      title: localise(title, lang),
+      task: localise(caption, lang),
+      done: localise(done, lang),
+      notes: '',
+    },
+    hints: hints.map((hint) => localise(hint, lang)),
     ...{
       solution: [],
       goals: [],
@@ -77,7 +83,7 @@ function adaptStep(step: DemoStep & Partial<LabStep>, lang: Lang): Step {
   const goalOf = ({ id, isMet, goal, reason }: LabCheck): Goal => ({
     id,
     isMet,
-    text: say(goal ?? reason, lang),
+    text: localise(goal ?? reason, lang),
   });
   return {
     ...{ ...textsOnly(step, lang), timeoutMs, waitMs, clock, conceal },
@@ -85,9 +91,9 @@ function adaptStep(step: DemoStep & Partial<LabStep>, lang: Lang): Step {
     goals: checks.filter(({ goal }) => goal).map(goalOf),
     guards: checks.filter(({ goal }) => !goal).map(goalOf),
     advice: checks.flatMap(({ id, advice }) =>
-      advice ? [{ id, goal: id, isMet: advice.when, text: say(advice.text, lang) }] : [],
+      advice ? [{ id, goal: id, isMet: advice.when, text: localise(advice.text, lang) }] : [],
     ),
-    buttons: buttons.map(({ label, fault }) => ({ label: say(label, lang), fault })),
+    buttons: buttons.map(({ label, fault }) => ({ label: localise(label, lang), fault })),
     questions: questions.map(({ id, question, key }) =>
       adaptQuestion(id, question, (world) => key(world as World), lang),
     ),
@@ -98,7 +104,11 @@ export function adaptLab(lab: Lab | PaperLab, lang: Lang, lesson?: string): Exer
   const { id, minutes } = lab;
   const common = {
     ...({ id, kind: 'lab', revision: 1, lang, lesson, minutes } as const),
-    ...{ title: say(lab.title, lang), intro: say(lab.goal, lang), onHardware: say(lab.onHardware, lang) },
+    ...{
+      title: localise(lab.title, lang),
+      intro: localise(lab.goal, lang),
+      onHardware: localise(lab.onHardware, lang),
+    },
     releasedSteps: lab.steps.map((step) => step.id),
   };
   if (!('scenario' in lab)) {

@@ -29,7 +29,7 @@ const areGuestsOn = (world: World, node: string) =>
   ['100', '101'].every((vmid) => facts.answersOn(world, node, vmid));
 
 /** A read-only step. */
-function look(id: string, commands: readonly TypedCommand[], isMet?: Check['isMet']): DemoStep {
+function readOnlyStep(id: string, commands: readonly TypedCommand[], isMet?: Check['isMet']): DemoStep {
   const name = { de: id, en: id };
   const checks = isMet ? [{ id, isMet, reason: name }] : [];
   return {
@@ -44,38 +44,40 @@ function look(id: string, commands: readonly TypedCommand[], isMet?: Check['isMe
   };
 }
 
-function change(id: string, commands: readonly TypedCommand[], isMet: Check['isMet']): DemoStep {
-  return { ...look(id, commands, isMet), isMilestone: true };
+function milestoneStep(id: string, commands: readonly TypedCommand[], isMet: Check['isMet']): DemoStep {
+  return { ...readOnlyStep(id, commands, isMet), isMilestone: true };
 }
 
 export const buildCluster: readonly DemoStep[] = [
-  look('look-around', [
+  readOnlyStep('look-around', [
     ...on('PMX1', 'pveversion', 'timedatectl | grep synchronized', 'ping -c3 10.10.10.12 | tail -n 2'),
     ...on('PMX2', 'pveversion', 'timedatectl | grep synchronized', 'ping -c3 10.10.10.11 | tail -n 2'),
   ]),
-  change('create', on('PMX1', 'pvecm create pve-cluster --link0 10.10.10.11 --link1 10.10.20.11'), (world) =>
-    facts.isInCluster(world, 'PMX1', 'pve-cluster'),
+  milestoneStep(
+    'create',
+    on('PMX1', 'pvecm create pve-cluster --link0 10.10.10.11 --link1 10.10.20.11'),
+    (world) => facts.isInCluster(world, 'PMX1', 'pve-cluster'),
   ),
-  look('alone', on('PMX1', SHOW_VOTES), (world) => facts.isQuorate(world, 'PMX1')),
-  change(
+  readOnlyStep('alone', on('PMX1', SHOW_VOTES), (world) => facts.isQuorate(world, 'PMX1')),
+  milestoneStep(
     'join',
     on('PMX2', 'pvecm add 192.0.2.11 --link0 10.10.10.12 --link1 10.10.20.12'),
     (world) =>
       NODES.every((node) => facts.memberCount(world, node) === 2) && facts.connectedLinks(world, 'PMX1') >= 2,
   ),
-  look('two-of-two', on('PMX1', SHOW_VOTES), (world) => facts.isQuorate(world, 'PMX1')),
+  readOnlyStep('two-of-two', on('PMX1', SHOW_VOTES), (world) => facts.isQuorate(world, 'PMX1')),
 ];
 
 export const addWitness: readonly DemoStep[] = [
-  change('witness', on('zeuge', 'apt install corosync-qnetd'), (world) =>
+  milestoneStep('witness', on('zeuge', 'apt install corosync-qnetd'), (world) =>
     facts.isRunning(world, 'zeuge', 'corosync-qnetd'),
   ),
-  change(
+  milestoneStep(
     'packages',
     NODES.flatMap((node) => on(node, 'apt install corosync-qdevice')),
     (world) => NODES.every((node) => facts.hasPackage(world, node, 'corosync-qdevice')),
   ),
-  change(
+  milestoneStep(
     'qdevice',
     on('PMX1', 'pvecm qdevice setup 192.0.2.20'),
     (world) =>
@@ -85,27 +87,27 @@ export const addWitness: readonly DemoStep[] = [
 ];
 
 export const shareStorage: readonly DemoStep[] = [
-  change(
+  milestoneStep(
     'pools',
     NODES.flatMap((node) => on(node, CREATE_POOL)),
     (world) => NODES.every((node) => facts.isPoolHealthy(world, node, 'tank')),
   ),
-  look('pool-status', [
+  readOnlyStep('pool-status', [
     ...on('PMX2', 'zpool status tank'),
     ...on('PMX1', 'zfs get compression tank', 'zpool status tank | grep ONLINE'),
   ]),
-  change(
+  milestoneStep(
     'storage',
     on('PMX1', 'pvesm add zfspool vmdata --pool tank --content images,rootdir --sparse 1 --nodes PMX1,PMX2'),
     (world) => facts.isStorageActive(world, 'PMX1', 'vmdata'),
   ),
-  look('storage-everywhere', on('PMX2', 'pvesm status'), (world) =>
+  readOnlyStep('storage-everywhere', on('PMX2', 'pvesm status'), (world) =>
     facts.isStorageActive(world, 'PMX2', 'vmdata'),
   ),
 ];
 
 export const addGuests: readonly DemoStep[] = [
-  change(
+  milestoneStep(
     'vm',
     on(
       'PMX1',
@@ -114,7 +116,7 @@ export const addGuests: readonly DemoStep[] = [
     ),
     (world) => facts.answersOn(world, 'PMX1', '100'),
   ),
-  change(
+  milestoneStep(
     'container',
     on(
       'PMX1',
@@ -124,8 +126,8 @@ export const addGuests: readonly DemoStep[] = [
     ),
     (world) => facts.answersOn(world, 'PMX1', '101'),
   ),
-  look('heartbeat', on('PMX1', 'sleep 3; pct exec 101 -- tail -n 3 /root/heartbeat')),
-  change(
+  readOnlyStep('heartbeat', on('PMX1', 'sleep 3; pct exec 101 -- tail -n 3 /root/heartbeat')),
+  milestoneStep(
     'replicate',
     on(
       'PMX1',
@@ -135,14 +137,14 @@ export const addGuests: readonly DemoStep[] = [
     ),
     (world) => facts.isReplicated(world, 'PMX1', '100-0', '101-0'),
   ),
-  look(
+  readOnlyStep(
     'snapshots',
     on('PMX1', 'zfs list -H -t snapshot -o name', 'ssh PMX2 zfs list -H -t snapshot -o name'),
   ),
 ];
 
 export const loseNode: readonly DemoStep[] = [
-  change(
+  milestoneStep(
     'arm',
     on(
       'PMX1',
@@ -154,16 +156,16 @@ export const loseNode: readonly DemoStep[] = [
     (world) => facts.isStartedByHa(world, 'PMX1', 'PMX1', 'vm:100', 'ct:101'),
   ),
   {
-    ...change(
+    ...milestoneStep(
       'plug',
       [],
       (world) => facts.votes(world, 'PMX2')?.total === 2 && facts.isQuorate(world, 'PMX2'),
     ),
     faults: [{ kind: 'power-off', host: 'PMX1' }],
   },
-  change('recovery', [], (world) => facts.isStartedByHa(world, 'PMX2', 'PMX2', 'vm:100', 'ct:101')),
-  change('boot', [], (world) => areGuestsOn(world, 'PMX2')),
-  look(
+  milestoneStep('recovery', [], (world) => facts.isStartedByHa(world, 'PMX2', 'PMX2', 'vm:100', 'ct:101')),
+  milestoneStep('boot', [], (world) => areGuestsOn(world, 'PMX2')),
+  readOnlyStep(
     'measure',
     on(
       'PMX2',

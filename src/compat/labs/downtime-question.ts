@@ -5,13 +5,13 @@ import type { ShellWorld } from '../../shell/types.ts';
 import type { AnswerKey, LabQuestion } from './question.ts';
 import type { BothLanguages } from './screenplay.ts';
 
-type Slips = Extract<AnswerKey, { type: 'numeric' }>['errors'];
+type TypicalMistakes = Extract<AnswerKey, { type: 'numeric' }>['errors'];
 
 /** Asks for the length of a VM's last outage. `mistakes` returns typical wrong answers, in seconds. */
 export function downtimeQuestion(
   vmid: string,
   why: BothLanguages,
-  slips: (world: Readonly<ShellWorld>) => Slips = () => [],
+  mistakes: (world: Readonly<ShellWorld>) => TypicalMistakes = () => [],
 ): LabQuestion {
   return {
     id: 'downtime',
@@ -23,7 +23,7 @@ export function downtimeQuestion(
       type: 'numeric',
       answer: { value: outageMs(world, vmid) / 1000, unit: 's', tolerance: 5 },
       why,
-      errors: slips(world),
+      errors: mistakes(world),
     }),
   };
 }

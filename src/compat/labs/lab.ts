@@ -51,7 +51,7 @@ export interface WrongTurn {
 }
 
 /** The fields shared by labs with and without a cluster. */
-interface LabSheet {
+interface LabBase {
   /** Such as `LAB-01`. A short lab uses its lesson's id, such as `L1.2`. */
   readonly id: string;
   readonly title: BothLanguages;
@@ -62,7 +62,7 @@ interface LabSheet {
   readonly onHardware: BothLanguages;
 }
 
-export interface Lab extends LabSheet {
+export interface Lab extends LabBase {
   readonly scenario: string;
   /** The view that the workbench opens with. Defaults to the cluster. */
   readonly view?: 'cluster' | 'pool';
@@ -81,7 +81,7 @@ export interface PaperStep extends Pick<LabStep, 'id' | 'title' | 'caption' | 's
 }
 
 /** A lab without a cluster. */
-export interface PaperLab extends LabSheet {
+export interface PaperLab extends LabBase {
   /** The widget that its tasks refer to. It is shown beside them. */
   readonly tool?: 'arena' | 'block-builder';
   readonly steps: readonly PaperStep[];

@@ -31,7 +31,7 @@ function isLater(one: Evidence, other: Evidence): boolean {
 }
 
 /** Reduces each weight according to the amount of later evidence. */
-function faded(evidence: readonly Evidence[]): readonly Evidence[] {
+function withDecayedWeights(evidence: readonly Evidence[]): readonly Evidence[] {
   return evidence.map((one) => {
     const later = weightOf(evidence.filter((other) => isLater(other, one)));
     return { ...one, weight: one.weight * 0.5 ** (later / HALF_LIFE_WEIGHT) };
@@ -54,7 +54,7 @@ function isMistake({ source, isDone, flaws }: Evidence): boolean {
 /** @param all The learner's evidence for the whole course. */
 export function moduleLevel({ lessons }: ModuleOutline, all: readonly Evidence[]): ModuleLevel {
   const evidence = all.filter(({ lesson }) => lessons.some(({ id }) => id === lesson));
-  const weighted = faded(evidence);
+  const weighted = withDecayedWeights(evidence);
   const points = weighted.reduce((sum, { weight, score }) => sum + weight * score, 0);
   const level = levelOf(evidence, rounded(points / (weightOf(weighted) || 1)));
   const mistakes = level === 'weak' || level === 'fair' ? evidence.filter(isMistake) : [];

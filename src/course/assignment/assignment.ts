@@ -3,7 +3,13 @@ import * as z from 'zod/mini';
 import { fingerprintOf } from '../base/fingerprint.ts';
 import { OLDEST_REVISION } from '../exercise/revision.ts';
 import type { FileProblem } from '../files/problem.ts';
-import { composed, type FileFormat, parseFields, readVersioned, writeVersioned } from '../files/versioned.ts';
+import {
+  type FileFormat,
+  normalizeUnicode,
+  parseFields,
+  readVersioned,
+  writeVersioned,
+} from '../files/versioned.ts';
 import { parseStart } from '../start/schema.ts';
 import type { Start } from '../start/start.ts';
 
@@ -30,7 +36,7 @@ const common = {
 };
 
 /** Question keys fix the revision and variant of each question, and the seed the order of its options. */
-const draw = {
+const questionDraw = {
   questions: z.array(text(60)).check(z.minLength(1), z.maxLength(ASSIGNMENT_LIMITS.questions)),
   seed: z.int(),
 };
@@ -51,9 +57,9 @@ export const taskSchema = z.discriminatedUnion('kind', [
   z.object({ ...common, kind: z.literal('drill'), case: z.int(), revision }),
   /** `file`: the text of an exercise file. */
   z.object({ ...common, kind: z.literal('exercise'), file: text(ASSIGNMENT_LIMITS.exercise) }),
-  z.object({ ...common, ...draw, kind: z.literal('quiz') }),
+  z.object({ ...common, ...questionDraw, kind: z.literal('quiz') }),
   /** The written part of the final exam. */
-  z.object({ ...common, ...draw, kind: z.literal('exam') }),
+  z.object({ ...common, ...questionDraw, kind: z.literal('exam') }),
 ]);
 
 const schema = z.object({
@@ -88,5 +94,5 @@ export function writeAssignment(assignment: Assignment): string {
 
 export function readAssignment(file: string): Assignment | FileProblem {
   const read = readVersioned(file, ASSIGNMENT_FILE);
-  return 'problem' in read ? read : parseFields(schema, composed(read.data));
+  return 'problem' in read ? read : parseFields(schema, normalizeUnicode(read.data));
 }

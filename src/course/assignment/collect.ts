@@ -8,7 +8,7 @@ import type { HandIn, TaskWork } from './hand-in.ts';
 import { workKey } from './kept.ts';
 import { runWorkOf } from './run-work.ts';
 
-export interface Collected {
+export interface CollectedHandIn {
   readonly handIn: HandIn;
   /** The tasks whose saved run could not be read, so that the hand-in lacks their journal. */
   readonly damaged: readonly AssignedTask[];
@@ -19,7 +19,7 @@ export function* collectHandIn(
   assignment: Assignment,
   name: string,
   nowMs: number,
-): Task<Collected> {
+): Task<CollectedHandIn> {
   const id = assignmentId(assignment);
   const work: Record<string, TaskWork> = {};
   const damaged: AssignedTask[] = [];

@@ -30,7 +30,7 @@ export function parseDraft(text: string): Draft | undefined {
 }
 
 /** Returns a key for detecting duplicate tasks. */
-function subjectOf(task: NewTask): string {
+function duplicateKey(task: NewTask): string {
   switch (task.kind) {
     case 'lesson':
       return `lesson ${task.lesson}`;
@@ -47,7 +47,7 @@ function subjectOf(task: NewTask): string {
 
 export function withTask(draft: Draft, task: NewTask): Draft | 'duplicate' | 'full' {
   const { tasks } = draft;
-  if (tasks.some((other) => subjectOf(other) === subjectOf(task))) return 'duplicate';
+  if (tasks.some((other) => duplicateKey(other) === duplicateKey(task))) return 'duplicate';
   if (tasks.length >= ASSIGNMENT_LIMITS.tasks) return 'full';
   let number = 1;
   while (tasks.some(({ id }) => id === `t${number}`)) number++;
@@ -63,7 +63,7 @@ export function withMovedTask(draft: Draft, from: number, to: number): Draft {
 }
 
 /** Converts the draft to the final assignment, or returns the problem that would make its file unreadable. */
-export function freezeDraft({ title, note, tasks }: Draft, nowMs: number): Assignment | FileProblem {
+export function finalizeDraft({ title, note, tasks }: Draft, nowMs: number): Assignment | FileProblem {
   const file = writeAssignment({
     title: title.trim(),
     note: note.trim(),

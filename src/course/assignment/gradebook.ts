@@ -1,7 +1,7 @@
 /** The results so far, and the hand-ins that the grader should get next. */
 import type { AssignedTask } from './assignment.ts';
 import type { HandIn } from './hand-in.ts';
-import { type Received, workOf } from './received.ts';
+import { type ReceivedHandIn, workOf } from './received.ts';
 import type { GradedItem, TaskResult } from './result.ts';
 import type { Grades } from './table.ts';
 
@@ -12,27 +12,27 @@ const NO_GRADES: Grades = new Map();
 
 export class Gradebook {
   /** A WeakMap, so that a removed hand-in's grades are garbage-collected. */
-  readonly #grades = new WeakMap<Received, Grades>();
+  readonly #grades = new WeakMap<ReceivedHandIn, Grades>();
   /** Each result from the worker has its own copy of every text, so equal items are kept once. */
   readonly #items = new Map<string, GradedItem>();
 
   /** The same object until the hand-in gets another result. */
-  readonly gradesOf = (received: Received): Grades => this.#grades.get(received) ?? NO_GRADES;
+  readonly gradesOf = (received: ReceivedHandIn): Grades => this.#grades.get(received) ?? NO_GRADES;
 
   /** Stores a result, unless the task already has one. */
-  add(received: Received, result: TaskResult): void {
+  add(received: ReceivedHandIn, result: TaskResult): void {
     const grades = this.gradesOf(received);
     if (grades.has(result.task)) return;
     const items = result.items.map((item) => this.#shared(item));
     this.#grades.set(received, new Map(grades).set(result.task, { ...result, items }));
   }
 
-  ungraded(handIns: readonly Received[], tasks: readonly AssignedTask[]): readonly Received[] {
+  ungraded(handIns: readonly ReceivedHandIn[], tasks: readonly AssignedTask[]): readonly ReceivedHandIn[] {
     return handIns.filter((received) => tasks.some(({ id }) => !this.gradesOf(received).has(id)));
   }
 
   /** Returns the hand-in without its graded work, so that resuming does not replay it. */
-  remainingWork(received: Received): HandIn {
+  remainingWork(received: ReceivedHandIn): HandIn {
     const { assignment, name, handedInAt } = received;
     const work = Object.entries(workOf(received)).filter(([task]) => !this.gradesOf(received).has(task));
     return { assignment, name, handedInAt, work: Object.fromEntries(work) };
@@ -47,7 +47,7 @@ export class Gradebook {
 }
 
 /** Returns the next hand-ins that fit `BATCH_LIMITS`, and always at least one. */
-export function nextBatch(ungraded: readonly Received[]): readonly Received[] {
+export function nextBatch(ungraded: readonly ReceivedHandIn[]): readonly ReceivedHandIn[] {
   let bytes = 0;
   let journals = 0;
   return ungraded.slice(0, BATCH_LIMITS.handIns).filter(({ workBytes, journalCount }, index) => {

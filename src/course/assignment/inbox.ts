@@ -1,10 +1,10 @@
 /** The files on the results page, and the assignment whose table is shown. */
 import type { Assignment } from './assignment.ts';
-import type { DroppedFile, Received } from './received.ts';
+import type { DroppedFile, ReceivedHandIn } from './received.ts';
 
 export const HAND_INS_MAX = 1000;
 
-export type Refusal = { readonly fileName: string } & (
+export type RejectedFile = { readonly fileName: string } & (
   | Extract<DroppedFile, { kind: 'refused' }>
   /** `of`: the name of the file that was loaded first. */
   | { readonly kind: 'duplicate'; readonly of: string }
@@ -21,15 +21,15 @@ export interface Inbox {
   /** By id, in the order in which they became known. */
   readonly assignments: ReadonlyMap<string, KnownAssignment>;
   /** All loaded hand-ins, including those for unknown assignments. */
-  readonly handIns: readonly Received[];
-  readonly refusals: readonly Refusal[];
+  readonly handIns: readonly ReceivedHandIn[];
+  readonly refusals: readonly RejectedFile[];
   /** Once set, later files do not change which table is shown. */
   readonly chosenId?: string | undefined;
 }
 
 export const EMPTY_INBOX: Inbox = { assignments: new Map(), handIns: [], refusals: [] };
 
-const withRefusal = (inbox: Inbox, refusal: Refusal): Inbox => ({
+const withRefusal = (inbox: Inbox, refusal: RejectedFile): Inbox => ({
   ...inbox,
   refusals: [...inbox.refusals, refusal],
 });
@@ -54,16 +54,16 @@ export function withFile(inbox: Inbox, fileName: string, file: DroppedFile): Inb
   return { ...inbox, handIns: [...inbox.handIns, file.received] };
 }
 
-export function withoutHandIn(inbox: Inbox, removed: Received): Inbox {
+export function withoutHandIn(inbox: Inbox, removed: ReceivedHandIn): Inbox {
   return { ...inbox, handIns: inbox.handIns.filter((one) => one !== removed) };
 }
 
-export function handInsFor({ handIns }: Pick<Inbox, 'handIns'>, id: string): readonly Received[] {
+export function handInsFor({ handIns }: Pick<Inbox, 'handIns'>, id: string): readonly ReceivedHandIn[] {
   return handIns.filter(({ assignment }) => assignment.id === id);
 }
 
 /** The chosen assignment, or else the known one with the most hand-ins. */
-export function shownId(inbox: Inbox): string | undefined {
+export function shownAssignmentId(inbox: Inbox): string | undefined {
   const { assignments, chosenId } = inbox;
   if (chosenId !== undefined && assignments.has(chosenId)) return chosenId;
   const count = (id: string) => handInsFor(inbox, id).length;
@@ -72,6 +72,6 @@ export function shownId(inbox: Inbox): string | undefined {
 
 /** Pins the shown assignment as soon as it has a hand-in. */
 export function withFixedChoice(inbox: Inbox): Inbox {
-  const id = shownId(inbox);
+  const id = shownAssignmentId(inbox);
   return id !== undefined && handInsFor(inbox, id).length > 0 ? { ...inbox, chosenId: id } : inbox;
 }

@@ -1,11 +1,11 @@
 /** Lists the assignments that a learner has opened. Avoids importing their schema, so that any page can use it. */
 import { type LearnerRecord, readSection } from '../record/record.ts';
 
-export const PREFIX = 'assignment:';
+export const ASSIGNMENT_KEY_PREFIX = 'assignment:';
 
 /** Includes the ids of assignments that this version cannot read. */
-export function keptIds(record: LearnerRecord): readonly string[] {
+export function savedAssignmentIds(record: LearnerRecord): readonly string[] {
   return [...readSection(record, 'runs').keys()]
-    .filter((key) => key.startsWith(PREFIX) && !key.includes('/'))
-    .map((key) => key.slice(PREFIX.length));
+    .filter((key) => key.startsWith(ASSIGNMENT_KEY_PREFIX) && !key.includes('/'))
+    .map((key) => key.slice(ASSIGNMENT_KEY_PREFIX.length));
 }

@@ -2,7 +2,7 @@
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import { fingerprintOf } from '../base/fingerprint.ts';
 import type { FileProblem } from '../files/problem.ts';
-import { composed } from '../files/versioned.ts';
+import { normalizeUnicode } from '../files/versioned.ts';
 import { type Assignment, assignmentId, readAssignment } from './assignment.ts';
 import { type HandIn, readHandIn } from './hand-in.ts';
 
@@ -10,7 +10,7 @@ import { type HandIn, readHandIn } from './hand-in.ts';
  * A loaded hand-in. The work stays compressed until it is graded or opened, because a page may hold hundreds of
  * journals.
  */
-export interface Received extends Omit<HandIn, 'work'> {
+export interface ReceivedHandIn extends Omit<HandIn, 'work'> {
   /** Equal for files with the same content, however they were saved. */
   readonly key: string;
   readonly fileName: string;
@@ -20,18 +20,18 @@ export interface Received extends Omit<HandIn, 'work'> {
 }
 
 export type DroppedFile =
-  | { readonly kind: 'hand-in'; readonly received: Received }
+  | { readonly kind: 'hand-in'; readonly received: ReceivedHandIn }
   | { readonly kind: 'assignment'; readonly id: string; readonly assignment: Assignment }
   | { readonly kind: 'refused'; readonly expected: 'hand-in' | 'assignment'; readonly cause: FileProblem };
 
-export function receive(fileName: string, handIn: HandIn): Received {
+export function toReceivedHandIn(fileName: string, handIn: HandIn): ReceivedHandIn {
   const { work, ...head } = handIn;
   const bytes = strToU8(JSON.stringify(work));
   const packedWork = deflateSync(bytes, { level: 1 });
   const journalCount = Object.values(work).filter(({ journal }) => journal?.entries.length).length;
   return {
     ...head,
-    key: fingerprintOf(composed(handIn)),
+    key: fingerprintOf(normalizeUnicode(handIn)),
     fileName,
     packedWork,
     workBytes: bytes.length,
@@ -39,13 +39,13 @@ export function receive(fileName: string, handIn: HandIn): Received {
   };
 }
 
-export function workOf({ packedWork }: Received): HandIn['work'] {
+export function workOf({ packedWork }: ReceivedHandIn): HandIn['work'] {
   return JSON.parse(strFromU8(inflateSync(packedWork)));
 }
 
-export function readDropped(fileName: string, text: string): DroppedFile {
+export function readDroppedFile(fileName: string, text: string): DroppedFile {
   const handIn = readHandIn(text);
-  if (!('problem' in handIn)) return { kind: 'hand-in', received: receive(fileName, handIn) };
+  if (!('problem' in handIn)) return { kind: 'hand-in', received: toReceivedHandIn(fileName, handIn) };
   if (handIn.problem !== 'other-kind' || handIn.found !== 'assignment')
     return { kind: 'refused', expected: 'hand-in', cause: handIn };
   const assignment = readAssignment(text);

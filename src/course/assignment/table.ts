@@ -3,14 +3,14 @@ import { helpVerdict } from '../record/help.ts';
 import type { AssignedTask } from './assignment.ts';
 import type { Journal } from './hand-in.ts';
 import { nameKey, plainText } from './plain-text.ts';
-import type { Received } from './received.ts';
+import type { ReceivedHandIn } from './received.ts';
 import type { GradedItem, TaskResult } from './result.ts';
 
 /** By task id. A task that has not been graded yet is absent. */
 export type Grades = ReadonlyMap<string, TaskResult>;
 
 export interface Row {
-  readonly received: Received;
+  readonly received: ReceivedHandIn;
   /** Another row has the same name: a second person, or a second hand-in. */
   readonly hasNamesake: boolean;
 }
@@ -31,7 +31,7 @@ export interface MissedItem extends Pick<GradedItem, 'id' | 'text'> {
 }
 
 /** Sorted by name, and equal names by time. The order of the files makes no difference. */
-export function rowsOf(handIns: readonly Received[], lang: string): readonly Row[] {
+export function rowsOf(handIns: readonly ReceivedHandIn[], lang: string): readonly Row[] {
   const { compare } = new Intl.Collator(lang, { numeric: true });
   const counts = new Map<string, number>();
   const keyed = handIns.map((received) => ({ received, name: nameKey(plainText(received.name)) }));

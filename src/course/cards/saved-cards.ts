@@ -1,11 +1,11 @@
 /** Parses the flash cards stored in the learner record. */
 import * as z from 'zod/mini';
-import type { Learned } from './schedule.ts';
+import type { CardHistory } from './schedule.ts';
 
 const moment = z.int().check(z.gte(0), z.lte(8.64e15));
 const count = z.int().check(z.gte(0));
 
-const learned = z.object({
+const historySchema = z.object({
   begun: moment,
   due: moment,
   last_review: moment,
@@ -19,14 +19,14 @@ const learned = z.object({
   state: z.union([z.literal(1), z.literal(2), z.literal(3)]),
 });
 
-const missed = z.object({ key: z.string() });
+const missedSchema = z.object({ key: z.string() });
 
 /** Parses a card's review history. If it is unreadable, only this card starts over. */
-export function parseLearned(stored: unknown): Learned | undefined {
-  return learned.safeParse(stored).data;
+export function parseCardHistory(stored: unknown): CardHistory | undefined {
+  return historySchema.safeParse(stored).data;
 }
 
 /** For the card of a missed question, the key of the variant that was missed. */
 export function missedKeyOf(stored: unknown): string | undefined {
-  return missed.safeParse(stored).data?.key;
+  return missedSchema.safeParse(stored).data?.key;
 }

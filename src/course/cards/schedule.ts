@@ -7,7 +7,7 @@ export type { Grade } from 'ts-fsrs';
 export const GRADES: readonly Grade[] = [1, 2, 3, 4];
 
 /** A card's FSRS review state. Times are milliseconds since 1970. */
-export interface Learned extends Omit<Card, 'due' | 'last_review'> {
+export interface CardHistory extends Omit<Card, 'due' | 'last_review'> {
   /** Time of the first answer. */
   readonly begun: number;
   /** Time of the next review. For a later day, this is the midnight that begins it. */
@@ -21,7 +21,7 @@ const AGAIN_MS = 10 * 60_000;
 const scheduler = fsrs({ learning_steps: [], relearning_steps: [], maximum_interval: 365 });
 
 /** Returns the card's history after an answer. Pass `undefined` for a new card. */
-export function withGrade(learned: Learned | undefined, grade: Grade, nowMs: number): Learned {
+export function withGrade(learned: CardHistory | undefined, grade: Grade, nowMs: number): CardHistory {
   // Avoid a negative elapsed time if the clock was set back.
   const atMs = Math.max(nowMs, learned?.last_review ?? nowMs);
   const { card } = scheduler.next(learned ?? createEmptyCard(atMs), atMs, grade);

@@ -2,12 +2,12 @@
 import { daysBetween, midnight } from './schedule.ts';
 
 /** The scheduled cards by id. A missed question has a due date before its first review. */
-export type Memory = Readonly<Record<string, { readonly due: number; readonly begun?: number }>>;
+export type CardSchedule = Readonly<Record<string, { readonly due: number; readonly begun?: number }>>;
 
 /** Default daily limit of new cards. The learner can ask for more. */
-export const NEW_A_DAY = 10;
+export const NEW_CARDS_PER_DAY = 10;
 
-export interface Today {
+export interface DailyCards {
   /** The cards still to be asked today, the next one first. */
   readonly queue: readonly string[];
   /** Cards of the deck that were never asked and are not in the queue. */
@@ -17,40 +17,50 @@ export interface Today {
 }
 
 /** How many cards of all decks were new today. */
-export function begunToday(memory: Memory, nowMs: number): number {
-  return Object.values(memory).filter(({ begun = 0 }) => begun >= midnight(nowMs)).length;
+export function begunToday(schedule: CardSchedule, nowMs: number): number {
+  return Object.values(schedule).filter(({ begun = 0 }) => begun >= midnight(nowMs)).length;
 }
 
 /** Returns today's cards of a deck. `maxNew` is the daily limit of new cards across all decks. */
-export function today(
+export function dailyCards(
   deck: readonly string[],
-  memory: Memory,
+  schedule: CardSchedule,
   nowMs: number,
-  newMost: number = NEW_A_DAY,
-): Today {
-  const fresh = Math.max(0, newMost - begunToday(memory, nowMs));
-  const queue = queueOf(deck, memory, nowMs, fresh);
-  const unseen = deck.filter((id) => !(id in memory) && !queue.includes(id)).length;
-  return { queue, unseen, next: queue.length > 0 ? undefined : nextDay(deck, memory, nowMs, unseen) };
+  maxNew: number = NEW_CARDS_PER_DAY,
+): DailyCards {
+  const fresh = Math.max(0, maxNew - begunToday(schedule, nowMs));
+  const queue = queueOf(deck, schedule, nowMs, fresh);
+  const unseen = deck.filter((id) => !(id in schedule) && !queue.includes(id)).length;
+  return { queue, unseen, next: queue.length > 0 ? undefined : nextDay(deck, schedule, nowMs, unseen) };
 }
 
 /** Cards that are due, then new ones, and last those that come again in a few minutes. */
-function queueOf(deck: readonly string[], memory: Memory, nowMs: number, fresh: number): readonly string[] {
+function queueOf(
+  deck: readonly string[],
+  schedule: CardSchedule,
+  nowMs: number,
+  fresh: number,
+): readonly string[] {
   const tomorrow = midnight(nowMs, 1);
   const known = deck
     .flatMap((id) => {
-      const due = memory[id]?.due;
+      const due = schedule[id]?.due;
       return due !== undefined && due < tomorrow ? [{ id, due }] : [];
     })
     .toSorted((a, b) => a.due - b.due);
   const isDue = known.filter(({ due }) => due <= nowMs).map(({ id }) => id);
   const isLater = known.filter(({ due }) => due > nowMs).map(({ id }) => id);
-  return [...isDue, ...deck.filter((id) => !(id in memory)).slice(0, fresh), ...isLater];
+  return [...isDue, ...deck.filter((id) => !(id in schedule)).slice(0, fresh), ...isLater];
 }
 
-function nextDay(deck: readonly string[], memory: Memory, nowMs: number, unseen: number): Today['next'] {
-  const dues = deck.flatMap((id) => memory[id]?.due ?? []);
+function nextDay(
+  deck: readonly string[],
+  schedule: CardSchedule,
+  nowMs: number,
+  unseen: number,
+): DailyCards['next'] {
+  const dues = deck.flatMap((id) => schedule[id]?.due ?? []);
   if (unseen === 0 && dues.length === 0) return undefined;
   const days = unseen > 0 ? 1 : daysBetween(nowMs, Math.min(...dues));
-  return { days, count: queueOf(deck, memory, midnight(nowMs, days), NEW_A_DAY).length };
+  return { days, count: queueOf(deck, schedule, midnight(nowMs, days), NEW_CARDS_PER_DAY).length };
 }

@@ -6,7 +6,7 @@ import { isOf } from '../../simulator/story/readings.ts';
 import { fingerprintOf } from '../base/fingerprint.ts';
 import type { Task } from '../base/task.ts';
 import { hostStates } from '../run/outcome.ts';
-import { simulationStage } from '../script/stage.ts';
+import { simulationTarget } from '../script/stage.ts';
 import { highlightPattern, markableLines } from './highlight.ts';
 import { DemoPlayer } from './player.ts';
 import { printedWords, progressOf } from './recorded-state.ts';
@@ -64,7 +64,7 @@ export function* replayRecording(
   simulation: Simulation<ShellWorld>,
   steps: readonly RecordedStep[],
 ): Task<ReplayedStep[]> {
-  const player = new DemoPlayer(playableSteps(steps), simulationStage(simulation));
+  const player = new DemoPlayer(playableSteps(steps), simulationTarget(simulation));
   const replayed: ReplayedStep[] = [];
   for (const [index, step] of steps.entries()) {
     yield index / steps.length;

@@ -12,9 +12,9 @@ import {
   tabOf,
   withTab,
 } from '../web-interface/browser.ts';
-import { type ClickStage, makeGesture } from '../web-interface/make-gesture.ts';
+import { type ClickTarget, makeGesture } from '../web-interface/make-gesture.ts';
 import { kindOf } from '../web-interface/menus.ts';
-import { clickPath, type Move } from '../web-interface/path.ts';
+import { type ClickPathMove, clickPath } from '../web-interface/path.ts';
 import { readDialog } from '../web-interface/press.ts';
 import { runClicks } from '../web-interface/run.ts';
 import type { ShellReason } from '../web-interface/shell-reasons.ts';
@@ -28,7 +28,10 @@ const TYPED_LENGTH_MAX = 40;
  * Returns a step's click paths. A step without commands is watched on the HA page of the node that verifies it, and
  * never switches to the Shell.
  */
-function pathOf(step: Step, world: ShellWorld): Readonly<Record<'solution' | 'verify', readonly Move[]>> {
+function pathOf(
+  step: Step,
+  world: ShellWorld,
+): Readonly<Record<'solution' | 'verify', readonly ClickPathMove[]>> {
   const verify = clickPath(step.verify ?? [], world);
   const host = typedCommands(step)[0]?.host;
   if (host === undefined || step.solution.some(({ kind }) => kind === 'command'))
@@ -75,7 +78,7 @@ export function viewAfter(step: Step, world: ShellWorld): StepView {
 }
 
 /** Returns a gesture for each prefix of a typed value, to animate typing. Empty for a choice, a tick or a paste. */
-function beginningsOf({ browser, world, text }: ClickStage, gesture: Gesture): readonly Gesture[] {
+function typingGestures({ browser, world, text }: ClickTarget, gesture: Gesture): readonly Gesture[] {
   const host = browser.front ?? '';
   const { dialog } = tabOf(browser, host);
   if (gesture.kind !== 'field' || !dialog || gesture.value.length > TYPED_LENGTH_MAX) return [];
@@ -90,16 +93,16 @@ type Cues = Generator<Cue, void, void>;
 
 /** Turns the pauses of a click path into instructions that an audience can follow. */
 class ClickedStep {
-  readonly #stage: ClickStage;
+  readonly #stage: ClickTarget;
   /** The task whose viewer has been given time to be read. */
   #readTask: string | undefined;
   #isPageRead = false;
 
-  constructor(stage: ClickStage) {
+  constructor(stage: ClickTarget) {
     this.#stage = stage;
   }
 
-  *play(moves: readonly Move[], options: RunOptions): CuedRun {
+  *play(moves: readonly ClickPathMove[], options: RunOptions): CuedRun {
     const run = runClicks(moves, this.#stage, options);
     for (let next = run.next(); ; next = run.next()) {
       if (next.done) return next.value;
@@ -115,7 +118,7 @@ class ClickedStep {
   }
 
   /** Switches to the Shell for a typed command. Does nothing for an answer to a prompt. */
-  *#openShell(moves: readonly Move[], line: string): Cues {
+  *#openShell(moves: readonly ClickPathMove[], line: string): Cues {
     const move = moves.find((one) => one.kind === 'shell' && one.command.text === line);
     if (move?.kind !== 'shell') return;
     this.#isPageRead = false;
@@ -127,7 +130,7 @@ class ClickedStep {
     const stage = this.#stage;
     this.#isPageRead = false;
     const { front } = stage.browser;
-    const beginnings = beginningsOf(stage, gesture);
+    const beginnings = typingGestures(stage, gesture);
     // The user may switch tabs without taking over the demo; the gesture must still go to the original tab.
     const returnToTab = () => {
       if (stage.browser.front !== front) stage.browser = { ...stage.browser, front };
@@ -165,7 +168,7 @@ function withoutWindows({ front, tabs }: Browser): Browser {
 }
 
 /** The web interface's counterpart of `instructionsOf`. */
-export function* clickedInstructions(step: Step, stage: ClickStage): Instructions {
+export function* clickedInstructions(step: Step, stage: ClickTarget): Instructions {
   const { goals, timeoutMs } = step;
   const { solution, verify } = pathOf(step, stage.world);
   stage.browser = withoutWindows(stage.browser);

@@ -8,7 +8,7 @@ import type { Task } from '../base/task.ts';
 const ASKING_SLICE_MS = 100;
 const SLICE_MS = 1000;
 
-export interface Run {
+export interface RecordedRun {
   readonly entries: readonly JournalEntry[];
   readonly startMs: number;
   readonly endMs: number;
@@ -20,7 +20,7 @@ export function isAtPrompt(world: Readonly<ShellWorld>, session: string): boolea
 }
 
 /** A click stays a request if its host's terminal is busy, closed or logged in elsewhere. `simulation` is a fresh run. */
-export function* clicksAsCommands(simulation: Simulation<ShellWorld>, run: Run): Task<Run> {
+export function* clicksAsCommands(simulation: Simulation<ShellWorld>, run: RecordedRun): Task<RecordedRun> {
   const shiftMs = simulation.nowMs - run.startMs;
   const entries: JournalEntry[] = [];
   /** By host, while a clicked command runs in its terminal: the answers that it has not asked for yet. */

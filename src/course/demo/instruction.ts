@@ -1,8 +1,8 @@
 /** The instructions that the demo player gives to the page that displays it. */
 
 import type { Step } from '../exercise/exercise.ts';
-import { type Failure, type Pause, runScript, type Wait } from '../script/run.ts';
-import type { Stage } from '../script/stage.ts';
+import { type Pause, runScript, type ScriptFailure, type Wait } from '../script/run.ts';
+import type { ScriptTarget } from '../script/stage.ts';
 import type { ShellReason } from '../web-interface/shell-reasons.ts';
 
 /** Something for the audience to see. No virtual time passes meanwhile. */
@@ -31,15 +31,15 @@ export type Instruction =
   | Wait
   /** The step was played and all of its goals are met. */
   | { readonly kind: 'step-done'; readonly step: string }
-  | { readonly kind: 'failed'; readonly step: string; readonly failure: Failure }
+  | { readonly kind: 'failed'; readonly step: string; readonly failure: ScriptFailure }
   /** The last step is done. */
   | { readonly kind: 'finished' }
   /** Paused, taken over, failed: nothing to do until a button is pressed. */
   | { readonly kind: 'idle' };
 
-export type Instructions = Generator<Instruction, Failure | undefined, void>;
+export type Instructions = Generator<Instruction, ScriptFailure | undefined, void>;
 
-export type CuedRun = Generator<Pause | Cue, Failure | undefined, void>;
+export type CuedRun = Generator<Pause | Cue, ScriptFailure | undefined, void>;
 
 export function* withTyping(run: CuedRun): Instructions {
   let next = run.next();
@@ -61,7 +61,7 @@ export function* withTyping(run: CuedRun): Instructions {
 /** Plays the solution, waits for the goals, and then shows the outcome. Returns why it failed, if it did. */
 export function* instructionsOf(
   { solution, goals, verify = [], timeoutMs }: Step,
-  stage: Stage,
+  stage: ScriptTarget,
 ): Instructions {
   const failure = yield* withTyping(runScript(solution, stage, { goals, timeoutMs }));
   return failure ?? (yield* withTyping(runScript(verify, stage, { timeoutMs })));

@@ -4,33 +4,33 @@
  */
 
 import type { Step } from '../exercise/exercise.ts';
-import type { Failure } from '../script/run.ts';
-import type { Stage, StageMark } from '../script/stage.ts';
-import { tidySession } from '../script/tidy.ts';
+import type { ScriptFailure } from '../script/run.ts';
+import type { RunMark, ScriptTarget } from '../script/stage.ts';
+import { resetSession } from '../script/tidy.ts';
 import { type Instruction, type Instructions, instructionsOf } from './instruction.ts';
 import { typedCommands } from './typed-commands.ts';
 
 /** Virtual milliseconds between polls when a step is fast-forwarded. */
-export const LOOK_MS = 100;
+export const POLL_MS = 100;
 /** A step that needs more polls than this is assumed never to end. */
-const LOOKS_MAX = 200_000;
+const POLLS_MAX = 200_000;
 
 export type PlayerState =
   | { readonly kind: 'paused' }
   /** `untilStepEnds`: pause after the current step. */
   | { readonly kind: 'playing'; readonly untilStepEnds: boolean }
   | { readonly kind: 'taken-over' }
-  | { readonly kind: 'failed'; readonly failure: Failure }
+  | { readonly kind: 'failed'; readonly failure: ScriptFailure }
   | { readonly kind: 'finished' };
 
-export type HandBack =
+export type HandBackResult =
   /** Playback continues at `step`, after any steps that the user completed manually. */
   | { readonly kind: 'continued'; readonly step: number }
   /** The step's goals are not met, so offer a jump to its start. `reasons` lists the unmet goals. */
   | { readonly kind: 'astray'; readonly reasons: readonly string[] };
 
 /** Where a step begins. `output` is the length of `world.output` then; older stored talks lack it. */
-export interface StepMark extends StageMark {
+export interface StepMark extends RunMark {
   readonly output?: number;
   /** Whether the step is played in the web interface. Set once it has begun; not stored in links. */
   readonly isClicked?: boolean;
@@ -42,7 +42,7 @@ export interface StepMark extends StageMark {
 export type ClickedForm = (step: Step) => Instructions;
 
 /** The playback position as plain data, from which another player of the same run can resume. */
-export interface PlayerMemory {
+export interface PlayerSnapshot {
   readonly state: PlayerState;
   readonly index: number;
   /** Indexed by step. A run restored from a link has only the first and the latest marks. */
@@ -57,7 +57,7 @@ export class DemoPlayer {
   readonly steps: readonly Step[];
   /** The steps that begin while this is set are clicked instead of typed. */
   clickedForm: ClickedForm | undefined;
-  readonly #stage: Stage;
+  readonly #stage: ScriptTarget;
   #state: PlayerState = { kind: 'paused' };
   /** Index of the current step; the number of steps when all are done. */
   #index = 0;
@@ -66,7 +66,7 @@ export class DemoPlayer {
   #run: Instructions | undefined;
   #isScripted = true;
 
-  constructor(steps: readonly Step[], stage: Stage) {
+  constructor(steps: readonly Step[], stage: ScriptTarget) {
     this.steps = steps;
     this.#stage = stage;
     this.#marks = [this.#mark()];
@@ -85,7 +85,7 @@ export class DemoPlayer {
     return this.steps[this.#index];
   }
 
-  get memory(): PlayerMemory {
+  get memory(): PlayerSnapshot {
     return {
       state: this.#state,
       index: this.#index,
@@ -102,7 +102,7 @@ export class DemoPlayer {
   }
 
   /** Resumes from another player's position in this run. A half-finished step restarts. */
-  resume({ state, index, marks, isInStep, isScripted = false }: PlayerMemory): void {
+  resume({ state, index, marks, isInStep, isScripted = false }: PlayerSnapshot): void {
     this.#isScripted = isScripted;
     this.#index = index;
     this.#marks = [...marks];
@@ -140,10 +140,10 @@ export class DemoPlayer {
   }
 
   /** Fast-forwards to the end of the current step and pauses. Returns the failure, if any. */
-  completeStep(): Failure | undefined {
+  completeStep(): ScriptFailure | undefined {
     this.play(true);
-    for (let look = 0; look < LOOKS_MAX && this.#state.kind === 'playing'; look++) {
-      if (this.next().kind === 'wait') this.#stage.apply({ kind: 'advance', ms: LOOK_MS });
+    for (let poll = 0; poll < POLLS_MAX && this.#state.kind === 'playing'; poll++) {
+      if (this.next().kind === 'wait') this.#stage.apply({ kind: 'advance', ms: POLL_MS });
     }
     return this.#state.kind === 'failed' ? this.#state.failure : undefined;
   }
@@ -151,7 +151,7 @@ export class DemoPlayer {
   /**
    * Jumps to the start of a step by rewinding or fast-forwarding. Stops at a step that fails and returns the failure.
    */
-  jump(index: number): Failure | undefined {
+  jump(index: number): ScriptFailure | undefined {
     const target = Math.min(Math.max(0, index), this.steps.length);
     this.rewindFor(target);
     while (this.#index < target) {
@@ -200,7 +200,7 @@ export class DemoPlayer {
    * goals. Never skips an unreached milestone. With `isBetweenSteps`, no step was interrupted, so it is enough that
    * the previous step's goals still hold.
    */
-  handBack(isBetweenSteps = false): HandBack {
+  handBack(isBetweenSteps = false): HandBackResult {
     const { steps } = this;
     const isDone = (step: Step) => step.goals.every((goal) => goal.isMet(this.#stage.world));
     const open = steps.findIndex((step, index) => index >= this.#index && step.isMilestone && !isDone(step));
@@ -212,7 +212,7 @@ export class DemoPlayer {
       const unmet = goals.filter((goal) => !goal.isMet(this.#stage.world));
       if (unmet.length > 0) return { kind: 'astray', reasons: unmet.map((goal) => goal.text) };
     }
-    for (const session of this.#sessions()) tidySession(this.#stage, session);
+    for (const session of this.#sessions()) resetSession(this.#stage, session);
     if (reached >= 0) {
       // The steps done by hand get no marks: jumping back to one replays the script.
       this.#index = reached;
@@ -262,7 +262,7 @@ export class DemoPlayer {
     if (mark) this.#returnTo(this.#index, mark);
   }
 
-  #returnTo(index: number, mark: StageMark): void {
+  #returnTo(index: number, mark: RunMark): void {
     this.#stage.returnTo(mark);
     this.#isScripted = this.#isScriptedAt(index);
     this.#marks.length = index;

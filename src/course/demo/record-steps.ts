@@ -4,8 +4,8 @@ import { cloneWorld, type JournalEntry, type Simulation } from '../../simulator/
 import { isMilestone } from '../../simulator/story/milestones.ts';
 import type { Task } from '../base/task.ts';
 import { replayRecording, stepOutcome } from './check-recording.ts';
-import { clicksAsCommands, isAtPrompt, type Run } from './clicks-as-commands.ts';
-import { LOOK_MS } from './player.ts';
+import { clicksAsCommands, isAtPrompt, type RecordedRun } from './clicks-as-commands.ts';
+import { POLL_MS } from './player.ts';
 import { printedWords, progressOf } from './recorded-state.ts';
 import {
   ACTIONS_MAX,
@@ -44,7 +44,7 @@ export interface TimedInput {
   gap: Gap;
 }
 
-export interface Draft {
+export interface StepDraft {
   readonly inputs: TimedInput[];
   readonly firstEvent: number;
   readonly firstChunk: number;
@@ -106,14 +106,14 @@ function* advance(
 }
 
 /** Answers, keys and continuation lines belong to the step before them, as do faults from the same click. */
-function beginsStep(world: Readonly<ShellWorld>, input: RecordedInput, draft: Draft): boolean {
+function beginsStep(world: Readonly<ShellWorld>, input: RecordedInput, draft: StepDraft): boolean {
   if ('session' in input) return input.kind === 'shell.line' && isAtPrompt(world, input.session);
   const last = draft.inputs.at(-1);
   if (input.kind === 'shell.request' || last?.input.kind === 'shell.request') return true;
   return !last || 'session' in last.input || last.gap.wholeMs > 0;
 }
 
-function endDraft(world: Readonly<ShellWorld>, draft: Draft | undefined): void {
+function endDraft(world: Readonly<ShellWorld>, draft: StepDraft | undefined): void {
   if (!draft) return;
   const step = { actions: draft.inputs.map(({ input }) => ({ afterMs: 0, input })) };
   const keepsRunning = world.shell.sessions[commandOf(step)?.on ?? '']?.mode === 'busy';
@@ -121,9 +121,9 @@ function endDraft(world: Readonly<ShellWorld>, draft: Draft | undefined): void {
   draft.words = printedWords(world.output.slice(draft.firstChunk));
 }
 
-function* draftSteps(simulation: Simulation<ShellWorld>, run: Run): Task<Draft[]> {
+function* draftSteps(simulation: Simulation<ShellWorld>, run: RecordedRun): Task<StepDraft[]> {
   const shiftMs = simulation.nowMs - run.startMs;
-  const drafts: Draft[] = [];
+  const drafts: StepDraft[] = [];
   let inputAtMs = simulation.nowMs;
   function* passTime(untilMs: number, progress: number): Task<void> {
     const { activeUntilMs, settledAtMs } = yield* advance(simulation, untilMs + shiftMs, progress);
@@ -161,9 +161,9 @@ function* draftSteps(simulation: Simulation<ShellWorld>, run: Run): Task<Draft[]
   return drafts;
 }
 
-function toSteps(drafts: readonly Draft[], msOf: (gap: Gap) => number): RecordedStep[] {
+function toSteps(drafts: readonly StepDraft[], msOf: (gap: Gap) => number): RecordedStep[] {
   const delay = (gap: Gap | undefined) =>
-    gap ? Math.min(WAIT_MS_MAX, Math.ceil(msOf(gap) / LOOK_MS) * LOOK_MS) : 0;
+    gap ? Math.min(WAIT_MS_MAX, Math.ceil(msOf(gap) / POLL_MS) * POLL_MS) : 0;
   return drafts.map(({ inputs, end }, id) => ({
     id,
     title: '',
@@ -179,8 +179,8 @@ function toSteps(drafts: readonly Draft[], msOf: (gap: Gap) => number): Recorded
 /** The run's inputs by step, with its clicks as commands. `begin` gives a fresh run of the same Start. */
 export function* draftRun(
   begin: () => Task<Simulation<ShellWorld>>,
-  run: Run,
-): Task<Draft[] | RecordingProblem> {
+  run: RecordedRun,
+): Task<StepDraft[] | RecordingProblem> {
   if (run.endMs - run.startMs > RUN_MS_MAX) return 'too-long';
   if (run.entries.length > ACTIONS_MAX) return 'too-many-steps';
   const hasClicks = run.entries.some(({ input }) => input.kind === 'shell.request');
@@ -192,7 +192,7 @@ export function* draftRun(
 /** Leaves out the time in which nothing happened, unless a step then ends or prints differently. Titles are left empty. */
 export function* recordSteps(
   begin: () => Task<Simulation<ShellWorld>>,
-  run: Run,
+  run: RecordedRun,
 ): Task<RecordedStep[] | RecordingProblem> {
   const drafts = yield* draftRun(begin, run);
   if (typeof drafts === 'string') return drafts;

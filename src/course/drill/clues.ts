@@ -4,7 +4,7 @@
  */
 import type { World } from '../exercise/exercise.ts';
 import type { Clue } from './incident.ts';
-import { type Call, callsOf, hostNamed, typedCommands } from './typed-commands.ts';
+import { callsOf, hostNamed, type ProgramCall, typedCommands } from './typed-commands.ts';
 
 export interface ClueResult extends Clue {
   /** The learner's own line, if there was one. */
@@ -28,17 +28,17 @@ const WITH_SUBCOMMAND = [
 ];
 const WITH_TARGET = ['ping', 'ssh'];
 
-const operandsOf = ({ words }: Call) => words.slice(1).filter((word) => !word.startsWith('-'));
+const operandsOf = ({ words }: ProgramCall) => words.slice(1).filter((word) => !word.startsWith('-'));
 const fileName = (path: string) => path.replace(/\/$/, '').replace(/.*\//, '');
 
 /** The same file, by any path, or a file in the directory that the clue searches. */
-function readsSameFile(typed: Call, wanted: Call): boolean {
+function readsSameFile(typed: ProgramCall, wanted: ProgramCall): boolean {
   const path = operandsOf(wanted).at(-1) ?? '';
   return operandsOf(typed).some((word) => fileName(word) === fileName(path) || word.startsWith(`${path}/`));
 }
 
 /** Options do not count, and a subcommand may be abbreviated, as in `ip a`. */
-function isSameCall(world: World, typed: Call, wanted: Call): boolean {
+function isSameCall(world: World, typed: ProgramCall, wanted: ProgramCall): boolean {
   const [program = ''] = wanted.words;
   const [typedProgram = ''] = typed.words;
   if (typed.host !== wanted.host) return false;
@@ -46,7 +46,7 @@ function isSameCall(world: World, typed: Call, wanted: Call): boolean {
     return FILE_READERS.includes(typedProgram) && readsSameFile(typed, wanted);
   if (typedProgram !== program) return false;
   if (WITH_TARGET.includes(program)) {
-    const targetOf = (call: Call) => call.words.map((word) => hostNamed(world, word)).find(Boolean);
+    const targetOf = (call: ProgramCall) => call.words.map((word) => hostNamed(world, word)).find(Boolean);
     return targetOf(typed) === targetOf(wanted);
   }
   if (!WITH_SUBCOMMAND.includes(program)) return true;

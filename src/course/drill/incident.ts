@@ -1,9 +1,9 @@
 /** Turns a ticket, a cause and a seed into the exercise that is played. */
 import { drawInt } from '../../simulator/kernel/random.ts';
-import { bindExercise, bindGoals, filled, finder, scopeOf } from '../exercise/bind.ts';
+import { bindExercise, bindGoals, conditionFinder, fillPlaceholders, scopeOf } from '../exercise/bind.ts';
 import type { CompiledExercise } from '../exercise/compile.ts';
 import type { Exercise, ExerciseCode, Goal, Step } from '../exercise/exercise.ts';
-import { at, type Path } from '../exercise/problem.ts';
+import { type Path, withErrorPath } from '../exercise/problem.ts';
 import { standardHarms } from '../judge/standard-harms.ts';
 import { type Command, commandsOf, parseSolution, type ScriptLine } from '../script/script.ts';
 import { type Setting, settingOf } from './layout.ts';
@@ -75,7 +75,7 @@ export function incidentOf(ticket: Ticket, cause: number, seed: number): Inciden
   const setting = settingOf({ ...compiled.layout, ...written.layout, nodes }, written.setup ?? '', seed);
   const { names, start } = setting;
   const code = typeof ticket.code === 'function' ? ticket.code(setting) : ticket.code;
-  const { variant, texts, harms } = filled(
+  const { variant, texts, harms } = fillPlaceholders(
     { variant: written, texts: compiled.texts, harms: compiled.harms ?? [] },
     names,
   );
@@ -89,7 +89,7 @@ export function incidentOf(ticket: Ticket, cause: number, seed: number): Inciden
 
   const path = ['variants', cause];
   const parse = (script: string, ...place: Path) =>
-    at([...path, ...place], () => parseSolution(script, finder(ticketStep.goals)));
+    withErrorPath([...path, ...place], () => parseSolution(script, conditionFinder(ticketStep.goals)));
   const scope = scopeOf({ ...compiled, texts }, code);
   const allHarms = replacedById(replacedById(standardHarms(setting), harms), variant.harms);
   const remains = (variant.remains ?? []).map((check, index) => ({ ...check, id: String(index) }));
@@ -103,19 +103,19 @@ export function incidentOf(ticket: Ticket, cause: number, seed: number): Inciden
     reading: [variant.lesson, variant.howTo].filter((id) => id !== undefined),
     deadNode: variant.deadNode && names[variant.deadNode],
     clues: variant.clues.map(({ run, shows, inShell = false }, index) =>
-      at([...path, 'clues', index], () => {
+      withErrorPath([...path, 'clues', index], () => {
         const script = parse(run, 'clues', index, 'run');
         const [command] = commandsOf(script);
         if (!command) throw new RangeError("A clue needs a command, such as '{a}# pvecm status'.");
         return { script, command, shows, inShell };
       }),
     ),
-    harms: at(['harms'], () => bindGoals(allHarms, {}, scope)).map((harm, index) => ({
+    harms: withErrorPath(['harms'], () => bindGoals(allHarms, {}, scope)).map((harm, index) => ({
       ...harm,
       losesData: allHarms[index]?.losesData === true,
       isUnavoidable: variant.unavoidable?.includes(harm.id) === true,
     })),
-    remains: at([...path, 'remains'], () => bindGoals(remains, {}, scope)),
+    remains: withErrorPath([...path, 'remains'], () => bindGoals(remains, {}, scope)),
     cause: { id: variant.id, text: own.cause ?? '' },
     choices: choicesOf(texts, seed),
     fix: own.fix ?? '',

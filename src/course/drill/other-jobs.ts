@@ -2,7 +2,7 @@
 import type { Fault } from '../../simulator/hardware/types.ts';
 import type { ClusterSpec } from '../../simulator/scenario.ts';
 import type { Exercise } from '../exercise/exercise.ts';
-import { faultWords } from '../script/directives.ts';
+import { formatFault } from '../script/directives.ts';
 import { JOBS } from './remote-hands.ts';
 
 const IN_SERVER_ROOM: readonly string[] = Object.values(JOBS).flat();
@@ -35,7 +35,7 @@ export function otherJobs({ steps }: Exercise, cluster: ClusterSpec): readonly F
     .flatMap(({ buttons, solution }) => [...buttons, ...solution])
     .flatMap((one) => ('fault' in one && !IN_SERVER_ROOM.includes(one.fault.kind) ? [one.fault] : []));
   const jobs = [...usualJobs(cluster), ...needed.flatMap((job) => [job, ...lookalikes(job, cluster)])];
-  return [...new Map(jobs.map((job) => [faultWords(job), job]))]
+  return [...new Map(jobs.map((job) => [formatFault(job), job]))]
     .sort(([one], [other]) => (one < other ? -1 : 1))
     .map(([, job]) => job);
 }

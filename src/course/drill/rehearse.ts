@@ -72,7 +72,7 @@ function* nameProblems(incident: Incident, file: ExerciseFile, cause: number, ru
  * Checks that only running the clue commands and waiting finds every clue, and neither solves the drill nor does
  * harm.
  */
-function* lookingProblems(incident: Incident, run: Run, path: Path): Generator<Problem> {
+function* inspectionProblems(incident: Incident, run: Run, path: Path): Generator<Problem> {
   const isRestored = () => incident.step.goals.every(({ isMet }) => isMet(run.world));
   if (isRestored()) return yield { path, message: 'All goals hold before the solution is played.' };
   for (const [index, { isMet, text }] of incident.remains.entries())
@@ -138,13 +138,13 @@ function variantProblems(
   }
   const misnamed = [...nameProblems(incident, file, cause, run)];
   if (misnamed.length > 0) return misnamed;
-  return [lookingProblems, solutionProblems, trapProblems].flatMap((problemsOf) => [
+  return [inspectionProblems, solutionProblems, trapProblems].flatMap((problemsOf) => [
     ...problemsOf(incident, run.fork(), path),
   ]);
 }
 
 /** `ticket` is `file`, compiled. A variant's problems are those of the first seed that has any. */
-export function rehearseTicket(ticket: Ticket, file: ExerciseFile): readonly Problem[] {
+export function dryRunTicket(ticket: Ticket, file: ExerciseFile): readonly Problem[] {
   return (file.variants ?? []).flatMap((_, cause) => {
     try {
       for (const seed of SEEDS) {

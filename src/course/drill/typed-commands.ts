@@ -4,7 +4,7 @@ import { isRequestSession } from '../../shell/requests.ts';
 import { isOf } from '../../simulator/story/readings.ts';
 import type { World } from '../exercise/exercise.ts';
 
-export interface Call {
+export interface ProgramCall {
   readonly host: string;
   /** The program's name without its directory, and its arguments without their quotes. */
   readonly words: readonly string[];
@@ -12,7 +12,7 @@ export interface Call {
 
 export interface TypedCommand {
   readonly line: string;
-  readonly calls: readonly Call[];
+  readonly calls: readonly ProgramCall[];
   readonly output: string;
 }
 
@@ -42,7 +42,7 @@ function simpleCommands(line: string): string[][] {
   }
 }
 
-function remoteCalls(world: World, args: readonly string[]): Call[] {
+function remoteCalls(world: World, args: readonly string[]): ProgramCall[] {
   const target = args.findIndex(
     (word, index) => !word.startsWith('-') && !SSH_OPTIONS_WITH_VALUE.includes(args[index - 1] ?? ''),
   );
@@ -50,7 +50,7 @@ function remoteCalls(world: World, args: readonly string[]): Call[] {
   return host ? callsOf(world, host, args.slice(target + 1).join(' ')) : [];
 }
 
-export function callsOf(world: World, host: string, line: string): Call[] {
+export function callsOf(world: World, host: string, line: string): ProgramCall[] {
   return simpleCommands(line).flatMap((words) => {
     const first = words.findIndex((word) => !WRAPPERS.includes(word) && !/^[-\d]/.test(word));
     const [path, ...args] = first < 0 ? [] : words.slice(first);

@@ -60,7 +60,7 @@ export function submitWritten(attempt: Attempt, bank: Questions, nowMs: number):
 const NO_REPORTS = { downtimeS: '', lostS: '' };
 
 /** Version 1 did not count repeats. */
-const counted = (attempt: Attempt) =>
+const incrementedRepeats = (attempt: Attempt) =>
   hasIncidents(attempt) && attempt.practical ? { repeats: (attempt.practical.repeats ?? 0) + 1 } : {};
 
 /** Starts the practical part, or restarts a failed build with empty nodes. Incidents are kept. */
@@ -70,7 +70,7 @@ export function startPractical(attempt: Attempt, seed: number, nowMs: number): A
     seed,
     reports: NO_REPORTS,
     incidents: attempt.practical?.incidents,
-    ...counted(attempt),
+    ...incrementedRepeats(attempt),
   };
   return { ...attempt, practical, clock: startClock(PRACTICAL_MINUTES, nowMs) };
 }
@@ -99,7 +99,7 @@ export function continuePractical(attempt: Attempt, nowMs: number): Attempt {
     !areReportsRight(result) && { revealedUntilS: result.times.backS, reports };
   return {
     ...attempt,
-    practical: { ...practical, result: undefined, earlier, ...counted(attempt), ...revealed },
+    practical: { ...practical, result: undefined, earlier, ...incrementedRepeats(attempt), ...revealed },
     clock: startClock(PRACTICAL_MINUTES, nowMs),
   };
 }

@@ -16,16 +16,16 @@ export function startClock(minutes: number, nowMs: number): Clock {
   return { limitMs: minutes * MINUTE_MS, usedMs: 0, tickAt: nowMs };
 }
 
-export function ticked(clock: Clock, nowMs: number): Clock {
+export function tickClock(clock: Clock, nowMs: number): Clock {
   const gapMs = nowMs - clock.tickAt;
   const passedMs = gapMs < 0 || gapMs > GAP_MAX_MS ? 0 : gapMs;
   return { ...clock, usedMs: Math.min(clock.limitMs, clock.usedMs + passedMs), tickAt: nowMs };
 }
 
 /** The time since the page was closed does not count. */
-export const resumed = (clock: Clock, nowMs: number): Clock => ({ ...clock, tickAt: nowMs });
+export const resumeClock = (clock: Clock, nowMs: number): Clock => ({ ...clock, tickAt: nowMs });
 
-export const extended = (clock: Clock): Clock => ({
+export const extendClock = (clock: Clock): Clock => ({
   ...clock,
   limitMs: clock.limitMs + EXTENSION_MINUTES * MINUTE_MS,
 });

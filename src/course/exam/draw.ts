@@ -4,7 +4,7 @@ import { idOfKey } from '../quiz/key.ts';
 import { type BankQuestion, instantiate } from '../quiz/local-bank.ts';
 import { shuffled } from '../quiz/shuffle.ts';
 import { BLOCKS, type Block, sizeOf } from './blueprint.ts';
-import type { Seen } from './seen.ts';
+import type { SeenQuestions } from './seen.ts';
 
 /** How far a question that a lesson also asks moves back in the shuffled pool, as a share of the pool. */
 const LESSON_PENALTY = 0.3;
@@ -12,7 +12,7 @@ const LESSON_PENALTY = 0.3;
 const meets = (question: BankQuestion, need: Block['required'][number]) =>
   need === 'read-output' ? question.type === need : question.topics.includes(need);
 
-const hasRoom = (block: Block, drawn: readonly BankQuestion[], { level }: BankQuestion) =>
+const fitsLevelMix = (block: Block, drawn: readonly BankQuestion[], { level }: BankQuestion) =>
   drawn.filter((other) => other.level === level).length < block.mix[level];
 
 /** One question for each requirement, within the mix of levels; undefined if the pool has no such set. */
@@ -24,7 +24,7 @@ function drawRequired(
   const need = block.required[drawn.length];
   if (need === undefined) return drawn;
   for (const question of pool) {
-    if (drawn.includes(question) || !meets(question, need) || !hasRoom(block, drawn, question)) continue;
+    if (drawn.includes(question) || !meets(question, need) || !fitsLevelMix(block, drawn, question)) continue;
     const all = drawRequired(block, pool, [...drawn, question]);
     if (all) return all;
   }
@@ -34,7 +34,7 @@ function drawRequired(
 function drawBlock(block: Block, pool: readonly BankQuestion[]): readonly BankQuestion[] {
   const drawn = [...(drawRequired(block, pool) ?? [])];
   for (const question of pool)
-    if (!drawn.includes(question) && hasRoom(block, drawn, question)) drawn.push(question);
+    if (!drawn.includes(question) && fitsLevelMix(block, drawn, question)) drawn.push(question);
   // A bank that is short of one level still gives a full exam.
   return [...drawn, ...pool.filter((question) => !drawn.includes(question))].slice(0, sizeOf(block));
 }
@@ -46,7 +46,7 @@ function shuffle<T>(items: readonly T[], label: string): readonly T[] {
 const NEVER = -1;
 
 /** Returns the key of the least recently seen variant, preferring the one that the seed selects. */
-function freshestKey(question: BankQuestion, seed: number, seen: Seen): string {
+function freshestKey(question: BankQuestion, seed: number, seen: SeenQuestions): string {
   const keys = [instantiate(question, seed), ...question.variants].map(({ id }) => id);
   return keys.reduce((best, key) => ((seen.get(key) ?? NEVER) < (seen.get(best) ?? NEVER) ? key : best));
 }
@@ -58,7 +58,7 @@ function freshestKey(question: BankQuestion, seed: number, seen: Seen): string {
 export function drawExam(
   bank: readonly BankQuestion[],
   seed: number,
-  seen: Seen = new Map(),
+  seen: SeenQuestions = new Map(),
 ): readonly string[] {
   const known = new Set([...seen.keys()].map(idOfKey));
   return BLOCKS.flatMap((block) => {

@@ -4,11 +4,11 @@ import { missedCardId } from '../quiz/key.ts';
 import { readAnswers } from '../quiz/question-work.ts';
 import { parseRound } from '../quiz/saved-round.ts';
 import { type LearnerRecord, listEntries, readEntry } from '../record/record.ts';
-import { fits, isObject } from '../record/sections.ts';
+import { isObject, isSectionValue } from '../record/sections.ts';
 import { readAttempts } from './attempt.ts';
 
 /** When each question key was last seen, in milliseconds since 1970. */
-export type Seen = ReadonlyMap<string, number>;
+export type SeenQuestions = ReadonlyMap<string, number>;
 
 const CARD_PREFIX = missedCardId('');
 
@@ -17,7 +17,7 @@ function keysIn(section: string, id: string, value: unknown): readonly string[] 
   const key = typeof value.key === 'string' ? value.key : undefined;
   if (section === 'answers' || section === 'quizAnswers') return [key ?? id];
   if (section === 'cards') return id.startsWith(CARD_PREFIX) ? [key ?? id.slice(CARD_PREFIX.length)] : [];
-  if (section === 'runs' && fits(section, value)) return Object.keys(readAnswers(value));
+  if (section === 'runs' && isSectionValue(section, value)) return Object.keys(readAnswers(value));
   const saved = section === 'quizzes' ? parseRound(value) : undefined;
   if (saved?.kind !== 'found') return [];
   const { queue, at, pass } = saved.round;
@@ -25,7 +25,7 @@ function keysIn(section: string, id: string, value: unknown): readonly string[] 
   return pass > 1 ? queue : queue.slice(0, at + 1);
 }
 
-export function seenQuestions(record: LearnerRecord): Seen {
+export function seenQuestions(record: LearnerRecord): SeenQuestions {
   const seen = new Map<string, number>();
   const add = (keys: readonly string[], atMs: number) => {
     for (const key of keys) seen.set(key, Math.max(atMs, seen.get(key) ?? 0));

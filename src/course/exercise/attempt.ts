@@ -1,7 +1,7 @@
 /** Tracks a learner's progress through the steps of an exercise, and the point in the run at which each step began. */
 import type { LocalQuestion } from '../quiz/local-question.ts';
-import type { Failure } from '../script/run.ts';
-import type { Stage, StageMark } from '../script/stage.ts';
+import type { ScriptFailure } from '../script/run.ts';
+import type { RunMark, ScriptTarget } from '../script/stage.ts';
 import type { Exercise, Step } from './exercise.ts';
 import { playSetup, playStep } from './play.ts';
 
@@ -20,27 +20,27 @@ export interface StepState {
   readonly outcome?: LocalQuestion | undefined;
 }
 
-interface Beginning extends StageMark {
+interface StepStart extends RunMark {
   /** For each goal, the other hosts on which it already held when the step began. */
   readonly elsewhere: readonly (readonly string[])[];
 }
 
 export interface History {
   /** Where each step began, including the current one. */
-  readonly marks: readonly Beginning[];
+  readonly marks: readonly StepStart[];
   /** Each finished step as it was at its end. */
   readonly finished: readonly StepState[];
 }
 
 export class Attempt {
   readonly exercise: Exercise;
-  readonly #stage: Stage;
-  #marks: Beginning[] = [];
+  readonly #stage: ScriptTarget;
+  #marks: StepStart[] = [];
   #finished: StepState[] = [];
   /** By question of the current step: when it was answered. */
-  readonly #answered = new Map<string, StageMark>();
+  readonly #answered = new Map<string, RunMark>();
 
-  constructor(exercise: Exercise, stage: Stage) {
+  constructor(exercise: Exercise, stage: ScriptTarget) {
     this.exercise = exercise;
     this.#stage = stage;
   }
@@ -63,9 +63,9 @@ export class Attempt {
   }
 
   /** After an undo or rewind, reopens the steps and questions that were finished later than the present moment. */
-  followBack(): void {
+  syncAfterRewind(): void {
     const now = this.#stage.mark();
-    const isPast = ({ position, atMs }: StageMark) => position <= now.position && atMs <= now.atMs;
+    const isPast = ({ position, atMs }: RunMark) => position <= now.position && atMs <= now.atMs;
     for (const [question, mark] of this.#answered) if (!isPast(mark)) this.#answered.delete(question);
     const begun = this.#marks.findLastIndex(isPast);
     if (begun < 0 || begun === this.stepIndex) return;
@@ -82,7 +82,7 @@ export class Attempt {
   }
 
   /** Evaluates the current step against the present World. */
-  look(): StepState {
+  evaluate(): StepState {
     const { step } = this;
     const { world } = this.#stage;
     const goals = (step?.goals ?? []).map(({ id, text, isMet }) => ({ id, text, isMet: isMet(world) }));
@@ -108,7 +108,7 @@ export class Attempt {
   }
 
   /** Marks a question of the current step as answered correctly. */
-  settle(question: string): void {
+  markAnswered(question: string): void {
     this.#answered.set(question, this.#stage.mark());
   }
 
@@ -118,7 +118,7 @@ export class Attempt {
 
   /** Goes on to the next step if the current one is reached and its questions are answered. */
   advance(): boolean {
-    const state = this.look();
+    const state = this.evaluate();
     if (!this.step || !state.isReached || state.questions.some(({ id }) => !this.#answered.has(id)))
       return false;
     this.#answered.clear();
@@ -140,19 +140,19 @@ export class Attempt {
   }
 
   /** Plays the solution of the current step from its beginning. */
-  solve(): Failure | undefined {
+  solve(): ScriptFailure | undefined {
     this.#returnTo(this.stepIndex);
     return this.step && playStep(this.step, this.#stage);
   }
 
   /** Plays the usual mistake from the beginning of its step. */
-  makeMistake(): Failure | undefined {
+  makeMistake(): ScriptFailure | undefined {
     const { mistake } = this.exercise;
     this.#returnTo(this.#mistakeIndex);
     return mistake && playStep(mistake.step, this.#stage);
   }
 
-  takeWayBack(): Failure | undefined {
+  takeWayBack(): ScriptFailure | undefined {
     const { mistake } = this.exercise;
     return mistake && playStep(mistake.wayBack, this.#stage);
   }

@@ -49,11 +49,11 @@ export function bindQuestion(
   const text = texts.question ?? '';
   const ask = (world?: World): LocalQuestion => {
     const computed = compute(file.computed, code, lang, world);
-    const say = (template = '') => fill(template, computed.values ?? {});
+    const fillValues = (template = '') => fill(template, computed.values ?? {});
     const common = { id, lesson: '', anchor: '', question: text };
     if (pairs) {
       const matched = pairs.flatMap((pair) => texts.pairs?.[pair] ?? []);
-      return { ...common, type: 'match', pairs: matched, why: say(texts.why) };
+      return { ...common, type: 'match', pairs: matched, why: fillValues(texts.why) };
     }
     if (options) {
       const shown = Object.entries(options).map(([option, rule]) => {
@@ -61,8 +61,8 @@ export function bindQuestion(
         const holds =
           typeof rule === 'boolean' ? rule : world !== undefined && predicateOf(readCheck(rule), code)(world);
         return {
-          text: say(words.text),
-          why: say(words.why),
+          text: fillValues(words.text),
+          why: fillValues(words.why),
           right: computed.right?.includes(option) ?? holds,
         };
       });
@@ -71,14 +71,14 @@ export function bindQuestion(
     const { value = Number.NaN, tolerance = 0, errors = {} } = { ...file, ...computed };
     const typical = Object.entries(errors)
       .filter(([, wrong]) => Math.abs(wrong - value) > tolerance)
-      .map(([error, wrong]) => ({ value: wrong, why: say(texts.errors?.[error]) }));
+      .map(([error, wrong]) => ({ value: wrong, why: fillValues(texts.errors?.[error]) }));
     return {
       ...common,
       type: 'numeric',
       value: roundedWithin(value, tolerance),
       unit,
       tolerance,
-      why: say(texts.why),
+      why: fillValues(texts.why),
       typical,
     };
   };

@@ -1,8 +1,8 @@
 /** Makes a compiled exercise playable: fills its placeholders, parses its scripts and connects its checks. */
-import { remembering } from '../../simulator/kernel/remembering.ts';
+import { memoize } from '../../simulator/kernel/remembering.ts';
 import type { Input } from '../../simulator/kernel/types.ts';
 import { isObject } from '../record/sections.ts';
-import { faultWords, parseFault, parseSpan } from '../script/directives.ts';
+import { formatFault, parseFault, parseSpan } from '../script/directives.ts';
 import {
   type FindCondition,
   parseSetup,
@@ -16,7 +16,7 @@ import { bindPrediction, bindQuestion } from './bind-question.ts';
 import { type Check, elsewhereOf, predicateOf, readCheck, type WrittenCheck } from './check.ts';
 import type { CompiledExercise } from './compile.ts';
 import type { Exercise, ExerciseCode, Goal, Step, Values } from './exercise.ts';
-import { at, type Path } from './problem.ts';
+import { type Path, withErrorPath } from './problem.ts';
 import type { StepFile } from './schema.ts';
 import { faultLabel, fill, sentenceOf, type Wording } from './sentence.ts';
 import type { StepTexts } from './texts-schema.ts';
@@ -29,11 +29,13 @@ interface Scope extends Wording {
   readonly conditions: readonly Goal[];
 }
 
-export function filled<T>(data: T, values: Values): T {
+export function fillPlaceholders<T>(data: T, values: Values): T {
   if (typeof data === 'string') return fill(data, values) as T;
-  if (Array.isArray(data)) return data.map((item: unknown) => filled(item, values)) as T;
+  if (Array.isArray(data)) return data.map((item: unknown) => fillPlaceholders(item, values)) as T;
   if (!isObject(data)) return data;
-  return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, filled(value, values)])) as T;
+  return Object.fromEntries(
+    Object.entries(data).map(([key, value]) => [key, fillPlaceholders(value, values)]),
+  ) as T;
 }
 
 export function scopeOf({ lang, texts, sentences }: CompiledExercise, code: ExerciseCode): Scope {
@@ -49,7 +51,7 @@ export function bindGoals(
 ): readonly Goal[] {
   const checks = files.map((file) => ({ id: file.id, check: readCheck(file) }));
   // Built lazily, because a page shows only one step's sentences.
-  const sentence = remembering((check: Check) => ({ text: sentenceOf(check, scope) }));
+  const sentence = memoize((check: Check) => ({ text: sentenceOf(check, scope) }));
   return checks.map(({ id, check }) => ({
     id,
     get text(): string {
@@ -63,7 +65,7 @@ export function bindGoals(
   }));
 }
 
-export const finder =
+export const conditionFinder =
   (goals: readonly Goal[]): FindCondition =>
   (name) =>
     goals.find(({ id }) => id === name);
@@ -92,27 +94,33 @@ function setupInput(line: ScriptLine): Input {
 function bindStep(file: StepFile, texts: StepTexts = {}, scope: Scope, path: Path): Step {
   const { id, wait, timeout = DEFAULT_TIMEOUT, predict, advice = [] } = file;
   const { code, lang } = scope;
-  const goals = at([...path, 'goals'], () => bindGoals(file.goals ?? [], texts.goals, scope));
-  const solution = at([...path, 'solution'], () =>
-    parseSolution(file.solution ?? '', finder([...goals, ...scope.conditions])),
+  const goals = withErrorPath([...path, 'goals'], () => bindGoals(file.goals ?? [], texts.goals, scope));
+  const solution = withErrorPath([...path, 'solution'], () =>
+    parseSolution(file.solution ?? '', conditionFinder([...goals, ...scope.conditions])),
   );
   const faults =
-    file.buttons ?? solution.flatMap((line) => (line.kind === 'fault' ? [faultWords(line.fault)] : []));
+    file.buttons ?? solution.flatMap((line) => (line.kind === 'fault' ? [formatFault(line.fault)] : []));
   return {
     ...{ id, goals, solution, clock: file.clock, hidesPath: file.hidesPath, inShell: file.inShell },
     ...{ title: texts.title ?? id, task: texts.task ?? '', done: texts.done ?? '', notes: texts.notes ?? '' },
     ...{ view: file.view, isMilestone: file.milestone, showsOutage: file.outage },
     ...{ chapter: texts.chapter, idea: texts.idea, lesson: file.lesson },
-    setup: at([...path, 'setup'], () => parseSolution(file.setup ?? '', finder([])).map(setupInput)),
-    verify: at([...path, 'verify'], () => parseSolution(file.verify ?? '', finder(scope.conditions))),
+    setup: withErrorPath([...path, 'setup'], () =>
+      parseSolution(file.setup ?? '', conditionFinder([])).map(setupInput),
+    ),
+    verify: withErrorPath([...path, 'verify'], () =>
+      parseSolution(file.verify ?? '', conditionFinder(scope.conditions)),
+    ),
     hints: texts.hints ?? [],
-    guards: at([...path, 'guards'], () => bindGoals(file.guards ?? [], texts.warnings, scope)),
-    advice: at([...path, 'advice'], () => bindGoals(advice, texts.warnings, scope)).map((one, index) => ({
-      ...one,
-      goal: advice[index]?.goal,
-    })),
+    guards: withErrorPath([...path, 'guards'], () => bindGoals(file.guards ?? [], texts.warnings, scope)),
+    advice: withErrorPath([...path, 'advice'], () => bindGoals(advice, texts.warnings, scope)).map(
+      (one, index) => ({
+        ...one,
+        goal: advice[index]?.goal,
+      }),
+    ),
     buttons: [...new Set(faults)].map((words, index) => {
-      const fault = at([...path, 'buttons', index], () => parseFault(words));
+      const fault = withErrorPath([...path, 'buttons', index], () => parseFault(words));
       return { fault, label: texts.buttons?.[words] ?? faultLabel(fault, scope) };
     }),
     prediction: predict && bindPrediction(predict, texts.predict ?? {}, code, lang),
@@ -121,8 +129,8 @@ function bindStep(file: StepFile, texts: StepTexts = {}, scope: Scope, path: Pat
     ),
     show: (file.show ?? []).map(patternOf),
     showClicked: file.showClicked?.map(patternOf),
-    timeoutMs: at([...path, 'timeout'], () => limitedSpan(timeout)),
-    waitMs: wait === undefined ? undefined : at([...path, 'wait'], () => limitedSpan(wait)),
+    timeoutMs: withErrorPath([...path, 'timeout'], () => limitedSpan(timeout)),
+    waitMs: wait === undefined ? undefined : withErrorPath([...path, 'wait'], () => limitedSpan(wait)),
   };
 }
 
@@ -140,7 +148,7 @@ function bindSetups(
   scope: Scope,
 ): Exercise['setups'] {
   const parse = (script: string, path: Path): readonly ScriptLine[] =>
-    at(path, () => parseSetup(scriptEntries(script), finder(scope.conditions)));
+    withErrorPath(path, () => parseSetup(scriptEntries(script), conditionFinder(scope.conditions)));
   const earlier = Object.entries(earlierSetups).map(([number, script]) => [
     number,
     parse(script, ['earlierSetups', number]),
@@ -158,13 +166,13 @@ export function bindExercise(
   values: Values = {},
 ): Exercise {
   const data = {
-    ...filled(compiled, { ...code.values?.(compiled.lang), ...values }),
+    ...fillPlaceholders(compiled, { ...code.values?.(compiled.lang), ...values }),
     sentences: compiled.sentences,
   };
   const { id, kind, lesson, minutes, view, needsNewest, guided, tool, lang, texts, mistake } = data;
   const bare = scopeOf(data, code);
   const conditions = Object.entries(data.conditions ?? {}).map(([name, check]) => ({ ...check, id: name }));
-  const scope = { ...bare, conditions: at(['conditions'], () => bindGoals(conditions, {}, bare)) };
+  const scope = { ...bare, conditions: withErrorPath(['conditions'], () => bindGoals(conditions, {}, bare)) };
   const steps = data.steps.map((step, index) =>
     bindStep(step, texts.steps?.[step.id], scope, ['steps', index]),
   );

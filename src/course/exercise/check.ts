@@ -65,7 +65,7 @@ export function predicateOf(check: Check, code: ExerciseCode): (world: World) =>
 }
 
 /** The host that a local check is about, and the same check for another one. */
-function placeOf(check: Check) {
+function localHostOf(check: Check) {
   if (check.kind !== 'named' || !check.definition.isLocal) return undefined;
   const [parameter = ''] =
     Object.entries(check.definition.parameters).find(([, kind]) => kind === 'host') ?? [];
@@ -81,11 +81,11 @@ function placeOf(check: Check) {
  * check.
  */
 export function elsewhereOf(check: Check, siblings: readonly Check[]): Goal['elsewhere'] {
-  const place = (check.kind === 'all' ? check.checks : [check]).map(placeOf).find(Boolean);
+  const place = (check.kind === 'all' ? check.checks : [check]).map(localHostOf).find(Boolean);
   if (!place) return undefined;
   const wanted = siblings
     .flatMap(leavesOf)
-    .map(placeOf)
+    .map(localHostOf)
     .flatMap((other) => (other?.name === place.name ? [other.host] : []));
   return {
     host: place.host,

@@ -12,7 +12,7 @@ export interface CompiledExercise extends Omit<ExerciseFile, 'texts'>, Wording {
   readonly folder?: string | undefined;
 }
 
-interface Surroundings {
+interface CompileOptions {
   /** All sentence templates of this language. */
   readonly sentences: Wording['sentences'];
   readonly folder?: string | undefined;
@@ -33,7 +33,7 @@ export function textsIn({ texts = {} }: ExerciseFile, lang: Lang): Texts {
 export function compileExercise(
   file: ExerciseFile,
   lang: Lang,
-  { sentences, folder }: Surroundings,
+  { sentences, folder }: CompileOptions,
 ): CompiledExercise {
   const { texts: _, ...logic } = file;
   // A ticket checks the standard harms without naming them.

@@ -9,16 +9,16 @@ import { suggestion } from './suggestion.ts';
 import type { QuestionTexts, StepTexts, Texts } from './texts-schema.ts';
 
 /** A step of the file, and where its texts are. */
-interface Part {
+interface LocatedStep {
   readonly step: Omit<StepFile, 'id'>;
   readonly path: Path;
   readonly textPath: Path;
   readonly textsOf: (texts: Texts) => StepTexts | undefined;
 }
 
-function partsOf({ steps, mistake }: ExerciseFile): readonly Part[] {
+function partsOf({ steps, mistake }: ExerciseFile): readonly LocatedStep[] {
   const own = steps.map(
-    (step, index): Part => ({
+    (step, index): LocatedStep => ({
       step,
       path: ['steps', index],
       textPath: ['steps', step.id],
@@ -38,14 +38,14 @@ function partsOf({ steps, mistake }: ExerciseFile): readonly Part[] {
   ];
 }
 
-interface Asked {
+interface LocatedQuestion {
   readonly question: Omit<QuestionFile, 'id'>;
   readonly path: Path;
   readonly textPath: Path;
   readonly textsOf: (texts: Texts) => QuestionTexts | undefined;
 }
 
-function questionsOf({ step, path, textPath, textsOf }: Part): readonly Asked[] {
+function questionsOf({ step, path, textPath, textsOf }: LocatedStep): readonly LocatedQuestion[] {
   const asked = (step.questions ?? []).map((question, index) => ({
     question,
     path: [...path, 'questions', index],
@@ -163,7 +163,7 @@ function* strayTexts(file: ExerciseFile, lang: string, texts: Texts): Generator<
   }
 }
 
-function* misfits(file: ExerciseFile, isBuiltIn: boolean): Generator<Problem> {
+function* inconsistencies(file: ExerciseFile, isBuiltIn: boolean): Generator<Problem> {
   const unknown = (
     name: string | undefined,
     known: readonly string[],
@@ -204,7 +204,7 @@ export function lintExercise(file: ExerciseFile, isBuiltIn: boolean): readonly P
     ...strayTexts(file, lang, texts),
   ]);
   return [
-    ...misfits(file, isBuiltIn),
+    ...inconsistencies(file, isBuiltIn),
     ...missingTexts(file),
     ...lintTicket(file, textsIn(file, FALLBACK_LANGUAGE)),
     ...strays,

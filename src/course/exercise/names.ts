@@ -1,6 +1,6 @@
 /** Finds hosts, guests, pools and units that an exercise names but that never exist when it is played. */
 
-import { whyRefused } from '../../simulator/hardware/faults.ts';
+import { validateHardwareFault } from '../../simulator/hardware/faults.ts';
 import type { Fault } from '../../simulator/hardware/types.ts';
 import { unitDefinition, unitName } from '../../simulator/os/unit-table.ts';
 import type { ScriptLine } from '../script/script.ts';
@@ -84,7 +84,7 @@ export function unknownUnits(checks: readonly PlacedCheck[], values: Values): re
 }
 
 export function whyNoFault(world: World, fault: Fault): string | undefined {
-  return ('host' in fault ? whyNoHost(world, fault.host) : undefined) ?? whyRefused(world, fault);
+  return ('host' in fault ? whyNoHost(world, fault.host) : undefined) ?? validateHardwareFault(world, fault);
 }
 
 /** Reports the hosts, network cards, switches and disks that a script names but that do not exist. */

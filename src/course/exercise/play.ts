@@ -1,22 +1,22 @@
 /** Plays the scripts of an exercise. */
-import { type Failure, runAtOnce } from '../script/run.ts';
+import { runAtOnce, type ScriptFailure } from '../script/run.ts';
 import type { ScriptLine } from '../script/script.ts';
-import type { Stage } from '../script/stage.ts';
+import type { ScriptTarget } from '../script/stage.ts';
 import type { StepsReference } from '../start/start.ts';
 import type { Exercise, Step } from './exercise.ts';
 
 export const DEMO_ID = 'live-demo';
 
-export function playSetup({ setup = [] }: Step, stage: Pick<Stage, 'apply'>): void {
+export function playSetup({ setup = [] }: Step, stage: Pick<ScriptTarget, 'apply'>): void {
   for (const input of setup) stage.apply(input);
 }
 
 /** Plays the step's setup and solution, and waits for its goals. */
 export function playStep(
   step: Step,
-  stage: Pick<Stage, 'world' | 'apply'>,
+  stage: Pick<ScriptTarget, 'world' | 'apply'>,
   isStrict = false,
-): Failure | undefined {
+): ScriptFailure | undefined {
   const { solution, goals, guards, timeoutMs } = step;
   playSetup(step, stage);
   return runAtOnce(solution, stage, { goals: [...goals, ...guards], timeoutMs, isStrict });

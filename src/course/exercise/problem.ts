@@ -32,7 +32,7 @@ export function problemOf(error: unknown, path: Path): Problem {
 }
 
 /** Runs `work` and attaches `path` to any error that it throws. */
-export function at<T>(path: Path, work: () => T): T {
+export function withErrorPath<T>(path: Path, work: () => T): T {
   try {
     return work();
   } catch (error) {

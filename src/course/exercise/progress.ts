@@ -1,5 +1,5 @@
 /** Encodes a learner's progress as link fields. Steps are named by id; older released links use their positions. */
-import type { StageMark } from '../script/stage.ts';
+import type { RunMark } from '../script/stage.ts';
 
 type Fields = Readonly<Record<string, string>>;
 
@@ -17,7 +17,7 @@ export interface Progress {
   readonly answered: readonly string[];
   readonly hints: number;
   /** By index: where each step began. Times count from the end of the setup. */
-  readonly marks: readonly (StageMark | undefined)[];
+  readonly marks: readonly (RunMark | undefined)[];
   /** By step id: the option that was predicted, or '' if the prediction was skipped. */
   readonly predicted: Fields;
 }

@@ -233,7 +233,7 @@ function unfilledTexts({ title, intro, steps }: Exercise): readonly Problem[] {
 }
 
 /** `exercise` is `file` bound with `values`. */
-export async function rehearse(
+export async function dryRun(
   exercise: Exercise,
   file: ExerciseFile,
   values: Values = {},

@@ -4,7 +4,7 @@ import type { Simulation } from '../../simulator/kernel/simulation.ts';
 import type { Task } from '../base/task.ts';
 import type { SavedRun } from '../run/saved-run.ts';
 import { commandsOf } from '../script/script.ts';
-import { type StageMark, simulationStage } from '../script/stage.ts';
+import { type RunMark, simulationTarget } from '../script/stage.ts';
 import { hasSetup, toStart } from '../start/start.ts';
 import { Attempt, type History } from './attempt.ts';
 import type { Exercise } from './exercise.ts';
@@ -13,7 +13,7 @@ import type { Progress } from './progress.ts';
 const POLL_MS = 1000;
 
 /** Where the learner's own part begins: after the logins and, in a released link, after the setup in its journal. */
-function firstMark(lab: Exercise, { scenario, entries, endMs }: SavedRun, startMs: number): StageMark {
+function firstMark(lab: Exercise, { scenario, entries, endMs }: SavedRun, startMs: number): RunMark {
   const setup = hasSetup(toStart(scenario)) ? [] : commandsOf(lab.setups[1] ?? []);
   const lastLine = setup.at(-1)?.text;
   const matches = entries.flatMap(({ input }, index) =>
@@ -27,7 +27,7 @@ function firstMark(lab: Exercise, { scenario, entries, endMs }: SavedRun, startM
 
 function* replayUntil(
   simulation: Simulation<ShellWorld>,
-  { position, atMs }: StageMark,
+  { position, atMs }: RunMark,
   isDone = () => true,
 ): Task<void> {
   const hasArrived = () => simulation.position >= position && simulation.nowMs >= atMs;
@@ -45,15 +45,15 @@ export function* verifyProgress(
   saved: SavedRun,
   progress: Progress,
 ): Task<History> {
-  const run = new Attempt(lab, simulationStage(simulation));
+  const run = new Attempt(lab, simulationTarget(simulation));
   simulation.load(saved);
   yield* replayUntil(simulation, firstMark(lab, saved, simulation.startMs));
   run.begin();
   while (run.stepIndex < progress.step) {
     const { position = 0, atMs = 0 } = progress.marks[run.stepIndex + 1] ?? {};
     const finishedAt = { position, atMs: simulation.startMs + atMs };
-    yield* replayUntil(simulation, finishedAt, () => run.look().isReached);
-    for (const { id } of run.look().questions) run.settle(id);
+    yield* replayUntil(simulation, finishedAt, () => run.evaluate().isReached);
+    for (const { id } of run.evaluate().questions) run.markAnswered(id);
     if (!run.advance()) break;
   }
   return run.history;

@@ -67,7 +67,7 @@ export function parseFields<Fields>(schema: z.ZodMiniType<Fields>, data: unknown
 }
 
 /** Returns a copy with all strings in Unicode NFC, because some editors and file services store umlauts decomposed. */
-export function composed(data: object): unknown {
+export function normalizeUnicode(data: object): unknown {
   return JSON.parse(JSON.stringify(data), (_, value: unknown) =>
     typeof value === 'string' ? value.normalize('NFC') : value,
   );

@@ -51,7 +51,7 @@ export class Baseline {
 
   /** The World a few minutes later: a watchdog has fired by then, and a host that was rebooting is back. */
   *settled({ world, entries }: RunState): Task<World> {
-    if (world.shell.strands.length === 0) return yield* settle(runFrom(world));
+    if (world.shell.coroutines.length === 0) return yield* settle(runFrom(world));
     // Not every running command can continue in a copy.
     const run = runFrom(this.start);
     yield* replayRun(run, { entries, endMs: world.kernel.nowMs });

@@ -24,7 +24,7 @@ const guestText = (id: string, guest: string, wording: Wording): string =>
   fill(wording.sentences[`harm.${id}`] ?? id, { guest: guestName(guest, wording) });
 
 /** The guest's node and configuration. Undefined while the node cannot read it. */
-function placeOf(
+function locationOf(
   world: World,
   vmid: string,
 ): { readonly node: string; readonly config: GuestConfig } | undefined {
@@ -35,10 +35,12 @@ function placeOf(
 
 /** Whether a guest that has run before now has an empty system disk. It notices this only at its next start. */
 function isSystemDiskEmpty(world: World, vmid: string): boolean {
-  const place = world.guests.answering[vmid] && placeOf(world, vmid);
-  const volume = place && systemVolume(world, place.node, place.config);
+  const location = world.guests.answering[vmid] && locationOf(world, vmid);
+  const volume = location && systemVolume(world, location.node, location.config);
   return (
-    place !== undefined && volume !== undefined && lastWriteMs(world, place.node, volume.id) === undefined
+    location !== undefined &&
+    volume !== undefined &&
+    lastWriteMs(world, location.node, volume.id) === undefined
   );
 }
 
@@ -53,10 +55,10 @@ export function wholeDiskLoss(guest: string, wording: Wording): PossibleHarm {
 }
 
 function diskCount(world: World, vmid: string): number | undefined {
-  const place = placeOf(world, vmid);
+  const location = locationOf(world, vmid);
   return (
-    place &&
-    attachedDisks(place.config).filter(({ volume }) => findVolume(world, place.node, volume).ok).length
+    location &&
+    attachedDisks(location.config).filter(({ volume }) => findVolume(world, location.node, volume).ok).length
   );
 }
 

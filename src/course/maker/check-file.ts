@@ -1,15 +1,15 @@
 /** Plays an exercise to find its problems: for `exercise check`, and for the worker of the page that makes exercises. */
 import type { Lang } from '../../i18n/language.ts';
-import { rehearseTicket } from '../drill/rehearse.ts';
+import { dryRunTicket } from '../drill/rehearse.ts';
 import { bindExercise } from '../exercise/bind.ts';
 import { type CompiledExercise, compileExercise } from '../exercise/compile.ts';
 import type { ExerciseCode } from '../exercise/exercise.ts';
 import { type Problem, problemOf } from '../exercise/problem.ts';
 import { readYaml } from '../exercise/read.ts';
-import { rehearse } from '../exercise/rehearse.ts';
+import { dryRun } from '../exercise/rehearse.ts';
 import type { ExerciseFile } from '../exercise/schema.ts';
 import type { Wording } from '../exercise/sentence.ts';
-import { type PassedProblem, readPassedExercise } from './shared-file.ts';
+import { readStandaloneExercise, type StandaloneProblem } from './shared-file.ts';
 
 export interface CheckRequest extends Wording {
   /** The texts of exercise files. */
@@ -26,7 +26,9 @@ export interface PlayProblem {
 }
 
 /** A file has passed if `problems` is empty. */
-export type CheckResult = { readonly refusal: PassedProblem } | { readonly problems: readonly PlayProblem[] };
+export type CheckResult =
+  | { readonly refusal: StandaloneProblem }
+  | { readonly problems: readonly PlayProblem[] };
 
 export async function playExercise(
   file: ExerciseFile,
@@ -34,8 +36,8 @@ export async function playExercise(
   code: ExerciseCode = {},
 ): Promise<readonly Problem[]> {
   try {
-    if (file.variants) return rehearseTicket({ compiled, code }, file);
-    return await rehearse(bindExercise(compiled, code), file, code.values?.(compiled.lang));
+    if (file.variants) return dryRunTicket({ compiled, code }, file);
+    return await dryRun(bindExercise(compiled, code), file, code.values?.(compiled.lang));
   } catch (error) {
     return [problemOf(error, [])];
   }
@@ -52,7 +54,7 @@ export async function checkFile(
   lang: Lang,
   sentences: Wording['sentences'],
 ): Promise<CheckResult> {
-  const read = readPassedExercise(text);
+  const read = readStandaloneExercise(text);
   if ('problem' in read) return { refusal: read };
   const problems = await playExercise(read.file, compileExercise(read.file, lang, { sentences }));
   const { lineOf } = readYaml(text);

@@ -24,16 +24,16 @@ function keepComments(parent: YAMLMap | YAMLSeq, removed: readonly unknown[]): v
   parent.commentBefore = comments.filter(Boolean).join('\n') || null;
 }
 
-const holds = (node: unknown, value: unknown) =>
+const hasValue = (node: unknown, value: unknown) =>
   isScalar(node) && String(node.value).trim() === String(value).trim();
 
 function updateList(document: Document, list: YAMLSeq, values: readonly unknown[]): void {
   const unused = [...list.items];
   const unchanged = values.map((value) => {
-    const at = unused.findIndex((item) => holds(item, value));
+    const at = unused.findIndex((item) => hasValue(item, value));
     return at < 0 ? undefined : unused.splice(at, 1)[0];
   });
-  list.items = values.map((value, at) => unchanged[at] ?? updated(document, unused.shift(), value));
+  list.items = values.map((value, at) => unchanged[at] ?? updateNode(document, unused.shift(), value));
   keepComments(list, unused);
 }
 
@@ -43,15 +43,15 @@ function updateMap(document: Document, map: YAMLMap, fields: Readonly<Record<str
     if (value === undefined) {
       keepComments(map, [pair?.key, pair?.value]);
       map.delete(key);
-    } else if (pair) pair.value = updated(document, pair.value, value);
+    } else if (pair) pair.value = updateNode(document, pair.value, value);
     else map.add(document.createPair(key, value));
   }
 }
 
-function updated(document: Document, node: unknown, value: unknown): unknown {
+function updateNode(document: Document, node: unknown, value: unknown): unknown {
   if (isMap(node) && isObject(value)) updateMap(document, node, value);
   else if (isSeq(node) && Array.isArray(value)) updateList(document, node, value);
-  else if (!holds(node, value)) {
+  else if (!hasValue(node, value)) {
     const { comment, commentBefore } = isNode(node) ? node : {};
     // Quotes show where the text ends and its comment begins.
     const style = comment && typeof value === 'string' ? { type: 'QUOTE_DOUBLE' } : {};
@@ -63,6 +63,6 @@ function updated(document: Document, node: unknown, value: unknown): unknown {
 /** Applies `data` and returns the YAML text. A field set to undefined is removed; an absent field is left unchanged. */
 export function editYaml(document: Document, data: object): string {
   expandAliases(document);
-  updated(document, document.contents, data);
+  updateNode(document, document.contents, data);
   return document.toString({ lineWidth: 0, blockQuote: 'literal' });
 }

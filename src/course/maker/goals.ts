@@ -24,13 +24,13 @@ import {
 const OFFERS_MAX = 12;
 
 /** A check that is false in the first World and true in the second. */
-export interface Change {
+export interface ChangedCheck {
   readonly check: WrittenCheck;
   readonly subjects: Candidate['subjects'];
   readonly isMet: (world: World) => boolean;
 }
 
-export interface Offer {
+export interface GoalOffer {
   readonly check: WrittenCheck;
   /**
    * `waiting`: the check also becomes true without the solution. `passing`: it is true only briefly after the
@@ -62,7 +62,7 @@ function* candidatesOf(survey: Survey): Generator<Candidate> {
 }
 
 /** Returns the checks that changed, the most relevant first. `script` holds the exercise's scripts. */
-export function changesBetween(before: World, after: World, script: string): readonly Change[] {
+export function changesBetween(before: World, after: World, script: string): readonly ChangedCheck[] {
   return [...candidatesOf(surveyOf(before, after, script))].flatMap(({ name, args, as, subjects }) => {
     const holds = predicateOf(readCheck({ [name]: args }), {});
     const result = holds(after);
@@ -74,11 +74,11 @@ export function changesBetween(before: World, after: World, script: string): rea
 
 /** Chooses one goal per subject. Goals with a caveat come last, so they never displace one without. */
 export function offersOf(
-  changes: readonly Change[],
-  caveatOf: (change: Change) => Offer['caveat'],
-): readonly Offer[] {
+  changes: readonly ChangedCheck[],
+  caveatOf: (change: ChangedCheck) => GoalOffer['caveat'],
+): readonly GoalOffer[] {
   const taken = new Set<string | undefined>();
-  const offers: Offer[] = [];
+  const offers: GoalOffer[] = [];
   for (const change of changes.toSorted(
     (one, other) => Number(!!caveatOf(one)) - Number(!!caveatOf(other)),
   )) {

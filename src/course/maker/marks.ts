@@ -1,6 +1,6 @@
 /** The moments of a run at which an exercise begins and its steps end. Does not load the simulator. */
 import type { JournalEntry } from '../../simulator/kernel/simulation.ts';
-import type { Run } from '../demo/clicks-as-commands.ts';
+import type { RecordedRun } from '../demo/clicks-as-commands.ts';
 import type { World } from '../exercise/exercise.ts';
 
 export interface Mark {
@@ -17,7 +17,10 @@ export interface Action {
 }
 
 /** The marks that are still within the run after an undo, or an input after a rewind. */
-export function marksWithin(marks: readonly Mark[], { entries, startMs, endMs }: Run): readonly Mark[] {
+export function marksWithin(
+  marks: readonly Mark[],
+  { entries, startMs, endMs }: RecordedRun,
+): readonly Mark[] {
   const lost = marks.findIndex(
     ({ position, afterMs }) => startMs + afterMs > endMs || position > entries.length,
   );
@@ -32,7 +35,7 @@ export function busyHost({ shell }: World): string | undefined {
 }
 
 /** The commands, clicks and faults of a run. Answers, which may be passwords, and keys are not listed. */
-export function actionsOf({ entries, startMs }: Run, { events }: World): readonly Action[] {
+export function actionsOf({ entries, startMs }: RecordedRun, { events }: World): readonly Action[] {
   const commands = new Set(
     events.flatMap(({ type, data }) =>
       type === 'shell.command' && 'line' in data ? [String(data.line).split('\n')[0]?.trim()] : [],

@@ -2,19 +2,25 @@
 import type { ShellWorld } from '../../shell/types.ts';
 import { cloneWorld, type Simulation } from '../../simulator/kernel/simulation.ts';
 import type { Task } from '../base/task.ts';
-import type { Run } from '../demo/clicks-as-commands.ts';
-import { type Draft, draftRun, markEntry, type RecordingProblem } from '../demo/record-steps.ts';
+import type { RecordedRun } from '../demo/clicks-as-commands.ts';
+import { draftRun, markEntry, type RecordingProblem, type StepDraft } from '../demo/record-steps.ts';
 import type { World } from '../exercise/exercise.ts';
 import { runScript, timeToPass } from '../script/run.ts';
 import { parseSolution, scriptEntries } from '../script/script.ts';
 import { playSetup, type SetupLoader } from '../start/setup.ts';
 import type { Start } from '../start/start.ts';
-import { type Change, changesBetween, type Offer, offersOf } from './goals.ts';
+import { type ChangedCheck, changesBetween, type GoalOffer, offersOf } from './goals.ts';
 import type { Mark } from './marks.ts';
-import { type Part, type Style, type Unwritable, whyUnwritable, writeScript } from './write-script.ts';
+import {
+  type RecordedPart,
+  type ScriptStyle,
+  type Unwritable,
+  whyUnwritable,
+  writeScript,
+} from './write-script.ts';
 
 type Cluster = Simulation<ShellWorld>;
-type Bare = Pick<Start, 'cluster' | 'release' | 'seed' | 'workload'>;
+type BareStart = Pick<Start, 'cluster' | 'release' | 'seed' | 'workload'>;
 
 const MINUTE_MS = 60_000;
 const DEFAULT_TIMEOUT_MINUTES = 5;
@@ -24,7 +30,7 @@ const SETTLE_MS = 4 * MINUTE_MS;
 const POLL_MS = 2000;
 
 /** From the script that reads best to the one that is closest to the recording. */
-const STYLES: readonly Style[] = [
+const STYLES: readonly ScriptStyle[] = [
   { waits: 'trimmed', overlaps: false },
   { waits: 'end', overlaps: false },
   { waits: 'whole', overlaps: false },
@@ -37,12 +43,12 @@ export interface RecordTools {
 }
 
 export interface RecordedExercise {
-  readonly start: Bare & { readonly setup?: string };
+  readonly start: BareStart & { readonly setup?: string };
   readonly steps: readonly {
     readonly solution: string;
     /** Only if a command needs longer than the default allows. */
     readonly timeout: string | undefined;
-    readonly offers: readonly Offer[];
+    readonly offers: readonly GoalOffer[];
   }[];
   /** Whether a script ends in a different state than the recording. The offered goals follow the scripts. */
   readonly differs: boolean;
@@ -57,12 +63,12 @@ const copyOf = ({ world }: Cluster): World => cloneWorld(world, ['events', 'outp
 
 /** The run with its marks as entries, after the inputs of its own setup: a file cannot refer to a lab or the demo. */
 function* markedRun(
-  bare: Bare,
+  bare: BareStart,
   start: Start,
-  run: Run,
+  run: RecordedRun,
   marks: readonly Mark[],
   tools: RecordTools,
-): Task<Run> {
+): Task<RecordedRun> {
   const simulation = yield* tools.build(bare);
   yield* playSetup(simulation, { ...start, workload: undefined }, tools.loadSetup);
   const { startMs, nowMs } = simulation;
@@ -76,7 +82,7 @@ function* markedRun(
   return { entries, startMs, endMs: entries.at(-1)?.atMs ?? nowMs };
 }
 
-function partsOf(drafts: readonly Draft[]): readonly Part[] {
+function partsOf(drafts: readonly StepDraft[]): readonly RecordedPart[] {
   const marks = drafts.flatMap(({ mark }, index) => (mark ? [{ ...mark, index }] : []));
   return marks.flatMap(({ world: before, gap: lead, index }, at) => {
     const next = marks[at + 1];
@@ -110,7 +116,7 @@ interface Played {
 
 /** Returns the first script whose end state matches the recording in every check, or else the last one that runs. */
 function* fitScript(
-  part: Part,
+  part: RecordedPart,
   isSetup: boolean,
   attempt: (script: string) => Task<Played | undefined>,
 ): Task<(Played & { readonly differs?: true }) | undefined> {
@@ -126,11 +132,11 @@ function* fitScript(
   return closest && { ...closest, differs: true };
 }
 
-function* waitOn(cluster: Cluster, ms: number, look: (world: World) => void = () => {}): Task<World> {
+function* waitOn(cluster: Cluster, ms: number, onPoll: (world: World) => void = () => {}): Task<World> {
   const waiting = cluster.fork();
   for (let waitedMs = 0; waitedMs < ms; waitedMs += POLL_MS) {
     waiting.apply({ kind: 'advance', ms: POLL_MS });
-    look(waiting.world);
+    onPoll(waiting.world);
     yield 0;
   }
   return waiting.world;
@@ -141,13 +147,13 @@ function* findOffers(
   after: Cluster,
   script: string,
   timeoutMs: number,
-): Task<readonly Offer[]> {
+): Task<readonly GoalOffer[]> {
   const first = copyOf(before);
   const later = yield* waitOn(after, SETTLE_MS);
   const lasting = changesBetween(first, later, script);
   const passing = changesBetween(first, after.world, script).filter(({ isMet }) => !isMet(later));
   const changes = [...lasting, ...passing];
-  const byWaiting = new Set<Change>();
+  const byWaiting = new Set<ChangedCheck>();
   yield* waitOn(before, timeoutMs, (world) => {
     for (const change of changes) if (change.isMet(world)) byWaiting.add(change);
   });
@@ -157,7 +163,7 @@ function* findOffers(
   });
 }
 
-function* buildSetup(bare: Bare, script: string, { build }: RecordTools): Task<Played | undefined> {
+function* buildSetup(bare: BareStart, script: string, { build }: RecordTools): Task<Played | undefined> {
   try {
     const setup = script === '' ? [] : scriptEntries(script.trimEnd());
     return { script, cluster: yield* build({ ...bare, setup }), longestMs: 0 };
@@ -170,7 +176,7 @@ function* buildSetup(bare: Bare, script: string, { build }: RecordTools): Task<P
 /** The first mark is the start of the exercise, and each further one ends a step. */
 export function* recordExercise(
   start: Start,
-  run: Run,
+  run: RecordedRun,
   marks: readonly Mark[],
   tools: RecordTools,
 ): Task<RecordedExercise | RecordProblem> {

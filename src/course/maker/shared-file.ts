@@ -30,7 +30,7 @@ export interface ExerciseProblem {
   readonly field: string;
 }
 
-export type PassedProblem = FileProblem | ExerciseProblem | { readonly problem: 'demo' };
+export type StandaloneProblem = FileProblem | ExerciseProblem | { readonly problem: 'demo' };
 
 /** The cause and the names of a ticket follow from its content, so that the learner and the grader get the same case. */
 function caseOf({ id, layout, variants = [] }: ExerciseFile): readonly [cause: number, seed: number] {
@@ -40,7 +40,7 @@ function caseOf({ id, layout, variants = [] }: ExerciseFile): readonly [cause: n
 }
 
 /** The case of a ticket with variants; undefined for any other exercise. */
-export function passedIncident(
+export function standaloneIncident(
   file: ExerciseFile,
   lang: Lang,
   sentences: Wording['sentences'],
@@ -53,9 +53,9 @@ export function passedIncident(
  * Makes the file playable. `sentences` is all of `content/i18n/checks.<lang>.json`. Never throws for a file that
  * `readStandaloneExercise` has accepted.
  */
-export function bindPassed(file: ExerciseFile, lang: Lang, sentences: Wording['sentences']): Exercise {
+export function bindStandalone(file: ExerciseFile, lang: Lang, sentences: Wording['sentences']): Exercise {
   return (
-    passedIncident(file, lang, sentences)?.exercise ??
+    standaloneIncident(file, lang, sentences)?.exercise ??
     bindExercise(compileExercise(file, lang, { sentences }))
   );
 }
@@ -66,7 +66,7 @@ function kindProblem(text: string): FileProblem | undefined {
   return found ? { problem: 'other-kind', found } : { problem: 'foreign' };
 }
 
-function readData(text: string): YamlFile | PassedProblem {
+function readData(text: string): YamlFile | StandaloneProblem {
   try {
     return readYaml(text);
   } catch (error) {
@@ -88,14 +88,14 @@ function longWait({ steps }: Exercise): Problem | undefined {
 
 function scriptProblem(file: ExerciseFile): Problem | undefined {
   try {
-    return longWait(bindPassed(file, FALLBACK_LANGUAGE, {}));
+    return longWait(bindStandalone(file, FALLBACK_LANGUAGE, {}));
   } catch (error) {
     return problemOf(error, []);
   }
 }
 
 /** Parses and validates the file without playing it. Returns the file or its first problem. */
-export function readPassedExercise(text: string): { readonly file: ExerciseFile } | PassedProblem {
+export function readStandaloneExercise(text: string): { readonly file: ExerciseFile } | StandaloneProblem {
   if (text.length > BYTES_MAX) return { problem: 'too-large', bytesMax: BYTES_MAX };
   if (text.trim() === '') return { problem: 'empty' };
   const yaml = readData(text);

@@ -13,7 +13,7 @@ import type { RecordedExercise } from './record.ts';
 const ID_LENGTH_MAX = 50;
 const UMLAUTS: Readonly<Record<string, string>> = { ä: 'ae', ö: 'oe', ü: 'ue', ß: 'ss' };
 
-export interface StepWords {
+export interface StepFormTexts {
   readonly title: string;
   readonly task: string;
   /** One hint per line. */
@@ -21,16 +21,16 @@ export interface StepWords {
 }
 
 /** The texts that the trainer enters in the form. */
-export interface Words {
+export interface FormTexts {
   readonly title: string;
-  readonly steps: readonly StepWords[];
+  readonly steps: readonly StepFormTexts[];
 }
 
 export interface Choices {
   readonly id: string;
   readonly kind: 'lab' | 'drill';
   readonly lang: Lang;
-  readonly words: Words;
+  readonly words: FormTexts;
   /** By step. */
   readonly goals: readonly (readonly WrittenCheck[])[];
 }
@@ -67,7 +67,7 @@ function stringify(data: unknown): string {
   return document.toString({ lineWidth: 0, blockQuote: 'literal' });
 }
 
-function stepTexts({ title, task, hints }: StepWords, exerciseTitle: string) {
+function stepTexts({ title, task, hints }: StepFormTexts, exerciseTitle: string) {
   const lines = hints
     .split('\n')
     .map((hint) => hint.trim())
@@ -82,11 +82,11 @@ function stepTexts({ title, task, hints }: StepWords, exerciseTitle: string) {
 const fieldsOf = (value: unknown) => (isObject(value) ? value : {});
 
 /** Merges the form's texts into the data, keeping other languages and texts that the form does not show. */
-function withWords(
+function withFormTexts(
   data: Readonly<Record<string, unknown>>,
   ids: readonly string[],
   lang: string,
-  words: Words,
+  words: FormTexts,
 ) {
   const { texts, ...logic } = data;
   const own = fieldsOf(fieldsOf(texts)[lang]);
@@ -120,10 +120,10 @@ export function writeExercise(
   }));
   const data = { format: 'quorate-exercise', version: 1, id, kind, start, steps: written };
   const ids = written.map((step) => step.id);
-  return stringify(withWords(data, ids, lang, { ...words, steps: words.steps.slice(0, steps.length) }));
+  return stringify(withFormTexts(data, ids, lang, { ...words, steps: words.steps.slice(0, steps.length) }));
 }
 
-export function wordsOf(file: ExerciseFile, lang: Lang): Words {
+export function formTextsOf(file: ExerciseFile, lang: Lang): FormTexts {
   const { title = '', steps = {} } = textsIn(file, lang);
   return {
     title,
@@ -147,10 +147,10 @@ function rewrite(text: string, change: (data: Readonly<Record<string, unknown>>)
  * Replaces the texts in a file. `file` is the parsed `text`. A single-language file keeps its language, regardless of
  * the page's.
  */
-export function rewriteWords(text: string, file: ExerciseFile, lang: Lang, words: Words): string {
+export function rewriteTexts(text: string, file: ExerciseFile, lang: Lang, words: FormTexts): string {
   const [only, other] = Object.keys(file.texts ?? {});
   const ids = file.steps.map(({ id }) => id);
-  return rewrite(text, (data) => withWords(data, ids, only && !other ? only : lang, words));
+  return rewrite(text, (data) => withFormTexts(data, ids, only && !other ? only : lang, words));
 }
 
 export function rewriteId(text: string, id: string): string {

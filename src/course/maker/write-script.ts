@@ -3,7 +3,7 @@ import { isOf } from '../../simulator/story/readings.ts';
 import { type Gap, sessionOf, type TimedInput, trimmedMs } from '../demo/record-steps.ts';
 import type { RecordedInput } from '../demo/recording.ts';
 import type { World } from '../exercise/exercise.ts';
-import { faultWords } from '../script/directives.ts';
+import { formatFault } from '../script/directives.ts';
 import { busyHost } from './marks.ts';
 
 /** Below the limit for a line of a Start's setup. */
@@ -13,7 +13,7 @@ const HOME = '/root';
 const ESCAPE = '\u001b';
 
 /** The part of a recording between two marks. */
-export interface Part {
+export interface RecordedPart {
   readonly before: World;
   readonly after: World;
   /** The time before the first input. */
@@ -21,7 +21,7 @@ export interface Part {
   readonly inputs: readonly TimedInput[];
 }
 
-export interface Style {
+export interface ScriptStyle {
   /** `trimmed` leaves out the time in which nothing happened; `end` keeps it after the last input. */
   readonly waits: 'trimmed' | 'end' | 'whole';
   /** Commands that ran at the same time do so in the script, too. Otherwise each is waited for. */
@@ -76,7 +76,7 @@ function quoted(keys: string): string {
   return JSON.stringify(keys).replace(/[\p{Cc}\u2028\u2029]/gu, escaped);
 }
 
-function failedLines({ before, after }: Part): ReadonlySet<string> {
+function failedLines({ before, after }: RecordedPart): ReadonlySet<string> {
   const lines = after.events
     .slice(before.events.length)
     .flatMap((event) =>
@@ -87,8 +87,8 @@ function failedLines({ before, after }: Part): ReadonlySet<string> {
 
 class ScriptWriter {
   readonly #lines: string[] = [];
-  readonly #part: Part;
-  readonly #style: Style;
+  readonly #part: RecordedPart;
+  readonly #style: ScriptStyle;
   readonly #isSetup: boolean;
   readonly #failed: ReadonlySet<string>;
   /** Inputs that are already written, as `@ answer`. */
@@ -98,7 +98,7 @@ class ScriptWriter {
   #keys = '';
   #waitMs = 0;
 
-  constructor(part: Part, style: Style, isSetup: boolean) {
+  constructor(part: RecordedPart, style: ScriptStyle, isSetup: boolean) {
     this.#part = part;
     this.#style = style;
     this.#isSetup = isSetup;
@@ -166,7 +166,7 @@ class ScriptWriter {
 
   #fault(timed: TimedInput): void {
     const { input } = timed;
-    if (input.kind === 'hardware.fault') this.#push(`@ fault ${faultWords(input.fault)}`);
+    if (input.kind === 'hardware.fault') this.#push(`@ fault ${formatFault(input.fault)}`);
     if (input.kind === 'guests.kill') this.#push(`@ kill-guest ${input.host} ${input.vmid}`);
     if (input.kind === 'zfs.fill')
       this.#push(`@ ${input.isFull ? 'fill' : 'free'}-pool ${input.host} ${input.pool}`);
@@ -254,20 +254,20 @@ class ScriptWriter {
  * Whether a click happened while its host's terminal was in use or logged in elsewhere, so that a script cannot
  * reproduce it.
  */
-function isBesideTerminal(inputs: readonly TimedInput[], index: number): boolean {
+function isClickOnBusyTerminal(inputs: readonly TimedInput[], index: number): boolean {
   const { input, terminal } = inputs[index] ?? {};
   if (input?.kind !== 'shell.request' || !terminal || terminal.mode === 'closed') return false;
   return terminal.host !== input.host || followersOf(inputs, index, input.host).length > 0;
 }
 
-export function whyUnwritable({ inputs, after }: Part, isSetup: boolean): Unwritable | undefined {
+export function whyUnwritable({ inputs, after }: RecordedPart, isSetup: boolean): Unwritable | undefined {
   const open = busyHost(after);
   if (open !== undefined) return { problem: 'unfinished', host: open };
   for (const [index, { input }] of inputs.entries()) {
     const host = sessionOf(input) ?? '';
     const line = lineOf(input) ?? '';
     if (line.length > LINE_MAX || /[^\P{Cc}\t]/u.test(line)) return { problem: 'long-line', host };
-    if (isBesideTerminal(inputs, index)) return { problem: 'busy-click', host };
+    if (isClickOnBusyTerminal(inputs, index)) return { problem: 'busy-click', host };
     if (!isSetup && (input.kind === 'zfs.fill' || input.kind === 'guests.kill'))
       return { problem: 'picture-only', host: input.host };
   }
@@ -275,6 +275,6 @@ export function whyUnwritable({ inputs, after }: Part, isSetup: boolean): Unwrit
 }
 
 /** Writes the script. In a setup, commands that failed are marked as allowed to fail. */
-export function writeScript(part: Part, style: Style, isSetup: boolean): string {
+export function writeScript(part: RecordedPart, style: ScriptStyle, isSetup: boolean): string {
   return new ScriptWriter(part, style, isSetup).write();
 }

@@ -5,7 +5,7 @@ import type { FieldIssue, Range } from '../../availability/issue.ts';
 import { type Duration, hoursOf } from '../../availability/notation/time-unit.ts';
 import { availabilityFromRepair, type MtbfConvention, validateRepair } from '../../availability/repair.ts';
 import { requiredMtbf, requiredMttr } from '../../availability/required.ts';
-import { type AvailabilityValue, fromAvailability, type Step } from '../../availability/step.ts';
+import { type AvailabilityValue, type CalculationStep, fromAvailability } from '../../availability/step.ts';
 
 /** The quantity that is computed from the other two. */
 export type Sought = 'availability' | 'mttr' | 'mtbf';
@@ -37,7 +37,7 @@ export interface CalculatorResult {
   /** The downtime per year. */
   readonly annualHours: number;
   readonly downtimes: readonly Downtime[];
-  readonly steps: readonly Step[];
+  readonly steps: readonly CalculationStep[];
   /** The same MTBF and MTTR in the other convention; undefined where that is impossible or a time is sought. */
   readonly otherConvention: AvailabilityValue | undefined;
 }
@@ -70,7 +70,7 @@ export function calculate(settings: CalculatorSettings): CalculatorView {
 function result(
   { year }: CalculatorSettings,
   { availability, unavailability }: AvailabilityValue,
-  steps: readonly Step[],
+  steps: readonly CalculationStep[],
   foundHours?: number,
 ): CalculatorResult {
   return {

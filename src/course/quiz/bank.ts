@@ -51,12 +51,12 @@ export function checkBank(files: readonly QuizFile[], plan: CoursePlan): Checked
   const ids = read.flatMap(({ quiz }) =>
     quiz.questions.map(({ id, revision }) => questionKey(id, revision, 0)),
   );
-  const twins = [...new Set(ids.filter((id, at) => ids.indexOf(id) !== at))];
+  const duplicates = [...new Set(ids.filter((id, at) => ids.indexOf(id) !== at))];
   return {
     quizzes: read.map(({ quiz }) => quiz),
     problems: [
       ...read.flatMap(({ problems }) => problems),
-      ...twins.map((id) => `${id}: there are two questions with this id`),
+      ...duplicates.map((id) => `${id}: there are two questions with this id`),
     ],
   };
 }

@@ -1,7 +1,7 @@
 /** Grades a typed number. Accepts either decimal separator and an optional unit of the same dimension. */
 
 import { quantityReadings } from '../../availability/notation/quantity.ts';
-import { convert, decimalTwin } from '../../availability/notation/units.ts';
+import { convert, decimalCounterpart } from '../../availability/notation/units.ts';
 import type { Lang } from '../../i18n/language.ts';
 import type { AnswerUnit } from './unit.ts';
 
@@ -30,7 +30,9 @@ export function gradeNumber(typed: string, expected: ExpectedNumber, lang: Lang)
   const reach = tolerance + Math.abs(value) * SLACK;
   if (readings.value.some((reading) => Math.abs(convert(reading, unit) - value) <= reach)) return 'right';
   // Many people write KB for KiB: ask instead of marking it wrong.
-  return readings.value.some((reading) => reading.unit === decimalTwin(unit)) ? 'ambiguous-unit' : 'wrong';
+  return readings.value.some((reading) => reading.unit === decimalCounterpart(unit))
+    ? 'ambiguous-unit'
+    : 'wrong';
 }
 
 /** Whether a wrong number is above the expected one. Of an ambiguous number, the closer reading counts. */

@@ -71,19 +71,23 @@ export function grade(question: LocalQuestion, answer: Answer, lang: Lang): Grad
 /** Whether the answer earns the point. A missing, incomplete or unreadable answer does not. */
 export function isRightAnswer(question: LocalQuestion, answer: Answer | undefined): boolean {
   // A number counts when one of its readings is right, so the result is the same in both languages.
-  return answer !== undefined && fits(question, answer) && grade(question, answer, 'en').verdict === 'right';
+  return (
+    answer !== undefined &&
+    matchesQuestionType(question, answer) &&
+    grade(question, answer, 'en').verdict === 'right'
+  );
 }
 
 /** Whether the question was left alone, or its entry was cleared again. */
 export function isSkipped(question: LocalQuestion, answer: Answer | undefined): boolean {
-  if (!answer || !fits(question, answer)) return true;
+  if (!answer || !matchesQuestionType(question, answer)) return true;
   if (answer.kind === 'match') return answer.rights.every((right) => right < 0);
   const graded = grade(question, answer, 'en');
   return graded.verdict === 'unclear' && graded.reason === 'nothing';
 }
 
 /** Whether the answer is of the kind that the question asks for. */
-export function fits({ type }: LocalQuestion, { kind }: Answer): boolean {
+export function matchesQuestionType({ type }: LocalQuestion, { kind }: Answer): boolean {
   if (type === 'numeric') return kind === 'number';
   return kind === (type === 'order' || type === 'match' ? type : 'choice');
 }
@@ -92,8 +96,12 @@ function gradeChoice(options: readonly LocalOption[], chosen: readonly number[])
   if (chosen.length === 0) return { verdict: 'unclear', reason: 'nothing' };
   const isRight = options.every(({ right }, at) => right === chosen.includes(at));
   const notes = options.map(({ text, right, why }) => ({ text, isRight: right, why }));
-  const spoken = chosen.flatMap((at) => options[at]?.why ?? []);
-  return { verdict: isRight ? 'right' : 'wrong', why: chosen.length === 1 ? (spoken[0] ?? '') : '', notes };
+  const explanations = chosen.flatMap((at) => options[at]?.why ?? []);
+  return {
+    verdict: isRight ? 'right' : 'wrong',
+    why: chosen.length === 1 ? (explanations[0] ?? '') : '',
+    notes,
+  };
 }
 
 function gradeTyped(question: Of<'numeric'>, typed: string, lang: Lang): Grade {
@@ -101,19 +109,19 @@ function gradeTyped(question: Of<'numeric'>, typed: string, lang: Lang): Grade {
   const verdict = gradeNumber(typed, question, lang);
   if (verdict !== 'right' && verdict !== 'wrong') return { verdict: 'unclear', reason: verdict };
   if (verdict === 'right') return { verdict, why: question.why, notes: [] };
-  const slip = question.typical.find(
+  const mistake = question.typical.find(
     ({ value }) =>
-      gradeNumber(typed, { ...question, value, tolerance: slipReach(value, question.value) }, lang) ===
+      gradeNumber(typed, { ...question, value, tolerance: mistakeTolerance(value, question.value) }, lang) ===
       'right',
   );
-  return { verdict, why: slip?.why ?? '', notes: [] };
+  return { verdict, why: mistake?.why ?? '', notes: [] };
 }
 
 /**
  * The tolerance for recognising a typical mistake: 0.5%, because learners also round wrong values. It is capped at a
  * quarter of the distance to the right answer, for values that are close together, such as availabilities.
  */
-function slipReach(value: number, right: number): number {
+function mistakeTolerance(value: number, right: number): number {
   return Math.min(Math.abs(value) * 0.005, Math.abs(value - right) / 4);
 }
 
@@ -143,7 +151,7 @@ function gradeParts(question: Of<'order' | 'match'>, given: readonly number[]): 
 
 /** The grade of an answer that can no longer be changed: whatever is missing or unreadable is wrong. */
 export function finalGrade(question: LocalQuestion, answer: Answer | undefined, lang: Lang): SettledGrade {
-  const graded = answer && fits(question, answer) ? grade(question, answer, lang) : undefined;
+  const graded = answer && matchesQuestionType(question, answer) ? grade(question, answer, lang) : undefined;
   if (graded && graded.verdict !== 'unclear') return graded;
   if (question.type === 'order' || question.type === 'match')
     return gradeParts(question, answer?.kind === 'match' ? answer.rights : []);

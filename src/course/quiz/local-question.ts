@@ -13,7 +13,7 @@ export interface LocalOption {
 }
 
 /** The section of a lesson that teaches the answer. */
-export interface Place {
+export interface LessonAnchor {
   /** The lesson's page below the language root. */
   readonly slug: string;
   /** Number and title of the lesson, and the heading if there is an anchor. */
@@ -27,7 +27,7 @@ interface Common {
   /** The lesson heading that covers the answer: `#anchor`, or '' for the top of the lesson. */
   readonly anchor: string;
   readonly question: string;
-  readonly place?: Place;
+  readonly place?: LessonAnchor;
   /** Fragment of a link that plays the situation in the sandbox. */
   readonly watch?: string;
 }
@@ -66,17 +66,17 @@ export type QuestionBody = BodyOf<Question>;
 
 /** Localises a question. */
 export function localQuestion(question: QuestionBody, lang: Lang): LocalQuestion {
-  const say = (text: Translated): string => text[lang];
+  const translate = (text: Translated): string => text[lang];
   const explained = (part: Translated & { why: Translated }) => ({
     text: part[lang],
-    why: say(part.why),
+    why: translate(part.why),
   });
   const { id, lesson, read, watch } = question;
   const common = {
     id,
     lesson,
     anchor: read?.[lang] ?? '',
-    question: say(question.question),
+    question: translate(question.question),
     ...(watch ? { watch } : {}),
   };
   switch (question.type) {
@@ -89,18 +89,34 @@ export function localQuestion(question: QuestionBody, lang: Lang): LocalQuestion
     }
     case 'numeric': {
       const { value, unit = '', tolerance } = question.answer;
-      const typical = (question.errors ?? []).map((error) => ({ value: error.value, why: say(error.why) }));
-      return { ...common, type: question.type, value, unit, tolerance, why: say(question.why), typical };
+      const typical = (question.errors ?? []).map((error) => ({
+        value: error.value,
+        why: translate(error.why),
+      }));
+      return {
+        ...common,
+        type: question.type,
+        value,
+        unit,
+        tolerance,
+        why: translate(question.why),
+        typical,
+      };
     }
     case 'order':
-      return { ...common, type: question.type, items: question.items.map(explained), why: say(question.why) };
+      return {
+        ...common,
+        type: question.type,
+        items: question.items.map(explained),
+        why: translate(question.why),
+      };
     case 'match': {
       const pairs = question.pairs.map(({ left, right, why }) => ({
-        left: say(left),
-        right: say(right),
-        why: say(why),
+        left: translate(left),
+        right: translate(right),
+        why: translate(why),
       }));
-      return { ...common, type: question.type, pairs, why: say(question.why) };
+      return { ...common, type: question.type, pairs, why: translate(question.why) };
     }
   }
 }

@@ -2,7 +2,7 @@
 import * as z from 'zod/mini';
 import { parseJson } from '../base/json.ts';
 import type { Values } from '../record/sections.ts';
-import { type Answer, fits } from './grade.ts';
+import { type Answer, matchesQuestionType } from './grade.ts';
 import type { LocalQuestion } from './local-question.ts';
 import { answerSchema } from './saved-round.ts';
 
@@ -49,6 +49,9 @@ export function withFirstAnswer(
   answer: Answer,
 ): QuestionWork {
   const first = work.answers[question.id];
-  const answers = { ...work.answers, [question.id]: first && fits(question, first) ? first : answer };
+  const answers = {
+    ...work.answers,
+    [question.id]: first && matchesQuestionType(question, first) ? first : answer,
+  };
   return { ...work, answers, isFinished: keys.every((one) => one in answers) };
 }

@@ -57,7 +57,7 @@ export const header = z.looseObject({
 const choice = z
   .array(option, 'expected a list of options')
   .min(2, 'expected at least two options')
-  .superRefine((options, context) => reportTwins(options, context));
+  .superRefine((options, context) => reportDuplicates(options, context));
 
 const oneRight = choice.refine(
   (options) => options.filter(({ right }) => right).length === 1,
@@ -117,7 +117,7 @@ const order = z.strictObject({
   items: z
     .array(explained, 'expected a list of items')
     .min(3, 'expected at least three items')
-    .superRefine((items, context) => reportTwins(items, context)),
+    .superRefine((items, context) => reportDuplicates(items, context)),
   why: text,
 });
 
@@ -128,11 +128,11 @@ const match = z.strictObject({
     .array(z.strictObject({ left: text, right: text, why: text }), 'expected a list of pairs')
     .min(3, 'expected at least three pairs')
     .superRefine((pairs, context) => {
-      reportTwins(
+      reportDuplicates(
         pairs.map(({ left }) => left),
         context,
       );
-      reportTwins(
+      reportDuplicates(
         pairs.map(({ right }) => right),
         context,
       );
@@ -141,7 +141,7 @@ const match = z.strictObject({
 });
 
 /** Reports entries with identical text, which a learner could not tell apart. */
-function reportTwins(entries: readonly Translated[], context: z.core.$RefinementCtx): void {
+function reportDuplicates(entries: readonly Translated[], context: z.core.$RefinementCtx): void {
   for (const lang of LANGUAGES) {
     const seen = new Set<string>();
     for (const [at, { [lang]: words }] of entries.entries()) {

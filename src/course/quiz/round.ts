@@ -25,13 +25,13 @@ export function startRound(queue: readonly string[], seed: number): Round {
 }
 
 /** The question that is asked now; undefined when the pass is over. */
-export function presentId(round: Round): string | undefined {
+export function currentQuestionId(round: Round): string | undefined {
   return round.queue[round.at];
 }
 
 /** Records the answer to the current question. An empty or unreadable answer changes nothing. */
 export function withAnswer(round: Round, question: LocalQuestion, answer: Answer): Round {
-  const id = presentId(round);
+  const id = currentQuestionId(round);
   const verdict = verdictOf(question, answer);
   if (id !== question.id || id in round.given || verdict === 'unclear') return round;
   const isMissed = verdict === 'wrong' && !round.missed.includes(id);
@@ -44,7 +44,7 @@ export function withAnswer(round: Round, question: LocalQuestion, answer: Answer
 
 /** Moves to the next question if the current one is answered. */
 export function withNext(round: Round): Round {
-  const id = presentId(round);
+  const id = currentQuestionId(round);
   return id !== undefined && id in round.given ? { ...round, at: round.at + 1 } : round;
 }
 
@@ -67,7 +67,7 @@ export function wrongIds(round: Round, questions: Questions): readonly string[] 
 /** Starts the next pass with this pass's wrong answers. Does nothing if there are none or the pass is not over. */
 export function withRetry(round: Round, questions: Questions): Round {
   const queue = wrongIds(round, questions);
-  if (presentId(round) !== undefined || queue.length === 0) return round;
+  if (currentQuestionId(round) !== undefined || queue.length === 0) return round;
   return { ...round, pass: round.pass + 1, queue, at: 0, given: {} };
 }
 

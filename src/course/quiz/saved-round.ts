@@ -3,18 +3,18 @@
  * thrown.
  */
 import * as z from 'zod/mini';
-import { fits } from './grade.ts';
+import { matchesQuestionType } from './grade.ts';
 import type { Questions, Round } from './round.ts';
 
 /** Raised when the stored form changes its meaning. */
 const VERSION = 1;
 
-const places = z.array(z.int().check(z.gte(-1)));
+const indexes = z.array(z.int().check(z.gte(-1)));
 export const answerSchema = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('choice'), chosen: places }),
+  z.object({ kind: z.literal('choice'), chosen: indexes }),
   z.object({ kind: z.literal('number'), typed: z.string() }),
-  z.object({ kind: z.literal('order'), order: places }),
-  z.object({ kind: z.literal('match'), rights: places }),
+  z.object({ kind: z.literal('order'), order: indexes }),
+  z.object({ kind: z.literal('match'), rights: indexes }),
 ]);
 
 const saved = z.object({
@@ -44,7 +44,7 @@ export function parseRound(stored: unknown): SavedRound {
   const version = z.object({ version: z.int() }).safeParse(stored).data?.version ?? 0;
   if (version > VERSION) return { kind: 'newer' };
   const round = saved.safeParse(stored).data?.round;
-  return round && isSound(round) ? { kind: 'found', round } : { kind: 'damaged' };
+  return round && isConsistent(round) ? { kind: 'found', round } : { kind: 'damaged' };
 }
 
 /** The round without the questions that no longer exist or whose answer does not fit. All other answers stay. */
@@ -52,7 +52,7 @@ export function withKnownQuestions(round: Round, questions: Questions): Round {
   const isKnown = (key: string) => {
     const question = questions.get(key);
     const answer = round.given[key];
-    return question !== undefined && (answer === undefined || fits(question, answer));
+    return question !== undefined && (answer === undefined || matchesQuestionType(question, answer));
   };
   const lost = new Set([...round.queue, ...round.missed].filter((key) => !isKnown(key)));
   if (lost.size === 0) return round;
@@ -67,7 +67,7 @@ export function withKnownQuestions(round: Round, questions: Questions): Round {
 }
 
 /** Every question before the present one is answered, the present one may be, none after it is. */
-function isSound({ queue, at, given: answers, size }: Round): boolean {
+function isConsistent({ queue, at, given: answers, size }: Round): boolean {
   const isAnswered = queue.map((id) => id in answers);
   return (
     at <= queue.length &&

@@ -4,7 +4,7 @@ import { type LearnerRecord, readEntry, readSection, writtenAt } from './record.
 import { isObject, type Section } from './sections.ts';
 import { bestExam } from './standing.ts';
 
-export interface Step {
+export interface LearningStep {
   readonly kind: 'first-hour' | 'placement' | 'lesson' | 'quiz' | 'drills' | 'exam' | 'done';
   /** Its id in the learner record. A quiz has its module's slug. */
   readonly id: string;
@@ -13,14 +13,14 @@ export interface Step {
   readonly label: string;
 }
 
-export interface Path {
-  readonly firstHour: Step;
-  readonly placement: Step;
+export interface LearningPath {
+  readonly firstHour: LearningStep;
+  readonly placement: LearningStep;
   /** Each module's lessons and then its quiz, in course order. */
-  readonly steps: readonly Step[];
-  readonly drills: Step;
-  readonly exam: Step;
-  readonly done: Step;
+  readonly steps: readonly LearningStep[];
+  readonly drills: LearningStep;
+  readonly exam: LearningStep;
+  readonly done: LearningStep;
 }
 
 const DRILLS_BEFORE_EXAM = 3;
@@ -43,12 +43,12 @@ function countResultsSince(record: LearnerRecord, sinceMs: number): number {
   ).length;
 }
 
-function firstHourTime(record: LearnerRecord, { firstHour }: Path): number {
+function firstHourTime(record: LearnerRecord, { firstHour }: LearningPath): number {
   return timeOf(record, 'runs', `lab:${firstHour.id}`);
 }
 
 /** Whether the first hour is unfinished and the learner has not started elsewhere since last working on it. */
-function isFirstHourOpen(record: LearnerRecord, path: Path): boolean {
+function isFirstHourOpen(record: LearnerRecord, path: LearningPath): boolean {
   if (readEntry(record, 'labs', path.firstHour.id)) return false;
   const sinceMs = firstHourTime(record, path);
   const isPlaced = placedLessons(record).length > 0 && timeOf(record, 'placement', 'result') > sinceMs;
@@ -65,7 +65,7 @@ function isExamOpen(record: LearnerRecord, id: string): boolean {
 }
 
 /** The first hour, placement test or exam, if the learner is in the middle of it. */
-function interruptedStep(record: LearnerRecord, path: Path): Step | undefined {
+function interruptedStep(record: LearnerRecord, path: LearningPath): LearningStep | undefined {
   const placedAtMs = timeOf(record, 'placement', 'result');
   const openExams = [...readSection(record, 'exams').keys()].filter((id) => isExamOpen(record, id));
   const begun = [
@@ -77,14 +77,14 @@ function interruptedStep(record: LearnerRecord, path: Path): Step | undefined {
 }
 
 /** A quiz is open once a lesson of its module is read, until it is taken or the learner reads a later module. */
-function isQuizOpen(record: LearnerRecord, { steps }: Path, quiz: Step): boolean {
-  const lastRead = (among: readonly Step[]): number =>
+function isQuizOpen(record: LearnerRecord, { steps }: LearningPath, quiz: LearningStep): boolean {
+  const lastRead = (among: readonly LearningStep[]): number =>
     Math.max(NEVER, ...among.map(({ id }) => timeOf(record, 'lessons', id)));
   const own = steps.filter(({ slug }) => slug.startsWith(`${quiz.id}/`));
   return !readEntry(record, 'scores', quiz.id) && lastRead(own) > lastRead(steps.slice(steps.indexOf(quiz)));
 }
 
-function firstOpenStep(record: LearnerRecord, path: Path, from: number): Step | undefined {
+function firstOpenStep(record: LearnerRecord, path: LearningPath, from: number): LearningStep | undefined {
   const skipped = placedLessons(record);
   return path.steps
     .slice(from)
@@ -95,7 +95,7 @@ function firstOpenStep(record: LearnerRecord, path: Path, from: number): Step | 
     );
 }
 
-function finalStep(record: LearnerRecord, path: Path): Step {
+function finalStep(record: LearnerRecord, path: LearningPath): LearningStep {
   const exam = bestExam(record);
   if (exam) return exam.isPassed ? path.done : path.exam;
   const solved = [...readSection(record, 'drills').values()].filter(({ isSolved }) => isSolved);
@@ -103,12 +103,12 @@ function finalStep(record: LearnerRecord, path: Path): Step {
 }
 
 /** The first open step from a position in `path.steps`. Earlier gaps follow at the end of the course. */
-export function stepFrom(record: LearnerRecord, path: Path, from: number): Step {
+export function stepFrom(record: LearnerRecord, path: LearningPath, from: number): LearningStep {
   return firstOpenStep(record, path, from) ?? firstOpenStep(record, path, 0) ?? finalStep(record, path);
 }
 
 /** A lesson passes the position after it as `from`, so that reading on never jumps back. */
-export function nextStep(record: LearnerRecord, path: Path, from?: number): Step {
+export function nextStep(record: LearnerRecord, path: LearningPath, from?: number): LearningStep {
   const interrupted = interruptedStep(record, path);
   if (interrupted) return interrupted;
   if (from !== undefined) return stepFrom(record, path, from);
@@ -117,6 +117,6 @@ export function nextStep(record: LearnerRecord, path: Path, from?: number): Step
 }
 
 /** The next step is the first hour, and nothing of it is done yet. */
-export function isNewcomer(record: LearnerRecord, path: Path): boolean {
+export function isNewcomer(record: LearnerRecord, path: LearningPath): boolean {
   return nextStep(record, path) === path.firstHour && firstHourTime(record, path) === NEVER;
 }

@@ -1,5 +1,5 @@
 /** The learner's saved progress: sections of timestamped entries that are merged individually. */
-import { fits, rankOf, type Section, type Values } from './sections.ts';
+import { isSectionValue, rankOf, type Section, type Values } from './sections.ts';
 
 export interface Entry {
   /** When it was written, in milliseconds since 1970; 0 when that is not known. */
@@ -30,7 +30,7 @@ export function readEntry<S extends Section>(
   id: string,
 ): Values[S] | undefined {
   const value = entryIn(record, section, id)?.value;
-  return fits(section, value) ? value : undefined;
+  return isSectionValue(section, value) ? value : undefined;
 }
 
 /** When an entry was last written; 0 if there is none, or if that is not known. */
@@ -45,7 +45,7 @@ export function readSection<S extends Section>(
 ): ReadonlyMap<string, Values[S]> {
   const values = new Map<string, Values[S]>();
   for (const [id, { value }] of Object.entries(record.sections[section] ?? {}))
-    if (fits(section, value)) values.set(id, value);
+    if (isSectionValue(section, value)) values.set(id, value);
   return values;
 }
 
@@ -103,9 +103,9 @@ export function isAhead(a: LearnerRecord, b: LearnerRecord): boolean {
 }
 
 /** The sections in which `record` holds work that `saved` lacks. Opening a lesson does not count as work. */
-export function sectionsWithNewWork(record: LearnerRecord, kept: LearnerRecord): readonly string[] {
+export function sectionsWithNewWork(record: LearnerRecord, saved: LearnerRecord): readonly string[] {
   const isNew = ([section, id, entry]: readonly [string, string, Entry]) => {
-    const before = entryIn(kept, section, id)?.value ?? null;
+    const before = entryIn(saved, section, id)?.value ?? null;
     return before !== entry.value && JSON.stringify(before) !== JSON.stringify(entry.value);
   };
   const sections = new Set(listEntries(record).flatMap((entry) => (isNew(entry) ? [entry[0]] : [])));
@@ -125,7 +125,7 @@ export function withImported(record: LearnerRecord, imported: LearnerRecord): Le
   return recordOf([...listEntries(record), ...entries], record.clearedAt);
 }
 
-export function cleared(record: LearnerRecord, nowMs: number): LearnerRecord {
+export function clearRecord(record: LearnerRecord, nowMs: number): LearnerRecord {
   const latest = listEntries(record).reduce((most, [, , { at }]) => Math.max(most, at), record.clearedAt);
   return { clearedAt: Math.max(nowMs, latest + 1), sections: {} };
 }

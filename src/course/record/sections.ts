@@ -174,13 +174,13 @@ const CHECKS: Readonly<Record<Section, Check>> = {
 
 const isSection = (name: string): name is Section => Object.hasOwn(CHECKS, name);
 
-export function fits<S extends Section>(section: S, value: unknown): value is Values[S] {
+export function isSectionValue<S extends Section>(section: S, value: unknown): value is Values[S] {
   return CHECKS[section](value);
 }
 
 /** Null marks a removed entry. A section that a later version added is kept as it is. */
 export function isStorable(section: string, value: unknown): boolean {
-  return value === null || (isSection(section) ? fits(section, value) : value !== undefined);
+  return value === null || (isSection(section) ? isSectionValue(section, value) : value !== undefined);
 }
 
 /** No harm counts most, then no help, then the right cause. A result that did not record its help ranks in between. */
@@ -192,8 +192,8 @@ function drillRank({ isSolved, isHarmless, isUnaided, isCauseRight }: DrillResul
 /** Of two entries with one id, the higher rank wins, and then the later one. */
 export function rankOf(section: string, value: unknown): number {
   if (section === 'scores' && isScore(value)) return value.right / value.total;
-  if (section === 'drills' && fits(section, value)) return drillRank(value);
+  if (section === 'drills' && isSectionValue(section, value)) return drillRank(value);
   // The earliest help decides whether a result was a first try.
-  if (section === 'help' && fits(section, value)) return COUNT_MAX - value.since;
+  if (section === 'help' && isSectionValue(section, value)) return COUNT_MAX - value.since;
   return 0;
 }

@@ -52,18 +52,18 @@ function writeSummary(results: readonly Result[]): string {
     return entries.length > 0 ? [[section, Object.fromEntries(entries)]] : [];
   });
   const json = JSON.stringify(Object.fromEntries(sections));
-  return hasRoom(json) ? json : JSON.stringify({ packed: packFile(json) });
+  return fitsLimit(json) ? json : JSON.stringify({ packed: packFile(json) });
 }
 
 /** One character stays free: a refused summary is sent again with a space. */
-const hasRoom = (text: string) => text.length < SUMMARY_LENGTH;
+const fitsLimit = (text: string) => text.length < SUMMARY_LENGTH;
 
 /** Results without work in progress, answers or cards. If they do not fit even when compressed, the last are left out. */
 export function summarize(record: LearnerRecord): string {
-  const results = resultsOf(record).filter((result) => hasRoom(JSON.stringify(result)));
+  const results = resultsOf(record).filter((result) => fitsLimit(JSON.stringify(result)));
   for (let count = results.length; ; count = Math.floor(count * 0.95)) {
     const text = writeSummary(results.slice(0, count));
-    if (hasRoom(text)) return text;
+    if (fitsLimit(text)) return text;
   }
 }
 

@@ -1,13 +1,13 @@
 /** Builds a user's report that the simulator differs from the real program, with everything needed to reproduce it. */
 import type { Input } from '../../simulator/kernel/types.ts';
-import { faultWords } from '../script/directives.ts';
+import { formatFault } from '../script/directives.ts';
 import { scenarioName } from '../start/start.ts';
 import type { SavedRun } from './saved-run.ts';
 
 /** Number of terminal lines included, enough to contain the command in question. */
 const SHOWN_LINES = 40;
 
-export interface Difference {
+export interface DifferenceReport {
   readonly run: SavedRun;
   /** URL that restores the run. */
   readonly link: string;
@@ -21,7 +21,7 @@ export interface Difference {
 }
 
 /** Formats a user input. Undefined for inputs that widgets send automatically. */
-function inputWords(input: Input): string | undefined {
+function formatInput(input: Input): string | undefined {
   switch (input.kind) {
     case 'shell.line':
       return `${input.session}# ${input.text}`;
@@ -32,7 +32,7 @@ function inputWords(input: Input): string | undefined {
     case 'shell.type':
       return `${input.session} @ type ${JSON.stringify(input.data)}`;
     case 'hardware.fault':
-      return `@ fault ${faultWords(input.fault)}`;
+      return `@ fault ${formatFault(input.fault)}`;
     default:
       return undefined;
   }
@@ -41,13 +41,13 @@ function inputWords(input: Input): string | undefined {
 /** Lists the user's inputs, one per line, with the virtual seconds since the start. */
 export function journalLines({ entries, startMs = 0 }: SavedRun): readonly string[] {
   return entries.flatMap(({ atMs, input }) => {
-    const words = inputWords(input);
+    const words = formatInput(input);
     return words === undefined ? [] : [`+${((atMs - startMs) / 1000).toFixed(3)} s  ${words}`];
   });
 }
 
 /** Formats the report. It is for the simulator's maintainers and therefore always in English. */
-export function reportText({ run, link, host, version, lines, expected }: Difference): string {
+export function reportText({ run, link, host, version, lines, expected }: DifferenceReport): string {
   return [
     '## Expected',
     expected.trim() || '(not said)',

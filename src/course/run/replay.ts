@@ -45,7 +45,7 @@ export function* replayRun<W extends KernelWorld>(
     const { position, nowMs } = simulation;
     yield (position + (nowMs - startMs) / STEP_MS) / steps;
     if (isCancelled() || simulation.world.events.length > EVENTS_MAX) {
-      simulation.forgetFuture();
+      simulation.discardFuture();
       return { reason: isCancelled() ? 'cancelled' : 'too-long' };
     }
     const stop = step(simulation);

@@ -7,7 +7,7 @@ import type { SavedRun } from './saved-run.ts';
  * `no-device`: the QDevice's host had failed before. `with-device`: the cluster had a QDevice. `shut-down`: the node was
  * shut down instead of losing its power. `later`: everything from the fault on came five minutes later.
  */
-export type Change =
+export type WhatIfChange =
   | { readonly kind: 'no-device'; readonly host: string }
   | { readonly kind: 'with-device'; readonly scenario: string }
   | { readonly kind: 'shut-down'; readonly host: string }
@@ -29,7 +29,7 @@ function withInput({ entries, ...rest }: SavedRun, atMs: number, input: Input): 
 }
 
 /** Returns a copy of the run with the change applied to the fault at virtual time `faultMs`. */
-export function changeRun(run: SavedRun, faultMs: number, change: Change): SavedRun {
+export function changeRun(run: SavedRun, faultMs: number, change: WhatIfChange): SavedRun {
   switch (change.kind) {
     case 'no-device': {
       const fault = { kind: 'power-off', host: change.host } as const;

@@ -5,7 +5,7 @@
 
 import { faultSchema } from '../../simulator/hardware/faults.ts';
 import type { Fault } from '../../simulator/hardware/types.ts';
-import type { Stage } from './stage.ts';
+import type { ScriptTarget } from './stage.ts';
 
 const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, min: 60_000, h: 3_600_000 };
 
@@ -65,7 +65,7 @@ export function parseFault(text: string): Fault {
 }
 
 /** Formats a fault in the syntax that `parseFault` reads. */
-export function faultWords(fault: Fault): string {
+export function formatFault(fault: Fault): string {
   if (fault.kind === 'partition')
     return [fault.kind, ...fault.groups.map((group) => group.join(','))].join(' ');
   const values = new Map<string, unknown>(Object.entries(fault));
@@ -95,8 +95,8 @@ export function parseDirective(text: string): Directive {
 }
 
 /** Executes a directive. A key is sent to `session`. */
-export function carryOut(
-  simulation: Pick<Stage, 'world' | 'apply'>,
+export function applyDirective(
+  simulation: Pick<ScriptTarget, 'world' | 'apply'>,
   session: string,
   directive: Directive,
 ): void {
@@ -106,7 +106,7 @@ export function carryOut(
 }
 
 /** Opens a session on a host if there is none. */
-export function ensureSession(simulation: Pick<Stage, 'world' | 'apply'>, host: string): void {
+export function ensureSession(simulation: Pick<ScriptTarget, 'world' | 'apply'>, host: string): void {
   if (!Object.hasOwn(simulation.world.hardware.hosts, host)) {
     throw new RangeError(
       `There is no host '${host}': ${Object.keys(simulation.world.hardware.hosts).join(', ')}.`,

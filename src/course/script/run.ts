@@ -1,16 +1,16 @@
 /** The script runner. It applies inputs and yields whenever time must pass; the caller decides how fast. */
 import type { ShellWorld } from '../../shell/types.ts';
 import { runSync } from '../../simulator/kernel/run-sync.ts';
-import { carryOut, ensureSession } from './directives.ts';
+import { applyDirective, ensureSession } from './directives.ts';
 import { isEndless } from './endless.ts';
 import type { Command, Condition, ScriptLine } from './script.ts';
-import type { Stage } from './stage.ts';
-import { tidySession } from './tidy.ts';
+import type { ScriptTarget } from './stage.ts';
+import { resetSession } from './tidy.ts';
 
-type Target = Pick<Stage, 'world' | 'apply'>;
+type Target = Pick<ScriptTarget, 'world' | 'apply'>;
 
 /** The virtual time to wait for a command that may keep running, before the script continues. */
-const PATIENCE_MS = 120_000;
+const UNCHECKED_WAIT_MS = 120_000;
 const DEFAULT_TIMEOUT_MS = 3_600_000;
 const SLICE_MS = 5000;
 const POLL_MS = 100;
@@ -29,7 +29,7 @@ export type Pause =
   | Wait
   | { readonly kind: 'typing'; readonly session: string; readonly line: string; readonly isSecret: boolean };
 
-export type Failure = (
+export type ScriptFailure = (
   | { readonly kind: 'check'; readonly reasons: readonly string[] }
   | { readonly kind: 'question'; readonly session: string; readonly line: string; readonly question: string }
   | { readonly kind: 'timeout'; readonly session: string; readonly line: string }
@@ -43,7 +43,7 @@ export type Failure = (
     }
 ) & { readonly row?: number | undefined };
 
-export type ScriptRun = Generator<Pause, Failure | undefined, void>;
+export type ScriptRun = Generator<Pause, ScriptFailure | undefined, void>;
 
 export interface RunOptions {
   /** The terminal that `@ key` goes to before any command. Default: the first host. */
@@ -81,7 +81,7 @@ class Runner {
     if (line.kind === 'answer') yield* this.#type(line.text);
     else if (line.kind === 'advance') yield* this.#advance(line.ms);
     else if (line.kind === 'input') this.#target.apply(line.input);
-    else if (line.kind !== 'node') carryOut(this.#target, this.#host, line);
+    else if (line.kind !== 'node') applyDirective(this.#target, this.#host, line);
     return undefined;
   }
 
@@ -90,13 +90,13 @@ class Runner {
     for (const command of this.#recorded) {
       const { host } = command;
       const hasEnded = { text: '', isMet: () => this.#session(host)?.mode !== 'busy' };
-      if (yield* this.until([hasEnded])) return { kind: 'timeout', session: host, ...placeOf(command) };
+      if (yield* this.until([hasEnded])) return { kind: 'timeout', session: host, ...sourceOf(command) };
     }
     for (const [session, command] of this.#running) {
       const failure = yield* this.#settle(command);
       if (failure) return failure;
       const question = this.#session(session)?.promptText ?? '';
-      if (this.#running.has(session)) return { kind: 'question', session, question, ...placeOf(command) };
+      if (this.#running.has(session)) return { kind: 'question', session, question, ...sourceOf(command) };
     }
     return undefined;
   }
@@ -133,7 +133,7 @@ class Runner {
     const { host, text, exit = 'any' } = command;
     if (Object.hasOwn(this.#target.world.hardware.hosts, host)) ensureSession(this.#target, host);
     if ((this.#session(host)?.mode ?? 'closed') === 'closed')
-      return { kind: 'no-terminal', session: host, ...placeOf(command) };
+      return { kind: 'no-terminal', session: host, ...sourceOf(command) };
     if (exit !== 'any') this.#recorded.push(command);
     yield* this.#type(text);
     return undefined;
@@ -146,12 +146,12 @@ class Runner {
     if (failure) return failure;
     const { mode, promptText: question = '' } = this.#session(host) ?? {};
     if (this.#isStrict && earlier && this.#running.has(host) && mode !== 'prompt')
-      return { kind: 'question', session: host, question, ...placeOf(earlier) };
+      return { kind: 'question', session: host, question, ...sourceOf(earlier) };
     if (exit !== 'any' || command.isFresh) ensureSession(this.#target, host);
-    if (command.isFresh) tidySession(this.#target, host);
+    if (command.isFresh) resetSession(this.#target, host);
     if (exit !== 'any' && !this.#running.has(host)) {
       if (this.#session(host)?.mode === 'closed')
-        return { kind: 'no-terminal', session: host, ...placeOf(command) };
+        return { kind: 'no-terminal', session: host, ...sourceOf(command) };
       this.#running.set(host, { ...command, outputFrom: this.#target.world.output.length });
     }
     yield* this.#type(command.text);
@@ -161,7 +161,7 @@ class Runner {
   /** Waits until the terminal wants input that the command has no answer for. Checks the exit code if it has ended. */
   *#settle({ host, answers = [], stopWhen }: Command): ScriptRun {
     const checked = this.#running.get(host);
-    const limitMs = checked ? this.#timeoutMs : PATIENCE_MS;
+    const limitMs = checked ? this.#timeoutMs : UNCHECKED_WAIT_MS;
     const unused = new Set(answers);
     for (let endMs = this.#nowMs + limitMs; ; ) {
       const { mode = 'closed', promptText = '' } = this.#session(host) ?? {};
@@ -174,7 +174,7 @@ class Runner {
       if (mode === 'busy') {
         const cannotEnd = checked && !stopWhen && isEndless(this.#target.world, host, checked.text);
         if (cannotEnd || this.#nowMs >= endMs)
-          return checked && { kind: 'timeout', session: host, ...placeOf(checked) };
+          return checked && { kind: 'timeout', session: host, ...sourceOf(checked) };
         yield { kind: 'wait', for: 'prompt', session: host, maxMs: endMs - this.#nowMs };
         continue;
       }
@@ -186,7 +186,7 @@ class Runner {
     }
   }
 
-  #checkEnd(command: Running): Failure | undefined {
+  #checkEnd(command: Running): ScriptFailure | undefined {
     const { host, exit: expected, outputFrom } = command;
     const session = this.#session(host);
     if (session?.mode === 'prompt' && session.pendingInput !== '') return undefined;
@@ -206,12 +206,12 @@ class Runner {
       code: session.lastExit,
       expected,
       stderr: stderr.slice(0, ERROR_LENGTH_MAX),
-      ...placeOf(command),
+      ...sourceOf(command),
     };
   }
 }
 
-function placeOf({ host, text, row }: Command & { readonly row?: number }) {
+function sourceOf({ host, text, row }: Command & { readonly row?: number }) {
   return { line: `${host}# ${text}`, row };
 }
 
@@ -253,7 +253,7 @@ export function* runInSlices(
   lines: readonly ScriptLine[],
   target: Target,
   options: RunOptions,
-): Generator<void, Failure | undefined, void> {
+): Generator<void, ScriptFailure | undefined, void> {
   const run = runScript(lines, target, options);
   for (let next = run.next(); ; next = run.next()) {
     if (next.done) return next.value;
@@ -268,12 +268,12 @@ export function runAtOnce(
   lines: readonly ScriptLine[],
   target: Target,
   options: RunOptions = {},
-): Failure | undefined {
+): ScriptFailure | undefined {
   return runSync(runInSlices(lines, target, options));
 }
 
 /** Formats a failure for authors and error reports. */
-export function describeFailure(failure: Failure): string {
+export function describeFailure(failure: ScriptFailure): string {
   switch (failure.kind) {
     case 'check':
       return `Timed out waiting until: ${failure.reasons.join('; ')}.`;

@@ -4,22 +4,22 @@ import type { Simulation } from '../../simulator/kernel/simulation.ts';
 import type { Input } from '../../simulator/kernel/types.ts';
 
 /** A point in a run that can be returned to: the number of inputs applied, and the virtual time. */
-export interface StageMark {
+export interface RunMark {
   readonly position: number;
   readonly atMs: number;
 }
 
-export interface Stage {
+export interface ScriptTarget {
   readonly world: Readonly<ShellWorld>;
   apply(input: Input): void;
   /** The present moment. */
-  mark(): StageMark;
+  mark(): RunMark;
   /** Rewinds the run to `mark` and discards everything after it. */
-  returnTo(mark: StageMark): void;
+  returnTo(mark: RunMark): void;
 }
 
 /** Wraps a simulation as a script target. */
-export function simulationStage(simulation: Simulation<ShellWorld>): Stage {
+export function simulationTarget(simulation: Simulation<ShellWorld>): ScriptTarget {
   return {
     get world() {
       return simulation.world;

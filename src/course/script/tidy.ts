@@ -1,4 +1,4 @@
-import type { Stage } from './stage.ts';
+import type { ScriptTarget } from './stage.ts';
 
 /** An upper bound on the nested programs and logins to leave. */
 const ROUNDS_MAX = 20;
@@ -9,20 +9,20 @@ const LEAVE_EDITOR = '\u0003\u0018n';
  * Resets a session to a prompt in root's home on its own host: opens it, stops running programs and leaves `ssh`.
  * Returns false if the host offers no terminal.
  */
-export function tidySession(stage: Pick<Stage, 'world' | 'apply'>, session: string): boolean {
+export function resetSession(target: Pick<ScriptTarget, 'world' | 'apply'>, session: string): boolean {
   for (let round = 0; round < ROUNDS_MAX; round++) {
-    const state = stage.world.shell.sessions[session];
+    const state = target.world.shell.sessions[session];
     if (!state || state.mode === 'closed') {
-      stage.apply({ kind: 'shell.open', session, host: session });
-      if (stage.world.shell.sessions[session]?.mode === 'closed') return false;
+      target.apply({ kind: 'shell.open', session, host: session });
+      if (target.world.shell.sessions[session]?.mode === 'closed') return false;
     } else if (state.mode === 'keys') {
-      stage.apply({ kind: 'shell.type', session, data: LEAVE_EDITOR });
+      target.apply({ kind: 'shell.type', session, data: LEAVE_EDITOR });
     } else if (state.mode !== 'prompt' || state.pendingInput !== '') {
-      stage.apply({ kind: 'shell.key', session, key: 'ctrl-c' });
+      target.apply({ kind: 'shell.key', session, key: 'ctrl-c' });
     } else if (state.host !== state.home) {
-      stage.apply({ kind: 'shell.key', session, key: 'ctrl-d' });
+      target.apply({ kind: 'shell.key', session, key: 'ctrl-d' });
     } else if (state.cwd !== '/root') {
-      stage.apply({ kind: 'shell.line', session, text: 'cd' });
+      target.apply({ kind: 'shell.line', session, text: 'cd' });
     } else return true;
   }
   return false;

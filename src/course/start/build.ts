@@ -1,7 +1,7 @@
 /** Builds the first World of a run from a Start. The setup runs here, before the journal begins. */
 import { installClientLog } from '../../shell/client-log.ts';
 import type { ShellWorld } from '../../shell/types.ts';
-import { type Definition, Simulation } from '../../simulator/kernel/simulation.ts';
+import { Simulation, type SimulationDefinition } from '../../simulator/kernel/simulation.ts';
 import type { ClusterSpec } from '../../simulator/scenario.ts';
 import { atRelease } from '../../simulator/scenarios/releases.ts';
 import type { Task } from '../base/task.ts';
@@ -12,7 +12,7 @@ import { DEFAULT_SEED, hasSetup, type Start, scenarioName } from './start.ts';
 
 export interface BuildTools {
   /** The cluster before any setup. */
-  readonly define: (cluster: string | ClusterSpec, seed: number) => Definition<ShellWorld>;
+  readonly define: (cluster: string | ClusterSpec, seed: number) => SimulationDefinition<ShellWorld>;
   /** Needed for Starts that refer to a lab or to the demo. */
   readonly loadSetup?: SetupLoader;
 }
@@ -27,7 +27,11 @@ function clusterOf(start: Start): string | ClusterSpec {
   return release === '9.1' ? cluster : atRelease(cluster, release);
 }
 
-function* buildWorld(start: Start, bare: Definition<ShellWorld>, tools: BuildTools): Task<ShellWorld> {
+function* buildWorld(
+  start: Start,
+  bare: SimulationDefinition<ShellWorld>,
+  tools: BuildTools,
+): Task<ShellWorld> {
   for (const progress of bare.prepare?.() ?? []) yield hasSetup(start) ? 0 : progress;
   if (!hasSetup(start)) return bare.start();
   const simulation = new Simulation(bare, { keepsCheckpoints: false });

@@ -6,7 +6,7 @@ import { clusterResources, type ResourceRow } from '../../shell/api/resources.ts
 import type { Request, ShellWorld } from '../../shell/types.ts';
 import { isPveAtLeast } from '../../simulator/os/version-order.ts';
 import type { ParsedCommand } from './command-line.ts';
-import { type Form, fieldValue, problemOf, type Values } from './form.ts';
+import { type Form, fieldValue, type Values, validateField } from './form.ts';
 import type { Label, LabelText } from './labels.ts';
 import type { PageId } from './menus.ts';
 
@@ -127,7 +127,7 @@ export function fillForm(action: Action, context: Context, entered: Values): Fil
     if (JSON.stringify(values) === before) break;
   }
   const problems = form.fields.flatMap((field) => {
-    const problem = problemOf(field, values[field.name] ?? '', context.text);
+    const problem = validateField(field, values[field.name] ?? '', context.text);
     return problem === undefined ? [] : [[field.name, problem] as const];
   });
   const isValid = problems.length === 0 && !form.notes?.some(({ mark }) => mark === 'error');

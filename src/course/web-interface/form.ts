@@ -136,7 +136,7 @@ function numberProblem(
   return maximum !== undefined && Number(value) > maximum ? text('aboveMaximum', { maximum }) : undefined;
 }
 
-export function problemOf(field: Field, value: string, text: LabelText): string | undefined {
+export function validateField(field: Field, value: string, text: LabelText): string | undefined {
   if (!isEditable(field)) return undefined;
   if (value === '') return field.isRequired ? text('required') : undefined;
   return (field.kind === 'number' ? numberProblem(field, value, text) : undefined) ?? field.validate?.(value);

@@ -10,11 +10,11 @@ import { DATACENTER, type PageId } from './menus.ts';
 type IdOf<Key> = Key extends `lacks.${infer Id}` ? Id : never;
 
 /** Identifies information that a command prints but its page does not show. */
-export type Gap = IdOf<keyof typeof texts>;
+export type MissingInfo = IdOf<keyof typeof texts>;
 
-export interface Look {
+export interface QueryClick {
   readonly click: Click;
-  readonly lacks?: Gap | undefined;
+  readonly lacks?: MissingInfo | undefined;
 }
 
 interface Rule {
@@ -26,7 +26,7 @@ interface Rule {
   readonly action?: string;
   /** The rows whose windows are opened if the command names none. */
   readonly allRows?: (world: ShellWorld, host: string) => readonly string[];
-  readonly lacks?: Gap;
+  readonly lacks?: MissingInfo;
 }
 
 const datacenter = () => DATACENTER;
@@ -96,11 +96,11 @@ const WATCH = /^watch (?:-d |-n ?[\d.]+ )*/;
  * Returns the clicks that replace a read-only command. A filtered `pvecm status` has none: it is used for the votes,
  * which no page shows.
  */
-export function recognizeLook(
+export function recognizeQuery(
   { host, words }: ParsedCommand,
   isFiltered: boolean,
   world: ShellWorld,
-): Look[] | undefined {
+): QueryClick[] | undefined {
   const line = words.join(' ').replace(WATCH, '');
   const subjectOf = ({ command }: Rule) => command.exec(line)?.[1] ?? '';
   const isListed = (rule: Rule) =>

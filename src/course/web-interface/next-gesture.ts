@@ -22,7 +22,7 @@ function navigation(
   return { kind: 'button', action: action.id };
 }
 
-function holds(field: Field, value: string, wanted: string): boolean {
+function hasValue(field: Field, value: string, wanted: string): boolean {
   if (field.kind === 'list' || field.kind === 'grid')
     return itemsOf(value).sort().join() === itemsOf(wanted).sort().join();
   return value === ('options' in field ? wanted : fieldValue(field, { [field.name]: wanted }));
@@ -38,7 +38,7 @@ function inDialog(
   for (const field of inOrder) {
     const { name, tab = 0 } = field;
     const value = wanted?.[name] === COPIED ? copied : wanted?.[name];
-    if (value === undefined || !isEditable(field) || holds(field, values[name] ?? '', value)) continue;
+    if (value === undefined || !isEditable(field) || hasValue(field, values[name] ?? '', value)) continue;
     if (tab !== dialog.tab)
       return form.isWizard && tab > dialog.tab ? { kind: 'submit' } : { kind: 'dialog-tab', tab };
     return field.isAdvanced && !dialog.isAdvanced ? { kind: 'advanced' } : { kind: 'field', name, value };

@@ -5,18 +5,18 @@ import type { Command, Condition, ScriptLine } from '../script/script.ts';
 import type { Click } from './action.ts';
 import { ACTIONS, findAction } from './actions/index.ts';
 import { type ParsedCommand, type Statement, statementsOf } from './command-line.ts';
-import { type Gap, type Look, recognizeLook } from './looks.ts';
+import { type MissingInfo, type QueryClick, recognizeQuery } from './looks.ts';
 import { DATACENTER } from './menus.ts';
 import { type ShellReason, shellReason } from './shell-reasons.ts';
 
-export type Move =
+export type ClickPathMove =
   /** `until`: the script watches the page until this is true. */
   | {
       readonly kind: 'click';
       readonly click: Click;
       readonly command: Command;
       readonly until?: Condition | undefined;
-      readonly lacks?: Gap | undefined;
+      readonly lacks?: MissingInfo | undefined;
     }
   /** A command with no equivalent in the web interface. */
   | { readonly kind: 'shell'; readonly command: Command; readonly reason: ShellReason }
@@ -27,12 +27,12 @@ export type Move =
 const DISPLAY_FILTERS = ['grep', 'head', 'tail', 'cut', 'less'];
 
 /** A statement with the host that executes it. */
-interface Placed extends Statement {
+interface HostStatement extends Statement {
   readonly host: string;
 }
 
 /** `ssh PMX1 qm start 100` is `qm start 100` on PMX1. */
-function placed(statement: Statement, host: string, world: ShellWorld): Placed {
+function resolveHost(statement: Statement, host: string, world: ShellWorld): HostStatement {
   const [[program, login = '', ...rest] = [], ...chain] = statement.commands ?? [];
   const target = login.replace(/^root@/, '');
   const isRemote = program === 'ssh' && chain.length === 0 && Object.hasOwn(world.os, target);
@@ -51,16 +51,16 @@ function fromTab(tab: string, click: Click, world: ShellWorld): Click {
   return isPassedOn ? { ...click, host: tab } : click;
 }
 
-function recognize(command: ParsedCommand, isFiltered: boolean, world: ShellWorld): Look[] | undefined {
+function recognize(command: ParsedCommand, isFiltered: boolean, world: ShellWorld): QueryClick[] | undefined {
   const { chain } = command;
   for (const action of ACTIONS) {
     const clicks = chain.length === 0 || action.readsChain ? action.recognize?.(command, world) : undefined;
     if (clicks) return clicks.map((click) => ({ click }));
   }
-  return chain.length === 0 ? recognizeLook(command, isFiltered, world) : undefined;
+  return chain.length === 0 ? recognizeQuery(command, isFiltered, world) : undefined;
 }
 
-function clicksOf({ host, commands, filters }: Placed, { answers = [] }: Command, world: ShellWorld) {
+function clicksOf({ host, commands, filters }: HostStatement, { answers = [] }: Command, world: ShellWorld) {
   const [words, ...chain] = commands ?? [];
   const hasInterface = world.os[host]?.pveVersion !== undefined;
   if (!hasInterface || !words || filters.some((filter) => !DISPLAY_FILTERS.includes(filter)))
@@ -73,12 +73,12 @@ function clicksOf({ host, commands, filters }: Placed, { answers = [] }: Command
   return each.includes(undefined) ? undefined : each.flatMap((clicks) => clicks ?? []);
 }
 
-function statementMoves(statement: Statement, whole: Command, world: ShellWorld): Move[] {
+function statementMoves(statement: Statement, whole: Command, world: ShellWorld): ClickPathMove[] {
   const [program, seconds] = statement.commands?.length === 1 ? (statement.commands[0] ?? []) : [];
   if (program === 'sleep' && Number(seconds) > 0)
     return [{ kind: 'line', line: { kind: 'advance', ms: Number(seconds) * 1000 } }];
   const command = { ...whole, text: statement.source };
-  const effective = placed(statement, command.host, world);
+  const effective = resolveHost(statement, command.host, world);
   const clicks = clicksOf(effective, command, world);
   if (!clicks) return [{ kind: 'shell', command, reason: shellReason(effective, effective.host, world) }];
   return clicks.map(({ click, lacks }) => ({
@@ -91,13 +91,13 @@ function statementMoves(statement: Statement, whole: Command, world: ShellWorld)
 }
 
 /** A line without any click stays in one piece, with the reason of its last statement. */
-function movesOf(command: Command, world: ShellWorld): Move[] {
+function movesOf(command: Command, world: ShellWorld): ClickPathMove[] {
   const moves = statementsOf(command.text).flatMap((statement) => statementMoves(statement, command, world));
   const typed = moves.findLast((move) => move.kind === 'shell');
   return typed && moves.every(({ kind }) => kind !== 'click') ? [{ ...typed, command }] : moves;
 }
 
-function isDoneBy(before: Move | undefined, move: Move): boolean {
+function isDoneBy(before: ClickPathMove | undefined, move: ClickPathMove): boolean {
   if (before?.kind !== 'click' || move.kind !== 'click' || before.click.host !== move.click.host)
     return false;
   const included = findAction(before.click.action ?? '')?.alsoDoes;
@@ -105,8 +105,8 @@ function isDoneBy(before: Move | undefined, move: Move): boolean {
 }
 
 /** `world` is the cluster before the script, or at any time during it. */
-export function clickPath(lines: readonly ScriptLine[], world: ShellWorld): readonly Move[] {
-  const moves = lines.flatMap((line): Move[] =>
+export function clickPath(lines: readonly ScriptLine[], world: ShellWorld): readonly ClickPathMove[] {
+  const moves = lines.flatMap((line): ClickPathMove[] =>
     line.kind === 'command' ? movesOf(line, world) : [{ kind: 'line', line }],
   );
   return moves.filter((move, at) => !isDoneBy(moves[at - 1], move));

@@ -19,7 +19,7 @@ import type { Field, Values } from './form.ts';
 import type { LabelText } from './labels.ts';
 import { kindOf } from './menus.ts';
 
-export function isAnswering(world: ShellWorld, host: string): boolean {
+export function isWebInterfaceUp(world: ShellWorld, host: string): boolean {
   return (
     world.os[host]?.units.pveproxy?.active === 'active' &&
     isMounted(world, host) &&
@@ -64,7 +64,7 @@ function pressButton(viewer: Viewer, { resource, row }: NodeTab, id: string): Ch
 }
 
 /** Switches the dialog to the field's tab, so that its message is in view. */
-function showing(dialog: OpenDialog, field: Field | undefined): OpenDialog {
+function withFieldInView(dialog: OpenDialog, field: Field | undefined): OpenDialog {
   if (!field) return dialog;
   return { ...dialog, tab: field.tab ?? 0, isAdvanced: dialog.isAdvanced || field.isAdvanced === true };
 }
@@ -77,7 +77,7 @@ function submit(viewer: Viewer, { dialog, sent }: NodeTab): Change {
   const goesOn = form.isWizard === true && dialog.tab < (form.tabs?.length ?? 0) - 1;
   const invalid = form.fields.find(({ name, tab = 0 }) => name in problems && (!goesOn || tab <= dialog.tab));
   if (invalid || (!goesOn && !isValid))
-    return { tab: { dialog: { ...showing(dialog, invalid), isChecked: true } } };
+    return { tab: { dialog: { ...withFieldInView(dialog, invalid), isChecked: true } } };
   if (goesOn) return { tab: { dialog: { ...dialog, tab: dialog.tab + 1, isChecked: false } } };
   return send(shown.action, shown.context, values);
 }
@@ -135,14 +135,14 @@ export function press(
 ): { readonly browser: Browser; readonly request?: Request | undefined } {
   if (gesture.kind === 'tab') return { browser: { ...browser, front: gesture.host } };
   const host = browser.front;
-  if (host === undefined || !isAnswering(world, host)) return { browser };
+  if (host === undefined || !isWebInterfaceUp(world, host)) return { browser };
   const { tab, request, copied } = changeOf({ world, host, text }, tabOf(browser, host), gesture);
   const next = withTab(browser, host, { menu: undefined, ...tab });
   return { browser: copied === undefined ? next : { ...next, copied }, request };
 }
 
 /** Assigns the lines of "400 Parameter verification failed." to their fields. */
-function refused(viewer: Viewer, dialog: OpenDialog, error: string): OpenDialog | undefined {
+function withFieldErrors(viewer: Viewer, dialog: OpenDialog, error: string): OpenDialog | undefined {
   const fields = readDialog(viewer, dialog)?.filled?.form.fields ?? [];
   if (fields.length === 0) return undefined;
   const lines = error.split('\n');
@@ -156,11 +156,11 @@ function refused(viewer: Viewer, dialog: OpenDialog, error: string): OpenDialog 
     ...Object.fromEntries(atFields.map(({ field, message }) => [field.name, message])),
     '': general,
   };
-  return { ...showing(dialog, atFields[0]?.field), refusals };
+  return { ...withFieldInView(dialog, atFields[0]?.field), refusals };
 }
 
 /** Saves the entered values, except passwords, for a retry. Undefined for a confirmation without fields. */
-function keptForRetry(viewer: Viewer, number: number, dialog: OpenDialog | undefined): NodeTab['retry'] {
+function savedForRetry(viewer: Viewer, number: number, dialog: OpenDialog | undefined): NodeTab['retry'] {
   const fields = (dialog && readDialog(viewer, dialog)?.filled?.form.fields) ?? [];
   if (!dialog || fields.length === 0) return undefined;
   const isSecret = (name: string) => fields.some((field) => field.name === name && field.kind === 'secret');
@@ -168,9 +168,9 @@ function keptForRetry(viewer: Viewer, number: number, dialog: OpenDialog | undef
   return { number, dialog: { ...dialog, entered: Object.fromEntries(entered) } };
 }
 
-function answered(viewer: Viewer, { sent, dialog }: NodeTab): Partial<NodeTab> | undefined {
+function responseChange(viewer: Viewer, { sent, dialog }: NodeTab): Partial<NodeTab> | undefined {
   const { world, host } = viewer;
-  if (!isAnswering(world, host)) return sent && { sent: undefined, dialog: undefined };
+  if (!isWebInterfaceUp(world, host)) return sent && { sent: undefined, dialog: undefined };
   const request = sent && findRequest(world, sent.number);
   if (!sent || !request || (request.upid === undefined && request.exitCode === undefined)) return undefined;
   const done = { sent: undefined, dialog: undefined };
@@ -178,18 +178,18 @@ function answered(viewer: Viewer, { sent, dialog }: NodeTab): Partial<NodeTab> |
   if (request.upid !== undefined) {
     const showsTask = findAction(sent.action)?.showsTask || error !== undefined;
     return showsTask
-      ? { ...done, task: request.upid, retry: keptForRetry(viewer, sent.number, dialog) }
+      ? { ...done, task: request.upid, retry: savedForRetry(viewer, sent.number, dialog) }
       : done;
   }
   if (error === undefined) return done;
-  const reopened = dialog && refused(viewer, dialog, error);
+  const reopened = dialog && withFieldErrors(viewer, dialog, error);
   return reopened ? { ...done, dialog: reopened } : { ...done, error };
 }
 
 /** Closes the dialogs whose requests were accepted, and shows the errors of the others. Returns `browser` itself if nothing changes. */
-export function withAnswers(browser: Browser, world: ShellWorld, text: LabelText): Browser {
+export function withResponses(browser: Browser, world: ShellWorld, text: LabelText): Browser {
   return Object.entries(browser.tabs).reduce((result, [host, tab]) => {
-    const change = tab.sent && answered({ world, host, text }, tab);
+    const change = tab.sent && responseChange({ world, host, text }, tab);
     return change ? withTab(result, host, change) : result;
   }, browser);
 }

@@ -1,41 +1,41 @@
 /** Plays a click path. Like the script runner, it applies inputs and leaves the timing to its caller. */
 import { findRequest } from '../../shell/requests.ts';
-import { type Failure, type Pause, type RunOptions, runScript } from '../script/run.ts';
+import { type Pause, type RunOptions, runScript, type ScriptFailure } from '../script/run.ts';
 import type { Condition, ScriptLine } from '../script/script.ts';
 import { contextOf, isEnabled } from './action.ts';
 import { findAction } from './actions/index.ts';
 import { controlOf, type Gesture, tabOf } from './browser.ts';
-import { type ClickStage, makeGesture } from './make-gesture.ts';
+import { type ClickTarget, makeGesture } from './make-gesture.ts';
 import { nextGesture } from './next-gesture.ts';
-import type { Move } from './path.ts';
-import { isAnswering, withAnswers } from './press.ts';
+import type { ClickPathMove } from './path.ts';
+import { isWebInterfaceUp, withResponses } from './press.ts';
 
 /** `gesture` is yielded before a gesture is made, and `shown` after a page or window was opened for reading. */
 export type ClickPause =
   | Pause
   | { readonly kind: 'gesture'; readonly gesture: Gesture }
   | { readonly kind: 'shown' };
-export type ClickRun = Generator<ClickPause, Failure | undefined, void>;
+export type ClickRun = Generator<ClickPause, ScriptFailure | undefined, void>;
 
-type ClickMove = Move & { readonly kind: 'click' };
+type ClickMove = ClickPathMove & { readonly kind: 'click' };
 
 /** More than the longest wizard takes. */
 const GESTURES_MAX = 60;
 
-function waitFor(stage: ClickStage, condition: Condition, options: RunOptions): ClickRun {
+function waitFor(stage: ClickTarget, condition: Condition, options: RunOptions): ClickRun {
   return runScript([{ kind: 'until', conditions: [condition] }], stage, options);
 }
 
 /** The resource must be in the tree and the button enabled, which can take a moment after the click before. */
-export function isReady({ world, text }: ClickStage, { click }: ClickMove): boolean {
-  if (!isAnswering(world, click.host)) return false;
+export function isReady({ world, text }: ClickTarget, { click }: ClickMove): boolean {
+  if (!isWebInterfaceUp(world, click.host)) return false;
   const action = click.action === undefined ? undefined : findAction(click.action);
   const context = contextOf({ world, host: click.host, text }, click);
   if (click.resource.includes('/') && !context.selected) return false;
   return !action || isEnabled(action, context);
 }
 
-function* playClick(stage: ClickStage, move: ClickMove, options: RunOptions): ClickRun {
+function* playClick(stage: ClickTarget, move: ClickMove, options: RunOptions): ClickRun {
   const { click, command } = move;
   const line = `${command.host}# ${command.text}`;
   const unready = yield* waitFor(stage, { text: line, isMet: () => isReady(stage, move) }, options);
@@ -53,7 +53,7 @@ function* playClick(stage: ClickStage, move: ClickMove, options: RunOptions): Cl
     const number = makeGesture(stage, gesture);
     if (number !== undefined) {
       const hasEnded = () => {
-        stage.browser = withAnswers(stage.browser, stage.world, stage.text);
+        stage.browser = withResponses(stage.browser, stage.world, stage.text);
         return findRequest(stage.world, number)?.exitCode !== undefined;
       };
       return yield* waitFor(stage, { text: line, isMet: hasEnded }, options);
@@ -69,7 +69,11 @@ function* playClick(stage: ClickStage, move: ClickMove, options: RunOptions): Cl
 }
 
 /** Consecutive lines go to the script runner together, because an answer belongs to the command before it. */
-export function* runClicks(moves: readonly Move[], stage: ClickStage, options: RunOptions = {}): ClickRun {
+export function* runClicks(
+  moves: readonly ClickPathMove[],
+  stage: ClickTarget,
+  options: RunOptions = {},
+): ClickRun {
   const { goals, ...each } = options;
   let lines: ScriptLine[] = [];
   for (const move of moves) {

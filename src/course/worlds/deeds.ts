@@ -5,9 +5,9 @@ import type { ClusterParts } from './clusters.ts';
 import type { FaultKind, TimedFault } from './timeline.ts';
 
 /** A hardware fault or a command. `on: 'guest'` means the node that has VM 100 at that moment. */
-export type Act = { readonly fault: Fault } | { readonly on: string; readonly line: string };
+export type TimelineAction = { readonly fault: Fault } | { readonly on: string; readonly line: string };
 /** An action scheduled `atS` seconds after the start of the timeline. */
-export type Deed = Act & { readonly atS: number };
+export type TimedInput = TimelineAction & { readonly atS: number };
 
 /** The time until a spare part has arrived and is installed. */
 export const REPAIR_S = 8 * 3600;
@@ -21,9 +21,9 @@ const BOOT_S = 36;
 const RESTORE_S = 900;
 const HOUR_S = 3600;
 
-type Deeds = (atS: number, parts: ClusterParts) => readonly Deed[];
+type InputBuilder = (atS: number, parts: ClusterParts) => readonly TimedInput[];
 
-function power(atS: number, host: string | undefined): readonly Deed[] {
+function power(atS: number, host: string | undefined): readonly TimedInput[] {
   if (host === undefined) return [];
   return [
     { atS, fault: { kind: 'power-off', host } },
@@ -31,13 +31,13 @@ function power(atS: number, host: string | undefined): readonly Deed[] {
   ];
 }
 
-const isolation: Deeds = (atS, { home, nics }) =>
-  nics.flatMap((nic): Deed[] => [
+const isolation: InputBuilder = (atS, { home, nics }) =>
+  nics.flatMap((nic): TimedInput[] => [
     { atS, fault: { kind: 'unplug', host: home, nic } },
     { atS: atS + REPAIR_S, fault: { kind: 'plug', host: home, nic } },
   ]);
 
-const restart: Deeds = (atS, { home }) => [
+const restart: InputBuilder = (atS, { home }) => [
   { atS, on: home, line: 'poweroff' },
   { atS: atS + RESTART_S - BOOT_S, fault: { kind: 'power-on', host: home } },
 ];
@@ -46,36 +46,36 @@ const restart: Deeds = (atS, { home }) => [
  * Stops the guest and rolls it back. With HA this uses `ha-manager`, because HA would restart a guest that is merely
  * stopped.
  */
-function ransomware(isHa: boolean): Deeds {
-  const wish = (state: string) => `ha-manager set vm:100 --state ${state}`;
+function ransomware(isHa: boolean): InputBuilder {
+  const requestState = (state: string) => `ha-manager set vm:100 --state ${state}`;
   return (atS) => {
     const hour = Math.floor(atS / HOUR_S);
-    const set = `qm rollback 100 hour${hour}`;
+    const rollback = `qm rollback 100 hour${hour}`;
     return [
       { atS: hour * HOUR_S, on: 'guest', line: `qm snapshot 100 hour${hour}` },
-      { atS, on: 'guest', line: isHa ? wish('stopped') : 'qm stop 100' },
+      { atS, on: 'guest', line: isHa ? requestState('stopped') : 'qm stop 100' },
       {
         atS: atS + RESTORE_S,
         on: 'guest',
-        line: `${set} && ${isHa ? wish('started') : 'qm start 100'}`,
+        line: `${rollback} && ${isHa ? requestState('started') : 'qm start 100'}`,
       },
     ];
   };
 }
 
-const shared: Readonly<Partial<Record<FaultKind, Deeds>>> = {
+const shared: Readonly<Partial<Record<FaultKind, InputBuilder>>> = {
   node: (atS, { home }) => power(atS, home),
   isolation,
   restart,
   disk: (atS, { home, disks }) => [{ atS, fault: { kind: 'pull-disk', host: home, disk: disks[0] } }],
 };
 
-const bitRot: Deeds = (atS, { home, disks }) => [
+const bitRot: InputBuilder = (atS, { home, disks }) => [
   { atS, fault: { kind: 'corrupt-disk', host: home, disk: disks[1], fromMib: 20, mib: 1000 } },
   { atS: atS + 60, on: home, line: 'zpool scrub tank' },
 ];
 
-const cluster: Readonly<Partial<Record<FaultKind, Deeds>>> = {
+const cluster: Readonly<Partial<Record<FaultKind, InputBuilder>>> = {
   'other-node': (atS, { nodes }) => power(atS, nodes[1]),
   link: (atS, { home, linkNic }) =>
     linkNic === undefined ? [] : [{ atS, fault: { kind: 'unplug', host: home, nic: linkNic } }],
@@ -85,7 +85,7 @@ const cluster: Readonly<Partial<Record<FaultKind, Deeds>>> = {
 };
 
 /** A fault without an entry does not apply to that architecture. */
-const table: Readonly<Record<Architecture, Readonly<Partial<Record<FaultKind, Deeds>>>>> = {
+const table: Readonly<Record<Architecture, Readonly<Partial<Record<FaultKind, InputBuilder>>>>> = {
   'single-node': { ...shared, 'bit-rot': bitRot, ransomware: ransomware(false) },
   'dual-node': {
     ...shared,
@@ -106,11 +106,11 @@ const table: Readonly<Record<Architecture, Readonly<Partial<Record<FaultKind, De
 };
 
 /** All inputs for this architecture, sorted by time. Empty if none of the faults applies. */
-export function deedsOf(
+export function timedInputsOf(
   architecture: Architecture,
   faults: readonly TimedFault[],
   parts: ClusterParts,
-): readonly Deed[] {
+): readonly TimedInput[] {
   return faults
     .flatMap(({ kind, atS }) => table[architecture][kind]?.(atS, parts) ?? [])
     .sort((a, b) => a.atS - b.atS);

@@ -1,12 +1,12 @@
 /** Caches the runs of the eleven faults of lesson 3.2 in each architecture, because each takes up to a second. */
 import type { Architecture } from './architectures.ts';
-import { type Run, runTimeline } from './run.ts';
+import { runTimeline, type TimelineRun } from './run.ts';
 import { type FaultPreset, faultPresets } from './timeline.ts';
 
-const played = new Map<string, Run | undefined>();
+const played = new Map<string, TimelineRun | undefined>();
 
 /** Returns the run of this fault in an architecture; undefined if the fault does not apply to it. */
-export function presetRun(preset: FaultPreset, architecture: Architecture): Run | undefined {
+export function presetRun(preset: FaultPreset, architecture: Architecture): TimelineRun | undefined {
   const key = `${preset} ${architecture}`;
   if (!played.has(key)) played.set(key, runTimeline(architecture, faultPresets[preset]));
   return played.get(key);

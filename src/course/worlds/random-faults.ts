@@ -6,7 +6,7 @@ import type { Architecture } from './architectures.ts';
 import { CLUSTERS, type ClusterParts, partsOf } from './clusters.ts';
 
 /** Failure rates and repair times. Times are in hours. */
-export interface Rates {
+export interface FailureRates {
   /** Mean time from the repair of a machine to its next failure. */
   readonly mttfHours: number;
   readonly repairHours: number;
@@ -17,7 +17,7 @@ export interface Rates {
 }
 
 /** An outage in which these hosts lose and regain power together. Times are hours since the start of the first year. */
-export interface Failure {
+export interface HostOutage {
   readonly hosts: readonly string[];
   readonly fromHours: number;
   readonly untilHours: number;
@@ -37,7 +37,7 @@ interface Cause {
   readonly awayHours: number;
 }
 
-function causesOf({ nodes: hosts, witness }: ClusterParts, rates: Rates): readonly Cause[] {
+function causesOf({ nodes: hosts, witness }: ClusterParts, rates: FailureRates): readonly Cause[] {
   const { mttfHours, repairHours: awayHours, commonShare, unnoticedHours } = rates;
   const single = hosts.map((host) => ({
     name: host,
@@ -55,9 +55,9 @@ function causesOf({ nodes: hosts, witness }: ClusterParts, rates: Rates): readon
 }
 
 /** Draws one cause's failures. Times between failures are exponentially distributed, so there is no ageing. */
-function failuresOf({ name, hosts, mttfHours, awayHours }: Cause, hours: number, seed: number): Failure[] {
+function failuresOf({ name, hosts, mttfHours, awayHours }: Cause, hours: number, seed: number): HostOutage[] {
   const generator = xoroshiro128plus(seed ^ textSeed(name));
-  const failures: Failure[] = [];
+  const failures: HostOutage[] = [];
   let atHours = 0;
   while (true) {
     const share = uniformInt(generator, 1, DRAWS) / DRAWS;
@@ -71,24 +71,24 @@ function failuresOf({ name, hosts, mttfHours, awayHours }: Cause, hours: number,
 /** Draws all failures within `hours`, sorted by start time. Deterministic for equal arguments. */
 export function drawFailures(
   architecture: Architecture,
-  rates: Rates,
+  rates: FailureRates,
   hours: number,
   seed: number,
   cluster = CLUSTERS[architecture],
-): readonly Failure[] {
+): readonly HostOutage[] {
   return causesOf(partsOf(cluster), rates)
     .flatMap((cause) => failuresOf(cause, hours, seed))
     .sort((a, b) => a.fromHours - b.fromHours);
 }
 
 /** Groups overlapping failures into episodes. Each episode begins and ends with all hosts up. */
-export function episodesOf(failures: readonly Failure[]): readonly (readonly Failure[])[] {
-  const episodes: Failure[][] = [];
-  let wholeAtHours = Number.NEGATIVE_INFINITY;
+export function episodesOf(failures: readonly HostOutage[]): readonly (readonly HostOutage[])[] {
+  const episodes: HostOutage[][] = [];
+  let recoveredAtHours = Number.NEGATIVE_INFINITY;
   for (const failure of failures) {
-    if (failure.fromHours < wholeAtHours) episodes.at(-1)?.push(failure);
+    if (failure.fromHours < recoveredAtHours) episodes.at(-1)?.push(failure);
     else episodes.push([failure]);
-    wholeAtHours = Math.max(wholeAtHours, failure.untilHours);
+    recoveredAtHours = Math.max(recoveredAtHours, failure.untilHours);
   }
   return episodes;
 }

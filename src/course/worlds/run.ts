@@ -7,15 +7,15 @@ import type { Engine } from '../../simulator/kernel/engine.ts';
 import { type Obstacle, obstacleOf } from '../../simulator/story/outages.ts';
 import type { Architecture } from './architectures.ts';
 import { CLUSTERS, partsOf } from './clusters.ts';
-import { type Act, deedsOf } from './deeds.ts';
-import { enliven, GUEST, startWorld, typeLine } from './start.ts';
+import { type TimelineAction, timedInputsOf } from './deeds.ts';
+import { createShellEngine, GUEST, startWorld, typeLine } from './start.ts';
 import type { Timeline } from './timeline.ts';
 
 /** The time to settle after the last input. A guest that is still down gets up to `GIVE_UP_MS`. */
 const SETTLE_MS = 600_000;
 const GIVE_UP_MS = 3_600_000;
 
-export interface Run {
+export interface TimelineRun {
   readonly world: ShellWorld;
   /** Virtual millisecond at which the timeline began. */
   readonly startMs: number;
@@ -24,7 +24,7 @@ export interface Run {
   readonly obstacles: readonly Obstacle[];
 }
 
-function carryOut(engine: Engine<ShellWorld>, act: Act): void {
+function execute(engine: Engine<ShellWorld>, act: TimelineAction): void {
   if ('fault' in act) {
     engine.apply({ kind: 'hardware.fault', fault: act.fault });
     return;
@@ -38,17 +38,17 @@ export function runTimeline(
   architecture: Architecture,
   { faults, master }: Timeline,
   cluster = CLUSTERS[architecture],
-): Run | undefined {
-  const deeds = deedsOf(architecture, faults, partsOf(cluster));
-  if (deeds.length === 0) return undefined;
-  const engine = enliven(startWorld(architecture, master, cluster));
+): TimelineRun | undefined {
+  const inputs = timedInputsOf(architecture, faults, partsOf(cluster));
+  if (inputs.length === 0) return undefined;
+  const engine = createShellEngine(startWorld(architecture, master, cluster));
   const { world } = engine;
   const startMs = world.kernel.nowMs;
   const obstacles: Obstacle[] = [];
-  for (const deed of deeds) {
-    engine.runUntil(startMs + deed.atS * 1000);
+  for (const input of inputs) {
+    engine.runUntil(startMs + input.atS * 1000);
     if (!isAnswering(world.guests, GUEST)) obstacles.push(obstacleOf(world, GUEST));
-    carryOut(engine, deed);
+    execute(engine, input);
   }
   const lastMs = world.kernel.nowMs;
   engine.runUntil(lastMs + SETTLE_MS);

@@ -2,7 +2,7 @@
  * Builds the initial clusters of the architecture comparison: set up with ordinary commands, then run until they have
  * settled.
  */
-import { shellRooms } from '../../shell/simulation.ts';
+import { shellSubsystems } from '../../shell/simulation.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import { masterOf } from '../../simulator/experiments/failover.ts';
 import { createEngine, type Engine } from '../../simulator/kernel/engine.ts';
@@ -12,7 +12,7 @@ import { simulationOf } from '../start/simulation.ts';
 import type { GuestSpec, Start } from '../start/start.ts';
 import type { Architecture } from './architectures.ts';
 import { CLUSTERS, partsOf } from './clusters.ts';
-import type { MasterSeat } from './timeline.ts';
+import type { MasterLocation } from './timeline.ts';
 
 export const GUEST = '100';
 
@@ -44,10 +44,10 @@ function architectureStart(architecture: Architecture, cluster: ClusterSpec): St
 const SETTLED_MS = 1_200_000;
 const SEEDS_MAX = 64;
 
-export function enliven(world: ShellWorld): Engine<ShellWorld> {
+export function createShellEngine(world: ShellWorld): Engine<ShellWorld> {
   return createEngine(
     world,
-    shellRooms.map((make) => make()),
+    shellSubsystems.map((make) => make()),
   );
 }
 
@@ -64,16 +64,21 @@ export function buildWorld(
   seed: number,
   cluster = CLUSTERS[architecture],
 ): ShellWorld {
-  const engine = enliven(simulationOf({ ...architectureStart(architecture, cluster), seed }).world);
+  const engine = createShellEngine(simulationOf({ ...architectureStart(architecture, cluster), seed }).world);
   engine.runUntil(SETTLED_MS);
   return engine.world;
 }
 
-function firstWith(architecture: Architecture, master: MasterSeat, cluster: ClusterSpec): ShellWorld {
+function buildWorldWithMaster(
+  architecture: Architecture,
+  master: MasterLocation,
+  cluster: ClusterSpec,
+): ShellWorld {
   for (let seed = 1; seed <= SEEDS_MAX; seed++) {
     const world = buildWorld(architecture, seed, cluster);
-    const seat = masterOf(world);
-    if (seat === undefined || (seat === partsOf(cluster).home) === (master === 'with-guest')) return world;
+    const masterNode = masterOf(world);
+    if (masterNode === undefined || (masterNode === partsOf(cluster).home) === (master === 'with-guest'))
+      return world;
   }
   throw new Error(`In ${SEEDS_MAX} runs of ${architecture} the CRM master was never ${master}.`);
 }
@@ -86,11 +91,11 @@ const built = new Map<string, ShellWorld>();
  */
 export function startWorld(
   architecture: Architecture,
-  master: MasterSeat,
+  master: MasterLocation,
   cluster = CLUSTERS[architecture],
 ): ShellWorld {
   const key = JSON.stringify([architecture, master, cluster]);
-  const world = built.get(key) ?? firstWith(architecture, master, cluster);
+  const world = built.get(key) ?? buildWorldWithMaster(architecture, master, cluster);
   built.set(key, world);
   return cloneWorld(world, ['events', 'output']);
 }

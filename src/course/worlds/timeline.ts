@@ -34,37 +34,37 @@ export interface TimedFault {
 }
 
 /** The initial location of the CRM master: on the guest's node or elsewhere. */
-export const masterSeats = ['elsewhere', 'with-guest'] as const;
-export type MasterSeat = (typeof masterSeats)[number];
+export const masterLocations = ['elsewhere', 'with-guest'] as const;
+export type MasterLocation = (typeof masterLocations)[number];
 
 export interface Timeline {
   /** In chronological order. */
   readonly faults: readonly TimedFault[];
-  readonly master: MasterSeat;
+  readonly master: MasterLocation;
 }
 
 const MINUTE_S = 60;
 const HOUR_S = 3600;
 /** Time of the first fault, which is also the age of the last replication at that point. */
-const FIRST_S = 4 * MINUTE_S;
+const FIRST_FAULT_S = 4 * MINUTE_S;
 
-function row(...faults: readonly (readonly [kind: FaultKind, atS: number])[]): Timeline {
+function timelineOf(...faults: readonly (readonly [kind: FaultKind, atS: number])[]): Timeline {
   return { faults: faults.map(([kind, atS]) => ({ kind, atS })), master: 'elsewhere' };
 }
 
 /** The eleven faults of lesson 3.2. */
 export const faultPresets = {
-  F1: row(['disk', FIRST_S]),
-  F2: row(['bit-rot', FIRST_S]),
-  F3: row(['node', FIRST_S]),
-  F4: { ...row(['node', FIRST_S]), master: 'with-guest' },
-  F5: row(['link', FIRST_S]),
-  F6: row(['isolation', FIRST_S]),
-  F7: row(['restart', FIRST_S]),
-  F8: row(['replication', FIRST_S], ['node', 3 * HOUR_S + FIRST_S]),
-  F9: row(['witness', FIRST_S], ['node', HOUR_S + FIRST_S]),
-  F10: row(['node', FIRST_S], ['other-node', 4 * HOUR_S + FIRST_S]),
-  F11: row(['ransomware', 34 * MINUTE_S]),
+  F1: timelineOf(['disk', FIRST_FAULT_S]),
+  F2: timelineOf(['bit-rot', FIRST_FAULT_S]),
+  F3: timelineOf(['node', FIRST_FAULT_S]),
+  F4: { ...timelineOf(['node', FIRST_FAULT_S]), master: 'with-guest' },
+  F5: timelineOf(['link', FIRST_FAULT_S]),
+  F6: timelineOf(['isolation', FIRST_FAULT_S]),
+  F7: timelineOf(['restart', FIRST_FAULT_S]),
+  F8: timelineOf(['replication', FIRST_FAULT_S], ['node', 3 * HOUR_S + FIRST_FAULT_S]),
+  F9: timelineOf(['witness', FIRST_FAULT_S], ['node', HOUR_S + FIRST_FAULT_S]),
+  F10: timelineOf(['node', FIRST_FAULT_S], ['other-node', 4 * HOUR_S + FIRST_FAULT_S]),
+  F11: timelineOf(['ransomware', 34 * MINUTE_S]),
 } as const satisfies Record<string, Timeline>;
 
 export type FaultPreset = keyof typeof faultPresets;

@@ -12,8 +12,8 @@ import { cloneWorld } from '../../simulator/kernel/simulation.ts';
 import type { ClusterSpec } from '../../simulator/scenario.ts';
 import type { Architecture } from './architectures.ts';
 import { CLUSTERS } from './clusters.ts';
-import { drawFailures, episodesOf, type Failure, type Rates } from './random-faults.ts';
-import { buildWorld, enliven, GUEST } from './start.ts';
+import { drawFailures, episodesOf, type FailureRates, type HostOutage } from './random-faults.ts';
+import { buildWorld, createShellEngine, GUEST } from './start.ts';
 
 const HOUR_MS = 3_600_000;
 
@@ -27,21 +27,21 @@ const SETTLE_MS = 360_000;
  * the other node has used meanwhile, the other node resets itself after a second minute. A guest that still answers
  * by then stays up.
  */
-const WHOLE_MS = 180_000;
+const AFTER_REPAIR_MS = 180_000;
 /** Number of cluster variants. They differ in the CRM master and in the timing of the daemons' rounds. */
 const SEEDS = 6;
 /** Number of points between two replications at which an episode can start. */
-const MOMENTS = 10;
-const MOMENT_MS = 30_000;
+const START_TIMES = 10;
+const START_INTERVAL_MS = 30_000;
 /** Successive episodes cycle through all 60 initial states, because 7 and 60 are coprime. */
 const STRIDE = 7;
 
 /** Returns a healthy cluster for each seed and each start time of an episode. */
-function wholeClusters(architecture: Architecture, spec: ClusterSpec): readonly ShellWorld[] {
+function healthyClusters(architecture: Architecture, spec: ClusterSpec): readonly ShellWorld[] {
   return Array.from({ length: SEEDS }, (_, index) => {
-    const engine = enliven(buildWorld(architecture, index + 1, spec));
-    return Array.from({ length: MOMENTS }, () => {
-      engine.runUntil(engine.world.kernel.nowMs + MOMENT_MS);
+    const engine = createShellEngine(buildWorld(architecture, index + 1, spec));
+    return Array.from({ length: START_TIMES }, () => {
+      engine.runUntil(engine.world.kernel.nowMs + START_INTERVAL_MS);
       return copyOf(engine.world);
     });
   }).flat();
@@ -50,7 +50,7 @@ function wholeClusters(architecture: Architecture, spec: ClusterSpec): readonly 
 const copyOf = (world: ShellWorld) => cloneWorld(world, ['events', 'output']);
 
 /** A host stays off until the last failure that affects it has ended. */
-function isStillBroken(host: string, atHours: number, episode: readonly Failure[]): boolean {
+function isStillBroken(host: string, atHours: number, episode: readonly HostOutage[]): boolean {
   return episode.some(
     ({ hosts, fromHours, untilHours }) => hosts.includes(host) && fromHours < atHours && atHours < untilHours,
   );
@@ -64,15 +64,15 @@ function changePower(
   for (const host of hosts) engine.apply({ kind: 'hardware.fault', fault: { kind, host } });
 }
 
-interface Moment {
+interface PowerChange {
   readonly atHours: number;
   readonly act: () => void;
 }
 
 /** Returns the power cuts and repairs of an episode in chronological order. */
-function momentsOf(engine: Engine<ShellWorld>, episode: readonly Failure[]): readonly Moment[] {
+function powerChangesOf(engine: Engine<ShellWorld>, episode: readonly HostOutage[]): readonly PowerChange[] {
   return episode
-    .flatMap(({ hosts, fromHours, untilHours }): Moment[] => [
+    .flatMap(({ hosts, fromHours, untilHours }): PowerChange[] => [
       { atHours: fromHours, act: () => changePower(engine, hosts, 'power-off') },
       {
         atHours: untilHours,
@@ -91,17 +91,17 @@ function momentsOf(engine: Engine<ShellWorld>, episode: readonly Failure[]): rea
  */
 export function playEpisode(
   world: ShellWorld,
-  episode: readonly Failure[],
-  { settleMs, wholeMs } = { settleMs: SETTLE_MS, wholeMs: WHOLE_MS },
+  episode: readonly HostOutage[],
+  { settleMs, wholeMs } = { settleMs: SETTLE_MS, wholeMs: AFTER_REPAIR_MS },
 ): number {
-  const engine = enliven(world);
+  const engine = createShellEngine(world);
   const pass = (ms: number) => engine.runUntil(world.kernel.nowMs + ms);
   const startMs = world.kernel.nowMs;
-  const moments = momentsOf(engine, episode);
+  const changes = powerChangesOf(engine, episode);
   let waitedMs = 0;
-  for (const [index, { atHours, act }] of moments.entries()) {
+  for (const [index, { atHours, act }] of changes.entries()) {
     act();
-    const next = moments[index + 1];
+    const next = changes[index + 1];
     const gapMs = next ? (next.atHours - atHours) * HOUR_MS : wholeMs;
     pass(Math.min(gapMs, settleMs));
     if (next && !isAnswering(world.guests, GUEST)) waitedMs += Math.max(0, gapMs - settleMs);
@@ -117,12 +117,12 @@ const PARTS = 20;
 /** The downtime of each year in hours, a twentieth of the years at a time. */
 export function* simulateYears(
   architecture: Architecture,
-  rates: Rates,
+  rates: FailureRates,
   years: number,
   seed: number,
   spec = CLUSTERS[architecture],
 ): Generator<readonly number[]> {
-  const clusters = wholeClusters(architecture, spec);
+  const clusters = healthyClusters(architecture, spec);
   const episodes = episodesOf(drawFailures(architecture, rates, years * yearHours.common, seed, spec)).map(
     (episode, index) => ({
       episode,

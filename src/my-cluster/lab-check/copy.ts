@@ -11,7 +11,7 @@ import { twinStart } from '../twin/start.ts';
  * Whether a node is offline or quorum is lost. HA and replication would then change the copy's state, so it gets no
  * guests.
  */
-export function isDisturbed({ nodes, lacksQuorum }: Inventory): boolean {
+export function isDegraded({ nodes, lacksQuorum }: Inventory): boolean {
   return lacksQuorum === true || nodes.some(({ isOffline }) => isOffline);
 }
 
@@ -35,7 +35,7 @@ function healthyGuest(inventory: Inventory, guest: Guest): Guest {
 export function copyStart(inventory: Inventory, guestIds: readonly string[]): Start {
   const { name, links, hasQdevice, qdeviceAddress, isLms, isQdeviceSilent, twoNode, autoTieBreaker } =
     inventory;
-  const guests = isDisturbed(inventory)
+  const guests = isDegraded(inventory)
     ? []
     : inventory.guests.filter(({ id }) => guestIds.includes(String(id)));
   const healthy: Inventory = {

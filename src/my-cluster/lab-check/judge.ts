@@ -1,6 +1,6 @@
 /** Judges the goals of an exercise on the simulated copy of a pasted cluster. */
 
-import { bindExercise, filled } from '../../course/exercise/bind.ts';
+import { bindExercise, fillPlaceholders } from '../../course/exercise/bind.ts';
 import {
   type Check,
   leavesOf,
@@ -19,7 +19,7 @@ import { copyStart } from './copy.ts';
 import { namesIn, valuesOf } from './names.ts';
 import { type Task, type TaskGoal, tasksOf } from './result.ts';
 import { type Arguments, SHOWN_CHECKS } from './shown.ts';
-import { type Blind, NEVER } from './sight.ts';
+import { type Blind, NEVER_OBSERVABLE } from './sight.ts';
 
 export interface LabRequest {
   readonly exercise: CompiledExercise;
@@ -46,11 +46,11 @@ function argumentsOf({ definition, args }: NamedCheck): Arguments {
 
 /** Evaluates a check in three-valued logic: an unknown part makes the whole unknown, unless another part decides it. */
 function truthOf(check: Check, inventory: Inventory, copy: World): Truth {
-  if (check.kind === 'own') return [NEVER];
+  if (check.kind === 'own') return [NEVER_OBSERVABLE];
   if (check.kind === 'named') {
-    const sight = SHOWN_CHECKS[check.name]?.(inventory, argumentsOf(check)) ?? NEVER;
-    if (sight === 'copy') return predicateOf(check, {})(copy);
-    return typeof sight === 'boolean' ? sight : [sight];
+    const observation = SHOWN_CHECKS[check.name]?.(inventory, argumentsOf(check)) ?? NEVER_OBSERVABLE;
+    if (observation === 'copy') return predicateOf(check, {})(copy);
+    return typeof observation === 'boolean' ? observation : [observation];
   }
   if (check.kind === 'not') {
     const inner = truthOf(check.check, inventory, copy);
@@ -105,7 +105,7 @@ export function judgeLab({ exercise, inventory }: LabRequest): LabPart {
   try {
     const values = valuesOf(namesIn(inventory));
     const bound = bindExercise(exercise, {}, values);
-    const files = filled(exercise.steps, values);
+    const files = fillPlaceholders(exercise.steps, values);
     const copy = buildCopy(inventory, guestsNamedIn(files));
     const judge: Judge = (check) => truthOf(check, inventory, copy);
     const tasks = tasksOf(bound).flatMap((task, at) => {

@@ -1,11 +1,19 @@
 /** Rules for the checks that can be judged from pasted output. A check without a rule cannot be. */
 import type { Guest, Inventory, Node, Pool, Replica, Storage } from '../inventory.ts';
-import { isDisturbed, systemStorage } from './copy.ts';
-import { type Blind, missing, NEVER, type Sight, unread, unreadOn, withNode } from './sight.ts';
+import { isDegraded, systemStorage } from './copy.ts';
+import {
+  type Blind,
+  type CheckObservation,
+  missing,
+  NEVER_OBSERVABLE,
+  unread,
+  unreadOn,
+  withNode,
+} from './sight.ts';
 
 /** A check's arguments as written, with guests reduced to their VMID. Optional arguments may be absent. */
 export type Arguments = Readonly<Record<string, string | undefined>>;
-type Rule = (inventory: Inventory, args: Arguments) => Sight;
+type Rule = (inventory: Inventory, args: Arguments) => CheckObservation;
 
 /** `pvecm status` is collected on one node, and shows only its side of a split. */
 const ofVotes: Rule = (inventory, { node = '' }) =>
@@ -17,24 +25,26 @@ const ofVotes: Rule = (inventory, { node = '' }) =>
   });
 
 const ofPool =
-  (look: (pool: Pool) => Sight): Rule =>
+  (observe: (pool: Pool) => CheckObservation): Rule =>
   (inventory, args) =>
     withNode(inventory, args.node ?? '', (node) => {
       const pool = inventory.pools.find((each) => each.node === node.name && each.name === args.pool);
       if (pool?.isNodeAssumed) return missing('pools', node.name);
-      return unreadOn(node, 'pools') ?? (pool && !pool.assumed ? look(pool) : false);
+      return unreadOn(node, 'pools') ?? (pool && !pool.assumed ? observe(pool) : false);
     });
 
 const ofStorage =
-  (look: (storage: Storage, node: Node, inventory: Inventory, args: Arguments) => Sight): Rule =>
+  (
+    observe: (storage: Storage, node: Node, inventory: Inventory, args: Arguments) => CheckObservation,
+  ): Rule =>
   (inventory, args) =>
     unread(inventory, 'storages') ??
     withNode(inventory, args.node ?? '', (node) => {
       const storage = inventory.storages.find(({ id }) => id === args.storage);
-      return storage ? look(storage, node, inventory, args) : false;
+      return storage ? observe(storage, node, inventory, args) : false;
     });
 
-function isActive(storage: Storage, { name }: Node, { pools }: Inventory): Sight {
+function isActive(storage: Storage, { name }: Node, { pools }: Inventory): CheckObservation {
   if (storage.isDisabled || storage.nodes?.includes(name) === false || storage.inactiveOn?.includes(name))
     return false;
   if (!storage.activeOn?.includes(name)) return { kind: 'output', command: 'pvesm status', node: name };
@@ -45,12 +55,12 @@ function isActive(storage: Storage, { name }: Node, { pools }: Inventory): Sight
 
 /** A guest counts as absent only when every node has listed its guests. */
 const ofGuest =
-  (look: (guest: Guest, inventory: Inventory, args: Arguments) => Sight): Rule =>
+  (observe: (guest: Guest, inventory: Inventory, args: Arguments) => CheckObservation): Rule =>
   (inventory, args) => {
-    if (isDisturbed(inventory)) return { kind: 'failure' };
+    if (isDegraded(inventory)) return { kind: 'failure' };
     const guest = inventory.guests.find(({ id }) => String(id) === (args.guest ?? args.guests));
-    if (guest) return guest.isNodeAssumed ? missing('guests') : look(guest, inventory, args);
-    if (args.guests?.includes(',')) return NEVER;
+    if (guest) return guest.isNodeAssumed ? missing('guests') : observe(guest, inventory, args);
+    if (args.guests?.includes(',')) return NEVER_OBSERVABLE;
     const unlisted = inventory.nodes.map((node) => unreadOn(node, 'guests')).find(Boolean);
     return unread(inventory, 'corosync') ?? unlisted ?? 'copy';
   };
@@ -61,29 +71,31 @@ const configOf = ({ type, id, node }: Guest): Blind => ({
   node,
 });
 
-const ofReplicas = (look: (replicas: readonly Replica[]) => Sight): Rule =>
+const ofReplicas = (observe: (replicas: readonly Replica[]) => CheckObservation): Rule =>
   ofGuest((guest, inventory) => {
     const { replicas, node } = guest;
     if (replicas.some(({ state }) => state === undefined)) return missing('replicationStatus', node);
-    const sight = unread(inventory, 'replication') ?? look(replicas);
-    if (sight !== 'copy' || replicas.length === 0) return sight;
+    const observation = unread(inventory, 'replication') ?? observe(replicas);
+    if (observation !== 'copy' || replicas.length === 0) return observation;
     if (replicas.some(({ isScheduleAssumed }) => isScheduleAssumed)) return missing('replication');
     if (systemStorage(inventory, guest)) return 'copy';
-    return guest.isConfigRead ? NEVER : configOf(guest);
+    return guest.isConfigRead ? NEVER_OBSERVABLE : configOf(guest);
   });
 
 /** In the copy every job has just succeeded, so it can decide only if all real jobs did too. */
-function ofLastRuns(replicas: readonly Replica[]): Sight {
+function ofLastRuns(replicas: readonly Replica[]): CheckObservation {
   const working = replicas.filter(({ state }) => state === 'ok');
   if (working.length === replicas.length) return 'copy';
-  return working.length === 0 ? false : NEVER;
+  return working.length === 0 ? false : NEVER_OBSERVABLE;
 }
 
-const ofHa = (look: (state: NonNullable<Guest['haState']>, args: Arguments) => Sight): Rule =>
+const ofHa = (observe: (state: NonNullable<Guest['haState']>, args: Arguments) => CheckObservation): Rule =>
   ofGuest(({ haState }, inventory, args) => {
     if (haState === undefined) return unread(inventory, 'haResources') ?? 'copy';
     if (haState === 'unknown' || inventory.haFault === 'unknown') return missing('haStatus');
-    return unread(inventory, 'haStatus') ?? (inventory.haFault ? { kind: 'failure' } : look(haState, args));
+    return (
+      unread(inventory, 'haStatus') ?? (inventory.haFault ? { kind: 'failure' } : observe(haState, args))
+    );
   });
 
 const REQUESTED_STATES: readonly string[] = ['started', 'stopped', 'disabled', 'ignored'];
@@ -101,7 +113,7 @@ export const SHOWN_CHECKS: Readonly<Record<string, Rule>> = {
   'links-at-least': (inventory, { node = '', count }) =>
     unread(inventory, 'corosync') ??
     withNode(inventory, node, ({ connectedLinks }) => {
-      if (inventory.nodes.length > 2) return NEVER;
+      if (inventory.nodes.length > 2) return NEVER_OBSERVABLE;
       if (inventory.nodes.length === 1) return Number(count) === 0;
       if (connectedLinks === undefined) return { kind: 'output', command: 'corosync-cfgtool -s' };
       return connectedLinks >= Number(count);
@@ -129,7 +141,9 @@ export const SHOWN_CHECKS: Readonly<Record<string, Rule>> = {
 
   // The state of a disabled or overdue job does not tell how its last run ended.
   replicated: ofReplicas((replicas) =>
-    replicas.some(({ state }) => state === 'disabled' || state === 'overdue') ? NEVER : ofLastRuns(replicas),
+    replicas.some(({ state }) => state === 'disabled' || state === 'overdue')
+      ? NEVER_OBSERVABLE
+      : ofLastRuns(replicas),
   ),
   'replicates-every': ofReplicas(ofLastRuns),
   'replication-fails': ofReplicas((replicas) => replicas.some(({ state }) => state === 'failing')),
@@ -141,6 +155,6 @@ export const SHOWN_CHECKS: Readonly<Record<string, Rule>> = {
   'ha-error': ofHa((state) => state === 'error'),
   'ha-resource': ofHa((state, { state: wanted }) => {
     if (wanted === undefined) return true;
-    return REQUESTED_STATES.includes(state) ? state === wanted : NEVER;
+    return REQUESTED_STATES.includes(state) ? state === wanted : NEVER_OBSERVABLE;
   }),
 };

@@ -17,7 +17,7 @@ export type Blind =
  * `copy`: everything the check needs was read, so it is evaluated on the simulated copy. A boolean: the result, taken
  * directly from the output because the copy does not reproduce that state, such as a failed replication run.
  */
-export type Sight = 'copy' | boolean | Blind;
+export type CheckObservation = 'copy' | boolean | Blind;
 
 const COMMANDS = {
   corosync: 'cat /etc/pve/corosync.conf',
@@ -33,7 +33,7 @@ const COMMANDS = {
 
 type Needed = keyof typeof COMMANDS;
 
-export const NEVER: Blind = { kind: 'never' };
+export const NEVER_OBSERVABLE: Blind = { kind: 'never' };
 
 export const missing = (topic: Needed, node?: string): Blind => ({
   kind: 'output',
@@ -50,7 +50,11 @@ export function unreadOn(node: Node, topic: Needed & NodeTopic): Blind | undefin
   return isRead(node, topic) ? undefined : missing(topic, node.name);
 }
 
-export function withNode(inventory: Inventory, name: string, look: (node: Node) => Sight): Sight {
+export function withNode(
+  inventory: Inventory,
+  name: string,
+  observe: (node: Node) => CheckObservation,
+): CheckObservation {
   const node = inventory.nodes.find((each) => each.name === name && !each.isAssumed);
-  return node ? look(node) : (unread(inventory, 'corosync') ?? { kind: 'stranger', node: name });
+  return node ? observe(node) : (unread(inventory, 'corosync') ?? { kind: 'stranger', node: name });
 }

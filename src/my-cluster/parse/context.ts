@@ -12,9 +12,9 @@ import {
   LimitError,
   type Note,
   type Paste,
-  type PastedFlaw,
   type PastedGuest,
   type PastedHost,
+  type PastedInputIssue,
   type PastedJob,
   type PastedNode,
   type PastedSettings,
@@ -78,10 +78,10 @@ export function markRead(context: Context, topic: Topic, host: string | undefine
 }
 
 /** Records that the input on a topic or guest is unreliable. Duplicates are dropped. */
-export function addFlaw(context: Context, flaw: PastedFlaw): void {
-  const section = context.section?.known.topic === flaw.topic ? context.section : undefined;
-  const added = { host: context.host, source: section?.known.id, ...flaw, text: flaw.text?.slice(0, 120) };
-  if (section && flaw.guest === undefined) section.hasFlaw = true;
+export function addFlaw(context: Context, issue: PastedInputIssue): void {
+  const section = context.section?.known.topic === issue.topic ? context.section : undefined;
+  const added = { host: context.host, source: section?.known.id, ...issue, text: issue.text?.slice(0, 120) };
+  if (section && issue.guest === undefined) section.hasFlaw = true;
   if (isNew(context, added.kind, added.topic, added.host, added.guest, section?.line.number))
     context.paste.flaws.push(added);
 }

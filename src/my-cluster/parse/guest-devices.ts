@@ -1,5 +1,5 @@
 /** Extracts the node resources that a guest's settings depend on: disks, files, devices and bridges. */
-import type { Tie } from '../inventory.ts';
+import type { LocalResource } from '../inventory.ts';
 import type { GuestNeeds } from './paste.ts';
 
 const DISK_KEY = /^(?:rootfs|(?:scsi|virtio|sata|ide|mp|efidisk|tpmstate)\d+)$/;
@@ -68,7 +68,7 @@ function addSnippets(needs: GuestNeeds, key: string, value: string): boolean {
 }
 
 /** Classifies a device setting. `none` means that it is understood and needs no local resource. */
-function deviceKind(key: string, value: string): Tie['kind'] | 'none' | undefined {
+function deviceKind(key: string, value: string): LocalResource['kind'] | 'none' | undefined {
   const isMapped = /(?:^|,)mapping=/.test(value);
   if (/^hostpci\d+$/.test(key)) return isMapped ? 'mapping' : 'pci';
   if (/^usb\d+$/.test(key))

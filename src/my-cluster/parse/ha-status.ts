@@ -121,7 +121,7 @@ export function addHaStatus(
 }
 
 /** A line of the status in a form that is not known, such as another type of resource. */
-function isStrange(text: string): boolean {
+function isUnknownStatusLine(text: string): boolean {
   return /^(?:(?:master|lrm|fencing) \S+|service [\w-]+:\S+) ?\(/.test(text) && !isStatusLine(text);
 }
 
@@ -138,7 +138,7 @@ export const readHaStatus: Reader = (context, first, at) => {
   const block = [first];
   for (let line = lines[at + 1]; line && line.command === undefined; line = lines[at + block.length]) {
     const { text } = line;
-    if (isStrange(text)) addUnclear(context, line);
+    if (isUnknownStatusLine(text)) addUnclear(context, line);
     else if (QUORUM.test(text) || !(isStatusLine(text) || ELLIPSIS.test(text))) break;
     block.push(line);
   }

@@ -20,14 +20,14 @@ import { readGuestConfig } from './guest-config.ts';
 import { readDatacenterConfig, readRuleTable } from './ha-config.ts';
 import { readHaStatus } from './ha-status.ts';
 import { readHosts, readInterfaces } from './interfaces.ts';
-import { readApiAnswer } from './json/pvesh.ts';
+import { readApiResponse } from './json/pvesh.ts';
 import { type Line, splitLines } from './lines.ts';
 import { readDeadPort, readLinkStatus, readQdeviceState } from './link-state.ts';
 import { noteClock } from './local-time.ts';
 import { noteDate, readNodeStatus } from './node-status.ts';
 import { pairNodes } from './pair-nodes.ts';
 import { type Format, LimitError, type Paste, type Refusal } from './paste.ts';
-import { settleQdevice } from './qdevice-state.ts';
+import { resolveQdeviceState } from './qdevice-state.ts';
 import { readQuorumStatus } from './quorum-status.ts';
 import { readSectionConfig } from './section-config.ts';
 import {
@@ -50,7 +50,7 @@ const READERS: readonly Reader[] = [
   readInterfaces,
   readHosts,
   readCephJson,
-  readApiAnswer,
+  readApiResponse,
   readCephStatus,
   readCephHealth,
   readCephConf,
@@ -187,7 +187,7 @@ function parseLines(lines: readonly Line[]): ParseResult {
     throw error;
   }
   pairNodes(paste);
-  settleQdevice(paste);
+  resolveQdeviceState(paste);
   if (paste.nodes.length > LIMITS.nodes) return { ok: false, refusal: 'nodes' };
   if (hasFacts(paste)) return { ok: true, paste };
   if (context.hasBrokenJson) return { ok: false, refusal: 'json' };

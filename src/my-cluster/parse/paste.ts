@@ -1,6 +1,6 @@
 /** The facts parsed from pasted command output, before any assumptions are applied. All strings are untrusted. */
 
-import type { Node, Tie } from '../inventory.ts';
+import type { LocalResource, Node } from '../inventory.ts';
 import { LIMITS, type VDEV_CLASSES, type VDEV_TYPES } from '../limits.ts';
 import type { Topic } from '../topics.ts';
 import type { PastedCeph } from './ceph-facts.ts';
@@ -129,8 +129,8 @@ export interface GuestNeeds {
     size?: string;
   }[];
   /** ISO images and snippets, which pin the guest to its node unless their storage is shared. */
-  files: (Tie & { storage: string })[];
-  ties: Tie[];
+  files: (LocalResource & { storage: string })[];
+  ties: LocalResource[];
   bridges: string[];
 }
 
@@ -276,7 +276,7 @@ export interface PastedTopic {
 }
 
 /** A problem in the pasted text. It overrides a `PastedTopic`, or affects only `guest` if that is set. */
-export interface PastedFlaw {
+export interface PastedInputIssue {
   readonly kind: 'unclear' | 'failed' | 'unreachable' | 'cutOff' | 'flat';
   readonly line: number;
   readonly topic?: Topic;
@@ -289,7 +289,7 @@ export interface PastedFlaw {
 
 export interface Paste {
   readonly topics: PastedTopic[];
-  flaws: PastedFlaw[];
+  flaws: PastedInputIssue[];
   /** By host name. Output without a prompt is filed under the empty name. */
   readonly hosts: Map<string, PastedHost>;
   readonly settings: PastedSettings;

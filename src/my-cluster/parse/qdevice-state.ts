@@ -1,7 +1,7 @@
 /** Determines whether there is a QDevice and whether it votes, which takes both `corosync.conf` and `pvecm status`. */
 import type { Paste } from './paste.ts';
 
-export function settleQdevice({ settings, nodes }: Paste): void {
+export function resolveQdeviceState({ settings, nodes }: Paste): void {
   const { qdevice, lacksQdeviceFlag, expectedVotes = 0, totalVotes = 0 } = settings;
   if (!lacksQdeviceFlag) return;
   if (!qdevice) settings.qdevice = false;

@@ -66,7 +66,7 @@ export function followOutput(context: Context, format: Format): void {
   else closeSection(context);
 }
 
-function addSectionFlaw(
+function addSectionIssue(
   context: Context,
   { known }: Section,
   kind: 'failed' | 'cutOff' | 'unclear',
@@ -83,8 +83,8 @@ export function followIgnored(context: Context, line: Line): void {
   const { section } = context;
   if (!section?.isWhole || NOISE.test(line.text)) return;
   if (section.known.none?.test(line.text)) section.saysNone = true;
-  else if (ELLIPSIS.test(line.text)) addSectionFlaw(context, section, 'cutOff', line);
-  else addSectionFlaw(context, section, ERROR.test(line.text) ? 'failed' : 'unclear', line);
+  else if (ELLIPSIS.test(line.text)) addSectionIssue(context, section, 'cutOff', line);
+  else addSectionIssue(context, section, ERROR.test(line.text) ? 'failed' : 'unclear', line);
 }
 
 /** Reports a setting that is too long to be read in full. Descriptions and similar settings are ignored. */

@@ -1,5 +1,5 @@
 /** Lists the gaps in a report: things that could change the verdict but could not be checked. */
-import type { Cluster, Flaw, Guest, Inventory, Node } from '../inventory.ts';
+import type { Cluster, Guest, InputIssue, Inventory, Node } from '../inventory.ts';
 import { CLUSTER_TOPICS, type ClusterTopic, isRead, NODE_TOPICS, type NodeTopic } from '../topics.ts';
 import type { Doubt, Row } from './types.ts';
 
@@ -8,7 +8,7 @@ export type Gap =
   /** Nodes that lack the same topics. */
   | { readonly kind: 'nodes'; readonly nodes: readonly string[]; readonly topics: readonly NodeTopic[] }
   | { readonly kind: 'ambiguous'; readonly lines: readonly number[] }
-  | { readonly kind: 'flaw'; readonly flaw: Flaw }
+  | { readonly kind: 'flaw'; readonly flaw: InputIssue }
   | { readonly kind: 'config' | 'backups' | 'replicas'; readonly guests: readonly Guest[] }
   /** Local storage whose disks the text does not show. */
   | { readonly kind: 'raid'; readonly storages: readonly string[]; readonly nodes: readonly string[] }

@@ -3,7 +3,7 @@ import type { Fault } from '../../simulator/hardware/types.ts';
 import type { Cluster } from '../inventory.ts';
 import { type Cable, cablesOf } from '../twin/cabling.ts';
 import { networkFaults, nodeFaults } from '../twin/faults.ts';
-import { type Aftermath, type LeanCopy, leanCopy, play } from '../twin/lean.ts';
+import { type FaultOutcome, type LeanCopy, leanCopy, simulateFaults } from '../twin/lean.ts';
 import { networksOf } from '../twin/networks.ts';
 import { cablesDown } from './failures.ts';
 import { poolImpact } from './pool-impact.ts';
@@ -37,8 +37,8 @@ function firstAlike({ inventory, assumptions }: Cluster, { armed, master }: Lean
  * equivalent node, and the names are swapped back.
  */
 function playerOf(cluster: Cluster, copy: LeanCopy) {
-  const played = new Map<string, Aftermath>();
-  return (faults: readonly Fault[], node = ''): Aftermath => {
+  const played = new Map<string, FaultOutcome>();
+  return (faults: readonly Fault[], node = ''): FaultOutcome => {
     const first = firstAlike(cluster, copy, node);
     const swap = (name: string) => {
       if (name === node) return first;
@@ -46,7 +46,7 @@ function playerOf(cluster: Cluster, copy: LeanCopy) {
     };
     const swapped = faults.map((fault) => ('host' in fault ? { ...fault, host: swap(fault.host) } : fault));
     const key = JSON.stringify(swapped);
-    const aftermath = played.get(key) ?? play(copy, swapped);
+    const aftermath = played.get(key) ?? simulateFaults(copy, swapped);
     played.set(key, aftermath);
     return {
       ...aftermath,

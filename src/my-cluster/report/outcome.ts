@@ -3,12 +3,12 @@ import type { Guest } from '../inventory.ts';
 import { isRead } from '../topics.ts';
 import { hasOnlyCopy, recoverGuests } from './recovery.ts';
 import { hasUnknownStorage } from './running.ts';
-import { type Setting, storagesIn } from './setting.ts';
+import { type ReportContext, storagesIn } from './setting.ts';
 import { networkObstacle, type Obstacle, storageObstacle, worstOf } from './start-on.ts';
 import type { Failure, Impact, Outcome, Row } from './types.ts';
 
 function poolObstacle(
-  setting: Setting,
+  setting: ReportContext,
   { node }: Failure,
   impact: Impact,
   guest: Guest,
@@ -38,7 +38,7 @@ function poolObstacle(
 }
 
 /** A node without quorum is reset only if its watchdog is armed, and only `ha-manager status` shows that for certain. */
-function fencingDoubt(setting: Setting, impact: Impact, node: string): Obstacle | undefined {
+function fencingDoubt(setting: ReportContext, impact: Impact, node: string): Obstacle | undefined {
   const { inventory, listsHaResources } = setting;
   if (impact.quorum !== 'unknown' && !impact.withoutQuorum.includes(node)) return undefined;
   const managed = inventory.guests.filter(({ isHa }) => isHa);
@@ -54,7 +54,7 @@ function fencingDoubt(setting: Setting, impact: Impact, node: string): Obstacle 
 }
 
 /** Whether the guest may be on Ceph: the paste shows Ceph but not the storage configuration. */
-function mayBeOnCeph({ inventory }: Setting, { kind, isBonded }: Failure, guest: Guest): boolean {
+function mayBeOnCeph({ inventory }: ReportContext, { kind, isBonded }: Failure, guest: Guest): boolean {
   const canHitCeph = kind !== 'disk' && kind !== 'qdevice' && kind !== 'storage' && !isBonded;
   return (
     canHitCeph && inventory.ceph !== undefined && !isRead(inventory, 'storages') && hasUnknownStorage(guest)
@@ -63,7 +63,7 @@ function mayBeOnCeph({ inventory }: Setting, { kind, isBonded }: Failure, guest:
 
 /** The outcome for a guest whose node keeps running. */
 function outcomeInPlace(
-  setting: Setting,
+  setting: ReportContext,
   failure: Failure,
   impact: Impact,
   guest: Guest,
@@ -83,7 +83,7 @@ function outcomeInPlace(
   return obstacle ?? (pauses.length > 0 ? { kind: 'paused', downtimeS: Math.max(...pauses) } : undefined);
 }
 
-export function rowOf(setting: Setting, failure: Failure, impact: Impact): Row {
+export function rowOf(setting: ReportContext, failure: Failure, impact: Impact): Row {
   const { guests, nodes } = setting.inventory;
   const failed = failure.kind === 'node' ? failure.node : undefined;
   const doubts = new Map(

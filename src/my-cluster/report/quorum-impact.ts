@@ -1,7 +1,7 @@
 /** Derives the real cluster's quorum from the simulated partitions and the pasted vote counts. */
 import type { Cluster, Inventory } from '../inventory.ts';
 import { isRead } from '../topics.ts';
-import type { Aftermath } from '../twin/lean.ts';
+import type { FaultOutcome } from '../twin/lean.ts';
 import type { Impact } from './types.ts';
 
 function votesOf({ nodes }: Inventory, names?: readonly string[]): number {
@@ -24,21 +24,21 @@ function hasUnplacedVotes(inventory: Inventory): boolean {
   const { nodes, missingVotes = 0, isQdeviceSilent, isLms } = inventory;
   const offline = nodes.filter(({ isOffline }) => isOffline).map(({ name }) => name);
   const qdeviceVotes = isLms ? nodes.length - 1 : 1;
-  const isUnheard = isQdeviceSilent || nodes.some(({ lacksQdevice }) => lacksQdevice);
-  return missingVotes > votesOf(inventory, offline) + (isUnheard ? qdeviceVotes : 0);
+  const lacksQdeviceVote = isQdeviceSilent || nodes.some(({ lacksQdevice }) => lacksQdevice);
+  return missingVotes > votesOf(inventory, offline) + (lacksQdeviceVote ? qdeviceVotes : 0);
 }
 
-function hasQuorum({ partitions }: Aftermath): boolean {
+function hasQuorum({ partitions }: FaultOutcome): boolean {
   return partitions.some(({ isQuorate }) => isQuorate);
 }
 
 function quorumOf(
   { inventory, assumptions }: Cluster,
-  before: Aftermath,
-  after: Aftermath,
+  before: FaultOutcome,
+  after: FaultOutcome,
 ): Impact['quorum'] {
   if (inventory.lacksQuorum) return 'lost';
-  const sizes = ({ partitions }: Aftermath) => partitions.map(({ nodes }) => nodes.length).join();
+  const sizes = ({ partitions }: FaultOutcome) => partitions.map(({ nodes }) => nodes.length).join();
   const isUnchanged = sizes(before) === sizes(after);
   // The real cluster has quorum with fewer votes than its configuration needs, as after `pvecm expected`.
   if (!hasQuorum(before) && isRead(inventory, 'quorum') && after.partitions.length > 0)
@@ -51,8 +51,8 @@ function quorumOf(
 
 export function quorumImpact(
   cluster: Cluster,
-  before: Aftermath,
-  after: Aftermath,
+  before: FaultOutcome,
+  after: FaultOutcome,
 ): Pick<Impact, 'quorum' | 'withoutQuorum'> {
   const quorum = quorumOf(cluster, before, after);
   if (quorum === 'holds' && !hasQuorum(after)) return { quorum, withoutQuorum: [] };

@@ -5,7 +5,7 @@ import { isRead } from '../topics.ts';
 import { type Placement, placeGuests } from './placement.ts';
 import { hasData } from './running.ts';
 import { longestGap } from './schedule-gap.ts';
-import { type Setting, storagesIn } from './setting.ts';
+import { type ReportContext, storagesIn } from './setting.ts';
 import { type Obstacle, obstacleOn, worstOf } from './start-on.ts';
 import type { Failure, Impact, Outcome } from './types.ts';
 
@@ -13,14 +13,14 @@ import type { Failure, Impact, Outcome } from './types.ts';
 const RELOCATION_S = 60;
 
 interface Recovery {
-  readonly setting: Setting;
+  readonly setting: ReportContext;
   readonly failure: Failure;
   readonly impact: Impact;
   /** By node; absent where the RAM is unknown. */
   readonly freeMib: Map<string, number>;
 }
 
-function freeMemory({ inventory, running }: Setting): Map<string, number> {
+function freeMemory({ inventory, running }: ReportContext): Map<string, number> {
   const configured = (name: string) =>
     [...running].reduce((sum, { node, memoryMib }) => sum + (node === name ? memoryMib : 0), 0);
   return new Map(
@@ -30,7 +30,7 @@ function freeMemory({ inventory, running }: Setting): Map<string, number> {
   );
 }
 
-function lossOn(setting: Setting, guest: Guest, node: string): { lossS?: number; isStale?: boolean } {
+function lossOn(setting: ReportContext, guest: Guest, node: string): { lossS?: number; isStale?: boolean } {
   if (!storagesIn(setting, guest.storages).some(({ kind }) => kind === 'zfs')) return { lossS: 0 };
   const replica = guest.replicas.find((each) => each.node === node);
   if (replica?.state === undefined) return {};
@@ -39,7 +39,7 @@ function lossOn(setting: Setting, guest: Guest, node: string): { lossS?: number;
 }
 
 /** With another scheduler, or without the rules and the other resources, HA may pick any candidate. */
-function isTargetKnown({ inventory }: Setting): boolean {
+function isTargetKnown({ inventory }: ReportContext): boolean {
   return inventory.scheduler === undefined && isRead(inventory, 'haRules') && isRead(inventory, 'haStatus');
 }
 
@@ -123,7 +123,7 @@ function outcomeOf(recovery: Recovery, guest: Guest, placement: Placement | unde
 }
 
 /** Whether the guest has a disk that exists only on its own node. */
-export function hasOnlyCopy(setting: Setting, guest: Guest): boolean {
+export function hasOnlyCopy(setting: ReportContext, guest: Guest): boolean {
   const lacksReplica =
     guest.replicas.length > 0
       ? !guest.replicas.some(hasData)
@@ -136,7 +136,7 @@ export function hasOnlyCopy(setting: Setting, guest: Guest): boolean {
 }
 
 export function recoverGuests(
-  setting: Setting,
+  setting: ReportContext,
   failure: Failure,
   impact: Impact,
   lostNodes: ReadonlySet<string>,

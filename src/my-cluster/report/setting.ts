@@ -5,7 +5,7 @@ import { isRead, type Topic } from '../topics.ts';
 import { compiledRules } from './placement.ts';
 import { runningGuests, storagesById } from './running.ts';
 
-export interface Setting extends Cluster {
+export interface ReportContext extends Cluster {
   readonly nodes: ReadonlyMap<string, Node>;
   readonly storages: ReadonlyMap<string, Storage>;
   readonly running: ReadonlySet<Guest>;
@@ -16,7 +16,7 @@ export interface Setting extends Cluster {
   readonly listsHaResources: boolean;
 }
 
-export function settingOf(cluster: Cluster): Setting {
+export function reportContextOf(cluster: Cluster): ReportContext {
   const { inventory } = cluster;
   const unclear = (inventory.flaws ?? []).filter(({ kind }) => kind === 'unclear');
   return {
@@ -30,6 +30,6 @@ export function settingOf(cluster: Cluster): Setting {
   };
 }
 
-export function storagesIn({ storages }: Setting, ids: readonly string[] = []): Storage[] {
+export function storagesIn({ storages }: ReportContext, ids: readonly string[] = []): Storage[] {
   return ids.flatMap((id) => storages.get(id) ?? []);
 }

@@ -3,7 +3,7 @@ import type { Cluster } from '../inventory.ts';
 import { failuresOf } from './failures.ts';
 import { impactsOf } from './impact.ts';
 import { rowOf } from './outcome.ts';
-import { settingOf } from './setting.ts';
+import { reportContextOf } from './setting.ts';
 import type { ReportPart } from './types.ts';
 
 /** Yields the number of rows, then each row. Never throws. */
@@ -11,7 +11,7 @@ export function* simulateFailures(cluster: Cluster): Generator<ReportPart> {
   try {
     const failures = failuresOf(cluster);
     yield { kind: 'started', rows: failures.length };
-    const setting = settingOf(cluster);
+    const setting = reportContextOf(cluster);
     const impacts = impactsOf(cluster, failures);
     for (const failure of failures) {
       const next = impacts.next();

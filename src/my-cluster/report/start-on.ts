@@ -3,7 +3,7 @@ import { LEFTOVER_LOCKS } from '../../simulator/ha/leftover-locks.ts';
 import type { Guest, Node, Storage } from '../inventory.ts';
 import { isRead } from '../topics.ts';
 import { hasData, hasUnknownStorage, isPoolDown } from './running.ts';
-import { type Setting, storagesIn } from './setting.ts';
+import { type ReportContext, storagesIn } from './setting.ts';
 import type { Impact, Outcome } from './types.ts';
 
 export type Obstacle = Extract<Outcome, { kind: 'down' | 'unknown' }>;
@@ -39,7 +39,7 @@ export function networkObstacle({ cutOff }: Impact, guest: Guest, node: string):
   return isCutOff ? { kind: 'down', reason: 'unreachable' } : undefined;
 }
 
-function isUnavailable({ inventory }: Setting, storage: Storage, node: Node): boolean {
+function isUnavailable({ inventory }: ReportContext, storage: Storage, node: Node): boolean {
   if (storage.isDisabled || storage.inactiveOn?.includes(node.name)) return true;
   if (storage.nodes && !storage.nodes.includes(node.name)) return true;
   if (storage.kind !== 'zfs') return false;
@@ -47,7 +47,12 @@ function isUnavailable({ inventory }: Setting, storage: Storage, node: Node): bo
   return pool ? isPoolDown(pool) : isRead(node, 'pools');
 }
 
-function diskObstacle(setting: Setting, guest: Guest, storage: Storage, node: Node): Obstacle | undefined {
+function diskObstacle(
+  setting: ReportContext,
+  guest: Guest,
+  storage: Storage,
+  node: Node,
+): Obstacle | undefined {
   const missing = { kind: 'down', reason: 'noDisk', storage: storage.id } as const;
   if (storage.kind === 'local') return missing;
   if (storage.kind === 'zfs') {
@@ -61,7 +66,7 @@ function diskObstacle(setting: Setting, guest: Guest, storage: Storage, node: No
     : undefined;
 }
 
-function configObstacles(setting: Setting, guest: Guest, node: Node): (Obstacle | false)[] {
+function configObstacles(setting: ReportContext, guest: Guest, node: Node): (Obstacle | false)[] {
   const home = setting.nodes.get(guest.node);
   // A bridge that its own node does not list comes from elsewhere, such as the SDN.
   const bridge = guest.bridges?.find(
@@ -86,7 +91,7 @@ function configObstacles(setting: Setting, guest: Guest, node: Node): (Obstacle 
 }
 
 export function obstacleOn(
-  setting: Setting,
+  setting: ReportContext,
   impact: Impact,
   guest: Guest,
   name: string,

@@ -1,5 +1,5 @@
 /** The failure table. A failure has an impact on nodes, networks and storage, from which each guest's outcome follows. */
-import type { Tie } from '../inventory.ts';
+import type { LocalResource } from '../inventory.ts';
 
 export interface Failure {
   /** Unique, and the same before and after a fix: `node:pve1`, `cable:pve1:eno1`. */
@@ -109,7 +109,7 @@ interface Cause {
   readonly node?: string;
   readonly storage?: string;
   readonly bridge?: string;
-  readonly tie?: Tie;
+  readonly tie?: LocalResource;
 }
 
 export type Outcome =

@@ -2,7 +2,7 @@
  * Makes an inventory conform to its schema before it is simulated or shared. Invalid values are dropped and reported
  * as an input issue.
  */
-import { type Flaw, type Inventory, inventorySchema } from '../inventory.ts';
+import { type InputIssue, type Inventory, inventorySchema } from '../inventory.ts';
 
 type Path = readonly PropertyKey[];
 
@@ -20,8 +20,8 @@ function remove(root: Inventory, path: Path, maximum: number | undefined): void 
   else if (parent instanceof Object) Reflect.deleteProperty(parent, key);
 }
 
-export function conforming(inventory: Inventory): Inventory {
-  let flaw: Flaw | undefined;
+export function conformToSchema(inventory: Inventory): Inventory {
+  let flaw: InputIssue | undefined;
   for (;;) {
     const { error } = inventorySchema.safeParse(inventory);
     if (!error) break;

@@ -2,12 +2,12 @@
  * Determines which topics the paste covers completely, for the cluster and for each node, and collects the input
  * issues of the others.
  */
-import type { Flaw, Inventory, Node } from '../inventory.ts';
-import type { Paste, PastedFlaw, PastedTopic } from '../parse/paste.ts';
+import type { InputIssue, Inventory, Node } from '../inventory.ts';
+import type { Paste, PastedInputIssue, PastedTopic } from '../parse/paste.ts';
 import { CLUSTER_TOPICS, type ClusterTopic, NODE_TOPICS, type NodeTopic } from '../topics.ts';
 import type { Nodes } from './nodes.ts';
 
-const FLAWS_MAX = 200;
+const ISSUES_MAX = 200;
 
 const TOPIC_FORMATS: Record<ClusterTopic, RegExp> = {
   corosync: /^corosync\.conf/,
@@ -38,7 +38,7 @@ function isPlausible(
   return expectedVotes === totalVotes || pasted.some(({ isMember }) => isMember);
 }
 
-function toFlaw({ kind, topic, host, guest, line, text }: PastedFlaw, nodes: Nodes): Flaw {
+function toInputIssue({ kind, topic, host, guest, line, text }: PastedInputIssue, nodes: Nodes): InputIssue {
   const isClusterWide = CLUSTER_TOPICS.some((each) => each === topic);
   return {
     kind,
@@ -51,13 +51,13 @@ function toFlaw({ kind, topic, host, guest, line, text }: PastedFlaw, nodes: Nod
 }
 
 /** Keeps one input issue per subject. Those of single guests come last, because the list is truncated. */
-function distinct(flaws: readonly Flaw[]): Flaw[] {
-  const bySubject = new Map<string, Flaw>();
+function distinct(flaws: readonly InputIssue[]): InputIssue[] {
+  const bySubject = new Map<string, InputIssue>();
   for (const flaw of flaws) {
     const subject = [flaw.topic ?? flaw.kind, flaw.node, flaw.guest].join();
     if (!bySubject.has(subject)) bySubject.set(subject, flaw);
   }
-  const rank = ({ guest }: Flaw) => Number(guest !== undefined);
+  const rank = ({ guest }: InputIssue) => Number(guest !== undefined);
   return [...bySubject.values()].sort((one, other) => rank(one) - rank(other));
 }
 
@@ -69,14 +69,16 @@ export function ambiguousLines({ notes }: Paste): number[] | undefined {
 
 export function withCoverage(inventory: Inventory, paste: Paste, nodes: Nodes): Inventory {
   // The prompt of a machine outside the cluster, such as the QDevice's host, says nothing about a node.
-  const isForeign = ({ kind, topic, host, guest }: PastedFlaw) =>
+  const isForeign = ({ kind, topic, host, guest }: PastedInputIssue) =>
     kind !== 'unreachable' &&
     guest === undefined &&
     NODE_TOPICS.some((each) => each === topic) &&
     host !== undefined &&
     host !== '*' &&
     nodes.find(host) === undefined;
-  const flaws = distinct(paste.flaws.filter((flaw) => !isForeign(flaw)).map((flaw) => toFlaw(flaw, nodes)));
+  const flaws = distinct(
+    paste.flaws.filter((flaw) => !isForeign(flaw)).map((flaw) => toInputIssue(flaw, nodes)),
+  );
   const ofTopics = flaws.filter(({ guest }) => guest === undefined);
   const flawedGuests = new Set(flaws.map(({ guest }) => guest));
 
@@ -99,7 +101,7 @@ export function withCoverage(inventory: Inventory, paste: Paste, nodes: Nodes): 
     hasQdevice: inventory.hasQdevice ?? (read.includes('corosync') ? false : undefined),
     read,
     partlyRead: partlyRead.length > 0 ? partlyRead : undefined,
-    flaws: flaws.length > 0 ? flaws.slice(0, FLAWS_MAX) : undefined,
+    flaws: flaws.length > 0 ? flaws.slice(0, ISSUES_MAX) : undefined,
     nodes: inventory.nodes.map((node) => ({
       ...node,
       read: NODE_TOPICS.filter((topic) => isNodeRead(node.name, topic)),

@@ -2,7 +2,7 @@
  * Resolves a guest's requirements for starting: its storages, its bridges and the local resources that pin it to its
  * node.
  */
-import type { Guest, Storage, Tie } from '../inventory.ts';
+import type { Guest, LocalResource, Storage } from '../inventory.ts';
 import type { Paste, PastedGuest } from '../parse/paste.ts';
 import { safeName } from './names.ts';
 import type { Storages } from './storages.ts';
@@ -13,7 +13,7 @@ type Needs = Pick<
 >;
 
 const STORAGES_MAX = 16;
-const TIES_MAX = 32;
+const LOCAL_RESOURCES_MAX = 32;
 const BRIDGES_MAX = 32;
 
 const isShared = (storage: Storage | undefined) => storage?.kind === 'ceph' || storage?.kind === 'external';
@@ -64,7 +64,7 @@ export function guestNeeds(
     ({ storage, skipsReplication }) =>
       isReplicated && skipsReplication && !isShared(storages.use(storage, line)),
   );
-  const allTies: Tie[] = [
+  const localResources: LocalResource[] = [
     ...ties,
     ...files.filter((_, at) => onFiles[at] && !isShared(onFiles[at])),
     ...skipped.map((disk) => ({ ...disk, kind: 'unreplicated' as const })),
@@ -85,11 +85,11 @@ export function guestNeeds(
     isStorageAssumed: (isImplied && names.length > 0) || undefined,
     isConfigRead: (isConfigWhole && areDisksKnown && !onFiles.includes(undefined) && !isFlawed) || undefined,
     ties: nonEmpty(
-      allTies
-        .slice(0, TIES_MAX)
+      localResources
+        .slice(0, LOCAL_RESOURCES_MAX)
         .map(({ kind, key, value }) => ({ kind, key: key.slice(0, 40), value: value.slice(0, 120) })),
     ),
-    unsavedDisks: nonEmpty(unsavedDisks.slice(0, TIES_MAX)),
+    unsavedDisks: nonEmpty(unsavedDisks.slice(0, LOCAL_RESOURCES_MAX)),
     fileStorages: nonEmpty(distinct(fileStorages).slice(0, STORAGES_MAX)),
     bridges: nonEmpty(distinct(bridges.map((bridge) => safeName('storage', bridge))).slice(0, BRIDGES_MAX)),
   };

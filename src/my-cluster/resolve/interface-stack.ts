@@ -16,12 +16,12 @@ const PORT_NAME = /^[a-z\d][\w-]{0,39}$/i;
 const INTERNAL_PORT = 'OVSIntPort';
 const PORTS_MAX = 16;
 
-export function wordsOf(stanza: PastedInterface | undefined, ...keys: string[]): string[] {
+export function optionValues(stanza: PastedInterface | undefined, ...keys: string[]): string[] {
   return keys.flatMap((key) => stanza?.options.get(key) ?? []);
 }
 
 export function isBridge(stanza: PastedInterface): boolean {
-  return stanza.options.has('bridge-ports') || wordsOf(stanza, 'ovs-type').includes('OVSBridge');
+  return stanza.options.has('bridge-ports') || optionValues(stanza, 'ovs-type').includes('OVSBridge');
 }
 
 /** For each interface, those that it sends its packets to. */
@@ -30,17 +30,17 @@ function lowerInterfaces({ interfaces }: PastedNetwork): Map<string, Set<string>
   const add = (upper: string, name: string) => lower.set(upper, (lower.get(upper) ?? new Set()).add(name));
   for (const stanza of interfaces.values()) {
     const { name } = stanza;
-    const isInternal = wordsOf(stanza, 'ovs-type').includes(INTERNAL_PORT);
-    for (const port of wordsOf(stanza, 'bridge-ports', 'ovs-ports', 'vlan-raw-device')) {
+    const isInternal = optionValues(stanza, 'ovs-type').includes(INTERNAL_PORT);
+    for (const port of optionValues(stanza, 'bridge-ports', 'ovs-ports', 'vlan-raw-device')) {
       if (port === 'none') continue;
       add(name, port);
       // SDN joins two bridges with a veth pair.
-      for (const peer of wordsOf(interfaces.get(port), 'veth-peer-name')) add(peer, name);
+      for (const peer of optionValues(interfaces.get(port), 'veth-peer-name')) add(peer, name);
     }
-    for (const port of wordsOf(stanza, 'bond-slaves', 'slaves', 'ovs-bonds'))
+    for (const port of optionValues(stanza, 'bond-slaves', 'slaves', 'ovs-bonds'))
       if (port !== 'none') add(name, port);
-    for (const bond of wordsOf(stanza, 'bond-master')) add(bond, name);
-    for (const bridge of wordsOf(stanza, 'ovs-bridge')) {
+    for (const bond of optionValues(stanza, 'bond-master')) add(bond, name);
+    for (const bridge of optionValues(stanza, 'ovs-bridge')) {
       if (isInternal) add(name, bridge);
       else add(bridge, name);
     }
@@ -54,7 +54,9 @@ function isBond(stanza: PastedInterface | undefined): boolean {
 
 /** Without link monitoring, a bond keeps sending on a dead cable. */
 function isMonitored(stanza: PastedInterface | undefined): boolean {
-  return wordsOf(stanza, 'bond-miimon')[0] !== '0' || Number(wordsOf(stanza, 'bond-arp-interval')[0]) > 0;
+  return (
+    optionValues(stanza, 'bond-miimon')[0] !== '0' || Number(optionValues(stanza, 'bond-arp-interval')[0]) > 0
+  );
 }
 
 /**
@@ -97,7 +99,7 @@ export function carrierFinder(
     const stanza = network.interfaces.get(name);
     const ports = ends([name], true) ?? [];
     if (ports.length === 0 || ports.length > PORTS_MAX || !isMonitored(stanza)) return undefined;
-    const isBroadcast = /^(?:broadcast|3)$/.test(wordsOf(stanza, 'bond-mode')[0] ?? '');
+    const isBroadcast = /^(?:broadcast|3)$/.test(optionValues(stanza, 'bond-mode')[0] ?? '');
     return { name, ports, isMesh: isBroadcast && ports.length > 1 };
   }
 

@@ -3,7 +3,7 @@ import { name as nameSchema } from '../../course/start/cluster-schema.ts';
 import type { Node } from '../inventory.ts';
 import type { PastedNetwork } from '../parse/network-facts.ts';
 import type { Paste } from '../parse/paste.ts';
-import { isBridge, wordsOf } from './interface-stack.ts';
+import { isBridge, optionValues } from './interface-stack.ts';
 import type { Nodes } from './nodes.ts';
 import { routingOf } from './routes.ts';
 import { isSameAddress } from './subnets.ts';
@@ -91,7 +91,8 @@ export function hasBonds({ networks = [] }: Paste): boolean | undefined {
   const stanzas = networks.flatMap(({ interfaces }) => [...interfaces.values()]);
   const isBonded = stanzas.some(
     (stanza) =>
-      wordsOf(stanza, 'bond-slaves', 'slaves', 'ovs-bonds').length > 1 || stanza.options.has('bond-master'),
+      optionValues(stanza, 'bond-slaves', 'slaves', 'ovs-bonds').length > 1 ||
+      stanza.options.has('bond-master'),
   );
   return isBonded || undefined;
 }

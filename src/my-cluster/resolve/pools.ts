@@ -54,7 +54,7 @@ function diskNames(pools: readonly Pool[], node: string): Set<string> {
   return new Set(vdevs.flatMap(({ disks }) => disks.map(({ name }) => name)));
 }
 
-function hasRoom(pools: readonly Pool[], pool: Pool): boolean {
+function canAddPool(pools: readonly Pool[], pool: Pool): boolean {
   const neighbours = pools.length < POOLS_MAX ? pools.filter(({ node }) => node === pool.node) : [pool];
   return (
     !neighbours.some(({ name }) => name === pool.name) &&
@@ -101,7 +101,7 @@ export function resolvePools(
       isNodeAssumed: (nodes.list.length > 1 && nodes.find(pasted.host) === undefined) || undefined,
     };
     const isValid = vdevs.every(isComplete) && pool.vdevs.some((vdev) => vdev.class === 'data');
-    if (isValid && hasRoom(pools, pool)) pools.push(pool);
+    if (isValid && canAddPool(pools, pool)) pools.push(pool);
     else skip();
   }
   return pools;
@@ -134,7 +134,7 @@ export function withNeededPools(
         checked.add(`${node} ${name}`);
         const original = pools.find((pool) => pool.name === name);
         const pool = original ? healthyCopy(original, node) : assumedMirror(name, node);
-        if (hasRoom(pools, pool)) pools.push(pool);
+        if (canAddPool(pools, pool)) pools.push(pool);
       }
     }
   }

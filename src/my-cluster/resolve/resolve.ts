@@ -3,7 +3,7 @@ import { hasOneServer, type Inventory, UNNAMED_CLUSTER } from '../inventory.ts';
 import { parsePaste } from '../parse/parse.ts';
 import { LimitError, type Paste, type Refusal } from '../parse/paste.ts';
 import { resolveCeph } from './ceph.ts';
-import { conforming } from './conform.ts';
+import { conformToSchema } from './conform.ts';
 import { ambiguousLines, withCoverage } from './coverage.ts';
 import { resolveGuests } from './guests.ts';
 import { resolveHa } from './ha.ts';
@@ -14,7 +14,7 @@ import { hasQdevice, resolveNodes } from './nodes.ts';
 import { resolvePools, withNeededPools } from './pools.ts';
 import { storageResolver } from './storages.ts';
 
-export type Import =
+export type ImportResult =
   | { readonly ok: true; readonly paste: Paste; readonly inventory: Inventory }
   | { readonly ok: false; readonly refusal: Refusal };
 
@@ -68,11 +68,11 @@ function inventoryOf(paste: Paste): Inventory {
   };
   addNetworks(paste, nodes, inventory);
   addLinkStates(paste, nodes);
-  return conforming({ ...withCoverage(inventory, paste, nodes), ambiguousLines: ambiguousLines(paste) });
+  return conformToSchema({ ...withCoverage(inventory, paste, nodes), ambiguousLines: ambiguousLines(paste) });
 }
 
 /** Never throws. */
-export function importCluster(text: string): Import {
+export function importCluster(text: string): ImportResult {
   const parsed = parsePaste(text);
   if (!parsed.ok) return parsed;
   try {

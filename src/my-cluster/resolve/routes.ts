@@ -1,6 +1,6 @@
 /** The addresses and routes of a host, from its network configuration. */
 import type { PastedInterface, PastedNetwork } from '../parse/network-facts.ts';
-import { wordsOf } from './interface-stack.ts';
+import { optionValues } from './interface-stack.ts';
 import { contains, parseSubnet, type Subnet } from './subnets.ts';
 
 interface Route {
@@ -30,9 +30,9 @@ const everything = (bits: Subnet['bits']): Subnet => ({ value: 0n, bits, prefix:
 const familyOf = (address: string) => (address.includes(':') ? 128 : 32);
 
 function addressesOf(stanza: PastedInterface): (Subnet | undefined)[] {
-  const masks = wordsOf(stanza, 'netmask', 'netmask6');
+  const masks = optionValues(stanza, 'netmask', 'netmask6');
   const isIpv4Mask = (mask: string) => mask.includes('.') || Number(mask) <= 32;
-  return wordsOf(stanza, 'address', 'address6').map((address) =>
+  return optionValues(stanza, 'address', 'address6').map((address) =>
     parseSubnet(
       address,
       masks.find((mask) => isIpv4Mask(mask) === (familyOf(address) === 32)),
@@ -61,7 +61,7 @@ export function routingOf({ interfaces }: PastedNetwork): Routing {
     }
   const routes = [...addresses];
   for (const stanza of stanzas) {
-    for (const gateway of wordsOf(stanza, 'gateway', 'gateway6').slice(0, 2))
+    for (const gateway of optionValues(stanza, 'gateway', 'gateway6').slice(0, 2))
       routes.push({ subnet: everything(familyOf(gateway)), through: stanza.name });
     for (const hook of stanza.hooks) {
       const route = routes.length < ROUTES_MAX ? staticRoute(hook.text, stanza, addresses) : undefined;

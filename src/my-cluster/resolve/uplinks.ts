@@ -5,7 +5,7 @@
 import type { Inventory, Node, Storage, Uplink } from '../inventory.ts';
 import type { PastedInterface, PastedNetwork } from '../parse/network-facts.ts';
 import type { Paste } from '../parse/paste.ts';
-import { type Carrier, carrierFinder, isBridge, wordsOf } from './interface-stack.ts';
+import { type Carrier, carrierFinder, isBridge, optionValues } from './interface-stack.ts';
 import { routingOf } from './routes.ts';
 import { contains, isSameAddress, parseSubnet, type Subnet } from './subnets.ts';
 
@@ -35,7 +35,7 @@ function pathsOf(paste: Paste, network: PastedNetwork, nodeCount: number) {
   const ownersIn = (subnet: Subnet) =>
     addresses.filter((own) => contains(subnet, own.subnet)).map(({ through }) => through);
   const tunnelEnds = (stanza: PastedInterface) => {
-    const ends = (key: string) => wordsOf(stanza, key).flatMap((each) => parseSubnet(each) ?? []);
+    const ends = (key: string) => optionValues(stanza, key).flatMap((each) => parseSubnet(each) ?? []);
     return [...ends('vxlan-remoteip').flatMap(routeTo), ...ends('vxlan-local-tunnelip').flatMap(ownersIn)];
   };
   const carriersOf = carrierFinder(network, tunnelEnds);

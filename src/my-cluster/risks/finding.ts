@@ -16,12 +16,12 @@ export interface Finding {
 }
 
 /** A cluster with its guests and storages indexed. */
-export interface Lookup extends Cluster {
+export interface ClusterIndex extends Cluster {
   readonly guests: ReadonlyMap<number, Guest>;
   readonly storages: ReadonlyMap<string, Storage>;
 }
 
-export function lookupOf({ inventory, assumptions }: Cluster): Lookup {
+export function indexCluster({ inventory, assumptions }: Cluster): ClusterIndex {
   return {
     inventory,
     assumptions,
@@ -30,7 +30,7 @@ export function lookupOf({ inventory, assumptions }: Cluster): Lookup {
   };
 }
 
-export function diskStorages({ storages }: Lookup, guest: Guest): Storage[] {
+export function diskStorages({ storages }: ClusterIndex, guest: Guest): Storage[] {
   return guest.storages.flatMap((id) => storages.get(id) ?? []);
 }
 

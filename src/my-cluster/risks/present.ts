@@ -2,7 +2,7 @@
 import type { Guest, Replica } from '../inventory.ts';
 import { cephFindings } from './ceph.ts';
 import type { RiskCode } from './codes.ts';
-import type { Finding, Lookup } from './finding.ts';
+import type { ClusterIndex, Finding } from './finding.ts';
 import { poolFindings } from './pools.ts';
 import { voteFindings } from './votes.ts';
 
@@ -21,13 +21,13 @@ export function replicaFindings({ id, replicas }: Guest): Finding[] {
   });
 }
 
-export function haFaultFindings({ inventory: { haFault } }: Lookup): Finding[] {
+export function haFaultFindings({ inventory: { haFault } }: ClusterIndex): Finding[] {
   if (haFault === 'disarmed') return [{ code: 'haDisarmed' }];
   return haFault === 'noMaster' ? [{ code: 'haNoMaster' }] : [];
 }
 
 /** A guest that is frozen or queued because an HA service is off belongs to that service's risk. */
-export function haStateFindings(lookup: Lookup, { id: guest, node, haState }: Guest): Finding[] {
+export function haStateFindings(lookup: ClusterIndex, { id: guest, node, haState }: Guest): Finding[] {
   if (haState === 'error') return [{ code: 'haError', guest }];
   if (haState === 'recovery') return [{ code: 'haRecovery', guest }];
   if (haState !== 'freeze' && haState !== 'queued') return [];
@@ -42,7 +42,7 @@ export function haStateFindings(lookup: Lookup, { id: guest, node, haState }: Gu
   ];
 }
 
-function lrmFindings({ inventory: { nodes, guests } }: Lookup): Finding[] {
+function lrmFindings({ inventory: { nodes, guests } }: ClusterIndex): Finding[] {
   const severity = guests.some(({ isHa }) => isHa) ? undefined : 'note';
   return nodes.flatMap(({ name, lrm, isOffline }): Finding[] => {
     if (lrm === 'maintenance') return [{ code: 'maintenance', node: name }];
@@ -50,7 +50,7 @@ function lrmFindings({ inventory: { nodes, guests } }: Lookup): Finding[] {
   });
 }
 
-function inactiveStorageFindings({ inventory: { storages, guests } }: Lookup): Finding[] {
+function inactiveStorageFindings({ inventory: { storages, guests } }: ClusterIndex): Finding[] {
   const used = new Set(guests.flatMap((guest) => guest.storages.map((id) => `${id} ${guest.node}`)));
   return storages.flatMap(({ id, inactiveOn = [], isDisabled }) =>
     (isDisabled ? [] : inactiveOn).map((node): Finding => {
@@ -60,7 +60,7 @@ function inactiveStorageFindings({ inventory: { storages, guests } }: Lookup): F
   );
 }
 
-export function backupFindings({ storages }: Lookup, { id: guest, backups }: Guest): Finding[] {
+export function backupFindings({ storages }: ClusterIndex, { id: guest, backups }: Guest): Finding[] {
   if (!backups) return [];
   if (backups.length === 0) return [{ code: 'noBackup', guest }];
   const isLocal = backups.every((id) => /local|zfs/.test(storages.get(id)?.kind ?? ''));
@@ -77,7 +77,7 @@ function unsavedFindings({ id: guest, backups = [], unsavedDisks = [] }: Guest):
   }));
 }
 
-export function presentFindings(lookup: Lookup): Finding[] {
+export function presentFindings(lookup: ClusterIndex): Finding[] {
   const { guests, pools } = lookup.inventory;
   return [
     ...haFaultFindings(lookup),

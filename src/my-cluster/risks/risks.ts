@@ -2,7 +2,7 @@
 import type { Cluster } from '../inventory.ts';
 import type { Row } from '../report/types.ts';
 import { RISK_KINDS, type RiskCode, SEVERITIES, type Severity } from './codes.ts';
-import { type Finding, lookupOf } from './finding.ts';
+import { type Finding, indexCluster } from './finding.ts';
 import { presentFindings } from './present.ts';
 import { rowFindings } from './table.ts';
 
@@ -35,7 +35,7 @@ function rankOf({ code, severity = RISK_KINDS[code].severity, isAssumed }: Findi
 
 /** Sorted by severity. Without rows, these are the risks of the present state. */
 export function risksOf(cluster: Cluster, rows: readonly Row[] = []): Risk[] {
-  const lookup = lookupOf(cluster);
+  const lookup = indexCluster(cluster);
   const groups = new Map<RiskCode, Group>();
   const add = (finding: Finding, row?: string) => {
     const { code, guest, node, name } = finding;

@@ -1,24 +1,24 @@
 /** Traces each bad row of the failure table back to its causes. */
 import { LEFTOVER_LOCKS } from '../../simulator/ha/leftover-locks.ts';
-import type { Guest, Tie } from '../inventory.ts';
+import type { Guest, LocalResource } from '../inventory.ts';
 import type { DownReason, Outcome, Row, StorageImpact } from '../report/types.ts';
 import { isRead } from '../topics.ts';
 import { cephStopCauses } from './ceph.ts';
 import type { RiskCode } from './codes.ts';
-import { diskStorages, type Finding, type Lookup } from './finding.ts';
+import { type ClusterIndex, diskStorages, type Finding } from './finding.ts';
 import { poolLossCause } from './pools.ts';
 import { backupFindings, haFaultFindings, haStateFindings, replicaFindings } from './present.ts';
 import { failoverNodes, hasReplicaOn, missingOn, needsReplica } from './targets.ts';
 import { quorumCauses } from './votes.ts';
 
 interface Case {
-  readonly lookup: Lookup;
+  readonly lookup: ClusterIndex;
   readonly row: Row;
   readonly guest: Guest;
   readonly outcome: Extract<Outcome, { kind: 'down' | 'unknown' }>;
 }
 
-const TIE_CODES: Record<Tie['kind'], RiskCode> = {
+const LOCAL_RESOURCE_CODES: Record<LocalResource['kind'], RiskCode> = {
   pci: 'pciDevice',
   usb: 'usbDevice',
   device: 'hostDevice',
@@ -30,10 +30,10 @@ const TIE_CODES: Record<Tie['kind'], RiskCode> = {
   unreplicated: 'unreplicatedDisk',
 };
 
-function tieCauses({ guest, outcome: { tie } }: Case): Finding[] {
+function localResourceCauses({ guest, outcome: { tie } }: Case): Finding[] {
   const ties = guest.ties ?? (tie ? [tie] : []);
   return ties.map(({ kind, key }) => ({
-    code: TIE_CODES[kind],
+    code: LOCAL_RESOURCE_CODES[kind],
     guest: guest.id,
     name: key,
     // A mapping exists to let other nodes provide the device.
@@ -41,7 +41,7 @@ function tieCauses({ guest, outcome: { tie } }: Case): Finding[] {
   }));
 }
 
-function diskCauses(lookup: Lookup, guest: Guest, node: string | undefined): Finding[] {
+function diskCauses(lookup: ClusterIndex, guest: Guest, node: string | undefined): Finding[] {
   const isAssumed = guest.isStorageAssumed;
   const local = diskStorages(lookup, guest).filter(({ kind }) => kind === 'local');
   if (local.length > 0)
@@ -57,7 +57,7 @@ function diskCauses(lookup: Lookup, guest: Guest, node: string | undefined): Fin
  * The causes that make these nodes bad failover targets. They can be determined only if the HA rules and replication
  * jobs were read.
  */
-function targetCauses(lookup: Lookup, guest: Guest, names: readonly string[]): Finding[] {
+function targetCauses(lookup: ClusterIndex, guest: Guest, names: readonly string[]): Finding[] {
   const { inventory } = lookup;
   if (!guest.rule && !isRead(inventory, 'haRules')) return [];
   return inventory.nodes
@@ -69,7 +69,7 @@ function targetCauses(lookup: Lookup, guest: Guest, names: readonly string[]): F
     });
 }
 
-function isConfined(lookup: Lookup, guest: Guest): boolean {
+function isConfined(lookup: ClusterIndex, guest: Guest): boolean {
   return guest.rule?.isStrict === true && failoverNodes(lookup, guest).length === 0;
 }
 
@@ -89,7 +89,7 @@ function ownCauses(each: Case): Finding[] {
   const isLocked = guest.lock !== undefined && !LEFTOVER_LOCKS.includes(guest.lock);
   return [
     ...disks,
-    ...tieCauses(each),
+    ...localResourceCauses(each),
     ...(isLocked ? DOWN_CAUSES.locked(each) : []),
     ...(guest.isHa && isConfined(lookup, guest) ? ruleCauses(each) : []),
   ];
@@ -104,7 +104,7 @@ function ruleCauses({ lookup, guest }: Case): Finding[] {
   return names.map((name) => ({ code: 'rule', guest: guest.id, name }));
 }
 
-function storageCauses(lookup: Lookup, row: Row, id: string | undefined, guest?: Guest): Finding[] {
+function storageCauses(lookup: ClusterIndex, row: Row, id: string | undefined, guest?: Guest): Finding[] {
   const { failure } = row;
   const storage = lookup.storages.get(id ?? '');
   const place = { name: id, guest: guest?.id };
@@ -125,7 +125,7 @@ function isStopping({ state }: StorageImpact): boolean {
   return state === 'stalled' || state === 'lost';
 }
 
-function lostPoolCauses({ inventory }: Lookup, { failure, impact }: Row): Finding[] {
+function lostPoolCauses({ inventory }: ClusterIndex, { failure, impact }: Row): Finding[] {
   return impact.pools
     .filter(({ state }) => !/^(?:ONLINE|DEGRADED|UNKNOWN)$/.test(state))
     .map(({ name }): Finding => {
@@ -159,7 +159,7 @@ const DOWN_CAUSES: Record<DownReason, (each: Case) => Finding[]> = {
   ],
   noMemory: ({ guest, outcome }) => [{ code: 'memory', guest: guest.id, node: outcome.node }],
   rule: ruleCauses,
-  tie: tieCauses,
+  tie: localResourceCauses,
   locked: ({ guest }) => [{ code: 'locked', guest: guest.id, name: guest.lock }],
   haOff: ({ lookup }) => haFaultFindings(lookup),
   haState: ({ lookup, guest }) => haStateFindings(lookup, guest),
@@ -174,7 +174,7 @@ function orOutage(causes: Finding[], guest: Guest, { failure }: Row): Finding[] 
   return causes.length > 0 ? causes : [{ code: 'outage', guest: guest.id, node: failure.node }];
 }
 
-function guestCauses(lookup: Lookup, row: Row, guest: Guest, outcome: Outcome): Finding[] {
+function guestCauses(lookup: ClusterIndex, row: Row, guest: Guest, outcome: Outcome): Finding[] {
   if (outcome.kind === 'paused') return [];
   if (outcome.kind === 'back') {
     const stale = outcome.isStale ? orOutage(replicaFindings(guest), guest, row) : [];
@@ -191,14 +191,14 @@ function guestCauses(lookup: Lookup, row: Row, guest: Guest, outcome: Outcome): 
   }
   // These three doubts come from facts that were read. The others only mean that something is missing from the text.
   if (outcome.doubt === 'memory') return [...DOWN_CAUSES.noMemory(each), ...ownCauses(each)];
-  if (outcome.doubt === 'tie') return [...tieCauses(each), ...ownCauses(each)];
+  if (outcome.doubt === 'tie') return [...localResourceCauses(each), ...ownCauses(each)];
   const targets = outcome.doubt === 'target' ? failoverNodes(lookup, guest).map(({ name }) => name) : [];
   // A local resource still pins the guest, even if something else is in doubt.
-  const ties = guest.isHa && isHome(each) ? tieCauses(each) : [];
+  const ties = guest.isHa && isHome(each) ? localResourceCauses(each) : [];
   return [...targetCauses(lookup, guest, targets), ...ties];
 }
 
-export function rowFindings(lookup: Lookup, row: Row): Finding[] {
+export function rowFindings(lookup: ClusterIndex, row: Row): Finding[] {
   const { failure, impact } = row;
   const losesQuorum = impact.quorum === 'lost' || (impact.quorum === 'holds' && impact.fenced.length > 0);
   const findings = [

@@ -1,10 +1,10 @@
 /** Finds a guest's failover targets, and the resources that it would lack on them. */
 import type { Guest, Node } from '../inventory.ts';
 import { isRead } from '../topics.ts';
-import { diskStorages, type Finding, type Lookup } from './finding.ts';
+import { type ClusterIndex, diskStorages, type Finding } from './finding.ts';
 
 /** The other nodes among which HA chooses when the guest's own node fails. */
-export function failoverNodes({ inventory }: Lookup, { node, rule }: Guest): Node[] {
+export function failoverNodes({ inventory }: ClusterIndex, { node, rule }: Guest): Node[] {
   const others = inventory.nodes.filter(({ name }) => name !== node);
   const ranked = (rule?.nodes ?? []).filter(({ name }) => name !== node);
   if (ranked.length === 0) return rule?.isStrict ? [] : others;
@@ -15,7 +15,7 @@ export function failoverNodes({ inventory }: Lookup, { node, rule }: Guest): Nod
 }
 
 /** The storages, bridges and RAM of the guest that the text shows to be missing on the node. */
-export function missingOn(lookup: Lookup, guest: Guest, target: Node): Finding[] {
+export function missingOn(lookup: ClusterIndex, guest: Guest, target: Node): Finding[] {
   const place = { guest: guest.id, node: target.name };
   const lacksPool = (pool?: string) =>
     isRead(target, 'pools') &&
@@ -43,7 +43,7 @@ export function missingOn(lookup: Lookup, guest: Guest, target: Node): Finding[]
   ];
 }
 
-export function needsReplica(lookup: Lookup, guest: Guest): boolean {
+export function needsReplica(lookup: ClusterIndex, guest: Guest): boolean {
   return diskStorages(lookup, guest).some(({ kind }) => kind === 'zfs');
 }
 

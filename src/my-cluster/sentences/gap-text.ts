@@ -1,11 +1,11 @@
 /** Sentences that describe the parts of the cluster that were not checked. */
-import type { Cluster, Flaw, Guest, Inventory } from '../inventory.ts';
+import type { Cluster, Guest, InputIssue, Inventory } from '../inventory.ts';
 import { LIMITS } from '../limits.ts';
 import type { Gap } from '../report/gaps.ts';
 import type { ClusterTopic, NodeTopic, Topic } from '../topics.ts';
 import { type ClusterTexts, guestLabel, nameList } from './names.ts';
 
-function flawText(text: ClusterTexts, { inventory }: Cluster, flaw: Flaw): string {
+function inputIssueText(text: ClusterTexts, { inventory }: Cluster, flaw: InputIssue): string {
   const guest = inventory.guests.find(({ id }) => id === flaw.guest);
   const subject = guest ? guestLabel(guest) : flaw.topic && text(`gap.topic.${flaw.topic}`);
   const place = [flaw.line && text('line', { from: flaw.line }), flaw.node, subject]
@@ -16,7 +16,7 @@ function flawText(text: ClusterTexts, { inventory }: Cluster, flaw: Flaw): strin
   return place && flaw.kind !== 'unreachable' ? `${quoted} (${place})` : quoted;
 }
 
-function isFlawed({ flaws = [] }: Inventory, topic: Topic, node?: string): boolean {
+function hasInputIssue({ flaws = [] }: Inventory, topic: Topic, node?: string): boolean {
   return flaws.some(
     (flaw) => flaw.topic === topic && flaw.guest === undefined && (flaw.node ?? node) === node,
   );
@@ -25,7 +25,7 @@ function isFlawed({ flaws = [] }: Inventory, topic: Topic, node?: string): boole
 /** Describes a missing topic, and says so if its output was pasted but is incomplete or unclear. */
 function clusterTopicText(text: ClusterTexts, inventory: Inventory, topic: ClusterTopic): string {
   const sentence = text(`gap.cluster.${topic}`);
-  if (isFlawed(inventory, topic)) return text('gap.cluster.flawed', { sentence });
+  if (hasInputIssue(inventory, topic)) return text('gap.cluster.flawed', { sentence });
   return inventory.partlyRead?.includes(topic) ? text('gap.cluster.partial', { sentence }) : sentence;
 }
 
@@ -42,7 +42,7 @@ function nodeTopicText(
         !pool.assumed &&
         (topic === 'pools' || (topic === 'poolUsage' && pool.usedPercent !== undefined)),
     );
-  const flawed = nodes.filter((node) => isFlawed(inventory, topic, node));
+  const flawed = nodes.filter((node) => hasInputIssue(inventory, topic, node));
   const pasted = flawed.length > 0 ? flawed : nodes.filter(hasPool);
   const values = { topic: text(`gap.node.${topic}`), nodes: nameList(text, pasted) };
   if (pasted.length === 0) return values.topic;
@@ -64,7 +64,7 @@ function gapText(text: ClusterTexts, cluster: Cluster, gap: Gap): string {
     case 'ambiguous':
       return text('gap.ambiguous', { lines: nameList(text, gap.lines.map(String)) });
     case 'flaw':
-      return flawText(text, cluster, gap.flaw);
+      return inputIssueText(text, cluster, gap.flaw);
     case 'config':
     case 'backups':
     case 'replicas':

@@ -11,7 +11,7 @@ export interface Statement {
   readonly guests?: string;
 }
 
-export interface Fate {
+export interface AffectedGuest {
   readonly guest: Guest;
   readonly outcome: Outcome;
   /** The guest is on the failure's node. */
@@ -27,7 +27,7 @@ const WORST_FIRST = Object.keys(TONES);
 
 const guestMaps = new WeakMap<Inventory, ReadonlyMap<number, Guest>>();
 
-export function fatesOf(inventory: Inventory, { guests, failure }: Row): Fate[] {
+export function affectedGuestsOf(inventory: Inventory, { guests, failure }: Row): AffectedGuest[] {
   const byId = guestMaps.get(inventory) ?? new Map(inventory.guests.map((guest) => [guest.id, guest]));
   guestMaps.set(inventory, byId);
   return guests.flatMap(({ id, outcome }) => {
@@ -37,7 +37,7 @@ export function fatesOf(inventory: Inventory, { guests, failure }: Row): Fate[] 
 }
 
 /** The guest's pool is lost, but another node has its disks. */
-export function isSavedByReplica({ guest, outcome }: Pick<Fate, 'guest' | 'outcome'>): boolean {
+export function isSavedByReplica({ guest, outcome }: Pick<AffectedGuest, 'guest' | 'outcome'>): boolean {
   return (
     outcome.kind === 'down' &&
     outcome.reason === 'poolLost' &&
@@ -47,7 +47,7 @@ export function isSavedByReplica({ guest, outcome }: Pick<Fate, 'guest' | 'outco
 }
 
 /** Equal for guests that can share a statement. Times may differ. */
-export function fateKey({ guest, outcome }: Fate, isBrief: boolean): string {
+export function outcomeKeyOf({ guest, outcome }: AffectedGuest, isBrief: boolean): string {
   if (outcome.kind === 'paused') return outcome.kind;
   if (outcome.kind === 'back') {
     const { node, isStale = false, lossS, badTargets = [] } = outcome;
@@ -62,7 +62,7 @@ export function fateKey({ guest, outcome }: Fate, isBrief: boolean): string {
   return `${outcome.kind} ${cause} ${isBrief ? '' : [node, storage, bridge, tie?.key, tie?.value]}`;
 }
 
-type Group = [Fate, ...Fate[]];
+type Group = [AffectedGuest, ...AffectedGuest[]];
 
 function timeOf(text: ClusterTexts, group: Group): string {
   return timeRangeText(
@@ -122,32 +122,35 @@ function groupText(text: ClusterTexts, group: Group, isBrief: boolean): string {
   return outcome.downtimeS === undefined ? doubt : text('doubt.atBest', { doubt, time: timeOf(text, group) });
 }
 
-function groupsOf(fates: readonly Fate[], keyOf: (fate: Fate) => string): Group[] {
+function groupsOf(
+  affectedGuests: readonly AffectedGuest[],
+  keyOf: (affected: AffectedGuest) => string,
+): Group[] {
   const groups = new Map<string, Group>();
-  for (const fate of fates) {
-    const key = keyOf(fate);
+  for (const affected of affectedGuests) {
+    const key = keyOf(affected);
     const group = groups.get(key);
-    if (group) group.push(fate);
-    else groups.set(key, [fate]);
+    if (group) group.push(affected);
+    else groups.set(key, [affected]);
   }
   const rank = ([{ outcome }]: Group) => WORST_FIRST.indexOf(outcome.kind);
   return [...groups.values()].sort((a, b) => rank(a) - rank(b));
 }
 
-function namesOf(text: ClusterTexts, group: readonly Fate[]): string {
+function namesOf(text: ClusterTexts, group: readonly AffectedGuest[]): string {
   const guests = new Set(group.map(({ guest }) => guest));
   return nameList(text, [...guests].map(guestLabel), GUEST_NAMES_MAX);
 }
 
 /** `Only on the affected node: erp (100) on atlas; mail (102) on boreas` */
 function ownGuestsText(text: ClusterTexts, group: Group): string {
-  const fates = [...new Map(group.map((fate) => [fate.guest, fate])).values()];
-  const byNode = groupsOf(fates, ({ guest }) => guest.node);
-  const listOf = (groups: readonly (readonly Fate[])[]) =>
+  const affectedGuests = [...new Map(group.map((affected) => [affected.guest, affected])).values()];
+  const byNode = groupsOf(affectedGuests, ({ guest }) => guest.node);
+  const listOf = (groups: readonly (readonly AffectedGuest[])[]) =>
     groups
       .map((each) => text('guests.on', { names: namesOf(text, each), node: each[0]?.guest.node ?? '' }))
       .join('; ');
-  if (fates.length <= GUEST_NAMES_MAX) return text('guests.own', { names: listOf(byNode) });
+  if (affectedGuests.length <= GUEST_NAMES_MAX) return text('guests.own', { names: listOf(byNode) });
   return text('guests.ownMany', {
     count: Math.max(...byNode.map(({ length }) => length)),
     names: listOf(byNode.slice(0, EXAMPLES).map((each) => each.slice(0, 1))),
@@ -155,35 +158,46 @@ function ownGuestsText(text: ClusterTexts, group: Group): string {
 }
 
 /** Builds one statement for each group of guests with the same outcome. */
-export function guestStatements(text: ClusterTexts, fates: readonly Fate[]): Statement[] {
-  const detailed = groupsOf(fates, (fate) => fateKey(fate, false));
+export function guestStatements(text: ClusterTexts, affectedGuests: readonly AffectedGuest[]): Statement[] {
+  const detailed = groupsOf(affectedGuests, (affected) => outcomeKeyOf(affected, false));
   const isBrief = detailed.length > DETAILED_MAX;
-  return (isBrief ? groupsOf(fates, (fate) => fateKey(fate, true)) : detailed).map((group) => ({
-    tone: TONES[group[0].outcome.kind],
-    text: groupText(text, group, isBrief),
-    guests: namesOf(text, group),
-  }));
+  return (isBrief ? groupsOf(affectedGuests, (affected) => outcomeKeyOf(affected, true)) : detailed).map(
+    (group) => ({
+      tone: TONES[group[0].outcome.kind],
+      text: groupText(text, group, isBrief),
+      guests: namesOf(text, group),
+    }),
+  );
 }
 
 /** Builds the statements for merged rows, in which any one of several nodes fails. */
-export function mergedGuestStatements(text: ClusterTexts, fates: readonly Fate[]): Statement[] {
-  return groupsOf(fates, (fate) => `${fate.isOwn} ${fateKey(fate, true)}`).map((group) => ({
-    tone: TONES[group[0].outcome.kind],
-    text: groupText(text, group, true),
-    guests: group[0].isOwn
-      ? ownGuestsText(text, group)
-      : text('guests.others', { names: namesOf(text, group) }),
-  }));
+export function mergedGuestStatements(
+  text: ClusterTexts,
+  affectedGuests: readonly AffectedGuest[],
+): Statement[] {
+  return groupsOf(affectedGuests, (affected) => `${affected.isOwn} ${outcomeKeyOf(affected, true)}`).map(
+    (group) => ({
+      tone: TONES[group[0].outcome.kind],
+      text: groupText(text, group, true),
+      guests: group[0].isOwn
+        ? ownGuestsText(text, group)
+        : text('guests.others', { names: namesOf(text, group) }),
+    }),
+  );
 }
 
 /** The worst case among the guests. */
-export function downtimeText(text: ClusterTexts, fates: readonly Fate[], isUncertain: boolean): string {
+export function downtimeText(
+  text: ClusterTexts,
+  affectedGuests: readonly AffectedGuest[],
+  isUncertain: boolean,
+): string {
   const longest = (kind: 'back' | 'paused') =>
-    fates.reduce(
+    affectedGuests.reduce(
       (most, { outcome }) => (outcome.kind === kind ? Math.max(most, outcome.downtimeS) : most),
       -1,
     );
-  if (fates.some(({ outcome }) => outcome.kind === 'down')) return text('untilRepair');
+  if (affectedGuests.some(({ outcome }) => outcome.kind === 'down')) return text('untilRepair');
   if (isUncertain) return text('cannotTell');
   if (longest('back') >= 0) return timeText(text, Math.max(longest('back'), longest('paused')));
   return longest('paused') >= 0
@@ -192,13 +206,16 @@ export function downtimeText(text: ClusterTexts, fates: readonly Fate[], isUncer
 }
 
 /** The worst loss among the guests; undefined if none is known to lose data. */
-export function guestLossText(text: ClusterTexts, fates: readonly Fate[]): string | undefined {
-  const onlyCopies = fates.filter(({ outcome }) => outcome.kind === 'down' && outcome.isOnlyCopy);
+export function guestLossText(
+  text: ClusterTexts,
+  affectedGuests: readonly AffectedGuest[],
+): string | undefined {
+  const onlyCopies = affectedGuests.filter(({ outcome }) => outcome.kind === 'down' && outcome.isOnlyCopy);
   if (onlyCopies.length > 0)
     return text(
       onlyCopies.every(({ guest }) => guest.backups?.length) ? 'loss.sinceBackup' : 'loss.onlyCopy',
     );
-  const worst = fates.reduce(
+  const worst = affectedGuests.reduce(
     (most, { outcome }) => (outcome.kind === 'back' ? Math.max(most, outcome.lossS ?? Infinity) : most),
     0,
   );

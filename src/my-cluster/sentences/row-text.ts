@@ -3,14 +3,14 @@ import type { Inventory } from '../inventory.ts';
 import type { Impact, Row } from '../report/types.ts';
 import { type ClusterTexts, nameList } from './names.ts';
 import {
+  type AffectedGuest,
+  affectedGuestsOf,
   downtimeText,
-  type Fate,
-  fateKey,
-  fatesOf,
   guestLossText,
   guestStatements,
   isSavedByReplica,
   mergedGuestStatements,
+  outcomeKeyOf,
   type Statement,
 } from './outcome-text.ts';
 
@@ -79,11 +79,11 @@ function storageStatements(text: ClusterTexts, inventory: Inventory, row: Row, n
   return (['lost', 'stalled', 'unknown', 'paused'] as const).flatMap((state) => {
     const hit = storages.filter((each) => each.state === state);
     const nodes = [...new Set(hit.flatMap((each) => each.nodes))];
-    const isSaid =
+    const isRedundant =
       state === 'paused'
         ? row.guests.length > 0
         : state === 'stalled' && nodes.every((node) => fenced.includes(node));
-    if (hit.length === 0 || isSaid) return [];
+    if (hit.length === 0 || isRedundant) return [];
     const names = nameList(text, [...new Set(hit.map(({ id }) => id))]);
     const isPartial = nodes.length > 0 && nodes.length < online.length;
     const where = isPartial ? `${names} (${naming(nodes)})` : names;
@@ -110,34 +110,42 @@ function impactStatements(text: ClusterTexts, inventory: Inventory, row: Row, na
 
 /** Says that the guests are unaffected only as far as the text shows them. */
 function coverageStatements(text: ClusterTexts, inventory: Inventory, row: Row, naming: Naming): Statement[] {
-  const isCalm = row.guests.length === 0 && !lacksLayout(row.impact);
+  const isUnaffected = row.guests.length === 0 && !lacksLayout(row.impact);
   const hasGuests = inventory.guests.some(({ isStopped }) => !isStopped);
-  if (isCalm && !hasGuests) return [{ tone: 'unknown', text: text('effect.noGuests') }];
-  if (row.unseen.length === 0) return isCalm ? [{ tone: 'healthy', text: text('effect.none') }] : [];
+  if (isUnaffected && !hasGuests) return [{ tone: 'unknown', text: text('effect.noGuests') }];
+  if (row.unseen.length === 0) return isUnaffected ? [{ tone: 'healthy', text: text('effect.none') }] : [];
   return [
-    ...(isCalm ? [{ tone: 'unknown', text: text('effect.knownRun') } as const] : []),
+    ...(isUnaffected ? [{ tone: 'unknown', text: text('effect.knownRun') } as const] : []),
     { tone: 'unknown', text: text('effect.unseen', { names: naming(row.unseen) }) },
   ];
 }
 
-function figuresOf(text: ClusterTexts, inventory: Inventory, row: Row, fates: readonly Fate[]) {
+function figuresOf(
+  text: ClusterTexts,
+  inventory: Inventory,
+  row: Row,
+  affectedGuests: readonly AffectedGuest[],
+) {
   const { impact, failure, unseen } = row;
   const isUncertain =
     unseen.length > 0 ||
     lacksLayout(impact) ||
     impact.storages.some(({ state }) => state === 'unknown') ||
-    fates.some(({ outcome }) => outcome.kind === 'unknown');
+    affectedGuests.some(({ outcome }) => outcome.kind === 'unknown');
   const isEmpty = !isUncertain && inventory.guests.every(({ isStopped }) => isStopped);
-  const downtime = isEmpty ? NOT_APPLICABLE : downtimeText(text, fates, isUncertain);
+  const downtime = isEmpty ? NOT_APPLICABLE : downtimeText(text, affectedGuests, isUncertain);
   if (impact.pools.some(({ state }) => isLost(state)))
-    return { downtime, loss: text(fates.some(isSavedByReplica) ? 'loss.unreplicated' : 'wholePool') };
+    return {
+      downtime,
+      loss: text(affectedGuests.some(isSavedByReplica) ? 'loss.unreplicated' : 'wholePool'),
+    };
   if (impact.storages.some(({ state }) => state === 'lost')) return { downtime, loss: text('loss.storage') };
-  const loss = guestLossText(text, fates);
+  const loss = guestLossText(text, affectedGuests);
   if (loss) return { downtime, loss: isUncertain ? text('loss.partly', { loss }) : loss };
   if (isUncertain) return { downtime, loss: text('cannotTell') };
   if (isEmpty && impact.pools.length === 0) return { downtime, loss: NOT_APPLICABLE };
   const holdsData = failure.kind === 'node' || failure.kind === 'storage';
-  const waitsForRepair = holdsData && fates.some(({ outcome }) => outcome.kind === 'down');
+  const waitsForRepair = holdsData && affectedGuests.some(({ outcome }) => outcome.kind === 'down');
   return { downtime, loss: text(waitsForRepair ? 'loss.ifRepaired' : 'noLoss') };
 }
 
@@ -188,17 +196,17 @@ export function groupText(text: ClusterTexts, inventory: Inventory, rows: RowGro
   const naming = isMerged
     ? relativeNaming(text, inventory, row)
     : (names: readonly string[]) => nameList(text, names);
-  const fates = rows.flatMap((each) => fatesOf(inventory, each));
+  const affectedGuests = rows.flatMap((each) => affectedGuestsOf(inventory, each));
   return {
     title: titleOf(text, rows),
     detail: detailOf(text, rows),
     quorum: inventory.nodes.length > 1 ? quorumOf(text, row.impact, naming) : undefined,
     effects: [
       ...impactStatements(text, inventory, row, naming),
-      ...(isMerged ? mergedGuestStatements : guestStatements)(text, fates),
+      ...(isMerged ? mergedGuestStatements : guestStatements)(text, affectedGuests),
       ...coverageStatements(text, inventory, row, naming),
     ],
-    ...figuresOf(text, inventory, row, fates),
+    ...figuresOf(text, inventory, row, affectedGuests),
     canOpen: !lacksLayout(row.impact),
   };
 }
@@ -213,13 +221,15 @@ export function mergeKey(text: ClusterTexts, inventory: Inventory, row: Row): st
   const isSmall = inventory.nodes.length <= SMALL_CLUSTER_NODES;
   if (!node || (kind === 'node' && isSmall && row.guests.length > 0)) return id;
   const naming = relativeNaming(text, inventory, row);
-  const fates = new Set(fatesOf(inventory, row).map((fate) => `${fate.isOwn} ${fateKey(fate, true)}`));
+  const affectedGuests = new Set(
+    affectedGuestsOf(inventory, row).map((affected) => `${affected.isOwn} ${outcomeKeyOf(affected, true)}`),
+  );
   return JSON.stringify([
     [kind, network, isBonded ?? false, isAssumed ?? false, pools, storages],
     quorumOf(text, row.impact, naming),
     impactStatements(text, inventory, row, naming),
     naming(row.unseen),
-    [...fates].sort(),
+    [...affectedGuests].sort(),
   ]);
 }
 

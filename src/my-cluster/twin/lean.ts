@@ -1,11 +1,11 @@
 /** A minimal simulated copy of the cluster, with only the parts that determine quorum, fencing and failover time. */
 
 import { DEFAULT_SEED } from '../../course/start/start.ts';
-import { clusterRooms, type World } from '../../simulator/cluster.ts';
+import { clusterSubsystems, type World } from '../../simulator/cluster.ts';
 import type { Fault } from '../../simulator/hardware/types.ts';
 import { createEngine, type Engine } from '../../simulator/kernel/engine.ts';
 import { cloneWorld } from '../../simulator/kernel/simulation.ts';
-import type { Room } from '../../simulator/kernel/types.ts';
+import type { Subsystem } from '../../simulator/kernel/types.ts';
 import { startUnit } from '../../simulator/os/units.ts';
 import { consensusMs, DEVICE_SYNC_TIMEOUT_MS, tokenMs } from '../../simulator/quorum/timing.ts';
 import { isQuorate, isRegrouping, shownRing } from '../../simulator/quorum/views.ts';
@@ -24,7 +24,7 @@ export interface LeanCopy {
   readonly regroupMs: number;
 }
 
-export interface Aftermath {
+export interface FaultOutcome {
   /** The powered-on nodes, grouped by Corosync membership. */
   readonly partitions: readonly { readonly nodes: readonly string[]; readonly isQuorate: boolean }[];
   readonly fenced: readonly string[];
@@ -39,7 +39,7 @@ const STEP_MS = 5000;
 /** Two rounds of the HA services, in which an armed node with quorum resets its watchdog. */
 const ROUNDS_MS = 20_000;
 /** Longer than a failover from the HA master's node. */
-const PATIENCE_MS = 330_000;
+const FAILOVER_TIMEOUT_MS = 330_000;
 
 function isActive({ isHa, isStopped, haState = isStopped ? 'stopped' : 'started' }: Guest): boolean {
   return isHa === true && ['started', 'busy', 'recovery', 'unknown'].includes(haState);
@@ -75,12 +75,12 @@ function probeFiles(armed: readonly string[], master: string): Record<string, st
   };
 }
 
-function engineOf(world: World, ...more: Room<World>[]): Engine<World> {
-  return createEngine(world, [...clusterRooms.map((make) => make()), ...more]);
+function engineOf(world: World, ...more: Subsystem<World>[]): Engine<World> {
+  return createEngine(world, [...clusterSubsystems.map((make) => make()), ...more]);
 }
 
 /** Only the master's CRM starts at boot, so that it gets the lock. This starts the others. */
-const startManagers: Room<World> = {
+const startManagers: Subsystem<World> = {
   name: 'managers',
   resume(ctx) {
     for (const [host, { units }] of Object.entries(ctx.world.os)) {
@@ -97,7 +97,7 @@ function runningNodes({ hardware }: World): string[] {
 }
 
 /** The node has its membership, and its watchdog is either closed or was reset in the last rounds. */
-function isCalm(world: World, node: string): boolean {
+function isStable(world: World, node: string): boolean {
   if (isRegrouping(world, node)) return false;
   const { watchdogs, isResetDue } = world.ha.hosts[node] ?? {};
   const isFed = ({ fedAtMs }: { fedAtMs: number }) =>
@@ -105,7 +105,7 @@ function isCalm(world: World, node: string): boolean {
   return !isResetDue && Object.values(watchdogs ?? {}).every(isFed);
 }
 
-function aftermathOf(world: World, firstEvent: number, sinceMs: number): Aftermath {
+function faultOutcomeOf(world: World, firstEvent: number, sinceMs: number): FaultOutcome {
   const events = world.events.slice(firstEvent);
   const running = runningNodes(world);
   const rings = new Map<string, string[]>();
@@ -127,21 +127,21 @@ function aftermathOf(world: World, firstEvent: number, sinceMs: number): Afterma
 }
 
 /** Applies the faults to the copy itself, and runs until membership, fencing and the first recovery are over. */
-function settle({ world, armed, regroupMs }: LeanCopy, faults: readonly Fault[]): Aftermath {
+function settle({ world, armed, regroupMs }: LeanCopy, faults: readonly Fault[]): FaultOutcome {
   const engine = engineOf(world);
   const [firstEvent, sinceMs] = [world.events.length, world.kernel.nowMs];
   for (const fault of faults) engine.apply({ kind: 'hardware.fault', fault });
   engine.runUntil(sinceMs + regroupMs);
-  while (world.kernel.nowMs < sinceMs + 3 * regroupMs + PATIENCE_MS) {
-    if (runningNodes(world).every((node) => isCalm(world, node))) {
-      const { partitions, fenced, failoverS } = aftermathOf(world, firstEvent, sinceMs);
+  while (world.kernel.nowMs < sinceMs + 3 * regroupMs + FAILOVER_TIMEOUT_MS) {
+    if (runningNodes(world).every((node) => isStable(world, node))) {
+      const { partitions, fenced, failoverS } = faultOutcomeOf(world, firstEvent, sinceMs);
       const quorate = partitions.flatMap(({ nodes, isQuorate }) => (isQuorate ? nodes : []));
       const hasLostProbe = armed.some((node) => fenced.includes(node) || !quorate.includes(node));
       if (failoverS !== undefined || quorate.length === 0 || !hasLostProbe) break;
     }
     engine.runUntil(world.kernel.nowMs + STEP_MS);
   }
-  return aftermathOf(world, firstEvent, sinceMs);
+  return faultOutcomeOf(world, firstEvent, sinceMs);
 }
 
 function presentFaults(cluster: Cluster): Fault[] {
@@ -181,7 +181,7 @@ export function leanCopy(cluster: Cluster): LeanCopy {
 }
 
 /** Simulates the faults on a clone of the copy. Without faults, returns the present state. */
-export function play(copy: LeanCopy, faults: readonly Fault[]): Aftermath {
-  if (faults.length === 0) return aftermathOf(copy.world, copy.world.events.length, 0);
+export function simulateFaults(copy: LeanCopy, faults: readonly Fault[]): FaultOutcome {
+  if (faults.length === 0) return faultOutcomeOf(copy.world, copy.world.events.length, 0);
   return settle({ ...copy, world: cloneWorld(copy.world, ['events']) }, faults);
 }

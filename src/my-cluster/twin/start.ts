@@ -16,19 +16,19 @@ import { exportOf, withServers } from './servers.ts';
 const DIRECTORY_DISK_GIB = 4;
 const VDEVS_LENGTH_MAX = 4000;
 
-function vdevWord({ type, draid }: Vdev): string[] {
+function vdevKeyword({ type, draid }: Vdev): string[] {
   if (type === 'disk') return [];
   return [draid ? `${type}:${draid.data}d:${draid.spares}s` : type];
 }
 
 /** The arguments of `zpool create`. A lone disk must come before the groups of its class, or it would join one. */
-function vdevWords(pool: Pool, disks: readonly TwinDisk[], nameOf: (disk: TwinDisk) => string): string {
+function vdevArguments(pool: Pool, disks: readonly TwinDisk[], nameOf: (disk: TwinDisk) => string): string {
   const classes = [...new Set<Vdev['class']>(['data', ...pool.vdevs.map((vdev) => vdev.class)])];
   const words = classes.flatMap((each) => {
     const vdevs = pool.vdevs.filter((vdev) => vdev.class === each);
-    vdevs.sort((one, other) => vdevWord(one).length - vdevWord(other).length);
+    vdevs.sort((one, other) => vdevKeyword(one).length - vdevKeyword(other).length);
     const members = vdevs.flatMap((vdev) => [
-      ...vdevWord(vdev),
+      ...vdevKeyword(vdev),
       ...disks.filter((disk) => disk.vdev === vdev).map(nameOf),
     ]);
     return each === 'data' ? members : [each, ...members];
@@ -37,10 +37,11 @@ function vdevWords(pool: Pool, disks: readonly TwinDisk[], nameOf: (disk: TwinDi
 }
 
 function poolSpec(pool: Pool, disks: readonly TwinDisk[]) {
-  const byId = vdevWords(pool, disks, ({ disk, physical }) =>
+  const byId = vdevArguments(pool, disks, ({ disk, physical }) =>
     physical === disk.device ? disk.device : disk.byId,
   );
-  const vdevs = byId.length <= VDEVS_LENGTH_MAX ? byId : vdevWords(pool, disks, ({ disk }) => disk.device);
+  const vdevs =
+    byId.length <= VDEVS_LENGTH_MAX ? byId : vdevArguments(pool, disks, ({ disk }) => disk.device);
   return { name: pool.name, hosts: [pool.node], vdevs };
 }
 

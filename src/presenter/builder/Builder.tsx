@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import '../../widgets/ui/controls/fields.css';
 import type { FileProblem } from '../../course/files/problem.ts';
 import { saveJsonFile } from '../../widgets/ui/browser/save-file.ts';
-import { guarded } from '../../widgets/ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import { clockText } from '../../widgets/workbench/scene/clock-text.ts';
 import { DECK_FILE, type DeckSlide, LIMITS } from '../own/deck.ts';
@@ -202,4 +202,4 @@ function Builder(course: Course) {
   );
 }
 
-export default guarded(Builder);
+export default withErrorBoundary(Builder);

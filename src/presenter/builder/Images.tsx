@@ -55,9 +55,9 @@ export function Images({ editing, slideId }: ImagesProps) {
     return text(isAdded ? (read.isScaled ? 'image.scaled' : 'image.added') : 'image.noRoom');
   };
   const uploadAll = async (files: readonly File[]) => {
-    const said: string[] = [];
-    for (const file of files) said.push(`${file.name}: ${await upload(file)}`);
-    setMessages(said);
+    const results: string[] = [];
+    for (const file of files) results.push(`${file.name}: ${await upload(file)}`);
+    setMessages(results);
   };
   return (
     <div class="builder-form">

@@ -3,8 +3,8 @@ import { useEffect, useId, useState } from 'preact/hooks';
 import type { BankQuestion } from '../../course/quiz/local-bank.ts';
 import { loadBank } from '../../widgets/study/quiz/load-bank.ts';
 import { Select } from '../../widgets/ui/controls/Select.tsx';
-import { downloadFile } from '../../widgets/ui/frame/download.ts';
-import { Words } from '../../widgets/ui/text/Words.tsx';
+import { loadWithRetry } from '../../widgets/ui/frame/download.ts';
+import { InlineMarkdown } from '../../widgets/ui/text/Words.tsx';
 import type { Props } from './context.ts';
 import { newSlideId, withoutSlide } from './edit.ts';
 
@@ -14,7 +14,7 @@ export function QuestionPicker({ editing: { lang, text, modules, deck, change, i
   const [module, setModule] = useState('M1');
   const [banks, setBanks] = useState<Readonly<Record<string, readonly BankQuestion[]>>>({});
   useEffect(() => {
-    void downloadFile(() => loadBank(lang, [module])).then((bank) =>
+    void loadWithRetry(() => loadBank(lang, [module])).then((bank) =>
       setBanks((known) => ({ ...known, [module]: bank })),
     );
   }, [module]);
@@ -44,7 +44,7 @@ export function QuestionPicker({ editing: { lang, text, modules, deck, change, i
                   onChange={() => toggle(question.id, slide?.id)}
                 />
                 <span>
-                  <Words text={question.question} />
+                  <InlineMarkdown text={question.question} />
                 </span>
               </label>
             </li>

@@ -1,15 +1,15 @@
 /** Reads a custom exercise for the picker. It needs the YAML reader and the schema, so it is loaded on demand. */
 import { labMinutes } from '../../course/exercise/minutes.ts';
-import { bindPassed, readPassedExercise } from '../../course/maker/shared-file.ts';
+import { bindStandalone, readStandaloneExercise } from '../../course/maker/shared-file.ts';
 import type { Lang } from '../../i18n/texts.ts';
 import type { ExerciseOffer } from './context.ts';
 
 /** Undefined if the file cannot be used. */
 export function offerOf(text: string, lang: Lang): ExerciseOffer | undefined {
-  const read = readPassedExercise(text);
+  const read = readStandaloneExercise(text);
   if ('problem' in read) return undefined;
   // A slide shows no goals, so it needs none of their sentences.
-  const exercise = bindPassed(read.file, lang, {});
+  const exercise = bindStandalone(read.file, lang, {});
   const task = exercise.intro || (exercise.steps[0]?.task ?? '');
   return { title: exercise.title, task, minutes: labMinutes(exercise) };
 }

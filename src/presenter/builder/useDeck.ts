@@ -1,7 +1,7 @@
 /** The deck being edited. Every change is saved at once and can be undone. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { FileProblem } from '../../course/files/problem.ts';
-import { onRememberedElsewhere, remember, remembered } from '../../widgets/ui/browser/browser-memory.ts';
+import { onStorageChange, readStorage, writeStorage } from '../../widgets/ui/browser/browser-memory.ts';
 import { refusedEntries } from '../../widgets/ui/frame/unsaved.ts';
 import { DECK_FILE, EMPTY_DECK, type OwnDeck, parseDeck, serializeDeck } from '../own/deck.ts';
 import { loadDeck, newDeckId, saveDeck } from '../own/saved-deck.ts';
@@ -46,11 +46,11 @@ function readDeck(wanted: string | undefined): OpenDeck {
 }
 
 /** A reload opens the same deck, even if another tab has opened a different one. */
-function rememberOpen(id: string): void {
+function saveOpenDeckId(id: string): void {
   const address = new URL(location.href);
   address.searchParams.set('id', id);
   history.replaceState(history.state, '', address);
-  remember(LAST_KEY, id);
+  writeStorage(LAST_KEY, id);
 }
 
 export function useDeck(unnamed: string): DeckState {
@@ -67,14 +67,14 @@ export function useDeck(unnamed: string): DeckState {
     earlier.current = { decks: [] };
     show(readDeck(id));
     list();
-    rememberOpen(latest.current.id);
+    saveOpenDeckId(latest.current.id);
   };
 
   useLayoutEffect(() => {
-    open(new URLSearchParams(location.search).get('id') ?? remembered(LAST_KEY) ?? undefined);
-    return onRememberedElsewhere(DECK_LIST_KEY, list);
+    open(new URLSearchParams(location.search).get('id') ?? readStorage(LAST_KEY) ?? undefined);
+    return onStorageChange(DECK_LIST_KEY, list);
   }, []);
-  useLayoutEffect(() => onRememberedElsewhere(ownDecks.keyOf(state.id), () => open(state.id)), [state.id]);
+  useLayoutEffect(() => onStorageChange(ownDecks.keyOf(state.id), () => open(state.id)), [state.id]);
 
   const commit = (deck: OwnDeck) => {
     const { id, deck: before } = latest.current;

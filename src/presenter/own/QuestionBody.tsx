@@ -3,7 +3,7 @@ import type { LocalQuestion } from '../../course/quiz/local-question.ts';
 import { shownOrder } from '../../course/quiz/shuffle.ts';
 import type { Lang } from '../../i18n/texts.ts';
 import { valueText } from '../../widgets/study/quiz/model.ts';
-import { Words } from '../../widgets/ui/text/Words.tsx';
+import { InlineMarkdown } from '../../widgets/ui/text/Words.tsx';
 import { deckTexts } from './texts.ts';
 
 const letter = (index: number) => String.fromCharCode(65 + index);
@@ -41,7 +41,7 @@ function List({ items, type }: { readonly items: readonly string[]; readonly typ
     <ol type={type}>
       {items.map((item) => (
         <li key={item}>
-          <Words text={item} />
+          <InlineMarkdown text={item} />
         </li>
       ))}
     </ol>
@@ -57,7 +57,7 @@ export function Answer({ lang, question }: Props) {
   const { answer, why } = partsOf(question, lang);
   return (
     <p>
-      <b>{deckTexts(lang)('answer', { answer })}</b> <Words text={why} />
+      <b>{deckTexts(lang)('answer', { answer })}</b> <InlineMarkdown text={why} />
     </p>
   );
 }
@@ -66,7 +66,7 @@ export function QuestionBody({ lang, question }: Props) {
   return (
     <>
       <p class="own-question">
-        <Words text={question.question} />
+        <InlineMarkdown text={question.question} />
       </p>
       {question.type === 'read-output' ? <pre>{question.output}</pre> : null}
       <div class="own-choices">

@@ -35,7 +35,7 @@ const text = (max: number) => z.string().check(z.maxLength(max));
 const seconds = z.int().check(z.gte(0), z.lte(LIMITS.seconds));
 /** Also the id of the slide's element. */
 const id = z.string().check(z.regex(/^slide-[a-z0-9-]{1,30}$/));
-const own = { id, seconds, notes: text(LIMITS.notes) };
+const commonFields = { id, seconds, notes: text(LIMITS.notes) };
 
 /** The steps and layouts to use on the slide with the course's live demo. */
 const demoPlan = z.object({
@@ -60,21 +60,21 @@ const exerciseTarget = z.discriminatedUnion('kind', [
 const slide = z.discriminatedUnion('kind', [
   // Without `notes`, the slide keeps those of the course.
   z.object({
-    ...own,
+    ...commonFields,
     kind: z.literal('course'),
-    notes: z.optional(own.notes),
+    notes: z.optional(commonFields.notes),
     reveal: z.boolean(),
     demo: z.optional(demoPlan),
   }),
   z.object({
-    ...own,
+    ...commonFields,
     kind: z.literal('text'),
     title: text(LIMITS.title),
     body: text(LIMITS.body),
     reveal: z.boolean(),
   }),
   z.object({
-    ...own,
+    ...commonFields,
     kind: z.literal('title'),
     title: text(LIMITS.title),
     subtitle: text(LIMITS.subtitle),
@@ -83,15 +83,15 @@ const slide = z.discriminatedUnion('kind', [
   }),
   // The slide shows its planned time as the time for the exercise.
   z.object({
-    ...own,
+    ...commonFields,
     kind: z.literal('exercise'),
     title: text(LIMITS.title),
     body: text(LIMITS.body),
     exercise: exerciseTarget,
   }),
-  z.object({ ...own, kind: z.literal('question'), key: text(30) }),
+  z.object({ ...commonFields, kind: z.literal('question'), key: text(30) }),
   z.object({
-    ...own,
+    ...commonFields,
     kind: z.literal('demo'),
     title: text(LIMITS.title),
     start: z.custom<Start>((start) => parseStart(start).ok),

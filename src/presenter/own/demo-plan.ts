@@ -17,7 +17,7 @@ function demoPlanOf(slides: readonly DeckSlide[]): DemoPlan | undefined {
 }
 
 /** Call it with the slides of the deck that this window shows. The live demo waits for it. */
-export function announceDemos(slides: readonly DeckSlide[]): void {
+export function registerDeckDemos(slides: readonly DeckSlide[]): void {
   ownDemoPlan.value = demoPlanOf(slides) ?? {};
   recordedDemos.value = slides.filter((slide) => slide.kind === 'demo');
 }

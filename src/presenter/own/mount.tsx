@@ -2,9 +2,9 @@
 import { render } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Lang } from '../../i18n/texts.ts';
-import { download } from '../../widgets/ui/frame/download.ts';
+import { importWithRetry } from '../../widgets/ui/frame/download.ts';
 import type { OwnDeck, SlideOf } from './deck.ts';
-import { announceDemos } from './demo-plan.ts';
+import { registerDeckDemos } from './demo-plan.ts';
 import { exercisePath } from './exercise-path.ts';
 import { OwnSheet, type OwnSlide, titleOf } from './OwnSheet.tsx';
 import { deckProblemText } from './problem-text.ts';
@@ -108,9 +108,11 @@ export function ownTalkName(): string {
 /** Returns the ids of the deck's slides in order. On paper, demos only list their steps. */
 export async function mountOwnDeck(lang: Lang, isPrint: boolean): Promise<readonly string[]> {
   const { slides, logo, images } = deckToShow(lang);
-  announceDemos(slides);
+  registerDeckDemos(slides);
   const hasDemo = !isPrint && slides.some(({ kind }) => kind === 'demo');
-  const Player = hasDemo ? (await download(() => import('./RecordedDemo.tsx'))).RecordedDemo : undefined;
+  const Player = hasDemo
+    ? (await importWithRetry(() => import('./RecordedDemo.tsx'))).RecordedDemo
+    : undefined;
   return slides.flatMap((slide) => {
     const section =
       slide.kind === 'course' ? editCourseSlide(slide) : addOwnSlide({ lang, slide, images, Player });

@@ -4,7 +4,7 @@
  */
 import { parseJson } from '../../course/base/json.ts';
 import { isObject } from '../../course/record/sections.ts';
-import { Shelf } from '../../widgets/ui/files/shelf.ts';
+import { DocumentStore } from '../../widgets/ui/files/shelf.ts';
 
 export const DECK_LIST_KEY = 'quorate.presenter.decks';
 
@@ -12,7 +12,7 @@ export const DECK_LIST_KEY = 'quorate.presenter.decks';
 export const SINGLE_DECK = 'single';
 const SINGLE_DECK_KEY = 'quorate.presenter.deck';
 
-class DeckShelf extends Shelf {
+class DeckStore extends DocumentStore {
   override ids(): readonly string[] {
     return [...new Set([SINGLE_DECK, ...super.ids()])].filter((id) => this.read(id) !== undefined);
   }
@@ -22,7 +22,7 @@ class DeckShelf extends Shelf {
   }
 }
 
-export const ownDecks = new DeckShelf(DECK_LIST_KEY);
+export const ownDecks = new DeckStore(DECK_LIST_KEY);
 
 export interface ListedDeck {
   readonly id: string;

@@ -1,7 +1,7 @@
 /** Runs work on the simulator in slices, with progress and cancel. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { type Task, waitFor } from '../../course/base/task.ts';
-import { download } from '../../widgets/ui/frame/download.ts';
+import { importWithRetry } from '../../widgets/ui/frame/download.ts';
 import { messageOf } from '../../widgets/workbench/scene/notice.ts';
 import { TaskRunner } from '../../widgets/workbench/scene/task-runner.ts';
 
@@ -13,7 +13,7 @@ export function useDemoTask() {
   useEffect(() => () => runner.abort(), []);
   function run<Result>(work: (tasks: DemoTasks) => Task<Result>, onDone: (result: Result) => void): void {
     function* loadAndWork() {
-      return yield* work(yield* waitFor(download(() => import('./demo-tasks.ts'))));
+      return yield* work(yield* waitFor(importWithRetry(() => import('./demo-tasks.ts'))));
     }
     setState({ isRunning: true });
     runner

@@ -3,7 +3,7 @@ import { moduleOfKey } from '../../course/quiz/key.ts';
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
 import type { Lang } from '../../i18n/texts.ts';
 import { loadQuestions } from '../../widgets/study/quiz/load-bank.ts';
-import { downloadFile } from '../../widgets/ui/frame/download.ts';
+import { loadWithRetry } from '../../widgets/ui/frame/download.ts';
 
 const MODULE = /^M(?:\d|1[01])$/;
 
@@ -12,7 +12,7 @@ export function useQuestion(lang: Lang, key: string): LocalQuestion | 'loading' 
   useEffect(() => {
     let isCurrent = true;
     const modules = [moduleOfKey(key)].filter((module) => MODULE.test(module));
-    void downloadFile(() => loadQuestions(lang, modules, [key])).then(
+    void loadWithRetry(() => loadQuestions(lang, modules, [key])).then(
       (questions) => isCurrent && setLoaded({ key, question: questions.get(key) }),
     );
     return () => {

@@ -23,7 +23,7 @@ type Message =
 const isStronger = (one: Claim, other: Claim) =>
   one.atMs > other.atMs || (one.atMs === other.atMs && one.window < other.window);
 
-export class Lead {
+export class LeaderElection {
   readonly isLeading: Signal<boolean> = signal(false);
   /** Incremented when another window needs the full state again. */
   readonly requests = signal(0);
@@ -35,7 +35,7 @@ export class Lead {
     // Not randomUUID(): it does not exist on plain http.
     this.#claim = { atMs: 0, window: crypto.getRandomValues(new Uint32Array(2)).join('-') };
     this.#channel = new BroadcastChannel(`${name}/lead`);
-    this.#channel.onmessage = ({ data }: MessageEvent<Message>) => this.#hear(data);
+    this.#channel.onmessage = ({ data }: MessageEvent<Message>) => this.#onMessage(data);
     this.#post({ kind: 'hello' });
     setTimeout(() => {
       if (this.#claim.atMs === 0 && !this.#isAnswered) this.#take();
@@ -46,7 +46,7 @@ export class Lead {
   }
 
   /** Asks the leading window to send its full state again. */
-  ask(): void {
+  requestState(): void {
     if (!this.isLeading.peek()) this.#post({ kind: 'hello' });
   }
 
@@ -61,7 +61,7 @@ export class Lead {
     this.#post({ kind: 'claim', claim: this.#claim });
   }
 
-  #hear(message: Message): void {
+  #onMessage(message: Message): void {
     if (message.kind === 'hello') {
       if (!this.isLeading.peek()) return;
       this.#post({ kind: 'claim', claim: this.#claim });

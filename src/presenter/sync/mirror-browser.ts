@@ -3,7 +3,7 @@ import { batch } from '@preact/signals';
 import type { Browser } from '../../course/web-interface/browser.ts';
 import { browserOf } from '../../widgets/workbench/browser.ts';
 import type { ClusterScene } from '../../widgets/workbench/scene/page-scenes.ts';
-import type { Lead } from './lead.ts';
+import type { LeaderElection } from './lead.ts';
 import { mirror } from './mirror.ts';
 
 /** Password fields are recognised by name, because the dialogs' definitions load later. */
@@ -23,19 +23,19 @@ export function maskPasswords(browser: Browser, mask: string): Browser {
   return { ...browser, tabs: Object.fromEntries(tabs) };
 }
 
-export function mirrorBrowser(name: string, lead: Lead, scene: ClusterScene): void {
+export function mirrorBrowser(name: string, leader: LeaderElection, scene: ClusterScene): void {
   const { state, marker, isScripted } = browserOf(scene);
-  mirror(name, lead, {
+  mirror(name, leader, {
     read: () => ({ browser: maskPasswords(state.value, '•'), marker: marker.value }),
     write: (shown) =>
       batch(() => {
-        state.value = lead.isLeading.peek() ? maskPasswords(shown.browser, '') : shown.browser;
+        state.value = leader.isLeading.peek() ? maskPasswords(shown.browser, '') : shown.browser;
         marker.value = shown.marker;
         isScripted.value = true;
       }),
   });
   // A mask must not be submitted from the window that takes the lead.
-  lead.isLeading.subscribe((isLeading) => {
+  leader.isLeading.subscribe((isLeading) => {
     if (isLeading) state.value = maskPasswords(state.peek(), '');
   });
 }

@@ -3,13 +3,13 @@
  * demo.
  */
 import { effect } from '@preact/signals';
-import { pagePerformers } from '../../widgets/activities/demo/page-performers.ts';
+import { pageDemoPlaybacks } from '../../widgets/activities/demo/page-performers.ts';
 import { adoptParts, followAddress, partsInAddress } from '../../widgets/ui/frame/address.ts';
 import { type ClusterScene, pageScenes } from '../../widgets/workbench/scene/page-scenes.ts';
 import { speedOf } from '../../widgets/workbench/speed.ts';
-import { pageDesks } from '../../widgets/workbench/terminal/desk.ts';
+import { pageTerminalControllers } from '../../widgets/workbench/terminal/desk.ts';
 import { demoResult } from '../demo-result.ts';
-import type { Lead } from './lead.ts';
+import type { LeaderElection } from './lead.ts';
 import { mirror } from './mirror.ts';
 import { mirrorBrowser } from './mirror-browser.ts';
 
@@ -25,20 +25,20 @@ function whenReady(scene: ClusterScene, act: () => void): void {
 }
 
 /** Mirrors the interactive parts of this page from the leading window. */
-export function mirrorPage(talk: string, lead: Lead): void {
+export function mirrorPage(talk: string, leader: LeaderElection): void {
   const names = new Map<ClusterScene, string>();
 
   followAddress();
-  mirror(`${talk}/settings`, lead, { read: () => partsInAddress.value, write: adoptParts });
+  mirror(`${talk}/settings`, leader, { read: () => partsInAddress.value, write: adoptParts });
 
   pageScenes.each(({ name, scene }) => {
     names.set(scene, name);
     effect(() => {
-      scene.isLed.value = !lead.isLeading.value;
+      scene.isLed.value = !leader.isLeading.value;
     });
-    mirrorBrowser(`${talk}/browser/${name}`, lead, scene);
+    mirrorBrowser(`${talk}/browser/${name}`, leader, scene);
     whenReady(scene, () =>
-      mirror(`${talk}/scene/${name}`, lead, {
+      mirror(`${talk}/scene/${name}`, leader, {
         read: () => {
           void [scene.version.value, scene.nowMs.value, scene.generation.value, scene.runs.value];
           return scene.shown;
@@ -48,19 +48,19 @@ export function mirrorPage(talk: string, lead: Lead): void {
     );
   });
 
-  pageDesks.each(({ scene, desk }) =>
-    mirror(`${talk}/desk/${names.get(scene)}`, lead, {
-      read: () => desk.shown,
-      write: ({ session, text }) => desk.demonstrate(session, text),
+  pageTerminalControllers.each(({ scene, terminals }) =>
+    mirror(`${talk}/desk/${names.get(scene)}`, leader, {
+      read: () => terminals.shown,
+      write: ({ session, text }) => terminals.demonstrate(session, text),
     }),
   );
 
-  pagePerformers.each(({ name, scene, performer }) => {
-    mirror(`${talk}/demo/${name}`, lead, {
-      read: () => performer.shown,
-      write: (shown) => performer.follow(shown),
+  pageDemoPlaybacks.each(({ name, scene, playback }) => {
+    mirror(`${talk}/demo/${name}`, leader, {
+      read: () => playback.shown,
+      write: (shown) => playback.follow(shown),
     });
-    mirror(`${talk}/clock/${name}`, lead, {
+    mirror(`${talk}/clock/${name}`, leader, {
       read: () => ({ pace: scene.pace.value, speed: speedOf(scene).value }),
       write: ({ pace, speed }) => {
         scene.setPace(pace);
@@ -68,15 +68,15 @@ export function mirrorPage(talk: string, lead: Lead): void {
       },
     });
     // Waits until the mirrors have restored what this window showed before a reload.
-    lead.isLeading.subscribe(() =>
-      queueMicrotask(() => (lead.isLeading.peek() ? void performer.takeUp() : performer.rest())),
+    leader.isLeading.subscribe(() =>
+      queueMicrotask(() => (leader.isLeading.peek() ? void playback.takeLead() : playback.yieldLead())),
     );
     effect(() => {
-      if (name === 'live-demo' && lead.isLeading.value) demoResult.value = performer.play.value.powerCut;
+      if (name === 'live-demo' && leader.isLeading.value) demoResult.value = playback.play.value.powerCut;
     });
   });
 
-  mirror(`${talk}/result`, lead, {
+  mirror(`${talk}/result`, leader, {
     read: () => ({ powerCut: demoResult.value }),
     write: ({ powerCut }) => {
       demoResult.value = powerCut;

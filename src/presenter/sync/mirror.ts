@@ -1,6 +1,6 @@
 /** Keeps one value in sync across all windows of a talk, and restores it after a reload. */
 import { effect, untracked } from '@preact/signals';
-import type { Lead } from './lead.ts';
+import type { LeaderElection } from './lead.ts';
 
 interface Mirrored<Value> {
   /** Reads the value from its signals, as plain data. */
@@ -12,47 +12,51 @@ interface Mirrored<Value> {
 }
 
 /** The key includes the query string, because a different query means a different talk. */
-const placeOf = (name: string) => `${name}${location.search}`;
+const storageKeyOf = (name: string) => `${name}${location.search}`;
 
 /** Returns the value saved before the reload; undefined if there is none or it is unreadable. */
-function remembered<Value>(name: string): Value | undefined {
+function readSaved<Value>(name: string): Value | undefined {
   try {
-    const text = sessionStorage.getItem(placeOf(name));
+    const text = sessionStorage.getItem(storageKeyOf(name));
     return text === null ? undefined : JSON.parse(text);
   } catch {
     return undefined;
   }
 }
 
-function remember(name: string, value: unknown): void {
+function save(name: string, value: unknown): void {
   try {
-    sessionStorage.setItem(placeOf(name), JSON.stringify(value));
+    sessionStorage.setItem(storageKeyOf(name), JSON.stringify(value));
   } catch {
     // Without storage, the state is lost on reload unless another window is open.
   }
 }
 
 /** Starts synchronising: broadcasts the value while this window leads, and receives it otherwise. */
-export function mirror<Value>(name: string, lead: Lead, { read, write, restores }: Mirrored<Value>): void {
+export function mirror<Value>(
+  name: string,
+  leader: LeaderElection,
+  { read, write, restores }: Mirrored<Value>,
+): void {
   const channel = new BroadcastChannel(name);
-  let before = remembered<Value>(name);
+  let before = readSaved<Value>(name);
   if (before !== undefined && restores?.(before) === false) before = undefined;
-  const take = (value: Value) => {
+  const apply = (value: Value) => {
     before = undefined;
     write(value);
   };
   channel.onmessage = ({ data }: MessageEvent<Value>) => {
-    if (!lead.isLeading.peek()) take(data);
+    if (!leader.isLeading.peek()) apply(data);
   };
   effect(() => {
-    void lead.requests.value;
-    if (!lead.isLeading.value) return;
+    void leader.requests.value;
+    if (!leader.isLeading.value) return;
     untracked(() => {
-      if (before !== undefined) take(before);
+      if (before !== undefined) apply(before);
     });
     const value = read();
     if (value !== undefined) channel.postMessage(value);
   });
-  addEventListener('pagehide', () => remember(name, read()));
-  lead.ask();
+  addEventListener('pagehide', () => save(name, read()));
+  leader.requestState();
 }

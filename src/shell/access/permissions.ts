@@ -5,10 +5,10 @@ import type { Permission, UserConfig } from './user-config.ts';
 type Privileges = Readonly<Record<string, boolean>>;
 
 /** Paths that are always checked. */
-const USUAL = ['/', '/access', '/access/groups', '/nodes', '/pool', '/sdn', '/storage', '/vms'];
+const DEFAULT_PATHS = ['/', '/access', '/access/groups', '/nodes', '/pool', '/sdn', '/storage', '/vms'];
 
 /** The path and its ancestors, starting at the root. */
-function wayTo(path: string): readonly string[] {
+function pathChain(path: string): readonly string[] {
   const parts = path.split('/').filter(Boolean);
   return ['/', ...parts.map((_, at) => `/${parts.slice(0, at + 1).join('/')}`)];
 }
@@ -16,12 +16,12 @@ function wayTo(path: string): readonly string[] {
 /**
  * Effective roles at a path. Deeper entries replace inherited ones, and a user's roles replace those of their groups.
  */
-function rolesAt({ groups, permissions }: UserConfig, who: string, path: string): readonly Permission[] {
+function rolesAt({ groups, permissions }: UserConfig, userid: string, path: string): readonly Permission[] {
   let roles: readonly Permission[] = [];
-  for (const place of wayTo(path)) {
-    const here = permissions.filter((one) => one.path === place && (one.isInherited || place === path));
-    const own = here.filter(({ type, id }) => type !== 'group' && id === who);
-    const ofGroups = here.filter(({ type, id }) => type === 'group' && groups[id]?.users.includes(who));
+  for (const ancestor of pathChain(path)) {
+    const here = permissions.filter((one) => one.path === ancestor && (one.isInherited || ancestor === path));
+    const own = here.filter(({ type, id }) => type !== 'group' && id === userid);
+    const ofGroups = here.filter(({ type, id }) => type === 'group' && groups[id]?.users.includes(userid));
     if (own.length > 0) roles = own;
     else if (ofGroups.length > 0) roles = ofGroups;
   }
@@ -41,13 +41,16 @@ function poolPath({ pools }: UserConfig, path: string): string | undefined {
 export function privilegesAt(
   config: UserConfig,
   roles: Readonly<Record<string, readonly string[]>>,
-  who: string,
+  userid: string,
   path: string,
 ): Privileges {
-  if (who === 'root@pam')
+  if (userid === 'root@pam')
     return Object.fromEntries((roles.Administrator ?? []).map((privilege) => [privilege, true]));
   const pool = poolPath(config, path);
-  const given = [...(pool === undefined ? [] : rolesAt(config, who, pool)), ...rolesAt(config, who, path)];
+  const given = [
+    ...(pool === undefined ? [] : rolesAt(config, userid, pool)),
+    ...rolesAt(config, userid, path),
+  ];
   return Object.fromEntries(
     given.flatMap(({ role, isInherited }) =>
       (roles[role] ?? []).map((privilege) => [privilege, isInherited]),
@@ -59,13 +62,15 @@ export function privilegesAt(
 export function allPrivilegesOf(
   config: UserConfig,
   roles: Readonly<Record<string, readonly string[]>>,
-  who: string,
+  userid: string,
 ): Readonly<Record<string, Privileges>> {
   const inPools = Object.values(config.pools).flatMap(({ vmids, storages }) => [
     ...vmids.map((vmid) => `/vms/${vmid}`),
     ...storages.map((storage) => `/storage/${storage}`),
   ]);
-  const paths = [...new Set([...USUAL, ...config.permissions.map(({ path }) => path), ...inPools])].sort();
-  const found = paths.map((path) => [path, privilegesAt(config, roles, who, path)] as const);
+  const paths = [
+    ...new Set([...DEFAULT_PATHS, ...config.permissions.map(({ path }) => path), ...inPools]),
+  ].sort();
+  const found = paths.map((path) => [path, privilegesAt(config, roles, userid, path)] as const);
   return Object.fromEntries(found.filter(([, privileges]) => Object.keys(privileges).length > 0));
 }

@@ -5,7 +5,7 @@ import { isPveAtLeast } from '../../simulator/os/version-order.ts';
 /** The lowest role level that has a privilege. `root` is reserved for the Administrator role. */
 type Level = 'root' | 'admin' | 'user' | 'audit';
 
-interface Dated {
+interface ReleaseRange {
   /** The first release with the privilege; `until` is the first without it. */
   readonly since?: string;
   readonly until?: string;
@@ -29,7 +29,7 @@ const GROUPS: Readonly<Record<string, Group>> = {
   Mapping: { admin: 'Modify', user: 'Use', audit: 'Audit' },
 };
 
-const DATES: readonly (readonly [RegExp, Dated])[] = [
+const RELEASE_RANGES: readonly (readonly [RegExp, ReleaseRange])[] = [
   [/^VM\.Monitor$/, { until: '9' }],
   [/^(?:VM\.(?:GuestAgent\..*|Replicate)|Sys\.AccessNetwork)$/, { since: '9' }],
   [/^(?:Mapping\..*|SDN\.Use)$/, { since: '8' }],
@@ -39,7 +39,7 @@ const DATES: readonly (readonly [RegExp, Dated])[] = [
 type Node = Pick<OsHost, 'pveVersion'> | undefined;
 
 function exists(os: Node, privilege: string): boolean {
-  const { since, until } = DATES.find(([pattern]) => pattern.test(privilege))?.[1] ?? {};
+  const { since, until } = RELEASE_RANGES.find(([pattern]) => pattern.test(privilege))?.[1] ?? {};
   return (
     (since === undefined || isPveAtLeast(os, since)) && (until === undefined || !isPveAtLeast(os, until))
   );

@@ -42,7 +42,7 @@ export function nodeOf({ pattern, names }: FoundPath, host: string): string | un
  * Runs a GET request on a host.
  * @throws Failure if the request fails or is not simulated.
  */
-export function askApi(world: World, host: string, path: FoundPath, options: ApiParameters) {
+export function runApiGet(world: World, host: string, path: FoundPath, options: ApiParameters) {
   const endpoint = endpointOf(path);
   if (endpoint === undefined) return fail(`pvesh get ${path.pattern}: not simulated yet`);
   return endpoint.get(world, host, { ...options, ...path.names });

@@ -1,7 +1,7 @@
 /** A node's certificates, for `/nodes/NODE/certificates/info`. */
 import type { World } from '../../simulator/cluster.ts';
 import { contentSha256 } from '../../simulator/os/hashes/sha256.ts';
-import { secondsAt } from '../../simulator/os/wall-clock.ts';
+import { epochSecondsOf } from '../../simulator/os/wall-clock.ts';
 import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-link.ts';
 import { entryAt } from '../../simulator/pmxcfs/database.ts';
 import type { DatabaseEntry } from '../../simulator/pmxcfs/types.ts';
@@ -57,7 +57,7 @@ export function certificateRows(world: World, host: string): readonly ApiObject[
   const issuer = authorityName(authority);
   const names = namesOf(world, host);
   const validity = ({ modifiedAtMs }: DatabaseEntry, days: number) => {
-    const notbefore = secondsAt(world, modifiedAtMs);
+    const notbefore = epochSecondsOf(world, modifiedAtMs);
     return { notbefore, notafter: notbefore + days * DAY_S };
   };
   const key = { 'public-key-type': 'rsaEncryption' };

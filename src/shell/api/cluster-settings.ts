@@ -1,6 +1,6 @@
 /** API responses below `/cluster`: options, log, backup jobs and Corosync configuration. */
 import type { World } from '../../simulator/cluster.ts';
-import { readOptions } from '../../simulator/guests/disks.ts';
+import { parseDeviceOptions } from '../../simulator/guests/disks.ts';
 import { readText } from '../../simulator/ha/live/files.ts';
 import { isPveAtLeast } from '../../simulator/os/version-order.ts';
 import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-link.ts';
@@ -12,7 +12,7 @@ import { configuredNodes } from './cluster-config.ts';
 import type { ApiObject, ApiValue } from './schema.ts';
 
 /** Options that are property strings, each with its default key, whose name may be omitted. */
-const WITH_PARTS: Readonly<Record<string, string>> = {
+const DEFAULT_KEYS: Readonly<Record<string, string>> = {
   bwlimit: '',
   crs: '',
   ha: '',
@@ -27,9 +27,9 @@ const WITH_PARTS: Readonly<Record<string, string>> = {
 };
 
 function optionValue(key: string, text: string): ApiValue {
-  const short = WITH_PARTS[key];
+  const short = DEFAULT_KEYS[key];
   if (short === undefined) return text;
-  const parts = Object.entries(readOptions(text));
+  const parts = Object.entries(parseDeviceOptions(text));
   return Object.fromEntries(parts.map(([name, value]) => (value === '' ? [short, name] : [name, value])));
 }
 

@@ -1,14 +1,14 @@
 /** The simulated GET endpoints of the API, shared by the CLI tools and the web interface. */
 import type { World } from '../../simulator/cluster.ts';
 import { findGuest, guestConfig, guestDigest } from '../../simulator/guests/config.ts';
-import { readOptions } from '../../simulator/guests/disks.ts';
+import { parseDeviceOptions } from '../../simulator/guests/disks.ts';
 import { datacenterConfig } from '../../simulator/pmxcfs/datacenter.ts';
 import type { GuestFile } from '../../simulator/pmxcfs/guests.ts';
 import { readNodeConfig } from '../../simulator/pmxcfs/node-config.ts';
 import { realmRows } from '../access/realms.ts';
 import { groupOf, groupRows, permissionRows, roleOf, roleRows, userOf, userRows } from '../access/rows.ts';
 import * as access from '../access/schemas.ts';
-import { type OptionDeclaration, refuseUnlessIn } from '../pve-cli/declaration.ts';
+import { enumValidator, type OptionDeclaration } from '../pve-cli/declaration.ts';
 import { fail, failParameter } from '../pve-cli/failure.ts';
 import { CERTIFICATE_PROPERTIES, certificateRows } from './certificates.ts';
 import {
@@ -48,7 +48,7 @@ import {
   storageStatus,
   storageStatusRows,
 } from './storage.ts';
-import { taskOptions, wantedTasks } from './task-filter.ts';
+import { filteredTasks, taskOptions } from './task-filter.ts';
 import { clusterTasks, taskLog, taskStatus } from './tasks.ts';
 import { versionInfo } from './version.ts';
 import { zfsPoolRows } from './zfs-pools.ts';
@@ -90,7 +90,9 @@ function statusOf(type: GuestFile['type']): Endpoint['get'] {
 
 function nextId(world: World, host: string, { vmid }: ApiParameters): number {
   if (vmid === undefined) {
-    const { lower = '100', upper = '1000000' } = readOptions(datacenterConfig(world, host)['next-id'] ?? '');
+    const { lower = '100', upper = '1000000' } = parseDeviceOptions(
+      datacenterConfig(world, host)['next-id'] ?? '',
+    );
     const next = nextFreeVmid(world, host);
     return next >= Number(upper) ? fail(`unable to get any free VMID in range [${lower}, ${upper}]`) : next;
   }
@@ -109,7 +111,7 @@ export const endpoints: Readonly<Record<string, Endpoint>> = {
         name: 'type',
         type: 'string',
         valueText: `<${RESOURCE_TYPES.join(' | ')}>`,
-        refuse: refuseUnlessIn(RESOURCE_TYPES),
+        refuse: enumValidator(RESOURCE_TYPES),
         candidates: () => RESOURCE_TYPES,
         description: 'Resource type.',
       },
@@ -170,7 +172,7 @@ export const endpoints: Readonly<Record<string, Endpoint>> = {
         name: 'type',
         type: 'string',
         valueText: `<${INTERFACE_TYPES.join(' | ')}>`,
-        refuse: refuseUnlessIn(INTERFACE_TYPES),
+        refuse: enumValidator(INTERFACE_TYPES),
         candidates: () => INTERFACE_TYPES,
         description: 'Only interfaces of this type.',
       },
@@ -197,7 +199,7 @@ export const endpoints: Readonly<Record<string, Endpoint>> = {
   },
   '/nodes/{node}/disks/list': { returns: schemas.disks, get: diskRows },
   '/nodes/{node}/disks/zfs': { returns: schemas.zfsPools, get: zfsPoolRows },
-  '/nodes/{node}/tasks': { returns: schemas.nodeTasks, options: taskOptions, get: wantedTasks },
+  '/nodes/{node}/tasks': { returns: schemas.nodeTasks, options: taskOptions, get: filteredTasks },
   '/nodes/{node}/tasks/{upid}/log': {
     returns: schemas.taskLog,
     get: (world, host, { upid = '', start, limit }) =>

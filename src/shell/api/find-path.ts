@@ -34,7 +34,7 @@ export function findPath(path: string): FoundPath | undefined {
 }
 
 /** Whether the path is below a directory whose children are not in the table, so that its existence is unknown. */
-export function isBeyondKnown(path: string): boolean {
+export function isInUnknownSubtree(path: string): boolean {
   const parts = partsOf(path);
   return parts.some((_, length) => {
     const above = findPath(parts.slice(0, length).join('/'));

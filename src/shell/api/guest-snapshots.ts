@@ -1,6 +1,6 @@
 /** `/nodes/{node}/qemu/{vmid}/snapshot` and its `lxc` counterpart. */
 import type { World } from '../../simulator/cluster.ts';
-import { guestDigest, guestText } from '../../simulator/guests/config.ts';
+import { guestConfigFile, guestDigest } from '../../simulator/guests/config.ts';
 import type { GuestConfig } from '../../simulator/guests/config-text.ts';
 import type { GuestFile } from '../../simulator/pmxcfs/guests.ts';
 import { fail } from '../pve-cli/failure.ts';
@@ -25,7 +25,7 @@ export function snapshotRows(
   type: GuestFile['type'],
   vmid: string,
 ): readonly ApiObject[] {
-  const text = guestText(world, host, type, vmid);
+  const text = guestConfigFile(world, host, type, vmid);
   if (!text) {
     const directory = type === 'qemu' ? 'qemu-server' : 'lxc';
     return fail(`Configuration file 'nodes/${host}/${directory}/${vmid}.conf' does not exist`);

@@ -6,7 +6,7 @@ import {
   guestCores,
   guestMemoryBytes,
 } from '../../simulator/guests/config.ts';
-import { readOptions, systemVolume } from '../../simulator/guests/disks.ts';
+import { parseDeviceOptions, systemVolume } from '../../simulator/guests/disks.ts';
 import { guestUsage } from '../../simulator/guests/usage.ts';
 import { datacenterConfig } from '../../simulator/pmxcfs/datacenter.ts';
 import type { GuestFile } from '../../simulator/pmxcfs/guests.ts';
@@ -70,7 +70,7 @@ export function guestsOfNode(world: World, node: string, type: GuestFile['type']
 /** The lowest unused VMID from the configured lower bound. */
 export function nextFreeVmid(world: World, host: string): number {
   const taken = new Set(clusterGuests(world, host).map(({ vmid }) => Number(vmid)));
-  let vmid = Number(readOptions(datacenterConfig(world, host)['next-id'] ?? '').lower) || 100;
+  let vmid = Number(parseDeviceOptions(datacenterConfig(world, host)['next-id'] ?? '').lower) || 100;
   while (taken.has(vmid)) vmid += 1;
   return vmid;
 }

@@ -11,7 +11,7 @@ export function groupSections(world: World, host: string): Section[] {
 }
 
 /** Whether groups have been migrated to rules, after which none can be created. */
-export function areGroupsRules(world: World, host: string): boolean {
+export function areGroupsMigrated(world: World, host: string): boolean {
   return isPveAtLeast(world.os[host], '9') && groupSections(world, host).length === 0;
 }
 
@@ -21,7 +21,7 @@ export function requireGroups(
   host: string,
   verb: 'index' | 'create' | 'update' | 'delete',
 ): void {
-  if (!areGroupsRules(world, host)) return;
+  if (!areGroupsMigrated(world, host)) return;
   fail(`cannot ${verb} group${verb === 'index' ? 's' : ''}: ha groups have been migrated to rules`);
 }
 

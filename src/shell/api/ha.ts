@@ -3,7 +3,7 @@ import { haOptions } from '../../simulator/ha/live/datacenter.ts';
 import { managerStatusOrEmpty } from '../../simulator/ha/live/files.ts';
 import { requestedStateOf, resourcesOf } from '../../simulator/ha/live/resources.ts';
 import { haStatus, type StatusEntry } from '../../simulator/ha/live/status.ts';
-import { asctimeText, breakDown, timezoneOf } from '../../simulator/os/wall-clock.ts';
+import { asctimeText, timezoneOf, toWallTime } from '../../simulator/os/wall-clock.ts';
 import { isWritable } from '../../simulator/pmxcfs/cluster-link.ts';
 
 /** A row of `/cluster/ha/status/current`, equivalent to one line of `ha-manager status`. Flags are 0 or 1. */
@@ -35,7 +35,7 @@ function textOf(world: World, host: string, entry: StatusEntry): string {
   if (id === undefined) return state;
   if (node !== undefined) return `${id} (${node}, ${state})`;
   if (timestamp === undefined) return `${id} (${state})`;
-  const written = asctimeText(breakDown(timestamp * 1000, timezoneOf(world, host)));
+  const written = asctimeText(toWallTime(timestamp * 1000, timezoneOf(world, host)));
   return `${id} (${state}, ${written})${extra}`;
 }
 

@@ -27,15 +27,15 @@ export function nodesSeenBy(world: World, host: string): ClusterNode[] {
 }
 
 /** A node still counts as online for this long after its status updates stop. */
-const FADING_MS = 60_000;
+const STATUS_TTL_MS = 60_000;
 
 /** Whether an online node stopped sending its status only recently. */
-export function wasHeardLately(world: World, { name, isOnline }: ClusterNode): boolean {
+export function hasRecentStatus(world: World, { name, isOnline }: ClusterNode): boolean {
   const { sinceMs } = world.os[name]?.units.pvestatd ?? { sinceMs: Number.NEGATIVE_INFINITY };
-  return isOnline && world.kernel.nowMs - sinceMs < FADING_MS;
+  return isOnline && world.kernel.nowMs - sinceMs < STATUS_TTL_MS;
 }
 
 /** Whether the node is online and its pvestatd is broadcasting usage and guest states. */
-export function hearsStatusOf(world: World, { name, isOnline }: ClusterNode): boolean {
+export function isReportingStatus(world: World, { name, isOnline }: ClusterNode): boolean {
   return isOnline && world.os[name]?.units.pvestatd?.active === 'active';
 }

@@ -2,7 +2,7 @@
 import type { World } from '../../simulator/cluster.ts';
 import { contentMd5 } from '../../simulator/os/hashes/md5.ts';
 import { contentSha1 } from '../../simulator/os/hashes/sha1.ts';
-import { secondsAt, timezoneOf, wallTime } from '../../simulator/os/wall-clock.ts';
+import { epochSecondsOf, timezoneOf, wallTime } from '../../simulator/os/wall-clock.ts';
 import { type InterfaceView, interfacesOf } from '../programs/network/interfaces.ts';
 import { allUnits } from '../programs/systemd/unit-view.ts';
 import { failParameter } from '../pve-cli/failure.ts';
@@ -99,7 +99,7 @@ export function dnsOf(world: World, host: string): ApiObject {
 /** `/nodes/{node}/time`. `localtime` is the epoch time plus the time zone offset. */
 export function timeOf(world: World, host: string): ApiObject {
   const { nowMs } = world.kernel;
-  const time = secondsAt(world, nowMs);
+  const time = epochSecondsOf(world, nowMs);
   const localtime = time + wallTime(world, host, nowMs).offsetMinutes * 60;
   return { localtime, time, timezone: timezoneOf(world, host) };
 }

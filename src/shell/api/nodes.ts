@@ -5,7 +5,7 @@ import { memoryOf } from '../programs/processes/memory.ts';
 import { webFingerprint } from '../programs/pvecm/certificate.ts';
 import { unitUsage } from '../programs/systemd/unit-usage.ts';
 import { guestsOfNode } from './guests.ts';
-import { type ClusterNode, hearsStatusOf, nodesSeenBy, wasHeardLately } from './membership.ts';
+import { type ClusterNode, hasRecentStatus, isReportingStatus, nodesSeenBy } from './membership.ts';
 
 /** A row of `/nodes`. Sizes are in bytes and times in seconds. Usage fields are absent if the node is not reporting. */
 export type NodeRow = {
@@ -40,7 +40,7 @@ export function processorLoad(world: World, node: string): number {
 
 function statusOf(world: World, node: ClusterNode): NodeRow['status'] {
   if (!node.isOnline) return 'offline';
-  return hearsStatusOf(world, node) || wasHeardLately(world, node) ? 'online' : 'unknown';
+  return isReportingStatus(world, node) || hasRecentStatus(world, node) ? 'online' : 'unknown';
 }
 
 function nodeRow(world: World, node: ClusterNode): NodeRow {
@@ -48,7 +48,7 @@ function nodeRow(world: World, node: ClusterNode): NodeRow {
   const status = statusOf(world, node);
   const about = { id: `node/${name}`, type: 'node' as const, node: name, status };
   const ssl_fingerprint = webFingerprint(world, name);
-  if (!hearsStatusOf(world, node)) return { ...about, ssl_fingerprint };
+  if (!isReportingStatus(world, node)) return { ...about, ssl_fingerprint };
   const { used, total } = memoryOf(world, name);
   const { usedBytes, freeBytes } = rootSpace(world, name);
   return {

@@ -8,7 +8,7 @@ import { isShared } from '../../simulator/storage/plugins.ts';
 import { storageStatus } from '../../simulator/storage/status.ts';
 import { fail } from '../pve-cli/failure.ts';
 import { guestRow } from './guests.ts';
-import { hearsStatusOf, nodesSeenBy } from './membership.ts';
+import { isReportingStatus, nodesSeenBy } from './membership.ts';
 import { type NodeRow, nodeRows } from './nodes.ts';
 import { poolsOf, type ResourcePool } from './pools.ts';
 import type { ApiObject } from './schema.ts';
@@ -81,15 +81,15 @@ export function haStateOf(
 
 /** The cluster's guests as known to this host, ordered by VMID. */
 function guestResources(world: World, host: string, pools: readonly ResourcePool[]): GuestResourceRow[] {
-  const heard = new Set(
-    nodesSeenBy(world, host).flatMap((node) => (hearsStatusOf(world, node) ? [node.name] : [])),
+  const reporting = new Set(
+    nodesSeenBy(world, host).flatMap((node) => (isReportingStatus(world, node) ? [node.name] : [])),
   );
   return clusterGuests(world, host).map((guest) => {
     const { type, vmid, node } = guest;
     const hastate = haStateOf(world, host, type, vmid);
     const pool = pools.find(({ vmids }) => vmids.includes(vmid))?.name;
     const about = { id: `${type}/${vmid}`, type, vmid: Number(vmid), node, hastate, pool };
-    if (!heard.has(node)) return { ...about, status: 'unknown' as const };
+    if (!reporting.has(node)) return { ...about, status: 'unknown' as const };
     const { cpus: maxcpu, pid: _, template = 0, ...row } = guestRow(world, guest);
     return { ...row, ...about, maxcpu, template };
   });
@@ -112,7 +112,7 @@ function storageResources(world: World, host: string, pools: readonly ResourcePo
           pool: pools.find(({ storages }) => storages.includes(storage.id))?.name,
         };
         const status = storageStatus(world, node.name, storage);
-        if (!hearsStatusOf(world, node) || status.state !== 'active')
+        if (!isReportingStatus(world, node) || status.state !== 'active')
           return { ...about, status: 'unknown' as const };
         return { ...about, status: 'available' as const, disk: status.usedBytes, maxdisk: status.totalBytes };
       }),

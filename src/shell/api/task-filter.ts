@@ -1,6 +1,6 @@
 /** Filter options of `/nodes/{node}/tasks`. */
 import type { World } from '../../simulator/cluster.ts';
-import { type OptionDeclaration, refuseUnlessIn } from '../pve-cli/declaration.ts';
+import { enumValidator, type OptionDeclaration } from '../pve-cli/declaration.ts';
 import { type TaskRow, tasksOfNode } from './tasks.ts';
 
 const SOURCES = ['archive', 'active', 'all'];
@@ -21,7 +21,7 @@ export const taskOptions: readonly OptionDeclaration[] = [
     name: 'source',
     type: 'string',
     valueText: `<${SOURCES.join(' | ')}>`,
-    refuse: refuseUnlessIn(SOURCES),
+    refuse: enumValidator(SOURCES),
     candidates: () => SOURCES,
     description: 'Tasks that ended, that run, or both.',
   },
@@ -30,7 +30,7 @@ export const taskOptions: readonly OptionDeclaration[] = [
     name: 'statusfilter',
     type: 'string',
     isList: true,
-    refuse: refuseUnlessIn(STATES),
+    refuse: enumValidator(STATES),
     candidates: () => STATES,
     description: 'Only tasks that ended so.',
   },
@@ -69,7 +69,7 @@ function isWanted(task: TaskRow, filter: Filter): boolean {
 }
 
 /** A node's tasks that match the filter, newest first. By default only finished ones are listed. */
-export function wantedTasks(world: World, node: string, filter: Filter): TaskRow[] {
+export function filteredTasks(world: World, node: string, filter: Filter): TaskRow[] {
   const { source = 'archive' } = filter;
   const tasks = tasksOfNode(world, node)
     .filter(({ endtime }) => source === 'all' || (source === 'active') === (endtime === undefined))

@@ -1,5 +1,5 @@
 import type { World } from '../../simulator/cluster.ts';
-import { groupOf } from '../../simulator/pmxcfs/cluster-link.ts';
+import { processGroupOf } from '../../simulator/pmxcfs/cluster-link.ts';
 import { activeTasks } from '../../simulator/tasks/task-files.ts';
 import { type TaskView, tasksOf } from '../../simulator/tasks/tasks.ts';
 import { parseUpid, taskLogPath } from '../../simulator/tasks/upid.ts';
@@ -33,7 +33,7 @@ export function tasksOfNode(world: World, node: string): TaskRow[] {
 
 /** The recent tasks of all nodes connected to this host, newest first. */
 export function clusterTasks(world: World, host: string): TaskRow[] {
-  return groupOf(world, host)
+  return processGroupOf(world, host)
     .flatMap((node) => {
       const latest = new Set(activeTasks(world, node).map(({ upid }) => upid));
       return tasksOfNode(world, node).filter(({ upid }) => latest.has(upid));

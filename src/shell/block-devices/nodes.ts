@@ -2,7 +2,7 @@
 import type { World } from '../../simulator/cluster.ts';
 import { disksOf } from '../../simulator/hardware/disks.ts';
 import type { Disk, Partition } from '../../simulator/hardware/types.ts';
-import { type BlockDevice, type DeviceNode, nodesOf } from '../../simulator/os/disks/block-devices.ts';
+import { type BlockDevice, type DeviceNode, deviceNodesOf } from '../../simulator/os/disks/block-devices.ts';
 import { mountSpace, mountsOfDevice } from '../../simulator/os/disks/disk-file-systems.ts';
 import { groupOn } from '../../simulator/os/disks/logical-volumes.ts';
 import { rootSpace } from '../../simulator/os/files/local-space.ts';
@@ -87,7 +87,7 @@ function diskNode(
   disk: Disk,
   numbers: ReadonlyMap<string, DeviceNumbers>,
 ): BlockNode | undefined {
-  const nodes = nodesOf(disk).map((node) => {
+  const nodes = deviceNodesOf(disk).map((node) => {
     const own = numbers.get(node.device.path) ?? { major: MAPPER_MAJOR, minor: 0 };
     const path = node.device.kind === 'volume' ? { path: `/dev/dm-${own.minor}` } : {};
     return deviceBlockNode(world, host, { ...node, ...path }, own);

@@ -1,6 +1,6 @@
 /** Major and minor numbers of block devices. */
 import type { Disk } from '../../simulator/hardware/types.ts';
-import { nodesOf } from '../../simulator/os/disks/block-devices.ts';
+import { deviceNodesOf } from '../../simulator/os/disks/block-devices.ts';
 
 export interface DeviceNumbers {
   readonly major: number;
@@ -36,7 +36,7 @@ export function diskNumbers(
   system: Disk | undefined,
 ): ReadonlyMap<string, DeviceNumbers> {
   let extended = 0;
-  const nodes = disks.flatMap((disk) => nodesOf(disk).map((node) => ({ disk, ...node })));
+  const nodes = disks.flatMap((disk) => deviceNodesOf(disk).map((node) => ({ disk, ...node })));
   const whole = nodes.filter(({ device }) => device.kind === 'disk');
   const parts = nodes.filter(({ device }) => device.kind === 'partition');
   const volumes = nodes.filter(({ device }) => device.kind === 'volume');

@@ -2,22 +2,22 @@
 
 import { findDisk } from '../../simulator/hardware/disks.ts';
 import type { Disk } from '../../simulator/hardware/types.ts';
-import { type BlockDevice, blockDevice, tellOverwritten } from '../../simulator/os/disks/block-devices.ts';
+import { type BlockDevice, blockDevice, emitOverwritten } from '../../simulator/os/disks/block-devices.ts';
 import { byteLength, sliceContent } from '../../simulator/os/files/content.ts';
-import type { Written } from '../../simulator/zfs/dataset/fitting-parts.ts';
+import type { PartialWrite } from '../../simulator/zfs/dataset/fitting-parts.ts';
 import { volumeAt, writeVolume } from '../../simulator/zfs/dataset/volume-device.ts';
 import type { ShellContext } from '../types.ts';
 import { failsRequest } from './errors.ts';
 import { rereadUnlessBusy } from './use.ts';
 
 /** Writes as much as fits at a byte offset. */
-export type Target = (at: number, part: string) => Written;
+export type ByteTarget = (at: number, part: string) => PartialWrite;
 
 /** Truncates a write at the end of the device and reports ENOSPC. */
-function beforeEnd(sizeBytes: number, at: number, part: string, write: Target): Written {
-  const room = sizeBytes - at;
-  if (byteLength(part) <= room) return write(at, part);
-  const written = room > 0 ? write(at, sliceContent(part, 0, room)) : { bytes: 0 };
+function beforeEnd(sizeBytes: number, at: number, part: string, write: ByteTarget): PartialWrite {
+  const remaining = sizeBytes - at;
+  if (byteLength(part) <= remaining) return write(at, part);
+  const written = remaining > 0 ? write(at, sliceContent(part, 0, remaining)) : { bytes: 0 };
   return { errno: 'ENOSPC', ...written };
 }
 
@@ -26,24 +26,24 @@ function diskOf(ctx: ShellContext, host: string, { disk }: BlockDevice): Disk | 
 }
 
 /** Returns a writer for the device at `path`; undefined if there is none. */
-export function deviceTarget(ctx: ShellContext, host: string, path: string): Target | undefined {
+export function deviceTarget(ctx: ShellContext, host: string, path: string): ByteTarget | undefined {
   if (!path.startsWith('/dev/')) return undefined;
   if (volumeAt(ctx.world, host, path)) {
     return (at, part) => {
       const volume = volumeAt(ctx.world, host, path);
       if (!volume) return { bytes: 0, errno: 'ENOENT' };
-      const write: Target = (from, fitting) => writeVolume(ctx, host, volume, from, fitting);
+      const write: ByteTarget = (from, fitting) => writeVolume(ctx, host, volume, from, fitting);
       return beforeEnd(volume.sizeBytes, at, part, write);
     };
   }
   const device = blockDevice(ctx.world, host, path);
   if (!device) return undefined;
-  const write: Target = (at, part) => {
+  const write: ByteTarget = (at, part) => {
     if (failsRequest(ctx, host, device, 'write', at)) return { bytes: 0, errno: 'EIO' };
     const disk = diskOf(ctx, host, device);
     const table = disk?.table;
     if (disk?.isOsd) disk.isOsdOverwritten = true;
-    tellOverwritten(ctx, host, device, at, at + byteLength(part));
+    emitOverwritten(ctx, host, device, at, at + byteLength(part));
     // udev rereads the partition table when the writer closes the disk.
     if (device.disk && table !== diskOf(ctx, host, device)?.table) rereadUnlessBusy(ctx, host, device.disk);
     return { bytes: byteLength(part) };

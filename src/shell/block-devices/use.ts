@@ -11,7 +11,7 @@ import { blockDevice, partitionDevice } from '../../simulator/os/disks/block-dev
 import { mountsOfDevice } from '../../simulator/os/disks/disk-file-systems.ts';
 import { isHeldByVolumes } from '../../simulator/os/disks/logical-volumes.ts';
 import { isHeldBySystem } from '../../simulator/os/disks/system-disk.ts';
-import { isHeld } from '../../simulator/zfs/pool/labels.ts';
+import { isOpenedByPool } from '../../simulator/zfs/pool/labels.ts';
 import type { ShellContext } from '../types.ts';
 
 /** Is the device, or a partition of it, opened by the system, a pool or an OSD, or mounted? */
@@ -19,7 +19,7 @@ export function isBusy(world: World, host: string, path: string): boolean {
   const device = blockDevice(world, host, path);
   return (
     isHeldBySystem(world.hardware.hosts[host], device) ||
-    isHeld(world, host, path) ||
+    isOpenedByPool(world, host, path) ||
     (device !== undefined && isHeldByVolumes(findDisk(world, host, device.disk ?? ''), device)) ||
     (device !== undefined && mountsOfDevice(world, host, device).length > 0)
   );

@@ -1,5 +1,5 @@
 /** Brace expansion: `{a,b}`, `{1..9..2}`, `{a..e}`; happens before everything else. */
-import { COST, checkWordCount, LimitExceeded, spend } from '../limits.ts';
+import { COST, chargeWork, checkWordCount, LimitExceeded } from '../limits.ts';
 import type { Word, WordPart } from './syntax.ts';
 import { WordBuilder } from './word-builder.ts';
 
@@ -32,7 +32,7 @@ function alternativesAt(atoms: readonly Atom[], open: number): { ways: Atom[][];
   let start = open + 1;
   const ways: Atom[][] = [];
   for (let index = open; index < atoms.length; index++) {
-    spend(COST.scannedCharacter);
+    chargeWork(COST.scannedCharacter);
     const char = charAt(atoms, index);
     if (char === '{') depth++;
     if (char === ',' && depth === 1) {
@@ -59,7 +59,7 @@ function sequenceOf(atoms: readonly Atom[]): string[] | undefined {
   const step = Math.max(1, Math.abs(Number(by ?? 1)));
   const count = Math.floor(Math.abs(last - first) / step) + 1;
   checkWordCount(count);
-  spend(count * COST.word);
+  chargeWork(count * COST.word);
   const isPadded = /^-?0\d/.test(from) || /^-?0\d/.test(to);
   const width = isPadded ? Math.max(from.length, to.length) : 0;
   return Array.from({ length: count }, (_, index) => {
@@ -81,7 +81,7 @@ function expand(atoms: readonly Atom[], depth = 0): Atom[][] {
     const tails = expand(atoms.slice(found.close + 1), depth + 1);
     const middles = found.ways.flatMap((way) => expand(way, depth + 1));
     checkWordCount(middles.length * tails.length);
-    spend(middles.length * tails.length * (before.length + (tails[0]?.length ?? 0) + 1) * COST.step);
+    chargeWork(middles.length * tails.length * (before.length + (tails[0]?.length ?? 0) + 1) * COST.step);
     return middles.flatMap((middle) => tails.map((tail) => [...before, ...middle, ...tail]));
   }
   return [[...atoms]];

@@ -22,13 +22,13 @@ export function parseCompound(grammar: Grammar): Command | undefined {
     return parseFunction(grammar, name);
   }
   if (MISPLACED.includes(name) && name !== 'in') tokens.unexpected();
-  const make = Object.hasOwn(MAKERS, name) ? MAKERS[name] : undefined;
+  const make = Object.hasOwn(KEYWORD_PARSERS, name) ? KEYWORD_PARSERS[name] : undefined;
   if (!make) return undefined;
   tokens.next();
   return make(grammar);
 }
 
-const MAKERS: Readonly<Record<string, (grammar: Grammar) => Command>> = {
+const KEYWORD_PARSERS: Readonly<Record<string, (grammar: Grammar) => Command>> = {
   for: parseFor,
   while: (grammar) => parseLoop(grammar, false),
   until: (grammar) => parseLoop(grammar, true),

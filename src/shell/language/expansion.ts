@@ -1,7 +1,7 @@
 /** From a word to arguments: braces, tilde, `$`, field splitting, file names, quote removal; in bash's order. */
 
 import { getVariable, setVariable } from '../environment.ts';
-import { COST, checkWordCount, spend } from '../limits.ts';
+import { COST, chargeWork, checkWordCount } from '../limits.ts';
 import type { Resume, ShellEnvironment, Wait } from '../types.ts';
 import { evaluate } from './arithmetic.ts';
 import { expandBraces } from './braces.ts';
@@ -12,7 +12,7 @@ import type { ParameterOperation, Word, WordPart } from './syntax.ts';
 import { operandWord, quotedWord } from './words.ts';
 
 /** The shell services that expansion depends on. */
-export interface Surroundings {
+export interface ExpansionContext {
   readonly environment: ShellEnvironment;
   /** Output of the commands in `$(…)`. */
   substitute(source: string): Generator<Wait, string, Resume>;
@@ -25,12 +25,12 @@ export interface Surroundings {
 type Expansion<T> = Generator<Wait, T, Resume>;
 
 /** Expands a word without field splitting, for assignments, here-strings and `case` subjects. */
-export function* expandToText(shell: Surroundings, word: Word): Expansion<string> {
+export function* expandToText(shell: ExpansionContext, word: Word): Expansion<string> {
   return textOf(yield* expandToField(shell, word));
 }
 
 /** Like `expandToText`, but keeps the quoting information that patterns need. */
-export function* expandToField(shell: Surroundings, word: Word): Expansion<Field> {
+export function* expandToField(shell: ExpansionContext, word: Word): Expansion<Field> {
   const builder = new FieldBuilder('');
   for (const part of withTilde(shell.environment, word)) {
     if (part.kind === 'text') builder.add(part);
@@ -40,7 +40,7 @@ export function* expandToField(shell: Surroundings, word: Word): Expansion<Field
 }
 
 /** Expands a command's words to its arguments. */
-export function* expandToArguments(shell: Surroundings, words: readonly Word[]): Expansion<string[]> {
+export function* expandToArguments(shell: ExpansionContext, words: readonly Word[]): Expansion<string[]> {
   const result: string[] = [];
   for (const word of words.flatMap(expandBraces)) {
     const separators = getVariable(shell.environment, 'IFS') ?? ' \t\n';
@@ -52,13 +52,13 @@ export function* expandToArguments(shell: Surroundings, words: readonly Word[]):
       if (files.length > 0) result.push(...files);
       else result.push(textOf(field));
       checkWordCount(result.length);
-      spend(COST.word);
+      chargeWork(COST.word);
     }
   }
   return result;
 }
 
-function* addPart(shell: Surroundings, builder: FieldBuilder, part: WordPart): Expansion<void> {
+function* addPart(shell: ExpansionContext, builder: FieldBuilder, part: WordPart): Expansion<void> {
   if (part.kind === 'text') {
     builder.add(part);
     return;
@@ -97,7 +97,7 @@ function withTilde(environment: ShellEnvironment, word: Word): Word {
 }
 
 function* valuesOf(
-  shell: Surroundings,
+  shell: ExpansionContext,
   part: Exclude<WordPart, { kind: 'text' }>,
 ): Expansion<readonly string[]> {
   if (part.kind === 'command') return [(yield* shell.substitute(part.source)).replace(/\n+$/, '')];
@@ -107,7 +107,7 @@ function* valuesOf(
 }
 
 /** The value of an arithmetic expression in which `$` is still to be expanded. */
-export function* evaluateSource(shell: Surroundings, source: string): Expansion<bigint> {
+export function* evaluateSource(shell: ExpansionContext, source: string): Expansion<bigint> {
   const text = yield* expandToText(shell, quotedWord(source));
   return evaluate(text, {
     get: (name) => shell.dynamicVariable(name) ?? getVariable(shell.environment, name) ?? '',
@@ -115,7 +115,7 @@ export function* evaluateSource(shell: Surroundings, source: string): Expansion<
   });
 }
 
-function lookUp(shell: Surroundings, name: string): string | undefined {
+function lookUp(shell: ExpansionContext, name: string): string | undefined {
   const { environment } = shell;
   if (/^[1-9]\d*$/.test(name)) return environment.parameters[Number(name) - 1];
   switch (name) {
@@ -140,7 +140,7 @@ function lookUp(shell: Surroundings, name: string): string | undefined {
 }
 
 function* parameterValue(
-  shell: Surroundings,
+  shell: ExpansionContext,
   name: string,
   operation: ParameterOperation | undefined,
   isQuoted: boolean,
@@ -157,7 +157,7 @@ function* parameterValue(
 }
 
 function* defaultValue(
-  shell: Surroundings,
+  shell: ExpansionContext,
   name: string,
   value: string | undefined,
   operation: ParameterOperation,
@@ -176,7 +176,11 @@ function* defaultValue(
   return text;
 }
 
-function* changedValue(shell: Surroundings, value: string, operation: ParameterOperation): Expansion<string> {
+function* changedValue(
+  shell: ExpansionContext,
+  value: string,
+  operation: ParameterOperation,
+): Expansion<string> {
   const { operator, operands } = operation;
   const [first = '', second] = operands;
   if (operator === 'length') return String([...value].length);

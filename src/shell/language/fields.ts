@@ -1,5 +1,5 @@
 /** Field splitting and quote removal, the steps that turn expanded words into arguments. */
-import { COST, checkTextLength, checkWordCount, spend } from '../limits.ts';
+import { COST, chargeWork, checkTextLength, checkWordCount } from '../limits.ts';
 
 export interface Piece {
   readonly text: string;
@@ -24,7 +24,7 @@ export class FieldBuilder {
   add(piece: Piece): void {
     this.#length += piece.text.length;
     checkTextLength(this.#length);
-    spend(piece.text.length * COST.pipedCharacter);
+    chargeWork(piece.text.length * COST.pipedCharacter);
     this.#current ??= [];
     this.#current.push(piece);
   }
@@ -32,7 +32,7 @@ export class FieldBuilder {
   /** Adds the result of an unquoted expansion and splits it. */
   addSplit(text: string): void {
     const isBlank = (char: string) => ' \t\n'.includes(char) && this.#separators.includes(char);
-    spend(text.length * COST.scannedCharacter);
+    chargeWork(text.length * COST.scannedCharacter);
     let run = '';
     const flush = () => {
       if (run !== '') this.add({ text: run, isQuoted: false });

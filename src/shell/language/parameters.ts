@@ -1,12 +1,12 @@
 /** The string operations of `${NAME…}`, applied after their operands are expanded. */
-import { COST, limitedText, spend } from '../limits.ts';
+import { COST, chargeWork, limitedText } from '../limits.ts';
 import { ExpansionFault } from './faults.ts';
 import { type Field, patternOf } from './fields.ts';
 import { matchLengths, parseGlob } from './patterns.ts';
 
 /** The value without its matching head or tail; undefined if the pattern does not match there. */
 function withoutAffix(value: string, operator: string, pattern: Field): string | undefined {
-  spend(value.length * COST.scannedCharacter);
+  chargeWork(value.length * COST.scannedCharacter);
   const isHead = operator.startsWith('#');
   const [glob, chars] = [parseGlob(patternOf(pattern)), [...value]];
   const lengths = isHead ? matchLengths(glob, chars) : matchLengths(glob.toReversed(), chars.toReversed());

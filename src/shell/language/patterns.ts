@@ -1,5 +1,5 @@
 /** bash's patterns (`*`, `?`, `[…]`) for `case`, `[[ == ]]` and `${x%…}`: a pattern covers slashes as well. */
-import { COST, spend } from '../limits.ts';
+import { COST, chargeWork } from '../limits.ts';
 import { type Field, hasPattern, patternOf, textOf } from './fields.ts';
 
 function bracketSource(text: string, at: number): { source: string; end: number } | undefined {
@@ -7,7 +7,7 @@ function bracketSource(text: string, at: number): { source: string; end: number 
   if (text[end] === '!' || text[end] === '^') end++;
   if (text[end] === ']') end++;
   while (end < text.length && text[end] !== ']') {
-    spend(COST.scannedCharacter);
+    chargeWork(COST.scannedCharacter);
     const isClass = text.startsWith('[:', end);
     const close = isClass ? text.indexOf(':]', end) : -1;
     end = close > 0 ? close + 2 : end + (text[end] === '\\' ? 2 : 1);
@@ -49,7 +49,7 @@ function bracketTest(source: string): (char: string) => boolean {
 
 /** A backslash quotes the next character. */
 export function parseGlob(pattern: string): Glob {
-  spend(pattern.length * COST.step);
+  chargeWork(pattern.length * COST.step);
   const glob: Glob[number][] = [];
   for (let at = 0; at < pattern.length; at++) {
     const bracket = pattern[at] === '[' ? bracketSource(pattern, at) : undefined;
@@ -72,7 +72,7 @@ export function matchLengths(glob: Glob, chars: readonly string[], from = 0): nu
   const lengths: number[] = [];
   let states = new Set([0]);
   for (let at = from; states.size > 0; at++) {
-    spend((states.size + 1) * COST.step, 'the pattern needs too many steps');
+    chargeWork((states.size + 1) * COST.step, 'the pattern needs too many steps');
     const char = chars[at];
     const next = new Set<number>();
     for (const state of states) {

@@ -1,5 +1,5 @@
 /** Tab completion of commands, arguments, files and variables. */
-import { listDirectory, type Place, statFile } from '../files.ts';
+import { listDirectory, type PathContext, statFile } from '../files.ts';
 import { registry } from '../programs/registry.ts';
 import { builtins } from '../session/builtins/index.ts';
 import { isInstalled } from '../session/lookup.ts';
@@ -17,7 +17,7 @@ export interface Candidate {
   readonly isFinal: boolean;
 }
 
-export interface Completed {
+export interface CompletionResult {
   /** Where the word to be replaced begins. */
   readonly start: number;
   /** The only candidate, or the common prefix of several. */
@@ -26,7 +26,7 @@ export interface Completed {
 }
 
 /** A context that emits and schedules nothing, for queries from outside the simulation loop. */
-function lookingContext(world: Readonly<ShellWorld>): ShellContext {
+function readOnlyContext(world: Readonly<ShellWorld>): ShellContext {
   return {
     world,
     nowMs: world.kernel.nowMs,
@@ -43,16 +43,16 @@ function quoted(name: string): string {
 }
 
 /** Files whose path begins as typed; directories end with a slash. */
-function fileCandidates(place: Place, typed: string): Candidate[] {
+function fileCandidates(pathContext: PathContext, typed: string): Candidate[] {
   const at = typed.lastIndexOf('/') + 1;
   const directory = typed.slice(0, at);
   const prefix = typed.slice(at);
-  const names = listDirectory(place, directory.replace(/^~(?=\/)/, '/root') || '.');
+  const names = listDirectory(pathContext, directory.replace(/^~(?=\/)/, '/root') || '.');
   if (!names.ok) return [];
   return names.value
     .filter((name) => name.startsWith(prefix) && (prefix.startsWith('.') || !name.startsWith('.')))
     .map((name) => {
-      const found = statFile(place, (directory.replace(/^~(?=\/)/, '/root') || './') + name);
+      const found = statFile(pathContext, (directory.replace(/^~(?=\/)/, '/root') || './') + name);
       const isDirectory = found.ok && found.value.kind === 'directory';
       const tail = isDirectory ? '/' : '';
       return { text: directory + quoted(name) + tail, label: name + tail, isFinal: !isDirectory };
@@ -86,7 +86,7 @@ function candidatesFor(
 ): Candidate[] {
   const typed = words.at(-1) ?? '';
   const { host, container, cwd } = session;
-  const place = { ctx, host, container, cwd };
+  const pathContext = { ctx, host, container, cwd };
   const variable = /^(.*\$\{?)(\w*)$/s.exec(typed);
   if (variable?.[1] !== undefined) {
     const names = Object.keys({ ...session.env, ...session.variables });
@@ -95,14 +95,14 @@ function candidatesFor(
       typed,
     );
   }
-  if (isFileWanted) return fileCandidates(place, typed);
+  if (isFileWanted) return fileCandidates(pathContext, typed);
   if (words.length === 1) {
     return typed.includes('/')
-      ? fileCandidates(place, typed)
+      ? fileCandidates(pathContext, typed)
       : plainCandidates(commandNames(ctx, session, typed), typed);
   }
   const program = registry.get(words[0] ?? '');
-  if (!program?.complete || !isInstalled(ctx, session, program)) return fileCandidates(place, typed);
+  if (!program?.complete || !isInstalled(ctx, session, program)) return fileCandidates(pathContext, typed);
   return program
     .complete({ ctx, host: session.host }, words)
     .filter((completion) => completion.text.startsWith(typed))
@@ -127,11 +127,11 @@ export function completeLine(
   session: SessionState | undefined,
   text: string,
   cursor = text.length,
-): Completed {
+): CompletionResult {
   const { words, start, isFileWanted } = wordsBefore(text.slice(0, cursor));
   const typed = text.slice(start, cursor);
   if (session?.mode !== 'prompt') return { start, insertion: typed, candidates: [] };
-  const candidates = candidatesFor(lookingContext(world), session, words, isFileWanted);
+  const candidates = candidatesFor(readOnlyContext(world), session, words, isFileWanted);
   const [only] = candidates;
   if (!only) return { start, insertion: typed, candidates };
   if (candidates.length === 1) return { start, insertion: only.text + (only.isFinal ? ' ' : ''), candidates };

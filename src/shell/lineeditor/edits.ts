@@ -1,5 +1,5 @@
 /** Editing commands for readline's Emacs key bindings. */
-import { after, before, blankStart, type Line, withText, wordEnd, wordStart } from './line.ts';
+import { after, before, type Line, spacedWordStart, withText, wordEnd, wordStart } from './line.ts';
 
 function moveTo(line: Line, cursor: number): Line {
   return withText(line, line.text, cursor);
@@ -47,7 +47,7 @@ const CTRL: Readonly<Record<string, Edit>> = {
   d: (line) => remove(line, line.cursor, after(line.text, line.cursor)),
   k: (line) => cut(line, line.cursor, line.text.length),
   u: (line) => cut(line, 0, line.cursor),
-  w: (line) => cut(line, blankStart(line.text, line.cursor), line.cursor),
+  w: (line) => cut(line, spacedWordStart(line.text, line.cursor), line.cursor),
   t: transpose,
   y: (line) => {
     const { text, cursor, cut: kept = '' } = line;

@@ -46,10 +46,10 @@ export function searchFor(line: Line, history: readonly string[], query: string)
 }
 
 /** Ends the search, keeping the match if `isAccepted` and restoring the original line otherwise. */
-export function endSearch(line: Line, isKept: boolean): Line {
+export function endSearch(line: Line, isAccepted: boolean): Line {
   const { search, ...rest } = line;
   if (!search) return line;
-  if (!isKept) return withText(line, search.before);
+  if (!isAccepted) return withText(line, search.before);
   return search.found === undefined
     ? rest
     : { ...withText(rest, rest.text, rest.cursor), entry: search.found };

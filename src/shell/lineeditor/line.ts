@@ -71,6 +71,6 @@ export function wordEnd(text: string, at: number): number {
 }
 
 /** Start of the whitespace-delimited word before `at`, for Ctrl-W. */
-export function blankStart(text: string, at: number): number {
+export function spacedWordStart(text: string, at: number): number {
   return /\S*\s*$/.exec(text.slice(0, at))?.index ?? 0;
 }

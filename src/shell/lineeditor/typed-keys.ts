@@ -53,7 +53,7 @@ function controlKey(character: string): Key {
 }
 
 /** Splits xterm's input into keys and text. Unknown sequences are dropped. */
-export function typedIn(data: string): readonly Typed[] {
+export function parseTerminalInput(data: string): readonly Typed[] {
   const typed: Typed[] = [];
   for (const [, number, modifier, final, alt, control, text] of data.matchAll(PART)) {
     if (text !== undefined) typed.push({ kind: 'text', text });

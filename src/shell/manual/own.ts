@@ -1,7 +1,7 @@
 /** Manual pages: programs that only this course has. */
 import type { ManualPage } from './page.ts';
 
-export const ownPages: Readonly<Record<string, ManualPage>> = {
+export const courseProgramPages: Readonly<Record<string, ManualPage>> = {
   explain: {
     section: 1,
     brief: 'explain a failure step by step',

@@ -17,7 +17,7 @@ export interface ManualPage {
 }
 
 const INDENT = 7;
-const DEEP = 14;
+const DETAIL_INDENT = 14;
 const WIDTH_MAX = 100;
 
 /** Word-wraps and indents a paragraph to fit `width` columns. */
@@ -35,7 +35,9 @@ export function wrap(text: string, indent: number, width: number): string {
 }
 
 function pairs(rows: readonly (readonly [string, string])[], width: number): string {
-  return rows.map(([term, text]) => `${' '.repeat(INDENT)}${term}\n${wrap(text, DEEP, width)}`).join('\n');
+  return rows
+    .map(([term, text]) => `${' '.repeat(INDENT)}${term}\n${wrap(text, DETAIL_INDENT, width)}`)
+    .join('\n');
 }
 
 /** The sections of a page, each with its heading, for a terminal of this width. */

@@ -3,12 +3,12 @@ import { blockPages } from './block.ts';
 import { filePages } from './files.ts';
 import { lvmChangePages } from './lvm-changes.ts';
 import { networkPages } from './network.ts';
-import { ownPages } from './own.ts';
+import { courseProgramPages } from './own.ts';
 import { packagePages } from './packages.ts';
 import type { ManualPage } from './page.ts';
 import { processPages } from './processes.ts';
 import { servicePages } from './services.ts';
-import { shellWordPages } from './shell-words.ts';
+import { shellUtilityPages } from './shell-words.ts';
 import { zfsPages } from './zfs.ts';
 
 export const manualPages: Readonly<Record<string, ManualPage>> = {
@@ -16,10 +16,10 @@ export const manualPages: Readonly<Record<string, ManualPage>> = {
   ...filePages,
   ...lvmChangePages,
   ...networkPages,
-  ...ownPages,
+  ...courseProgramPages,
   ...packagePages,
   ...processPages,
   ...servicePages,
-  ...shellWordPages,
+  ...shellUtilityPages,
   ...zfsPages,
 };

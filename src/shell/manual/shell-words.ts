@@ -5,7 +5,7 @@ function page(brief: string, synopsis: string, description: string): ManualPage 
   return { section: 1, brief, synopsis: [synopsis], description: [description] };
 }
 
-export const shellWordPages: Readonly<Record<string, ManualPage>> = {
+export const shellUtilityPages: Readonly<Record<string, ManualPage>> = {
   basename: page(
     'the last part of a path',
     'PATH [SUFFIX]',

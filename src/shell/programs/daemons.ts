@@ -1,15 +1,15 @@
 /** The command-line interface of Proxmox VE daemons such as `pvestatd`, `pvedaemon` and `pveproxy`. */
 import { isUnitActive } from '../../simulator/os/units.ts';
-import { immediate } from '../immediate.ts';
+import { syncProgram } from '../immediate.ts';
 import type { CommandDeclaration } from '../pve-cli/declaration.ts';
 import { type ToolProgram, toolProgram } from '../pve-cli/tool.ts';
-import type { Process, Run } from '../types.ts';
+import type { Process, ProgramRun } from '../types.ts';
 import { runJobs } from './systemd/systemctl-change.ts';
 
 /** Time that a second instance waits for the first one's lock. */
 const LOCK_MS = 5000;
 
-function* start(process: Process, name: string): Run {
+function* start(process: Process, name: string): ProgramRun {
   if (!isUnitActive(process.ctx.world, process.host, name)) return yield* runJobs(process, 'start', [name]);
   yield { for: 'time', ms: LOCK_MS };
   process.err(`ERROR: can't aquire lock '/var/run/${name}.pid.lock' - Resource temporarily unavailable\n`);
@@ -21,7 +21,7 @@ export function daemonCommands(name: string): readonly CommandDeclaration[] {
   const command = (
     word: string,
     description: string,
-    run: (process: Process) => Run,
+    run: (process: Process) => ProgramRun,
   ): CommandDeclaration => ({
     words: [word],
     implementedBy: `PVE::Service::${name.replaceAll('-', '_')}`,
@@ -45,7 +45,7 @@ function daemon(name: string, summary: ToolProgram['summary'], description: stri
     options: [],
     description: 'Does it run?',
     run: (process) =>
-      immediate(() => {
+      syncProgram(() => {
         process.out(isUnitActive(process.ctx.world, process.host, name) ? 'running\n' : 'stopped\n');
         return 0;
       }),

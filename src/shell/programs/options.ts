@@ -29,16 +29,16 @@ export type ParsedOptions =
   /** The error, as getopt prints it after the program's name. */
   | { readonly ok: false; readonly message: string };
 
-interface Use {
+interface Occurrence {
   readonly name: string;
   readonly value: string | undefined;
 }
 
-class Given implements Options {
+class OptionValues implements Options {
   readonly operands: readonly string[];
-  readonly #uses: readonly Use[];
+  readonly #uses: readonly Occurrence[];
 
-  constructor(uses: readonly Use[], operands: readonly string[]) {
+  constructor(uses: readonly Occurrence[], operands: readonly string[]) {
     this.#uses = uses;
     this.operands = operands;
   }
@@ -61,9 +61,9 @@ class Given implements Options {
 }
 
 /** An invalid option. The message is the one that getopt prints after the program's name. */
-class OptionFault extends Error {}
+class OptionError extends Error {}
 
-class UnknownOption extends OptionFault {
+class UnknownOption extends OptionError {
   readonly option: string;
 
   constructor(option: string) {
@@ -89,24 +89,24 @@ function findLong(specs: readonly OptionSpec[], word: string): OptionSpec {
   if (!only) throw new UnknownOption(`--${word}`);
   if (new Set(fitting.map((spec) => spec.name)).size === 1) return only;
   const names = fitting.map((spec) => `'--${spec.long}'`).join(' ');
-  throw new OptionFault(`option '--${word}' is ambiguous; possibilities: ${names}`);
+  throw new OptionError(`option '--${word}' is ambiguous; possibilities: ${names}`);
 }
 
-function takeLong(specs: readonly OptionSpec[], body: string, rest: string[]): Use {
+function takeLong(specs: readonly OptionSpec[], body: string, rest: string[]): Occurrence {
   const at = body.indexOf('=');
   const spec = findLong(specs, at < 0 ? body : body.slice(0, at));
   const given = at < 0 ? undefined : body.slice(at + 1);
   if (spec.argument === undefined && given !== undefined) {
-    throw new OptionFault(`option '--${spec.long}' doesn't allow an argument`);
+    throw new OptionError(`option '--${spec.long}' doesn't allow an argument`);
   }
   if (spec.argument !== 'required' || given !== undefined) return { name: spec.name, value: given };
   const next = rest.shift();
-  if (next === undefined) throw new OptionFault(`option '--${spec.long}' requires an argument`);
+  if (next === undefined) throw new OptionError(`option '--${spec.long}' requires an argument`);
   return { name: spec.name, value: next };
 }
 
-function takeShort(specs: readonly OptionSpec[], letters: string, rest: string[]): Use[] {
-  const uses: Use[] = [];
+function takeShort(specs: readonly OptionSpec[], letters: string, rest: string[]): Occurrence[] {
+  const uses: Occurrence[] = [];
   for (let at = 0; at < letters.length; at++) {
     const letter = letters.charAt(at);
     const spec = specs.find((candidate) => candidate.short === letter);
@@ -118,7 +118,7 @@ function takeShort(specs: readonly OptionSpec[], letters: string, rest: string[]
     const attached = letters.slice(at + 1);
     const value = attached !== '' ? attached : spec.argument === 'required' ? rest.shift() : undefined;
     if (value === undefined && spec.argument === 'required') {
-      throw new OptionFault(`option requires an argument -- '${letter}'`);
+      throw new OptionError(`option requires an argument -- '${letter}'`);
     }
     return [...uses, { name: spec.name, value }];
   }
@@ -134,7 +134,7 @@ export function parseOptions(
   args: readonly string[],
   { stopsAtOperand = false, missing = '' }: ParseSettings = {},
 ): ParsedOptions {
-  const uses: Use[] = [];
+  const uses: Occurrence[] = [];
   const operands: string[] = [];
   const rest = [...args];
   try {
@@ -154,10 +154,10 @@ export function parseOptions(
     }
   } catch (error) {
     if (error instanceof UnknownOption) rejectIfListed(missing, error.option);
-    if (!(error instanceof OptionFault)) throw error;
+    if (!(error instanceof OptionError)) throw error;
     return { ok: false, message: error.message };
   }
-  return { ok: true, options: new Given(uses, operands) };
+  return { ok: true, options: new OptionValues(uses, operands) };
 }
 
 /**

@@ -1,10 +1,10 @@
 /** `pmxcfs`: the cluster file system, started by hand. */
 
-import { takePid } from '../../simulator/os/units.ts';
+import { allocatePid } from '../../simulator/os/units.ts';
 import { startPmxcfs } from '../../simulator/pmxcfs/daemon.ts';
 import { renderPmxcfsLog } from '../../simulator/pmxcfs/log.ts';
 import { isOf } from '../../simulator/story/readings.ts';
-import { immediate } from '../immediate.ts';
+import { syncProgram } from '../immediate.ts';
 import type { Process, Program } from '../types.ts';
 import { declareOptions, parseOptions } from './options.ts';
 
@@ -21,7 +21,7 @@ function run(process: Process): number {
     return 255;
   }
   const from = ctx.world.events.length;
-  const hasStarted = startPmxcfs(ctx, host, takePid(os), parsed.options.has('local'));
+  const hasStarted = startPmxcfs(ctx, host, allocatePid(os), parsed.options.has('local'));
   const lines = ctx.world.events
     .slice(from)
     .flatMap((event) => (isOf(event, 'pmxcfs.logged') ? renderPmxcfsLog(event.data.entry) : []));
@@ -34,7 +34,7 @@ export const pmxcfs: Program = {
   name: 'pmxcfs',
   availability: { role: 'pve' },
   summary: { de: 'Cluster-Dateisystem von Hand starten', en: 'start the cluster file system by hand' },
-  run: (process) => immediate(() => run(process)),
+  run: (process) => syncProgram(() => run(process)),
   manual: `NAME
        pmxcfs - the Proxmox cluster file system
 

@@ -1,5 +1,5 @@
 /** The formats of `printf`, and the escapes it shares with `echo -e`. */
-import { COST, checkTextLength, LimitExceeded, limitedText, spend } from '../limits.ts';
+import { COST, chargeWork, checkTextLength, LimitExceeded, limitedText } from '../limits.ts';
 
 const ESCAPES: Readonly<Record<string, string>> = {
   a: '\x07',
@@ -120,7 +120,7 @@ function formatOnce(
     }
     const wide = Number(width === '*' ? (next() ?? 0) : (width ?? 0)) || 0;
     checkTextLength(text.length + wide);
-    spend(COST.word);
+    chargeWork(COST.word);
     const given = precision === '*' ? next() : precision;
     const exact = whole.includes('.') ? Number(given ?? 0) || 0 : undefined;
     const argument = next();

@@ -4,9 +4,9 @@ import { isUnitActive } from '../../simulator/os/units.ts';
 import { hostAddress } from '../../simulator/pmxcfs/host-address.ts';
 import { configuredNodes } from '../api/cluster-config.ts';
 import { networkRows } from '../api/node-settings.ts';
-import { immediate } from '../immediate.ts';
+import { syncProgram } from '../immediate.ts';
 import type { CommandDeclaration } from '../pve-cli/declaration.ts';
-import { pendingCommand } from '../pve-cli/pending.ts';
+import { unsimulatedCommand } from '../pve-cli/pending.ts';
 import { toolProgram } from '../pve-cli/tool.ts';
 import type { Process } from '../types.ts';
 import { daemonCommands } from './daemons.ts';
@@ -49,14 +49,18 @@ function localnet({ ctx, host, out }: Process): number {
   return 0;
 }
 
-function shown(word: string, description: string, run: (process: Process) => number): CommandDeclaration {
+function queryCommand(
+  word: string,
+  description: string,
+  run: (process: Process) => number,
+): CommandDeclaration {
   return {
     words: [word],
     implementedBy: 'PVE::Service::pve_firewall',
     arguments: [],
     options: [],
     description,
-    run: (process) => immediate(() => run(process)),
+    run: (process) => syncProgram(() => run(process)),
   };
 }
 
@@ -65,10 +69,10 @@ export const pveFirewall = toolProgram(
     name: 'pve-firewall',
     commands: [
       ...daemonCommands('pve-firewall'),
-      shown('status', 'Is it switched on, and does it run?', status),
-      shown('localnet', 'Show which network counts as local.', localnet),
-      pendingCommand('pve-firewall', 'PVE::Service::pve_firewall', 'compile'),
-      pendingCommand('pve-firewall', 'PVE::Service::pve_firewall', 'simulate [OPTIONS]'),
+      queryCommand('status', 'Is it switched on, and does it run?', status),
+      queryCommand('localnet', 'Show which network counts as local.', localnet),
+      unsimulatedCommand('pve-firewall', 'PVE::Service::pve_firewall', 'compile'),
+      unsimulatedCommand('pve-firewall', 'PVE::Service::pve_firewall', 'simulate [OPTIONS]'),
     ],
   },
   {

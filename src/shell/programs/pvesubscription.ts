@@ -1,9 +1,9 @@
 /** `pvesubscription`: the subscription of this node. */
 import { subscriptionOf } from '../api/node-settings.ts';
-import { immediate } from '../immediate.ts';
+import { syncProgram } from '../immediate.ts';
 import type { CommandDeclaration } from '../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../pve-cli/failure.ts';
-import { pendingCommand } from '../pve-cli/pending.ts';
+import { catchPveError, fail } from '../pve-cli/failure.ts';
+import { unsimulatedCommand } from '../pve-cli/pending.ts';
 import { toolProgram } from '../pve-cli/tool.ts';
 
 const KEY = /^\s*pve([1248])([cbsp])-[0-9a-f]{10}\s*$/;
@@ -16,7 +16,7 @@ const get: CommandDeclaration = {
   arguments: [],
   description: 'Show the subscription.',
   run: ({ ctx, host, out }) =>
-    immediate(() => {
+    syncProgram(() => {
       const facts = Object.entries(subscriptionOf(ctx.world, host));
       out(facts.map(([key, value]) => `${key}: ${value}\n`).join(''));
       return 0;
@@ -37,29 +37,29 @@ const set: CommandDeclaration = {
   ],
   description: 'Enter a key.',
   run: (process) =>
-    catchFailure(process, () =>
-      immediate(() => fail('pvesubscription set: subscriptions are not simulated')),
+    catchPveError(process, () =>
+      syncProgram(() => fail('pvesubscription set: subscriptions are not simulated')),
     ),
 };
 
 /** A command that has no effect, because there is no key. */
-const idle = (word: string, description: string): CommandDeclaration => ({
+const noOpCommand = (word: string, description: string): CommandDeclaration => ({
   ...declared,
   words: [word],
   arguments: [],
   description,
-  run: () => immediate(() => 0),
+  run: () => syncProgram(() => 0),
 });
 
 export const pvesubscription = toolProgram(
   {
     name: 'pvesubscription',
     commands: [
-      pendingCommand('pvesubscription', 'PVE::CLI::pvesubscription', 'set-offline-key <data>'),
+      unsimulatedCommand('pvesubscription', 'PVE::CLI::pvesubscription', 'set-offline-key <data>'),
       get,
       set,
-      idle('delete', 'Forget the key.'),
-      idle('update', 'Ask whether the key still holds.'),
+      noOpCommand('delete', 'Forget the key.'),
+      noOpCommand('update', 'Ask whether the key still holds.'),
     ],
   },
   {

@@ -1,6 +1,6 @@
 import { release } from '../../simulator/os/release.ts';
 import { versionInfo } from '../api/version.ts';
-import { immediate } from '../immediate.ts';
+import { syncProgram } from '../immediate.ts';
 import type { Process, Program } from '../types.ts';
 
 function packageLines(process: Process, kernel: string): string {
@@ -38,7 +38,7 @@ export const pveversion: Program = {
   name: 'pveversion',
   availability: { role: 'pve' },
   summary: { de: 'Version von Proxmox VE und Kernel', en: 'Version of Proxmox VE and kernel' },
-  run: (process) => immediate(() => run(process)),
+  run: (process) => syncProgram(() => run(process)),
   complete: () => [{ text: '--verbose', isFinal: true }],
   manual: `NAME
        pveversion - which Proxmox VE this is

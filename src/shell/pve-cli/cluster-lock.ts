@@ -1,26 +1,26 @@
 /** Cluster-wide locks, held while changing files under /etc/pve. */
 import { isWritable } from '../../simulator/pmxcfs/cluster-link.ts';
 import type { Process } from '../types.ts';
-import { Failure, fail } from './failure.ts';
+import { fail, PveError } from './failure.ts';
 
 /**
  * Runs `act` while holding a lock and returns exit status 0.
  * @param lock the lock's name in messages, such as `file-storage_cfg`
  * @param errorPrefix precedes any error message, for example `create storage failed`
- * @throws Failure if `act` fails or the lock cannot be acquired for lack of quorum
+ * @throws PveError if `act` fails or the lock cannot be acquired for lack of quorum
  */
 export function underClusterLock(
   process: Pick<Process, 'ctx' | 'host'>,
   lock: string,
-  what: string | undefined,
+  errorPrefix: string | undefined,
   act: () => void,
 ): number {
   try {
     if (!isWritable(process.ctx.world, process.host)) fail(`cfs-lock '${lock}' error: no quorum!`);
     act();
   } catch (error) {
-    if (!(error instanceof Failure) || what === undefined) throw error;
-    fail(`${what}: ${error.message}`);
+    if (!(error instanceof PveError) || errorPrefix === undefined) throw error;
+    fail(`${errorPrefix}: ${error.message}`);
   }
   return 0;
 }

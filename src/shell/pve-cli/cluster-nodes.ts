@@ -2,10 +2,10 @@
 import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-link.ts';
 import type { Process } from '../types.ts';
 
-type Where = Pick<Process, 'ctx' | 'host'>;
+type HostContext = Pick<Process, 'ctx' | 'host'>;
 
 /** Names of all nodes that this host's cluster is configured to have, whether they are up or not. */
-export function clusterNodes({ ctx, host }: Where): string[] {
+export function clusterNodes({ ctx, host }: HostContext): string[] {
   const nodes = runningPmxcfs(ctx.world, host)?.process.cluster?.nodes;
   return nodes === undefined ? [host] : nodes.map(({ name }) => name);
 }
@@ -13,6 +13,6 @@ export function clusterNodes({ ctx, host }: Where): string[] {
 const NODE_NAME = /^[a-zA-Z0-9]([a-zA-Z0-9-]*[a-zA-Z0-9])?$/;
 
 /** Validates a node name. Returns the API schema's error message if it is invalid. */
-export function refuseBadNodeName(name: string): string | undefined {
+export function validateNodeName(name: string): string | undefined {
   return NODE_NAME.test(name) ? undefined : 'invalid format - value does not look like a valid node name';
 }

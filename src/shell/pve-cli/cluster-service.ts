@@ -13,7 +13,7 @@ function needsPmxcfs({ implementedBy, words: [verb = ''] }: CommandDeclaration):
 }
 
 /** Prints the error and returns the exit code if the command needs pmxcfs and that is not running. */
-export function refuseWithoutPmxcfs(process: Process, command: CommandDeclaration): number | undefined {
+export function reportMissingPmxcfs(process: Process, command: CommandDeclaration): number | undefined {
   if (isMounted(process.ctx.world, process.host) || !needsPmxcfs(command)) return undefined;
   for (const request of [1, 2, 3]) process.err(`ipcc_send_rec[${request}] failed: Connection refused\n`);
   process.err('Unable to load access control list: Connection refused\n');

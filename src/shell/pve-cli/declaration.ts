@@ -3,17 +3,17 @@
  * them.
  */
 import { isPveAtLeast } from '../../simulator/os/version-order.ts';
-import type { Completion, Process, Run } from '../types.ts';
+import type { Completion, Process, ProgramRun } from '../types.ts';
 
 /** The Proxmox VE releases that have a command or parameter. */
-interface Dated {
+interface ReleaseRange {
   /** The first release that has it, such as `8` or `9.1`. Absent if it has always existed. */
   readonly since?: string;
   /** The first release that no longer has it in this form. */
   readonly until?: string;
 }
 
-export interface ParameterDeclaration extends Dated {
+export interface ParameterDeclaration extends ReleaseRange {
   readonly name: string;
   readonly type: 'string' | 'integer' | 'boolean';
   /** The range of an integer. */
@@ -44,7 +44,7 @@ interface ArgumentDeclaration extends ParameterDeclaration {
 export interface OptionDeclaration extends ParameterDeclaration {
   readonly isRequired?: boolean;
   /** The option is rejected as not simulated, with or without a value. */
-  readonly isMissing?: boolean;
+  readonly isUnsimulated?: boolean;
   /** The highest index of a numbered option: with 7, `link[n]` expands to `link0` to `link7`. */
   readonly highestNumber?: number;
 }
@@ -55,7 +55,7 @@ export interface Parameters {
   readonly rest: readonly string[];
 }
 
-export interface CommandDeclaration extends Dated {
+export interface CommandDeclaration extends ReleaseRange {
   /** The command's name: `['qdevice', 'setup']`, or one word for a plain command. */
   readonly words: readonly string[];
   /** The command that this is an alias of. An alias cannot be abbreviated and is not listed. */
@@ -65,13 +65,13 @@ export interface CommandDeclaration extends Dated {
   readonly arguments: readonly ArgumentDeclaration[];
   readonly options: readonly OptionDeclaration[];
   /** Set for a command that is not simulated: the rest of its usage line. Its arguments are not validated. */
-  readonly pendingUsage?: string;
+  readonly unsimulatedUsage?: string;
   /** The result is a table, formatted according to `FORMAT_OPTIONS`. */
   readonly hasFormatOptions?: boolean;
   /** Validates combinations of individually valid values. Returns error lines in the upstream schema's wording. */
   readonly verifyTogether?: (parameters: Parameters) => readonly string[];
   readonly description: string;
-  readonly run: (process: Process, parameters: Parameters) => Run;
+  readonly run: (process: Process, parameters: Parameters) => ProgramRun;
 }
 
 /** Returns the commands plus their aliases, such as `move-disk` for `disk move`. */
@@ -88,7 +88,7 @@ export function withAliases(
 }
 
 /** Creates a validator for an enumeration, with the upstream schema's error message. */
-export function refuseUnlessIn(words: readonly string[]): (value: string) => string | undefined {
+export function enumValidator(words: readonly string[]): (value: string) => string | undefined {
   return (value) =>
     words.includes(value)
       ? undefined
@@ -110,7 +110,7 @@ const FORMAT_OPTIONS: readonly OptionDeclaration[] = [
     name: 'output-format',
     type: 'string',
     valueText: `<${FORMATS.join(' | ')}>`,
-    refuse: refuseUnlessIn(FORMATS),
+    refuse: enumValidator(FORMATS),
     description: 'Form of the result.',
   },
   { name: 'quiet', type: 'boolean', description: 'Print nothing.' },
@@ -144,9 +144,12 @@ const SINCE: Readonly<Record<string, string>> = {
 };
 
 /** Restricts a tool to the commands and options of the host's release. */
-export function toolOn({ ctx, host }: Pick<Process, 'ctx' | 'host'>, tool: ToolDeclaration): ToolDeclaration {
+export function toolForHost(
+  { ctx, host }: Pick<Process, 'ctx' | 'host'>,
+  tool: ToolDeclaration,
+): ToolDeclaration {
   const isAtLeast = (release: string) => isPveAtLeast(ctx.world.os[host], release);
-  const has = ({ since, until }: Dated) =>
+  const has = ({ since, until }: ReleaseRange) =>
     (since === undefined || isAtLeast(since)) && (until === undefined || !isAtLeast(until));
   const commands = tool.commands.filter(has).map((command) => ({
     ...command,

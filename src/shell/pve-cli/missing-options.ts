@@ -4,7 +4,7 @@ import type { CommandDeclaration } from './declaration.ts';
 
 const POOL = '--{crush_rule,pg_num_min,target_size,target_size_ratio}';
 
-const MISSING: Readonly<Record<string, string>> = {
+const UNSIMULATED: Readonly<Record<string, string>> = {
   'ha-manager add': '--auto-rebalance',
   'ha-manager groupadd': '--type',
   'ha-manager groupset': '--digest',
@@ -33,11 +33,11 @@ const MISSING: Readonly<Record<string, string>> = {
 };
 
 /** @throws NotSimulated if a command line that failed to parse contains one of these options */
-export function rejectMissingOptions(
+export function rejectUnsimulatedOptions(
   tool: string,
   command: CommandDeclaration,
   args: readonly string[],
 ): void {
-  const undeclared = MISSING[[tool, ...(command.aliasOf ?? command.words)].join(' ')] ?? '';
+  const undeclared = UNSIMULATED[[tool, ...(command.aliasOf ?? command.words)].join(' ')] ?? '';
   for (const word of args) rejectIfListed(undeclared, word.replace(/^--?/, '--'));
 }

@@ -34,42 +34,47 @@ function expandOption(command: CommandDeclaration, typed: string): { name?: stri
   return { complaint: `Option ${typed} is ambiguous (${matches.join(', ')})` };
 }
 
-interface Sorted {
-  readonly words: string[];
+interface SplitArguments {
+  readonly positionals: string[];
   readonly options: [name: string, value: string][];
-  readonly complaints: string[];
+  readonly errors: string[];
 }
 
 /**
  * As in Getopt::Long, a required value consumes any next argument, while a flag consumes it only if it is not an
  * option.
  */
-function takeOption(command: CommandDeclaration, queue: string[], word: string, sorted: Sorted): void {
+function takeOption(
+  command: CommandDeclaration,
+  queue: string[],
+  word: string,
+  sorted: SplitArguments,
+): void {
   const [, typed = '', assigned] = /^--?([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
   const { name, complaint } = expandOption(command, typed);
   if (name === undefined) {
-    sorted.complaints.push(complaint ?? '');
+    sorted.errors.push(complaint ?? '');
     return;
   }
   const option = findOption(command, name);
   const next = queue[0];
-  if (option?.type === 'boolean' || option?.isMissing) {
+  if (option?.type === 'boolean' || option?.isUnsimulated) {
     const follows = assigned === undefined && next !== undefined && !/^-./.test(next);
     sorted.options.push([name, assigned ?? (follows ? (queue.shift() ?? '1') : '1')]);
   } else if (assigned !== undefined || next !== undefined) {
     sorted.options.push([name, assigned ?? queue.shift() ?? '']);
   } else {
-    sorted.complaints.push(`Option ${name} requires an argument`);
+    sorted.errors.push(`Option ${name} requires an argument`);
   }
 }
 
-function sortWords(command: CommandDeclaration, args: readonly string[]): Sorted {
-  const sorted: Sorted = { words: [], options: [], complaints: [] };
+function splitArguments(command: CommandDeclaration, args: readonly string[]): SplitArguments {
+  const sorted: SplitArguments = { positionals: [], options: [], errors: [] };
   const queue = [...args];
   for (let word = queue.shift(); word !== undefined; word = queue.shift()) {
-    if (word === '--') sorted.words.push(...queue.splice(0));
+    if (word === '--') sorted.positionals.push(...queue.splice(0));
     else if (/^-./.test(word)) takeOption(command, queue, word, sorted);
-    else sorted.words.push(word);
+    else sorted.positionals.push(word);
   }
   return sorted;
 }
@@ -80,7 +85,7 @@ export function splitList(text: string): string[] {
 }
 
 /** Validates one value. Returns the API schema's error message, or undefined if it is valid. */
-function complain(parameter: ParameterDeclaration, name: string, value: string): string | undefined {
+function validateValue(parameter: ParameterDeclaration, name: string, value: string): string | undefined {
   if (parameter.type === 'integer') {
     if (!/^[+-]?\d+$/.test(value)) return `type check ('integer') failed - got '${value}'`;
     const { minimum, maximum } = parameter;
@@ -100,16 +105,16 @@ function complain(parameter: ParameterDeclaration, name: string, value: string):
     : undefined;
 }
 
-function verify(command: CommandDeclaration, { words, options }: Sorted): ParseResult {
+function verify(command: CommandDeclaration, { positionals, options }: SplitArguments): ParseResult {
   const text: Record<string, string> = {};
   const problems: string[] = [];
   const check = (name: string, parameter: ParameterDeclaration, value: string) => {
     text[name] = parameter.type === 'boolean' ? (booleanOf(value) ?? value) : value;
-    const problem = complain(parameter, name, value);
+    const problem = validateValue(parameter, name, value);
     if (problem !== undefined) problems.push(`${name}: ${problem}`);
   };
   command.arguments.forEach((argument, index) => {
-    const value = words[index];
+    const value = positionals[index];
     if (value !== undefined && !argument.isRest) check(argument.name, argument, value);
   });
   for (const [name, value] of options) {
@@ -127,19 +132,19 @@ function verify(command: CommandDeclaration, { words, options }: Sorted): ParseR
   const restFrom = command.arguments.findIndex((argument) => argument.isRest);
   return problems.length > 0
     ? { ok: false, lines: ['400 Parameter verification failed.', ...[...new Set(problems)].sort()] }
-    : { ok: true, parameters: { text, rest: restFrom < 0 ? [] : words.slice(restFrom) } };
+    : { ok: true, parameters: { text, rest: restFrom < 0 ? [] : positionals.slice(restFrom) } };
 }
 
 /** Parses the arguments after the subcommand. */
 export function parseParameters(command: CommandDeclaration, args: readonly string[]): ParseResult {
-  const sorted = sortWords(command, args);
-  if (sorted.complaints.length > 0) {
-    return { ok: false, lines: [...sorted.complaints, '400 unable to parse option'] };
+  const sorted = splitArguments(command, args);
+  if (sorted.errors.length > 0) {
+    return { ok: false, lines: [...sorted.errors, '400 unable to parse option'] };
   }
   const required = command.arguments.findLastIndex((argument) => !argument.isOptional) + 1;
-  if (sorted.words.length < required) return { ok: false, lines: ['400 not enough arguments'] };
+  if (sorted.positionals.length < required) return { ok: false, lines: ['400 not enough arguments'] };
   const hasRest = command.arguments.some((argument) => argument.isRest);
-  if (!hasRest && sorted.words.length > command.arguments.length) {
+  if (!hasRest && sorted.positionals.length > command.arguments.length) {
     return { ok: false, lines: ['400 too many arguments'] };
   }
   const isBadBoolean = sorted.options.some(

@@ -1,23 +1,26 @@
 /**
  * Declares real options and commands that are not simulated, so that they are reported as such instead of as unknown.
  */
-import { immediate } from '../immediate.ts';
+import { syncProgram } from '../immediate.ts';
 import type { CommandDeclaration, OptionDeclaration } from './declaration.ts';
-import { catchFailure, fail } from './failure.ts';
+import { catchPveError, fail } from './failure.ts';
 
 /** Declares an option that is rejected as not simulated. */
-export function pendingOption(name: string, type: OptionDeclaration['type'] = 'string'): OptionDeclaration {
+export function unsimulatedOption(
+  name: string,
+  type: OptionDeclaration['type'] = 'string',
+): OptionDeclaration {
   return {
     name,
     type,
-    isMissing: true,
+    isUnsimulated: true,
     refuse: () => 'not simulated yet',
     description: 'Not simulated yet.',
   };
 }
 
 /** Declares an option that is accepted but has no visible effect in the simulator. */
-export function idleOption(name: string, type: OptionDeclaration['type'] = 'boolean'): OptionDeclaration {
+export function ignoredOption(name: string, type: OptionDeclaration['type'] = 'boolean'): OptionDeclaration {
   return { name, type, description: 'Makes no difference here.' };
 }
 
@@ -25,16 +28,16 @@ export function idleOption(name: string, type: OptionDeclaration['type'] = 'bool
  * Declares a command that is not simulated, from its usage line without the tool's name:
  * `scan cifs <server> [OPTIONS]`.
  */
-export function pendingCommand(tool: string, implementedBy: string, usage: string): CommandDeclaration {
-  const [, command = '', pendingUsage = ''] = /^([a-z- ]*[a-z])\b\s*(.*)$/.exec(usage) ?? [];
+export function unsimulatedCommand(tool: string, implementedBy: string, usage: string): CommandDeclaration {
+  const [, command = '', unsimulatedUsage = ''] = /^([a-z- ]*[a-z])\b\s*(.*)$/.exec(usage) ?? [];
   return {
     words: command.split(' '),
     implementedBy,
     arguments: [],
     options: [],
-    pendingUsage,
+    unsimulatedUsage,
     description: 'Not simulated yet.',
     run: (process) =>
-      catchFailure(process, () => immediate(() => fail(`${tool} ${command}: not simulated yet`))),
+      catchPveError(process, () => syncProgram(() => fail(`${tool} ${command}: not simulated yet`))),
   };
 }

@@ -53,8 +53,8 @@ function rendered({ process }: Printer, value: number, renderer: Property['rende
 function cellText(printer: Printer, value: ApiValue, property: Property | undefined): string {
   if (value === undefined || value === null) return '';
   if (typeof value === 'object') return compactJson(value);
-  const isForPeople = printer.options['human-readable'] !== '0';
-  if (typeof value === 'number' && isForPeople) return rendered(printer, value, property?.renderer);
+  const isHumanReadable = printer.options['human-readable'] !== '0';
+  if (typeof value === 'number' && isHumanReadable) return rendered(printer, value, property?.renderer);
   return String(value);
 }
 

@@ -1,6 +1,6 @@
 /** Human-readable value formats of the Proxmox VE tools (PVE::Format). */
 import type { World } from '../../simulator/cluster.ts';
-import { breakDown, clockText, dateText, timezoneOf } from '../../simulator/os/wall-clock.ts';
+import { clockText, dateText, timezoneOf, toWallTime } from '../../simulator/os/wall-clock.ts';
 
 /** `1.27%`. */
 export function fractionText(value: number): string {
@@ -9,6 +9,6 @@ export function fractionText(value: number): string {
 
 /** Formats Unix seconds in a host's time zone: `2022-11-22 10:15:03`. */
 export function timestampText(world: World, host: string, seconds: number): string {
-  const time = breakDown(seconds * 1000, timezoneOf(world, host));
+  const time = toWallTime(seconds * 1000, timezoneOf(world, host));
   return `${dateText(time)} ${clockText(time)}`;
 }

@@ -1,9 +1,9 @@
 /** Builds shell programs from the declarations of Proxmox VE tools. */
 
 import { ClusterFileError } from '../../simulator/ha/cluster-error.ts';
-import { immediate } from '../immediate.ts';
-import type { Completion, Process, Program, Run } from '../types.ts';
-import { refuseWithoutPmxcfs } from './cluster-service.ts';
+import { syncProgram } from '../immediate.ts';
+import type { Completion, Process, Program, ProgramRun } from '../types.ts';
+import { reportMissingPmxcfs } from './cluster-service.ts';
 import {
   type CommandDeclaration,
   completions,
@@ -11,10 +11,10 @@ import {
   optionsOf,
   type Parameters,
   type ToolDeclaration,
-  toolOn,
+  toolForHost,
 } from './declaration.ts';
-import { ParameterFailure } from './failure.ts';
-import { rejectMissingOptions } from './missing-options.ts';
+import { PveParameterError } from './failure.ts';
+import { rejectUnsimulatedOptions } from './missing-options.ts';
 import { parseParameters } from './parameters.ts';
 import { findCommand } from './subcommand.ts';
 import { synopsis, usageInFull, usageListing } from './usage.ts';
@@ -22,7 +22,7 @@ import { synopsis, usageInFull, usageListing } from './usage.ts';
 /** Exit status for any command-line error. */
 const USAGE_EXIT = 255;
 
-function refuseCommand(tool: ToolDeclaration, process: Process): number {
+function reportBadCommand(tool: ToolDeclaration, process: Process): number {
   const found = findCommand(tool, process.args);
   if (found.kind === 'command') return 0;
   const typed = [tool.name, ...found.words].join(' ');
@@ -39,7 +39,7 @@ function* runCommand(
   usage: string,
   { run }: CommandDeclaration,
   parameters: Parameters,
-): Run {
+): ProgramRun {
   try {
     return yield* run(process, parameters);
   } catch (error) {
@@ -47,17 +47,17 @@ function* runCommand(
       process.err(`${error.message}\n`);
       return USAGE_EXIT;
     }
-    if (!(error instanceof ParameterFailure)) throw error;
+    if (!(error instanceof PveParameterError)) throw error;
     process.err(`${error.message}\n${usage}\n`);
     return USAGE_EXIT;
   }
 }
 
-function* runTool(tool: ToolDeclaration, process: Process): Run {
+function* runTool(tool: ToolDeclaration, process: Process): ProgramRun {
   const found = findCommand(tool, process.args);
-  if (found.kind !== 'command') return refuseCommand(tool, process);
+  if (found.kind !== 'command') return reportBadCommand(tool, process);
   const { command } = found;
-  if (command.pendingUsage !== undefined) return yield* command.run(process, { text: {}, rest: [] });
+  if (command.unsimulatedUsage !== undefined) return yield* command.run(process, { text: {}, rest: [] });
   return yield* parseAndRun(tool, command, process, found.args);
 }
 
@@ -66,12 +66,12 @@ function* parseAndRun(
   command: CommandDeclaration,
   process: Process,
   args: readonly string[],
-): Run {
-  const refused = refuseWithoutPmxcfs(process, command);
+): ProgramRun {
+  const refused = reportMissingPmxcfs(process, command);
   if (refused !== undefined) return refused;
   const parsed = parseParameters(command, args);
   if (!parsed.ok) {
-    rejectMissingOptions(tool.name, command, args);
+    rejectUnsimulatedOptions(tool.name, command, args);
     process.err(`${parsed.lines.join('\n')}\n${synopsis(tool, command)}\n`);
     return USAGE_EXIT;
   }
@@ -113,7 +113,8 @@ function helpCommand(tool: () => ToolDeclaration): CommandDeclaration {
     ],
     options: [{ name: 'verbose', type: 'boolean', description: 'Explain every parameter.' }],
     description: 'Show how the commands are called.',
-    run: (process, parameters) => immediate(() => showHelp(toolOn(process, tool()), process, parameters)),
+    run: (process, parameters) =>
+      syncProgram(() => showHelp(toolForHost(process, tool()), process, parameters)),
   };
 }
 
@@ -159,13 +160,13 @@ export function toolProgram(
     ...about,
     tool,
     name: tool.name,
-    run: (process) => runTool(toolOn(process, tool), process),
-    complete: (process, words) => completeTool(toolOn(process, tool), process, words.slice(1)),
+    run: (process) => runTool(toolForHost(process, tool), process),
+    complete: (process, words) => completeTool(toolForHost(process, tool), process, words.slice(1)),
   };
 }
 
 /** Creates a program for a tool without subcommands. */
-export function singleProgram(
+export function singleCommandProgram(
   name: string,
   command: CommandDeclaration,
   about: Pick<Program, 'summary' | 'manual' | 'availability'>,
@@ -177,7 +178,7 @@ export function singleProgram(
     name,
     run(process) {
       if (process.args[0] !== 'help') return parseAndRun(tool, command, process, process.args);
-      return immediate(() => {
+      return syncProgram(() => {
         process.out(usageInFull(tool, command));
         return 0;
       });

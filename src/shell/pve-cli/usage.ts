@@ -6,7 +6,7 @@ const INDENT = ' '.repeat(7);
 /** `pvecm create <clustername> [OPTIONS]`; a command without arguments ends with a blank. */
 export function synopsis(tool: ToolDeclaration, command: CommandDeclaration): string {
   const start = [tool.name, ...(command.aliasOf ?? command.words)].join(' ');
-  if (command.pendingUsage !== undefined) return `${start} ${command.pendingUsage}`;
+  if (command.unsimulatedUsage !== undefined) return `${start} ${command.unsimulatedUsage}`;
   const words = command.arguments.map(({ name, isOptional, isRest, isList }) => {
     if (isRest && isList) return `{<${name}>}`;
     if (isOptional) return `[<${name}>]`;

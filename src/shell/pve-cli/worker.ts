@@ -1,8 +1,8 @@
 /** Runs a command as a Proxmox VE worker task, whose output goes to both the terminal and the task log. */
-import { takePid } from '../../simulator/os/units.ts';
+import { allocatePid } from '../../simulator/os/units.ts';
 import { endTask, startTask, type TaskSpec, writeTaskLog } from '../../simulator/tasks/tasks.ts';
-import type { Process, Run } from '../types.ts';
-import { Failure } from './failure.ts';
+import type { Process, ProgramRun } from '../types.ts';
+import { PveError } from './failure.ts';
 
 /** The task's type and id, and the name of the tool that starts it. */
 interface WorkerSpec extends Pick<TaskSpec, 'type' | 'id'> {
@@ -16,15 +16,15 @@ const INTERRUPTED = 'received interrupt';
  * Runs `run` as a foreground task of root. The whole log streams to standard output. The final status line is not
  * printed; an error is printed by the code that catches the `PveError`.
  */
-export function* asTask(
+export function* runAsTask(
   process: Process,
   { tool, type, id }: WorkerSpec,
-  run: (worker: Process) => Run,
-): Run {
+  run: (worker: Process) => ProgramRun,
+): ProgramRun {
   const { ctx, host } = process;
   const os = ctx.world.os[host];
   if (os === undefined) return yield* run(process);
-  const program = { name: tool, pid: takePid(os), isForeground: true };
+  const program = { name: tool, pid: allocatePid(os), isForeground: true };
   const upid = startTask(ctx, host, { type, id, program });
   process.begunTask?.(upid);
   const out = (text: string) => {
@@ -39,7 +39,7 @@ export function* asTask(
     status = 'OK';
     return exitCode;
   } catch (error) {
-    if (error instanceof Failure) status = error.message;
+    if (error instanceof PveError) status = error.message;
     throw error;
   } finally {
     endTask(ctx, host, upid, status);

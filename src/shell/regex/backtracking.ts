@@ -1,6 +1,6 @@
 /** Matches what RE2 cannot (back-references, lookaround, `\K`). Unlike a native RegExp, it counts its steps. */
 import { Cursor } from '../language/cursor.ts';
-import { COST, LimitExceeded, spend } from '../limits.ts';
+import { COST, chargeWork, LimitExceeded } from '../limits.ts';
 import { PatternFault } from './posix.ts';
 import type { Regex } from './types.ts';
 
@@ -24,7 +24,7 @@ type Matcher = (state: State, at: number, next: (end: number) => boolean) => boo
 
 function counted(matcher: Matcher): Matcher {
   return (state, at, next) => {
-    spend(COST.step, TOO_COMPLEX);
+    chargeWork(COST.step, TOO_COMPLEX);
     if (++state.depth > DEPTH_MAX) throw new LimitExceeded(TOO_COMPLEX);
     const isMatch = matcher(state, at, next);
     state.depth--;
@@ -80,7 +80,7 @@ function backReference(index: number, ignoreCase: boolean): Matcher {
   return ({ text, groups }, at, next) => {
     const wanted = groups[index];
     if (wanted === undefined) return false;
-    spend(wanted.length, TOO_COMPLEX);
+    chargeWork(wanted.length, TOO_COMPLEX);
     const found = text.slice(at, at + wanted.length);
     return (
       (ignoreCase ? found.toLowerCase() === wanted.toLowerCase() : found === wanted) &&

@@ -1,6 +1,6 @@
 /** Compiles a user's pattern: with RE2, which matches in linear time, wherever RE2 can express it. */
 import { RE2JS, RE2JSException } from 're2js';
-import { COST, currentBudget, LimitExceeded, spend } from '../limits.ts';
+import { COST, chargeWork, currentBudget, LimitExceeded } from '../limits.ts';
 import { backtrackingRegex } from './backtracking.ts';
 import { PatternFault, toPerlSyntax } from './posix.ts';
 import type { CompileRegex, Dialect, Regex, RegexOptions } from './types.ts';
@@ -34,17 +34,17 @@ function linearRegex(source: string, dialect: Dialect, { ignoreCase, word }: Reg
   const perCharacter = size > SMALL_PROGRAM || word ? size * 20 : size;
   // Patterns such as `a*b|a` read to the end of the text for each match.
   const mayRescan = /[*+{]/.test(source) && /[|?]|\)[*+{]|\*.+\*/.test(source);
-  spend(size * COST.line);
+  chargeWork(size * COST.line);
   return {
     test(text) {
-      spend(text.length * perCharacter);
+      chargeWork(text.length * perCharacter);
       return compiled.test(text);
     },
     search(text) {
-      spend(text.length * size * 20);
+      chargeWork(text.length * size * 20);
       const matcher = compiled.matcher(text);
       return (from) => {
-        spend(COST.word + (mayRescan ? (text.length - from) * 2 * COST.scannedCharacter : 0));
+        chargeWork(COST.word + (mayRescan ? (text.length - from) * 2 * COST.scannedCharacter : 0));
         if (!matcher.find(from)) return undefined;
         const length = compiled.groupCount() + 1 - whole;
         const groups = Array.from({ length }, (_, index) => matcher.group(whole + index) ?? '');
@@ -69,7 +69,7 @@ function chooseEngine(source: string, dialect: Dialect, options: RegexOptions): 
 const compile: CompileRegex = (pattern, dialect, options = {}) => {
   if (pattern.length > PATTERN_MAX)
     throw new LimitExceeded(`a pattern of more than ${PATTERN_MAX} characters`);
-  spend((pattern.length + 10) * COMPILE_COST);
+  chargeWork((pattern.length + 10) * COMPILE_COST);
   try {
     const source = toPerlSyntax(pattern, dialect);
     return chooseEngine(options.line ? `^(?:${source})$` : source, dialect, options);

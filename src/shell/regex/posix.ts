@@ -49,10 +49,10 @@ function bracket(text: string, at: number): { source: string; end: number } {
 }
 
 /** Characters that are operators: bare in extended expressions, after a backslash in basic ones. */
-const SWITCHED = '+?|(){}';
+const DIALECT_OPERATORS = '+?|(){}';
 
 function escaped(char: string, dialect: Dialect): string {
-  if (dialect === 'basic' && SWITCHED.includes(char)) return char;
+  if (dialect === 'basic' && DIALECT_OPERATORS.includes(char)) return char;
   if (/[wWsSbB]/.test(char)) return `\\${char}`;
   if (char === '<' || char === '>') return '\\b';
   if (/[1-9]/.test(char)) return `\\${char}`;
@@ -79,7 +79,7 @@ function translate(text: string, dialect: Dialect): string {
       at = end;
     } else if (char === '*') {
       source += isStart() || source.endsWith('^') ? '\\*' : '*';
-    } else if (SWITCHED.includes(char)) {
+    } else if (DIALECT_OPERATORS.includes(char)) {
       if (dialect === 'basic') source += literal(char);
       else if ('+?'.includes(char) && isStart()) source += literal(char);
       else if (char === '{' && !/^\{\d*,?\d*\}/.test(text.slice(at))) source += '\\{';

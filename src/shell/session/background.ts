@@ -1,11 +1,11 @@
 /** Commands that end in `&`. */
 import { detached, type FrameOf } from '../frames.ts';
 import type { AndOr, ListItem } from '../language/syntax.ts';
-import type { Run, SessionState } from '../types.ts';
+import type { ProgramRun, SessionState } from '../types.ts';
 import { fork } from './fork.ts';
-import { type Machine, type Shell, sessionShell } from './shell.ts';
+import { type Shell, type ShellRuntime, sessionShell } from './shell.ts';
 import { Pipe } from './streams.ts';
-import { inOwnStrand } from './subshell.ts';
+import { runInForkedSubshell } from './subshell.ts';
 
 declare module '../frames.ts' {
   interface FrameMap {
@@ -19,7 +19,7 @@ declare module '../frames.ts' {
   }
 }
 
-type RunAndOr = (shell: Shell, andOr: AndOr) => Run;
+type RunAndOr = (shell: Shell, andOr: AndOr) => ProgramRun;
 
 function hasOwnTerminal({ streams }: Shell): boolean {
   const { stdin, stdout, stderr } = streams;
@@ -31,7 +31,7 @@ function hasOwnTerminal({ streams }: Shell): boolean {
  * streams.
  */
 export function startBackground(shell: Shell, item: ListItem, runAndOr: RunAndOr): void {
-  const { jobs, ctx } = shell.machine;
+  const { jobs, ctx } = shell.runtime;
   const os = ctx.world.os[shell.environment.host];
   const pid = os ? os.nextPid++ : 1;
   const stdin = shell.streams.stdin === 'terminal' ? Pipe.of('') : shell.streams.stdin;
@@ -40,29 +40,31 @@ export function startBackground(shell: Shell, item: ListItem, runAndOr: RunAndOr
   const isResumable = hasOwnTerminal(shell);
   const frame = isResumable ? root : detached();
   const inner = { ...shell, streams: { ...shell.streams, stdin }, frame };
-  const strand = fork(shell, {
+  const coroutine = fork(shell, {
     session: shell.session.id,
-    run: inOwnStrand(inner, (own) => runAndOr(own, item.andOr)),
+    run: runInForkedSubshell(inner, (own) => runAndOr(own, item.andOr)),
     root: isResumable ? root : undefined,
     ...(isResumable ? {} : { detached: frame }),
     isForeground: false,
   });
   shell.environment.lastBackgroundPid = pid;
   // Report the job only if the interactive shell started it, rather than one of its child processes.
-  const isOwn = strand.ancestors.length <= 1 && shell.environment === shell.session;
-  const job = jobs.add(shell.session.id, { pid, source: item.source, strand, isReported: !isOwn });
+  const isOwn = coroutine.ancestors.length <= 1 && shell.environment === shell.session;
+  const job = jobs.add(shell.session.id, { pid, source: item.source, coroutine, isReported: !isOwn });
   if (shell.depth === 0 && isOwn) shell.streams.stderr.write(`[${job.number}] ${pid}\n`);
 }
 
 /** Resumes a background command in a copy of the World. */
 export function resumeBackground(
-  machine: Machine,
+  runtime: ShellRuntime,
   session: SessionState,
   root: FrameOf<'job'>,
   runAndOr: RunAndOr,
-): Run {
-  const shell = sessionShell(machine, session, root);
+): ProgramRun {
+  const shell = sessionShell(runtime, session, root);
   const { label, depth, isGuarded } = root;
   const streams = { ...shell.streams, stdin: Pipe.of('') };
-  return inOwnStrand({ ...shell, label, depth, isGuarded, streams }, (own) => runAndOr(own, root.andOr));
+  return runInForkedSubshell({ ...shell, label, depth, isGuarded, streams }, (own) =>
+    runAndOr(own, root.andOr),
+  );
 }

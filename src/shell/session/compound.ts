@@ -1,14 +1,14 @@
 /** Executes compound commands: loops, conditionals, groups and function definitions. */
 import { setVariable } from '../environment.ts';
-import { begin, enter, recall } from '../frames.ts';
+import { begin, enterFrame, restoredFrame } from '../frames.ts';
 import { evaluateSource, expandToArguments, expandToField, expandToText } from '../language/expansion.ts';
 import { matches } from '../language/patterns.ts';
 import type { Command, List } from '../language/syntax.ts';
-import type { Resume, Run, Wait } from '../types.ts';
-import { isTrue } from './conditions.ts';
+import type { ProgramRun, Resume, Wait } from '../types.ts';
+import { evaluateTest } from './conditions.ts';
 import { Jump, type Shell } from './shell.ts';
-import { inCopy } from './subshell.ts';
-import { surroundings } from './surroundings.ts';
+import { runInSubshell } from './subshell.ts';
+import { expansionContextOf } from './surroundings.ts';
 
 declare module '../frames.ts' {
   interface FrameMap {
@@ -21,10 +21,10 @@ declare module '../frames.ts' {
 }
 
 type Compound = Exclude<Command, { kind: 'simple' }>;
-type RunList = (shell: Shell, list: List) => Run;
+type RunList = (shell: Shell, list: List) => ProgramRun;
 
 /** Runs a compound command; its redirections have been opened. */
-export function* executeCompound(shell: Shell, command: Compound, runList: RunList): Run {
+export function* executeCompound(shell: Shell, command: Compound, runList: RunList): ProgramRun {
   switch (command.kind) {
     case 'for':
       return yield* executeFor(shell, command, runList);
@@ -37,11 +37,11 @@ export function* executeCompound(shell: Shell, command: Compound, runList: RunLi
     case 'group':
       return yield* runList(shell, command.body);
     case 'subshell':
-      return yield* inCopy(shell, (inner) => runList(inner, command.body));
+      return yield* runInSubshell(shell, (inner) => runList(inner, command.body));
     case 'test':
-      return (yield* isTrue(shell, command.expression)) ? 0 : 1;
+      return (yield* evaluateTest(shell, command.expression)) ? 0 : 1;
     case 'arithmetic':
-      return (yield* evaluateSource(surroundings(shell), command.source)) === 0n ? 1 : 0;
+      return (yield* evaluateSource(expansionContextOf(shell), command.source)) === 0n ? 1 : 0;
     case 'function':
       Object.defineProperty(shell.environment.functions, command.name, {
         value: command.body,
@@ -53,28 +53,28 @@ export function* executeCompound(shell: Shell, command: Compound, runList: RunLi
   }
 }
 
-interface Round {
+interface Iteration {
   readonly exitCode: number;
   /** Whether the body ended with `break`. */
-  readonly isLeft: boolean;
+  readonly isBreak: boolean;
 }
 
 /** Runs a loop's body once. */
-function* runBody(shell: Shell, body: List, runList: RunList): Generator<Wait, Round, Resume> {
+function* runBody(shell: Shell, body: List, runList: RunList): Generator<Wait, Iteration, Resume> {
   try {
-    return { exitCode: yield* runList(shell, body), isLeft: false };
+    return { exitCode: yield* runList(shell, body), isBreak: false };
   } catch (error) {
     if (!(error instanceof Jump) || error.kind === 'return') throw error;
     if (error.count > 1) throw new Jump(error.kind, error.count - 1);
-    return { exitCode: 0, isLeft: error.kind === 'break' };
+    return { exitCode: 0, isBreak: error.kind === 'break' };
   }
 }
 
-function* executeFor(shell: Shell, command: Compound & { kind: 'for' }, runList: RunList): Run {
-  let frame = recall(shell, 'for');
+function* executeFor(shell: Shell, command: Compound & { kind: 'for' }, runList: RunList): ProgramRun {
+  let frame = restoredFrame(shell, 'for');
   if (!frame) {
     const words = command.words
-      ? yield* expandToArguments(surroundings(shell), command.words)
+      ? yield* expandToArguments(expansionContextOf(shell), command.words)
       : [...shell.environment.parameters];
     frame = begin<'for'>(shell, { kind: 'for', words, index: 0, isInBody: false, exitCode: 0 });
   }
@@ -85,13 +85,13 @@ function* executeFor(shell: Shell, command: Compound & { kind: 'for' }, runList:
     const round = yield* runBody(inner, command.body, runList);
     frame.isInBody = false;
     frame.exitCode = round.exitCode;
-    if (round.isLeft) break;
+    if (round.isBreak) break;
   }
   return frame.exitCode;
 }
 
-function* executeLoop(shell: Shell, command: Compound & { kind: 'loop' }, runList: RunList): Run {
-  const frame = enter(shell, 'loop', () => ({ kind: 'loop', isInBody: false, exitCode: 0 }));
+function* executeLoop(shell: Shell, command: Compound & { kind: 'loop' }, runList: RunList): ProgramRun {
+  const frame = enterFrame(shell, 'loop', () => ({ kind: 'loop', isInBody: false, exitCode: 0 }));
   const inner = { ...shell, frame };
   for (;;) {
     if (!frame.isInBody) {
@@ -102,12 +102,12 @@ function* executeLoop(shell: Shell, command: Compound & { kind: 'loop' }, runLis
     const round = yield* runBody(inner, command.body, runList);
     frame.isInBody = false;
     frame.exitCode = round.exitCode;
-    if (round.isLeft) return frame.exitCode;
+    if (round.isBreak) return frame.exitCode;
   }
 }
 
-function* executeIf(shell: Shell, command: Compound & { kind: 'if' }, runList: RunList): Run {
-  const frame = enter(shell, 'if', () => ({ kind: 'if', branch: 0, isInBody: false }));
+function* executeIf(shell: Shell, command: Compound & { kind: 'if' }, runList: RunList): ProgramRun {
+  const frame = enterFrame(shell, 'if', () => ({ kind: 'if', branch: 0, isInBody: false }));
   const inner = { ...shell, frame };
   for (; frame.branch < command.branches.length; frame.branch++) {
     const branch = command.branches[frame.branch];
@@ -120,19 +120,19 @@ function* executeIf(shell: Shell, command: Compound & { kind: 'if' }, runList: R
 
 /** The index of the first `case` arm that matches the subject, or -1. */
 function* armOf(shell: Shell, command: Compound & { kind: 'case' }): Generator<Wait, number, Resume> {
-  const subject = yield* expandToText(surroundings(shell), command.subject);
+  const subject = yield* expandToText(expansionContextOf(shell), command.subject);
   for (const [index, { patterns }] of command.arms.entries()) {
     for (const pattern of patterns) {
-      const field = yield* expandToField(surroundings(shell), pattern);
+      const field = yield* expandToField(expansionContextOf(shell), pattern);
       if (matches(field, subject)) return index;
     }
   }
   return -1;
 }
 
-function* executeCase(shell: Shell, command: Compound & { kind: 'case' }, runList: RunList): Run {
+function* executeCase(shell: Shell, command: Compound & { kind: 'case' }, runList: RunList): ProgramRun {
   const frame =
-    recall(shell, 'case') ?? begin<'case'>(shell, { kind: 'case', arm: yield* armOf(shell, command) });
+    restoredFrame(shell, 'case') ?? begin<'case'>(shell, { kind: 'case', arm: yield* armOf(shell, command) });
   const arm = command.arms[frame.arm];
   return arm ? yield* runList({ ...shell, frame }, arm.body) : 0;
 }

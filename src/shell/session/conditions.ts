@@ -1,7 +1,7 @@
 /** Evaluates the file, string and number tests of `test`, `[` and `[[`. */
 
 import { getVariable } from '../environment.ts';
-import { type Place, statFile } from '../files.ts';
+import { type PathContext, statFile } from '../files.ts';
 import { evaluate } from '../language/arithmetic.ts';
 import { expandToField, expandToText } from '../language/expansion.ts';
 import { ExpansionFault } from '../language/faults.ts';
@@ -10,10 +10,10 @@ import { matches } from '../language/patterns.ts';
 import type { TestExpression } from '../language/syntax.ts';
 import { NotSimulated } from '../not-simulated.ts';
 import type { Resume, Wait } from '../types.ts';
-import { placeOf } from './place.ts';
+import { pathContextOf } from './place.ts';
 import { matchRegex } from './regex-test.ts';
 import type { Shell } from './shell.ts';
-import { surroundings } from './surroundings.ts';
+import { expansionContextOf } from './surroundings.ts';
 
 /** `-f FILE`, `-z TEXT` and so on; undefined when there is no such operator. */
 export function unaryTest(shell: Shell, operator: string, operand: string): boolean | undefined {
@@ -27,12 +27,12 @@ export function unaryTest(shell: Shell, operator: string, operand: string): bool
     case '-t':
       return operand === '0' ? shell.streams.stdin === 'terminal' : shell.streams.stdout.isTty;
     default:
-      return fileTest(placeOf(shell), operator, operand);
+      return fileTest(pathContextOf(shell), operator, operand);
   }
 }
 
-function fileTest(place: Place, operator: string, path: string): boolean | undefined {
-  const found = statFile(place, path, operator !== '-L' && operator !== '-h');
+function fileTest(context: PathContext, operator: string, path: string): boolean | undefined {
+  const found = statFile(context, path, operator !== '-L' && operator !== '-h');
   if (!found.ok && found.errno === 'ENOTSIM') throw new NotSimulated(`${operator} ${path}`);
   const file = found.ok ? found.value : undefined;
   switch (operator) {
@@ -86,8 +86,8 @@ export function compareNumbers(operator: string, left: bigint, right: bigint): b
 
 /** `-nt`, `-ot`, `-ef`. */
 export function compareFiles(shell: Shell, operator: string, left: string, right: string): boolean {
-  const first = statFile(placeOf(shell), left);
-  const second = statFile(placeOf(shell), right);
+  const first = statFile(pathContextOf(shell), left);
+  const second = statFile(pathContextOf(shell), right);
   if (operator === '-ef') return first.ok && second.ok && first.value.path === second.value.path;
   const one = first.ok ? first.value.modifiedAtMs : Number.NEGATIVE_INFINITY;
   const other = second.ok ? second.value.modifiedAtMs : Number.NEGATIVE_INFINITY;
@@ -95,36 +95,36 @@ export function compareFiles(shell: Shell, operator: string, left: string, right
 }
 
 /** Evaluates a `[[ … ]]` expression. */
-export function* isTrue(shell: Shell, expression: TestExpression): Generator<Wait, boolean, Resume> {
-  const around = surroundings(shell);
+export function* evaluateTest(shell: Shell, expression: TestExpression): Generator<Wait, boolean, Resume> {
+  const expansion = expansionContextOf(shell);
   switch (expression.kind) {
     case 'not':
-      return !(yield* isTrue(shell, expression.operand));
+      return !(yield* evaluateTest(shell, expression.operand));
     case 'and':
-      return (yield* isTrue(shell, expression.left)) && (yield* isTrue(shell, expression.right));
+      return (yield* evaluateTest(shell, expression.left)) && (yield* evaluateTest(shell, expression.right));
     case 'or':
-      return (yield* isTrue(shell, expression.left)) || (yield* isTrue(shell, expression.right));
+      return (yield* evaluateTest(shell, expression.left)) || (yield* evaluateTest(shell, expression.right));
     case 'word':
-      return (yield* expandToText(around, expression.word)) !== '';
+      return (yield* expandToText(expansion, expression.word)) !== '';
     case 'unary': {
-      const operand = yield* expandToText(around, expression.operand);
+      const operand = yield* expandToText(expansion, expression.operand);
       const result = unaryTest(shell, expression.operator, operand);
       if (result === undefined) throw new ExpansionFault(`${expression.operator}: unary operator expected`);
       return result;
     }
     case 'binary':
-      return yield* isBinaryTrue(shell, expression);
+      return yield* evaluateBinaryTest(shell, expression);
   }
 }
 
-function* isBinaryTrue(
+function* evaluateBinaryTest(
   shell: Shell,
   expression: TestExpression & { kind: 'binary' },
 ): Generator<Wait, boolean, Resume> {
-  const around = surroundings(shell);
+  const expansion = expansionContextOf(shell);
   const { operator } = expression;
-  const left = yield* expandToText(around, expression.left);
-  const field = yield* expandToField(around, expression.right);
+  const left = yield* expandToText(expansion, expression.left);
+  const field = yield* expandToField(expansion, expression.right);
   const right = textOf(field);
   switch (operator) {
     case '=':

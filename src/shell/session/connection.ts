@@ -1,13 +1,13 @@
 /** Opens, closes and reconnects terminal sessions. */
 
 import type { Lang } from '../../i18n/language.ts';
-import { takePid } from '../../simulator/os/units.ts';
+import { allocatePid } from '../../simulator/os/units.ts';
 import { loginEnvironment } from '../environment.ts';
 import type { SessionState, ShellWorld } from '../types.ts';
 import { loginBanner } from './banner.ts';
 import { consoleNote } from './console-note.ts';
 import { recordLogin, recordLogout } from './logins.ts';
-import { ConnectionLost, type Machine } from './shell.ts';
+import { ConnectionLost, type ShellRuntime } from './shell.ts';
 import { showPrompt } from './typing.ts';
 
 declare module '../../simulator/kernel/types.ts' {
@@ -21,7 +21,7 @@ declare module '../../simulator/kernel/types.ts' {
 const DEFAULT_COLUMNS = 100;
 const DEFAULT_ROWS = 30;
 
-interface Opening {
+interface SessionOptions {
   readonly session: string;
   readonly host: string;
   readonly columns?: number | undefined;
@@ -31,7 +31,7 @@ interface Opening {
 
 export function newSession(
   openedAtMs: number,
-  { session, host, columns, rows, lang }: Opening,
+  { session, host, columns, rows, lang }: SessionOptions,
   before: SessionState | undefined,
 ): SessionState {
   return {
@@ -52,24 +52,24 @@ export function newSession(
 }
 
 /** Logs in as root. An open session is reused with the new language. If the host is not up, prints a note instead. */
-export function openSession(machine: Machine, opening: Opening): void {
-  const { world } = machine.ctx;
-  const before = world.shell.sessions[opening.session];
-  if (before && opening.lang) Object.assign(before, { readerLang: opening.lang, isOnPage: true });
+export function openSession(runtime: ShellRuntime, options: SessionOptions): void {
+  const { world } = runtime.ctx;
+  const before = world.shell.sessions[options.session];
+  if (before && options.lang) Object.assign(before, { readerLang: options.lang, isOnPage: true });
   if (before && before.mode !== 'closed') {
     if (before.isUnused)
       Object.assign(before, {
-        columns: opening.columns ?? before.columns,
-        rows: opening.rows ?? before.rows,
+        columns: options.columns ?? before.columns,
+        rows: options.rows ?? before.rows,
       });
     completeLogin(world, before);
     return;
   }
-  const session = newSession(machine.ctx.nowMs, opening, before);
+  const session = newSession(runtime.ctx.nowMs, options, before);
   world.shell.sessions[session.id] = session;
   const os = world.os[session.host];
   if (os?.boot !== 'up') {
-    machine.terminal.show(
+    runtime.terminal.show(
       world,
       session.id,
       'stderr',
@@ -77,14 +77,14 @@ export function openSession(machine: Machine, opening: Opening): void {
     );
     return;
   }
-  greet(machine, session);
+  greet(runtime, session);
   completeLogin(world, session);
 }
 
-function greet(machine: Machine, session: SessionState): void {
+function greet(runtime: ShellRuntime, session: SessionState): void {
   session.isUnused = true;
-  machine.terminal.show(machine.ctx.world, session.id, 'stdout', loginBanner(machine.ctx, session.host));
-  showPrompt(machine, session);
+  runtime.terminal.show(runtime.ctx.world, session.id, 'stdout', loginBanner(runtime.ctx, session.host));
+  showPrompt(runtime, session);
 }
 
 /** A reconnected console gets its process only on first use, so that stored runs keep their process IDs. */
@@ -92,26 +92,26 @@ export function completeLogin(world: ShellWorld, session: SessionState | undefin
   const os = session && world.os[session.host];
   if (!os || !session.isUnused || session.mode === 'closed') return;
   delete session.isUnused;
-  session.pid = takePid(os);
+  session.pid = allocatePid(os);
   recordLogin(world, session.id, session.host);
 }
 
 /** Brings back the prompt on the console of a host that has booted. */
-export function reconnect(machine: Machine, host: string): void {
-  const { world, nowMs } = machine.ctx;
+export function reconnect(runtime: ShellRuntime, host: string): void {
+  const { world, nowMs } = runtime.ctx;
   const before = world.shell.sessions[host];
   if (before?.mode !== 'closed' || world.os[host]?.boot !== 'up') return;
   const session = newSession(nowMs, { session: host, host }, before);
   world.shell.sessions[host] = session;
-  machine.terminal.show(world, host, 'stdout', consoleNote(session, 'up'));
-  greet(machine, session);
+  runtime.terminal.show(world, host, 'stdout', consoleNote(session, 'up'));
+  greet(runtime, session);
 }
 
 /** Ends a session and kills everything running in it. */
-export function closeSession(machine: Machine, session: SessionState): void {
-  machine.scheduler.kill(machine.ctx, machine.scheduler.of(session.id), 129);
-  machine.jobs.forget(session.id);
-  recordLogout(machine.ctx.world, session.id);
+export function closeSession(runtime: ShellRuntime, session: SessionState): void {
+  runtime.scheduler.kill(runtime.ctx, runtime.scheduler.of(session.id), 129);
+  runtime.jobs.clearSession(session.id);
+  recordLogout(runtime.ctx.world, session.id);
   session.mode = 'closed';
   session.promptText = '';
   session.pendingInput = '';
@@ -119,14 +119,14 @@ export function closeSession(machine: Machine, session: SessionState): void {
 }
 
 /** Ends the sessions of a host that has failed or is shutting down, and interrupts remote commands running on it. */
-export function loseHost(machine: Machine, host: string, reason: 'lost' | 'closed'): void {
-  const { world } = machine.ctx;
+export function disconnectHost(runtime: ShellRuntime, host: string, reason: 'lost' | 'closed'): void {
+  const { world } = runtime.ctx;
   for (const session of Object.values(world.shell.sessions)) {
     if (session.home !== host || session.mode === 'closed') continue;
-    closeSession(machine, session);
+    closeSession(runtime, session);
     const note = consoleNote(session, reason === 'lost' ? 'lost' : 'shutting-down');
-    machine.terminal.show(world, session.id, 'stderr', `\n${note}`);
+    runtime.terminal.show(world, session.id, 'stderr', `\n${note}`);
   }
-  const remote = machine.scheduler.all().filter((strand) => strand.remotes.includes(host));
-  machine.scheduler.signal(remote, () => new ConnectionLost(host));
+  const remote = runtime.scheduler.all().filter((coroutine) => coroutine.remotes.includes(host));
+  runtime.scheduler.signal(remote, () => new ConnectionLost(host));
 }

@@ -1,19 +1,19 @@
 /** The shell interpreter: executes command lists and pipelines and determines their exit codes. */
 
-import { begin, enter, recall, waitIn } from '../frames.ts';
+import { begin, enterFrame, restoredFrame, waitIn } from '../frames.ts';
 import { Interrupted } from '../interrupted.ts';
 import { ExpansionFault, SyntaxFault, UnfinishedInput } from '../language/faults.ts';
 import { parse } from '../language/parser.ts';
 import type { AndOr, Command, List, Pipeline } from '../language/syntax.ts';
 import { LimitExceeded } from '../limits.ts';
-import type { Run } from '../types.ts';
+import type { ProgramRun } from '../types.ts';
 import { startBackground } from './background.ts';
 import { executeCompound } from './compound.ts';
 import { stopAtLimit } from './fork.ts';
 import { flushOutput } from './process.ts';
-import { type Opening, openRedirects, streamsOf } from './redirects.ts';
+import { type OpenedRedirects, openRedirects, streamsOf } from './redirects.ts';
 import { InvalidRegex } from './regex-test.ts';
-import { complain, type Shell, ShellExit } from './shell.ts';
+import { printError, type Shell, ShellExit } from './shell.ts';
 import { executeSimple } from './simple.ts';
 import { executeStages } from './stages.ts';
 import { DEPTH_MAX } from './surroundings.ts';
@@ -25,16 +25,16 @@ declare module '../frames.ts' {
     /** `index` 0 is the first pipeline, 1 the first after an operator. */
     'and-or': { index: number; exitCode: number };
     pipeline: { readonly startedAtMs: number; hasTurned: boolean };
-    redirected: { readonly opening: Opening };
+    redirected: { readonly opening: OpenedRedirects };
   }
 }
 
 /** Yields to other coroutines, and lets virtual time pass during an endless loop. */
-const TURN = { for: 'condition', isMet: () => true, isBetweenCommands: true } as const;
+const YIELD_TO_SCHEDULER = { for: 'condition', isMet: () => true, isBetweenCommands: true } as const;
 
 /** Runs a list and returns the exit code of its last command. */
-export function* executeList(shell: Shell, list: List): Run {
-  const frame = enter(shell, 'list', () => ({ kind: 'list', index: 0, exitCode: 0 }));
+export function* executeList(shell: Shell, list: List): ProgramRun {
+  const frame = enterFrame(shell, 'list', () => ({ kind: 'list', index: 0, exitCode: 0 }));
   const inner = { ...shell, frame };
   for (; frame.index < list.length; frame.index++) {
     const item = list[frame.index];
@@ -47,8 +47,8 @@ export function* executeList(shell: Shell, list: List): Run {
 }
 
 /** Runs pipelines joined by `&&` and `||`. */
-export function* executeAndOr(shell: Shell, { first, rest }: AndOr): Run {
-  const frame = enter(shell, 'and-or', () => ({ kind: 'and-or', index: 0, exitCode: 0 }));
+export function* executeAndOr(shell: Shell, { first, rest }: AndOr): ProgramRun {
+  const frame = enterFrame(shell, 'and-or', () => ({ kind: 'and-or', index: 0, exitCode: 0 }));
   const inner = { ...shell, frame };
   for (; frame.index <= rest.length; frame.index++) {
     const link = rest[frame.index - 1];
@@ -60,13 +60,13 @@ export function* executeAndOr(shell: Shell, { first, rest }: AndOr): Run {
   return frame.exitCode;
 }
 
-function* executePipeline(shell: Shell, pipeline: Pipeline, isLast: boolean): Run {
-  const frame = enter(shell, 'pipeline', () => ({
+function* executePipeline(shell: Shell, pipeline: Pipeline, isLast: boolean): ProgramRun {
+  const frame = enterFrame(shell, 'pipeline', () => ({
     kind: 'pipeline',
-    startedAtMs: shell.machine.ctx.nowMs,
+    startedAtMs: shell.runtime.ctx.nowMs,
     hasTurned: false,
   }));
-  if (!frame.hasTurned) yield waitIn(frame, TURN);
+  if (!frame.hasTurned) yield waitIn(frame, YIELD_TO_SCHEDULER);
   frame.hasTurned = true;
   const isGuarded = shell.isGuarded || pipeline.isNegated || !isLast;
   const inner = { ...shell, isGuarded, frame };
@@ -77,26 +77,26 @@ function* executePipeline(shell: Shell, pipeline: Pipeline, isLast: boolean): Ru
 }
 
 /** Runs the commands of a pipeline. With `time`, the timing is printed even if the pipeline is interrupted. */
-function* executeTimed(shell: Shell, pipeline: Pipeline, startedAtMs: number): Run {
-  const stop = () => printTimes(shell, pipeline, shell.machine.ctx.nowMs - startedAtMs);
+function* executeTimed(shell: Shell, pipeline: Pipeline, startedAtMs: number): ProgramRun {
+  const printTiming = () => printTimes(shell, pipeline, shell.runtime.ctx.nowMs - startedAtMs);
   try {
     const exitCode = yield* executeCommands(shell, pipeline.commands);
-    stop();
+    printTiming();
     return exitCode;
   } catch (error) {
-    if (error instanceof Interrupted || error instanceof ShellExit) stop();
+    if (error instanceof Interrupted || error instanceof ShellExit) printTiming();
     throw error;
   }
 }
 
-function* executeCommands(shell: Shell, commands: readonly Command[]): Run {
+function* executeCommands(shell: Shell, commands: readonly Command[]): ProgramRun {
   const [first, second] = commands;
   if (!first) return 0;
   return second ? yield* executeStages(shell, commands, executeCommand) : yield* executeCommand(shell, first);
 }
 
 /** Runs one command with its redirections. An expansion error is printed and gives exit code 1. */
-function* executeCommand(shell: Shell, command: Command): Run {
+function* executeCommand(shell: Shell, command: Command): ProgramRun {
   try {
     if (command.kind === 'simple') return yield* executeSimple(shell, command);
     if (command.redirects.length === 0) return yield* executeCompound(shell, command, executeList);
@@ -105,13 +105,13 @@ function* executeCommand(shell: Shell, command: Command): Run {
     if (error instanceof LimitExceeded) stopAtLimit(shell, error);
     if (error instanceof InvalidRegex) return 2;
     if (!(error instanceof ExpansionFault)) throw error;
-    complain(shell, error.message);
+    printError(shell, error.message);
     return 1;
   }
 }
 
-function* executeRedirected(shell: Shell, command: Exclude<Command, { kind: 'simple' }>): Run {
-  let frame = recall(shell, 'redirected');
+function* executeRedirected(shell: Shell, command: Exclude<Command, { kind: 'simple' }>): ProgramRun {
+  let frame = restoredFrame(shell, 'redirected');
   if (!frame) {
     const opening = yield* openRedirects(shell, command.redirects);
     if (!opening) return 1;
@@ -122,9 +122,9 @@ function* executeRedirected(shell: Shell, command: Exclude<Command, { kind: 'sim
 }
 
 /** Parses and runs `source`. A syntax error is printed and gives exit code 2; `exit` ends only `source`. */
-export function* interpret(shell: Shell, source: string): Run {
+export function* interpret(shell: Shell, source: string): ProgramRun {
   if (shell.depth > DEPTH_MAX) {
-    complain(shell, 'maximum nesting level exceeded');
+    printError(shell, 'maximum nesting level exceeded');
     return 1;
   }
   try {
@@ -132,7 +132,7 @@ export function* interpret(shell: Shell, source: string): Run {
   } catch (error) {
     if (error instanceof ShellExit) return error.exitCode;
     if (!(error instanceof SyntaxFault || error instanceof UnfinishedInput)) throw error;
-    complain(shell, error.message);
+    printError(shell, error.message);
     return 2;
   }
 }

@@ -2,8 +2,8 @@
 
 import { Interrupted } from '../interrupted.ts';
 import type { LimitExceeded } from '../limits.ts';
-import { complain, type Shell } from './shell.ts';
-import type { Start, Strand } from './strand.ts';
+import { printError, type Shell } from './shell.ts';
+import type { Coroutine, CoroutineOptions } from './strand.ts';
 
 /** The maximum number of concurrent processes per command line: ample for real use, and few enough for a browser. */
 const PROCESSES_MAX = 400;
@@ -12,17 +12,17 @@ const PROCESSES_MAX = 400;
  * Starts a process. At the limit, it fails with the kernel's error and aborts the whole command line. Otherwise a
  * fork bomb such as `:(){ :|:& };:` would freeze the page.
  */
-export function fork(shell: Shell, start: Start): Strand {
-  const { scheduler, ctx } = shell.machine;
+export function fork(shell: Shell, start: CoroutineOptions): Coroutine {
+  const { scheduler, ctx } = shell.runtime;
   const relatives = scheduler.relatives();
   if (relatives.length < PROCESSES_MAX) return scheduler.start(ctx, start);
-  complain(shell, 'fork: Resource temporarily unavailable');
+  printError(shell, 'fork: Resource temporarily unavailable');
   return abortLine(shell, 126);
 }
 
 /** Prints the exceeded limit to the terminal, bypassing redirections, and aborts the whole command line. */
 export function stopAtLimit(shell: Shell, { message }: LimitExceeded): never {
-  const { terminal, ctx } = shell.machine;
+  const { terminal, ctx } = shell.runtime;
   terminal.show(
     ctx.world,
     shell.session.id,
@@ -32,7 +32,7 @@ export function stopAtLimit(shell: Shell, { message }: LimitExceeded): never {
   return abortLine(shell, 1);
 }
 
-function abortLine({ machine: { scheduler, ctx } }: Shell, exitCode: number): never {
+function abortLine({ runtime: { scheduler, ctx } }: Shell, exitCode: number): never {
   // Ancestors are not killed here; the exception propagates to them.
   const waiting = scheduler.current?.ancestors ?? [];
   scheduler.kill(

@@ -4,13 +4,13 @@ import { importedPools } from '../../simulator/zfs/pool-state.ts';
 import type { Pool } from '../../simulator/zfs/types.ts';
 import { liveTopLevels } from '../../simulator/zfs/vdev/tree.ts';
 
-const OF_DATASETS =
+const IGNORED_DATASET_SETTINGS =
   /^(?:share(?:nfs|smb)=(?!off$).*|snapdir=(?!hidden).*|snapdev=visible|volmode=none|(?:exec|overlay)=off|zoned=on|primarycache=(?!all).*|casesensitivity=insensitive)$/;
 
 function poolSettings(pool: Pool): string[] {
   const hasSpecial = liveTopLevels(pool).some(({ allocationClass }) => allocationClass === 'special');
   const isIgnored = (setting: string) =>
-    OF_DATASETS.test(setting) || (hasSpecial && /^special_small_blocks=[1-9]/.test(setting));
+    IGNORED_DATASET_SETTINGS.test(setting) || (hasSpecial && /^special_small_blocks=[1-9]/.test(setting));
   const settings = Object.entries(pool.content.datasets).flatMap(([dataset, { properties }]) =>
     Object.entries(properties)
       .map(([name, value]) => `${name}=${value}`)

@@ -2,7 +2,7 @@
 
 import type { World } from '../../simulator/cluster.ts';
 import { readText } from '../../simulator/ha/live/files.ts';
-import { remembering } from '../../simulator/kernel/remembering.ts';
+import { memoize } from '../../simulator/kernel/remembering.ts';
 import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-link.ts';
 import { datacenterConfig } from '../../simulator/pmxcfs/datacenter.ts';
 import { parameterNames } from '../../simulator/zfs/parameters.ts';
@@ -46,14 +46,14 @@ const LOCAL_FILES = expandNames(
   /var/lib/pve-cluster/config.db`,
 );
 
-const guestSettings = remembering((text) => text.replace(/^#.*/gm, '').match(GUEST) ?? [], 1024);
+const guestSettings = memoize((text) => text.replace(/^#.*/gm, '').match(GUEST) ?? [], 1024);
 
 const NOTES_PER_FILE = 50;
 const PARSED_FILES = expandNames('{datacenter,replication,storage}.cfg ha/{groups,resources,rules}.cfg');
 /** A line without a key, or a count that is not a number. */
 const INVALID_LINE =
   /^(?![\s#[]|[\w.-]+:|lxc\.).+|^(?:cores|memory|sockets):(?![ \t]*(?:current=)?\d+[ \t]*$).*/m;
-const invalidLine = remembering((text): readonly string[] => INVALID_LINE.exec(text) ?? [], 1024);
+const invalidLine = memoize((text): readonly string[] => INVALID_LINE.exec(text) ?? [], 1024);
 
 function haWorkers(world: World, host: string): string[] {
   const isLimited = datacenterConfig(world, host).max_workers && readText(world, host, 'ha/resources.cfg');
@@ -92,12 +92,12 @@ function localSettings(world: World, host: string): string[] {
 }
 
 /** Prints a note for each ignored setting, once per run. Called at the end of a command line. */
-export function noteIgnoredSettings({ machine, session, streams }: Shell): void {
-  const { world } = machine.ctx;
+export function noteIgnoredSettings({ runtime, session, streams }: Shell): void {
+  const { world } = runtime.ctx;
   const settings = [clusterSettings, haWorkers, ignoredProperties, localSettings, lostRoot].flatMap((find) =>
     find(world, session.host),
   );
-  for (const setting of [...settings, ...ignoredDamage(machine.ctx, session.host)]) {
+  for (const setting of [...settings, ...ignoredDamage(runtime.ctx, session.host)]) {
     if (world.shell.notedSettings?.includes(setting)) continue;
     world.shell.notedSettings = [...(world.shell.notedSettings ?? []), setting];
     streams.stderr.write(ignoredNote(session.readerLang, setting));

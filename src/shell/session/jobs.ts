@@ -1,23 +1,23 @@
 /** Commands in the background or stopped, by session. */
 import type { JobState, ShellState } from '../types.ts';
-import type { Strand } from './strand.ts';
+import type { Coroutine } from './strand.ts';
 
 export interface Job {
   readonly number: number;
   readonly pid: number;
   readonly source: string;
-  readonly strand: Strand;
+  readonly coroutine: Coroutine;
   /** If set, no message is printed when the job ends. */
   isReported: boolean;
 }
 
 /** The job's state as `jobs` prints it. */
-function stateOf({ strand }: Job): string {
-  if (strand.exitCode === undefined) return strand.isStopped ? 'Stopped' : 'Running';
-  if (strand.exitCode === 0) return 'Done';
-  if (strand.exitCode === 143) return 'Terminated';
-  if (strand.exitCode === 137) return 'Killed';
-  return strand.exitCode === 130 ? 'Interrupt' : `Exit ${strand.exitCode}`;
+function stateOf({ coroutine }: Job): string {
+  if (coroutine.exitCode === undefined) return coroutine.isStopped ? 'Stopped' : 'Running';
+  if (coroutine.exitCode === 0) return 'Done';
+  if (coroutine.exitCode === 143) return 'Terminated';
+  if (coroutine.exitCode === 137) return 'Killed';
+  return coroutine.exitCode === 130 ? 'Interrupt' : `Exit ${coroutine.exitCode}`;
 }
 
 export class Jobs {
@@ -28,12 +28,12 @@ export class Jobs {
   }
 
   /** Adds a job. Jobs started at the prompt and jobs started by child processes are numbered separately. */
-  add(session: string, begun: Omit<Job, 'number'>): Job {
+  add(session: string, newJob: Omit<Job, 'number'>): Job {
     const known = this.of(session);
-    const alike = known.filter((job) => job.isReported === begun.isReported);
+    const alike = known.filter((job) => job.isReported === newJob.isReported);
     const number = Math.max(0, ...alike.map((other) => other.number)) + 1;
-    const { pid, source, strand, isReported } = begun;
-    const job = { number, pid, source, isReported, strand };
+    const { pid, source, coroutine, isReported } = newJob;
+    const job = { number, pid, source, isReported, coroutine };
     this.#jobs.set(session, [...known, job]);
     return job;
   }
@@ -66,7 +66,7 @@ export class Jobs {
 
   /** Removes the jobs that have ended and returns their status lines. */
   takeEnded(session: string): string {
-    const ended = this.of(session).filter((job) => job.strand.exitCode !== undefined);
+    const ended = this.of(session).filter((job) => job.coroutine.exitCode !== undefined);
     const text = ended.map((job) => (job.isReported ? '' : this.describe(session, job))).join('');
     const left = this.of(session).filter((job) => !ended.includes(job));
     if (left.length > 0) this.#jobs.set(session, left);
@@ -74,7 +74,7 @@ export class Jobs {
     return text;
   }
 
-  forget(session: string): void {
+  clearSession(session: string): void {
     this.#jobs.delete(session);
   }
 
@@ -83,17 +83,21 @@ export class Jobs {
     return Object.fromEntries(
       [...this.#jobs].map(([session, jobs]) => [
         session,
-        jobs.map(({ strand, ...job }) => ({ ...job, strand: strand.id, exitCode: strand.exitCode ?? null })),
+        jobs.map(({ coroutine, ...job }) => ({
+          ...job,
+          coroutine: coroutine.id,
+          exitCode: coroutine.exitCode ?? null,
+        })),
       ]),
     );
   }
 
   /** Restores the jobs from a copied World. */
-  resume(state: ShellState['jobs'], strandOf: (job: JobState, session: string) => Strand): void {
+  resume(state: ShellState['jobs'], coroutineOf: (job: JobState, session: string) => Coroutine): void {
     for (const [session, jobs] of Object.entries(state)) {
       const resumed = jobs.map((job) => {
         const { number, pid, source, isReported } = job;
-        return { number, pid, source, isReported, strand: strandOf(job, session) };
+        return { number, pid, source, isReported, coroutine: coroutineOf(job, session) };
       });
       this.#jobs.set(session, resumed);
     }

@@ -3,8 +3,8 @@ import { Interrupted } from '../interrupted.ts';
 import type { SessionState } from '../types.ts';
 import { closeSession } from './connection.ts';
 import type { ControlKey } from './inputs.ts';
-import type { Machine } from './shell.ts';
-import type { Strand } from './strand.ts';
+import type { ShellRuntime } from './shell.ts';
+import type { Coroutine } from './strand.ts';
 import { showPrompt, typeKeys } from './typing.ts';
 
 /** Clears the screen and the scrollback. */
@@ -18,8 +18,8 @@ const BYTES: Readonly<Record<ControlKey, string>> = {
   'ctrl-z': '\u001a',
 };
 
-function interrupt(machine: Machine, session: SessionState): void {
-  const { scheduler, terminal, ctx } = machine;
+function interrupt(runtime: ShellRuntime, session: SessionState): void {
+  const { scheduler, terminal, ctx } = runtime;
   terminal.show(ctx.world, session.id, 'echo', '^C\n');
   session.typedAhead = [];
   const running = scheduler.foreground(session.id);
@@ -31,12 +31,12 @@ function interrupt(machine: Machine, session: SessionState): void {
   }
   session.pendingInput = '';
   session.lastExit = 130;
-  showPrompt(machine, session);
+  showPrompt(runtime, session);
 }
 
 /** Sends end of input to the reading program. At the prompt, the shell logs out. */
-function endInput(machine: Machine, session: SessionState): void {
-  const { scheduler, terminal, ctx } = machine;
+function endInput(runtime: ShellRuntime, session: SessionState): void {
+  const { scheduler, terminal, ctx } = runtime;
   const reader = scheduler.reader(session.id);
   if (reader) {
     terminal.show(ctx.world, session.id, 'echo', '\n');
@@ -47,52 +47,52 @@ function endInput(machine: Machine, session: SessionState): void {
     terminal.show(ctx.world, session.id, 'stderr', '\n-bash: syntax error: unexpected end of file\n');
     session.pendingInput = '';
     session.lastExit = 2;
-    showPrompt(machine, session);
+    showPrompt(runtime, session);
   } else if (session.mode === 'prompt') {
     terminal.show(ctx.world, session.id, 'echo', '\nlogout\n');
-    closeSession(machine, session);
+    closeSession(runtime, session);
   }
 }
 
-function isForJob({ wait }: Strand): boolean {
+function isForJob({ wait }: Coroutine): boolean {
   return wait?.for === 'condition' && wait.isForJob === true;
 }
 
-function suspend(machine: Machine, session: SessionState): void {
-  const { scheduler, jobs, terminal, ctx } = machine;
-  const running = scheduler.foreground(session.id).filter((strand) => !isForJob(strand));
+function suspend(runtime: ShellRuntime, session: SessionState): void {
+  const { scheduler, jobs, terminal, ctx } = runtime;
+  const running = scheduler.foreground(session.id).filter((coroutine) => !isForJob(coroutine));
   const [root] = running;
   if (scheduler.foreground(session.id).length > 0) terminal.show(ctx.world, session.id, 'echo', '^Z\n');
   if (!root) return;
-  for (const strand of running) {
-    strand.isStopped = true;
-    strand.isForeground = false;
+  for (const coroutine of running) {
+    coroutine.isStopped = true;
+    coroutine.isForeground = false;
   }
-  const known = jobs.of(session.id).find((job) => running.includes(job.strand));
+  const known = jobs.of(session.id).find((job) => running.includes(job.coroutine));
   const os = ctx.world.os[session.host];
   const job =
     known ??
     jobs.add(session.id, {
       pid: os ? os.nextPid++ : 1,
       source: session.history.at(-1) ?? '',
-      strand: root,
+      coroutine: root,
       isReported: false,
     });
   terminal.show(ctx.world, session.id, 'stdout', `\n${jobs.describe(session.id, job)}`);
   session.lastExit = 148;
-  if (scheduler.foreground(session.id).length === 0) showPrompt(machine, session);
+  if (scheduler.foreground(session.id).length === 0) showPrompt(runtime, session);
 }
 
 /** Handles a control key in a session. */
-export function pressKey(machine: Machine, sessionId: string, key: ControlKey): void {
-  const session = machine.ctx.world.shell.sessions[sessionId];
+export function pressKey(runtime: ShellRuntime, sessionId: string, key: ControlKey): void {
+  const session = runtime.ctx.world.shell.sessions[sessionId];
   if (!session || session.mode === 'closed') return;
-  if (typeKeys(machine, sessionId, BYTES[key])) return;
-  if (key === 'ctrl-c') interrupt(machine, session);
-  else if (key === 'ctrl-d') endInput(machine, session);
-  else if (key === 'ctrl-z') suspend(machine, session);
+  if (typeKeys(runtime, sessionId, BYTES[key])) return;
+  if (key === 'ctrl-c') interrupt(runtime, session);
+  else if (key === 'ctrl-d') endInput(runtime, session);
+  else if (key === 'ctrl-z') suspend(runtime, session);
   else {
-    machine.terminal.show(machine.ctx.world, sessionId, 'stdout', CLEAR_SCREEN);
-    machine.terminal.show(machine.ctx.world, sessionId, 'prompt', session.promptText);
+    runtime.terminal.show(runtime.ctx.world, sessionId, 'stdout', CLEAR_SCREEN);
+    runtime.terminal.show(runtime.ctx.world, sessionId, 'prompt', session.promptText);
   }
 }

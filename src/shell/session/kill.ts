@@ -10,8 +10,8 @@ import { parseUpid } from '../../simulator/tasks/upid.ts';
 import { NotSimulated } from '../not-simulated.ts';
 import type { BackgroundJob } from '../types.ts';
 import type { Job } from './jobs.ts';
-import { complain, type Shell } from './shell.ts';
-import type { Strand } from './strand.ts';
+import { printError, type Shell } from './shell.ts';
+import type { Coroutine } from './strand.ts';
 
 const SIGHUP = 1;
 const SIGINT = 2;
@@ -22,35 +22,35 @@ const SIGSTOP = 19;
 
 /** Jobs of this terminal that have not ended. */
 export function runningJobs(shell: Shell): readonly BackgroundJob[] {
-  return shell.machine.jobs
+  return shell.runtime.jobs
     .of(shell.session.id)
-    .filter(({ strand }) => strand.exitCode === undefined)
-    .map(({ pid, source, strand }) => ({ pid, source, isStopped: strand.isStopped }));
+    .filter(({ coroutine }) => coroutine.exitCode === undefined)
+    .map(({ pid, source, coroutine }) => ({ pid, source, isStopped: coroutine.isStopped }));
 }
 
 /** Continues a stopped job. */
 export function resumeJob(shell: Shell, job: Job, isForeground: boolean): void {
-  for (const strand of shell.machine.scheduler.family(job.strand)) {
-    strand.isStopped = false;
-    strand.isForeground = isForeground;
+  for (const coroutine of shell.runtime.scheduler.family(job.coroutine)) {
+    coroutine.isStopped = false;
+    coroutine.isForeground = isForeground;
   }
 }
 
-function killStrand({ machine: { scheduler, ctx } }: Shell, strand: Strand, signal: number): void {
-  const family = scheduler.family(strand);
+function killCoroutine({ runtime: { scheduler, ctx } }: Shell, coroutine: Coroutine, signal: number): void {
+  const family = scheduler.family(coroutine);
   for (const { task } of family) if (task && signal === SIGKILL) loseTask(ctx, task.host, task.upid);
   scheduler.kill(ctx, family, 128 + signal);
 }
 
 export function killJob(shell: Shell, job: Job, signal: number): void {
-  if (signal === SIGSTOP) job.strand.isStopped = true;
+  if (signal === SIGSTOP) job.coroutine.isStopped = true;
   else if (signal === SIGCONT) resumeJob(shell, job, false);
-  else if (signal !== 0) killStrand(shell, job.strand, signal);
+  else if (signal !== 0) killCoroutine(shell, job.coroutine, signal);
 }
 
 /** Signals the QEMU process with this id. False when no VM has it. */
 function signalVm(
-  { machine: { ctx }, environment: { host, container } }: Shell,
+  { runtime: { ctx }, environment: { host, container } }: Shell,
   pid: number,
   signal: number,
 ): boolean {
@@ -63,7 +63,7 @@ function signalVm(
 
 /** Signals the worker of a task. False when no worker has this id. */
 function signalWorker(shell: Shell, pid: number, signal: number): boolean {
-  const { ctx, scheduler } = shell.machine;
+  const { ctx, scheduler } = shell.runtime;
   const { host, container } = shell.environment;
   const worker = ctx.world.tasks[host]?.find(({ upid }) => parseUpid(upid)?.pid === pid);
   if (!worker || container) return false;
@@ -71,13 +71,13 @@ function signalWorker(shell: Shell, pid: number, signal: number): boolean {
   const owner = scheduler.all().find(({ task }) => task?.upid === worker.upid);
   if (!owner || ![SIGHUP, SIGINT, SIGKILL, SIGTERM].includes(signal))
     throw new NotSimulated(`-${signal} for this task`);
-  killStrand(shell, owner, signal);
+  killCoroutine(shell, owner, signal);
   return true;
 }
 
 /** Signals the service whose main process has this id. False when none has it. */
 function signalUnit(shell: Shell, pid: number, signal: number): boolean {
-  const { ctx } = shell.machine;
+  const { ctx } = shell.runtime;
   const { host } = shell.environment;
   if (signalVm(shell, pid, signal)) return true;
   const unit = Object.values(ctx.world.os[host]?.units ?? {}).find((candidate) => candidate.pid === pid);
@@ -94,8 +94,8 @@ function signalUnit(shell: Shell, pid: number, signal: number): boolean {
 
 /** Signals a job of this terminal or a service by its process id. False when no process has it. */
 export function signalProcess(shell: Shell, pid: number, signal: number): boolean {
-  const job = shell.machine.jobs.of(shell.session.id).find((candidate) => candidate.pid === pid);
-  if (!job || job.strand.exitCode !== undefined) return signalUnit(shell, pid, signal);
+  const job = shell.runtime.jobs.of(shell.session.id).find((candidate) => candidate.pid === pid);
+  if (!job || job.coroutine.exitCode !== undefined) return signalUnit(shell, pid, signal);
   killJob(shell, job, signal);
   return true;
 }
@@ -103,6 +103,6 @@ export function signalProcess(shell: Shell, pid: number, signal: number): boolea
 /** `kill PID`: like `signalUnit`, but prints bash's error if there is no such process. */
 export function killProcess(shell: Shell, pid: number, signal: number): boolean {
   const isThere = signalUnit(shell, pid, signal);
-  if (!isThere) complain(shell, `kill: (${pid}) - No such process`);
+  if (!isThere) printError(shell, `kill: (${pid}) - No such process`);
   return isThere;
 }

@@ -3,13 +3,13 @@
  * Simulated programs are looked up first, so implementing one needs no change here.
  */
 
-import type { Whereabouts } from '../container.ts';
+import type { ExecTarget } from '../container.ts';
 import { isListed } from '../not-simulated.ts';
 import type { ShellContext } from '../types.ts';
 import type { Shell } from './shell.ts';
 
 /** Programs on every Debian system (essential, required and important packages, OpenSSH, Perl, Python). */
-const OF_DEBIAN = `
+const DEBIAN_PROGRAMS = `
   addgroup adduser agetty apropos apt-cache apt-config apt-key apt-mark arch b2sum badblocks base32
   base64 basenc bind blkdiscard bootctl bridge bunzip2 busctl bzcat bzip2 caller cfdisk chage chattr
   chcon chfn chgrp choom chown chpasswd chroot chrt chsh cksum comm compgen complete cpio cron crontab
@@ -38,7 +38,7 @@ const OF_DEBIAN = `
 `;
 
 /** Additional programs on a Proxmox VE node. */
-const OF_NODES = `
+const PVE_PROGRAMS = `
   arping bc brctl btrfs ceph-{authtool,bluestore-tool,conf,fuse,mds,mgr,mon,objectstore-tool,osd} cgdisk
   chronyc chronyd column corosync-blackbox corosync-cpgtool corosync-keygen crushtool curl dbufstat dig
   ebtables efibootmgr file fixparts fsck.vfat fuser fusermount gdisk gpg hdparm hexdump host
@@ -60,15 +60,15 @@ const OF_NODES = `
 `;
 
 /** Whether a real host or container would have a program of this name. */
-export function isRealProgram(ctx: ShellContext, { host, container }: Whereabouts, name: string): boolean {
-  if (isListed(OF_DEBIAN, name)) return true;
+export function isRealProgram(ctx: ShellContext, { host, container }: ExecTarget, name: string): boolean {
+  if (isListed(DEBIAN_PROGRAMS, name)) return true;
   const owner = /^(corosync-(?:qdevice|qnetd))(?:(?:-net)?-certutil)?$/.exec(name)?.[1];
   if (owner) return container === null && ctx.world.os[host]?.packages[owner] !== undefined;
   const isNode = ctx.world.os[host]?.packages['pve-manager'] !== undefined;
-  return isNode && container === null && isListed(OF_NODES, name);
+  return isNode && container === null && isListed(PVE_PROGRAMS, name);
 }
 
 /** Whether a command that was not found would exist on the shell's real host or container. */
-export function isLeftOut({ machine, environment }: Shell, name: string): boolean {
-  return isRealProgram(machine.ctx, environment, name);
+export function isUnsimulatedProgram({ runtime, environment }: Shell, name: string): boolean {
+  return isRealProgram(runtime.ctx, environment, name);
 }

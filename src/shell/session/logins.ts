@@ -1,7 +1,7 @@
 /** The record of logins that `last` reads. */
 import type { LoginRecord, ShellWorld } from '../types.ts';
 
-const KEPT = 500;
+const LOGINS_MAX = 500;
 
 /** Whether the login is still active: no logout, and its host has not gone down since. */
 function isOpen({ os }: ShellWorld, { host, bootCount, endedAtMs }: LoginRecord): boolean {
@@ -16,7 +16,7 @@ export function recordLogin(world: ShellWorld, session: string, host: string, fr
   while (taken.some((login) => login.terminal === terminal)) terminal++;
   const bootCount = world.os[host]?.bootCount ?? 0;
   const login = { session, host, bootCount, terminal, from, sinceMs: world.kernel.nowMs };
-  world.shell.logins = [...logins, login].slice(-KEPT);
+  world.shell.logins = [...logins, login].slice(-LOGINS_MAX);
 }
 
 /** Ends the logins of a terminal: all of them, or its latest on one host. */

@@ -1,5 +1,5 @@
 /** Resolves a command name to a program, based on `PATH` and the installed packages. */
-import { runsInContainers, type Whereabouts } from '../container.ts';
+import { type ExecTarget, runsInContainers } from '../container.ts';
 import { getVariable } from '../environment.ts';
 import type { Program, ShellContext } from '../types.ts';
 import type { Shell } from './shell.ts';
@@ -12,14 +12,14 @@ function directoriesOf(path: string): string[] {
   return path.split(':').map((directory) => directory.replace(/^\/(s?bin)$/, '/usr/$1').replace(/\/$/, ''));
 }
 
-export function isOnPath(shell: Shell): boolean {
+export function hasSearchPath(shell: Shell): boolean {
   return directoriesOf(getVariable(shell.environment, 'PATH') ?? DEFAULT_PATH).some(
     (directory) => directory !== '',
   );
 }
 
 /** Whether the program is installed on this host or container. */
-export function isInstalled(ctx: ShellContext, { host, container }: Whereabouts, program: Program): boolean {
+export function isInstalled(ctx: ShellContext, { host, container }: ExecTarget, program: Program): boolean {
   const { role, packageName, isPresent } = program.availability ?? {};
   if (container) return program.availability === undefined && runsInContainers(program);
   if (isPresent?.(ctx.world, host) === false) return false;
@@ -35,8 +35,8 @@ export function pathOf(program: Program): string {
 /** Finds the installed program for a command name or full path. */
 export function findProgram(shell: Shell, name: string): Program | undefined {
   const baseName = name.slice(name.lastIndexOf('/') + 1);
-  const program = shell.machine.programs.get(baseName);
-  if (!program || !isInstalled(shell.machine.ctx, shell.environment, program)) return undefined;
+  const program = shell.runtime.programs.get(baseName);
+  if (!program || !isInstalled(shell.runtime.ctx, shell.environment, program)) return undefined;
   const directory = program.directory ?? '/usr/bin';
   const directories = name.includes('/')
     ? directoriesOf(name.slice(0, name.lastIndexOf('/')))

@@ -1,8 +1,8 @@
-import type { Place } from '../files.ts';
+import type { PathContext } from '../files.ts';
 import type { Shell } from './shell.ts';
 
 /** The host, container and working directory against which a shell resolves paths. */
-export function placeOf(shell: Shell): Place {
+export function pathContextOf(shell: Shell): PathContext {
   const { host, container, cwd } = shell.environment;
-  return { ctx: shell.machine.ctx, host, container, cwd };
+  return { ctx: shell.runtime.ctx, host, container, cwd };
 }

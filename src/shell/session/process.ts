@@ -3,11 +3,11 @@
 import { appendContent } from '../../simulator/os/files/content.ts';
 import { normalise } from '../../simulator/os/files/paths.ts';
 import type { Errno } from '../../simulator/os/types.ts';
-import { detached, enter, type FrameOf, type FrameSlot, waitIn } from '../frames.ts';
+import { detached, enterFrame, type FrameOf, type FrameSlot, waitIn } from '../frames.ts';
 import { limitedText } from '../limits.ts';
-import { isMemory, type Memory, type MemoryKind, type MemoryOf } from '../memory.ts';
+import { isProgramState, type ProgramState, type ProgramStateKind, type ProgramStateOf } from '../memory.ts';
 import { strerror } from '../strerror.ts';
-import type { ContainerView, Process, Program, Resume, Run, Wait } from '../types.ts';
+import type { ContainerView, Process, Program, ProgramRun, Resume, Wait } from '../types.ts';
 import { runningJobs, signalProcess } from './kill.ts';
 import { login, spawn } from './remote.ts';
 import { reportError } from './report-error.ts';
@@ -24,7 +24,7 @@ declare module '../frames.ts' {
       readonly env: Readonly<Record<string, string>>;
       readonly columns: number;
       readonly rows: number;
-      memory?: Memory;
+      memory?: ProgramState;
       /** The input that `readAll` has collected so far. */
       input?: string;
       /** Set when the program's wait is over but its output pipe is still full. Holds the value to resume it with. */
@@ -36,9 +36,9 @@ declare module '../frames.ts' {
 /** The next line from the keyboard or a pipe; null at the end. */
 export function* readLine(shell: Shell, from?: FrameSlot): Generator<Wait, string | null, Resume> {
   const { stdin } = shell.streams;
-  if (stdin === 'terminal') return (yield marked(from, { for: 'line' }))?.line ?? null;
-  if (!stdin.hasPlainLine || shell.machine.scheduler.isResuming)
-    yield marked(from, { for: 'condition', isMet: () => stdin.hasLine });
+  if (stdin === 'terminal') return (yield withFrame(from, { for: 'line' }))?.line ?? null;
+  if (!stdin.hasPlainLine || shell.runtime.scheduler.isResuming)
+    yield withFrame(from, { for: 'condition', isMet: () => stdin.hasLine });
   return stdin.takeLine();
 }
 
@@ -53,14 +53,14 @@ function* readSome(shell: Shell, maxBytes: number): Generator<Wait, string | nul
   return stdin.takeSome(maxBytes) || null;
 }
 
-function marked(from: FrameSlot | undefined, wait: Wait): Wait {
+function withFrame(from: FrameSlot | undefined, wait: Wait): Wait {
   return from ? waitIn(from, wait) : wait;
 }
 
 /** Reads to the end of the input, saving partial input in the program's frame. */
 function* readAll(shell: Shell, frame: ProgramFrame): Generator<Wait, string, Resume> {
   const { stdin } = shell.streams;
-  const { scheduler } = shell.machine;
+  const { scheduler } = shell.runtime;
   let text = scheduler.isResuming ? (frame.input ?? '') : '';
   for (;;) {
     if (stdin !== 'terminal' && !scheduler.isResuming) {
@@ -87,24 +87,28 @@ export function* ask(
 ): Generator<Wait, string | null, Resume> {
   const { stdin, stdout } = shell.streams;
   if (stdin === 'terminal' || secret)
-    return (yield marked(from, { for: 'line', prompt, secret }))?.line ?? null;
+    return (yield withFrame(from, { for: 'line', prompt, secret }))?.line ?? null;
   stdout.write(prompt);
   return yield* readLine(shell);
 }
 
 type ProgramFrame = FrameOf<'program'>;
 
-function memoryOf<K extends MemoryKind>(shell: Shell, frame: ProgramFrame, kind: K): MemoryOf<K> | undefined {
-  const kept = shell.machine.scheduler.isResuming ? frame.memory : undefined;
-  return isMemory(kept, kind) ? kept : undefined;
+function savedStateOf<K extends ProgramStateKind>(
+  shell: Shell,
+  frame: ProgramFrame,
+  kind: K,
+): ProgramStateOf<K> | undefined {
+  const saved = shell.runtime.scheduler.isResuming ? frame.memory : undefined;
+  return isProgramState(saved, kind) ? saved : undefined;
 }
 
 function processOf(shell: Shell, frame: ProgramFrame, args: readonly string[]): Process {
-  const { machine, session, streams } = shell;
+  const { runtime, session, streams } = shell;
   /** The shell for child commands. They are resumable only if the program itself is. */
-  const below = (): Shell => ({ ...shell, frame: frame.memory ? frame : detached() });
+  const childShell = (): Shell => ({ ...shell, frame: frame.memory ? frame : detached() });
   return {
-    ctx: machine.ctx,
+    ctx: runtime.ctx,
     host: frame.host,
     container: frame.container,
     cwd: frame.cwd,
@@ -116,19 +120,19 @@ function processOf(shell: Shell, frame: ProgramFrame, args: readonly string[]): 
     hasPipedOutput: streams.stdout instanceof Pipe,
     columns: frame.columns,
     rows: frame.rows,
-    recall: (kind) => memoryOf(shell, frame, kind),
-    memory(kind, make) {
-      const kept = memoryOf(shell, frame, kind);
-      if (kept) return kept;
+    savedState: (kind) => savedStateOf(shell, frame, kind),
+    ensureState(kind, make) {
+      const saved = savedStateOf(shell, frame, kind);
+      if (saved) return saved;
       const made = make();
       frame.memory = made;
       return made;
     },
-    forget() {
+    discardState() {
       delete frame.memory;
     },
     out: (text) => streams.stdout.write(text),
-    shareOut: (path) =>
+    cloneToStdout: (path) =>
       streams.stdout instanceof FileOutput && streams.stdout.share(normalise(path, frame.cwd)),
     err: (text) => streams.stderr.write(text),
     readAll: () => readAll(shell, frame),
@@ -138,16 +142,16 @@ function processOf(shell: Shell, frame: ProgramFrame, args: readonly string[]): 
     jobs: () => runningJobs(shell),
     signal: (pid, signal) => signalProcess(shell, pid, signal),
     ownTask(upid) {
-      const { current } = shell.machine.scheduler;
+      const { current } = shell.runtime.scheduler;
       if (current) current.task = { host: shell.environment.host, upid };
     },
-    login: (host, container, env) => login(below(), host, container, env),
-    spawn: (host, line, options) => spawn(below(), host, line, options),
+    login: (host, container, env) => login(childShell(), host, container, env),
+    spawn: (host, line, options) => spawn(childShell(), host, line, options),
   };
 }
 
 /** Performs a program's wait. A `line` wait reads from the program's own standard input. */
-function* await_(shell: Shell, wait: Wait): Generator<Wait, Resume, Resume> {
+function* performWait(shell: Shell, wait: Wait): Generator<Wait, Resume, Resume> {
   const { stdin } = shell.streams;
   if (wait.for !== 'line' || stdin === 'terminal' || wait.secret || wait.fromKeyboard || wait.isCommand)
     return yield wait;
@@ -155,26 +159,32 @@ function* await_(shell: Shell, wait: Wait): Generator<Wait, Resume, Resume> {
 }
 
 /** Marks the wait of a program with saved state as resumable. Waits of its child commands have their own frames. */
-function fromProgram(frame: ProgramFrame, wait: Wait): Wait {
+function markResumable(frame: ProgramFrame, wait: Wait): Wait {
   return frame.memory && !frame.inner && !wait.from ? waitIn(frame, wait) : wait;
 }
 
 /** Performs a program's wait, then blocks while its output pipe is full. */
-function* awaitTurn(shell: Shell, frame: ProgramFrame, wait: Wait): Generator<Wait, Resume, Resume> {
+function* waitWithBackpressure(
+  shell: Shell,
+  frame: ProgramFrame,
+  wait: Wait,
+): Generator<Wait, Resume, Resume> {
   const { stdout } = shell.streams;
-  const before = shell.machine.scheduler.isResuming ? frame.heldUp : undefined;
-  const resume = before ? (before.resume ?? undefined) : yield* await_(shell, fromProgram(frame, wait));
+  const before = shell.runtime.scheduler.isResuming ? frame.heldUp : undefined;
+  const resume = before
+    ? (before.resume ?? undefined)
+    : yield* performWait(shell, markResumable(frame, wait));
   if (!before && !stdout.isFull) return resume;
   frame.heldUp = { resume: resume ?? null };
   try {
-    yield fromProgram(frame, { for: 'condition', isMet: () => !stdout.isFull });
+    yield markResumable(frame, { for: 'condition', isMet: () => !stdout.isFull });
   } finally {
     delete frame.heldUp;
   }
   return resume;
 }
 
-function* drive(shell: Shell, frame: ProgramFrame, run: Run): Run {
+function* drive(shell: Shell, frame: ProgramFrame, run: ProgramRun): ProgramRun {
   const { stdout } = shell.streams;
   let step = run.next();
   while (!step.done) {
@@ -182,7 +192,7 @@ function* drive(shell: Shell, frame: ProgramFrame, run: Run): Run {
     if (errno !== undefined) throw new WriteFailure(errno);
     let resume: Resume;
     try {
-      resume = yield* awaitTurn(shell, frame, step.value);
+      resume = yield* waitWithBackpressure(shell, frame, step.value);
     } catch (error) {
       step = run.throw(error);
       continue;
@@ -193,7 +203,7 @@ function* drive(shell: Shell, frame: ProgramFrame, run: Run): Run {
 }
 
 /** Program-specific write error messages, as in coreutils. All other programs print `write error`. */
-const NAMES_THE_STREAM: Readonly<Record<string, string>> = {
+const WRITE_ERROR_MESSAGES: Readonly<Record<string, string>> = {
   head: "error writing 'standard output'",
   tail: "error writing 'standard output'",
   yes: 'standard output',
@@ -209,15 +219,15 @@ class WriteFailure extends Error {
   }
 }
 
-function complainOfWrite(shell: Shell, program: string, errno: Errno): void {
-  const failed = NAMES_THE_STREAM[program] ?? 'write error';
+function printWriteError(shell: Shell, program: string, errno: Errno): void {
+  const failed = WRITE_ERROR_MESSAGES[program] ?? 'write error';
   shell.streams.stderr.write(`${program}: ${failed}: ${strerror(errno)}\n`);
 }
 
 /** Flushes the output and returns `exitCode`. On a write error, prints it and returns 1. */
 export function flushOutput(shell: Shell, name: string, exitCode: number): number {
   const errno = shell.streams.stdout.flush();
-  if (errno !== undefined) complainOfWrite(shell, name, errno);
+  if (errno !== undefined) printWriteError(shell, name, errno);
   shell.streams.stderr.flush();
   return errno === undefined ? exitCode : 1;
 }
@@ -228,10 +238,10 @@ export function* runProgram(
   program: Program,
   args: readonly string[],
   env: Readonly<Record<string, string>>,
-): Run {
+): ProgramRun {
   const { host, container, cwd } = shell.environment;
   const { columns, rows } = shell.session;
-  const frame = enter(shell, 'program', () => ({
+  const frame = enterFrame(shell, 'program', () => ({
     kind: 'program',
     host,
     container,
@@ -240,12 +250,12 @@ export function* runProgram(
     columns,
     rows,
   }));
-  let run: Run | undefined;
+  let run: ProgramRun | undefined;
   try {
     run = program.run(processOf(shell, frame, args));
     return flushOutput(shell, program.name, yield* drive(shell, frame, run));
   } catch (error) {
-    if (error instanceof WriteFailure) complainOfWrite(shell, program.name, error.errno);
+    if (error instanceof WriteFailure) printWriteError(shell, program.name, error.errno);
     flushOutput(shell, program.name, 1);
     if (error instanceof WriteFailure) return 1;
     if (error instanceof BrokenPipe) return 141;

@@ -2,12 +2,12 @@
 import { SyntaxFault, UnfinishedInput } from '../language/faults.ts';
 import { parse } from '../language/parser.ts';
 import type { List } from '../language/syntax.ts';
-import { complain, type Shell } from './shell.ts';
+import { printError, type Shell } from './shell.ts';
 
 /** The maximum number of history entries (`HISTSIZE`). */
 const HISTORY_MAX = 500;
 
-function remember(shell: Shell, source: string): void {
+function addToHistory(shell: Shell, source: string): void {
   const { history } = shell.session;
   if (source.trim() === '') return;
   history.push(source);
@@ -37,7 +37,7 @@ function expandHistory(shell: Shell, line: string): string | undefined {
     return found ?? '';
   });
   if (missing !== undefined) {
-    complain(shell, `${missing}: event not found`);
+    printError(shell, `${missing}: event not found`);
     return undefined;
   }
   if (expanded !== line) shell.streams.stdout.write(`${expanded}\n`);
@@ -56,7 +56,7 @@ export function readCommand(shell: Shell, line: string): List | undefined {
   try {
     const list = parse(source, session.aliases);
     session.pendingInput = '';
-    remember(shell, source);
+    addToHistory(shell, source);
     return list;
   } catch (error) {
     if (error instanceof UnfinishedInput) {
@@ -65,8 +65,8 @@ export function readCommand(shell: Shell, line: string): List | undefined {
     }
     session.pendingInput = '';
     if (!(error instanceof SyntaxFault)) throw error;
-    remember(shell, source);
-    complain(shell, error.message);
+    addToHistory(shell, source);
+    printError(shell, error.message);
     session.lastExit = 2;
     return undefined;
   }

@@ -1,12 +1,12 @@
 /** Shells on other hosts: an interactive login, or one command line (`ssh HOST command`, `watch`). */
 
-import { containerPlace, farewellOf } from '../container.ts';
+import { containerKey, exitMessageOf } from '../container.ts';
 import { copyEnvironment, loginEnvironment } from '../environment.ts';
 import { isDirectory } from '../files.ts';
-import { begin, enter, type FrameOf, recall, waitIn } from '../frames.ts';
+import { begin, enterFrame, type FrameOf, restoredFrame, waitIn } from '../frames.ts';
 import { Interrupted } from '../interrupted.ts';
 import type { List } from '../language/syntax.ts';
-import type { ContainerView, Run, ShellEnvironment, SpawnOptions } from '../types.ts';
+import type { ContainerView, ProgramRun, ShellEnvironment, SpawnOptions } from '../types.ts';
 import { loginBanner } from './banner.ts';
 import { promptOf } from './prompt.ts';
 import { readCommand } from './read-command.ts';
@@ -29,15 +29,20 @@ const CONNECTION_BROKEN = 255;
 const KILLED = 137;
 
 /** Runs commands on another host or in a container, and ends them if that goes down. */
-function* across(shell: Shell, host: string, container: ContainerView | null, run: Run): Run {
-  const { current, isResuming } = shell.machine.scheduler;
+function* runRemotely(
+  shell: Shell,
+  host: string,
+  container: ContainerView | null,
+  run: ProgramRun,
+): ProgramRun {
+  const { current, isResuming } = shell.runtime.scheduler;
   const remotes = current?.remotes ?? [];
-  const place = container ? containerPlace(host, container.vmid) : host;
-  if (!isResuming) remotes.push(place);
+  const remoteId = container ? containerKey(host, container.vmid) : host;
+  if (!isResuming) remotes.push(remoteId);
   try {
     return yield* run;
   } catch (error) {
-    if (!(error instanceof ConnectionLost) || error.host !== place) throw error;
+    if (!(error instanceof ConnectionLost) || error.host !== remoteId) throw error;
     if (container) return KILLED;
     shell.streams.stderr.write('client_loop: send disconnect: Broken pipe\n');
     return CONNECTION_BROKEN;
@@ -54,7 +59,7 @@ function environmentOf(shell: Shell, host: string, { newShell, container }: Spaw
   const fresh = { ...loginEnvironment(host, environment.pid), programName: newShell ?? 'bash' };
   if (!isLocal) return fresh;
   const inside = { ...fresh, container: container ?? environment.container, cwd: environment.cwd };
-  return isDirectory({ ctx: shell.machine.ctx, ...inside }, inside.cwd) ? inside : { ...inside, cwd: '/' };
+  return isDirectory({ ctx: shell.runtime.ctx, ...inside }, inside.cwd) ? inside : { ...inside, cwd: '/' };
 }
 
 function spawnEnvironment(shell: Shell, host: string, options: SpawnOptions): ShellEnvironment {
@@ -63,8 +68,8 @@ function spawnEnvironment(shell: Shell, host: string, options: SpawnOptions): Sh
 }
 
 /** Runs one command line in a child shell on a host and returns its exit code. */
-export function* spawn(shell: Shell, host: string, line: string, options: SpawnOptions = {}): Run {
-  const frame = enter(shell, 'spawn', () => ({
+export function* spawn(shell: Shell, host: string, line: string, options: SpawnOptions = {}): ProgramRun {
+  const frame = enterFrame(shell, 'spawn', () => ({
     kind: 'spawn',
     isLocal: host === shell.environment.host && !options.container,
     environment: spawnEnvironment(shell, host, options),
@@ -80,9 +85,9 @@ export function* spawn(shell: Shell, host: string, line: string, options: SpawnO
       : shell.streams,
     frame,
   };
-  const run = shell.machine.interpret(inner, line);
+  const run = shell.runtime.interpret(inner, line);
   try {
-    return frame.isLocal ? yield* run : yield* across(shell, host, frame.environment.container, run);
+    return frame.isLocal ? yield* run : yield* runRemotely(shell, host, frame.environment.container, run);
   } finally {
     delete shell.frame.inner;
   }
@@ -95,13 +100,13 @@ function enterLogin(
   container: ContainerView | null,
   env: SpawnOptions['env'],
 ): FrameOf<'login'> {
-  const { session, machine } = shell;
+  const { session, runtime } = shell;
   const frame = begin<'login'>(shell, {
     kind: 'login',
     kept: copyEnvironment(session),
     history: session.history,
   });
-  const os = machine.ctx.world.os[host];
+  const os = runtime.ctx.world.os[host];
   const pid = os ? os.nextPid++ : 1;
   const fresh = loginEnvironment(host, pid);
   const own = { container, history: [], pendingInput: '', env: env ? { ...env } : fresh.env };
@@ -115,13 +120,13 @@ export function* login(
   host: string,
   container?: ContainerView,
   env?: SpawnOptions['env'],
-): Run {
-  const { session, machine, environment } = shell;
-  const kept = recall(shell, 'login');
+): ProgramRun {
+  const { session, runtime, environment } = shell;
+  const savedFrame = restoredFrame(shell, 'login');
   const inside = container ?? (host === environment.host ? environment.container : null);
-  const frame = kept ?? enterLogin(shell, host, inside, env);
+  const frame = savedFrame ?? enterLogin(shell, host, inside, env);
   try {
-    if (!kept && !inside) shell.streams.stdout.write(loginBanner(machine.ctx, host));
+    if (!savedFrame && !inside) shell.streams.stdout.write(loginBanner(runtime.ctx, host));
     const inner: Shell = {
       ...shell,
       label: inside ? 'bash' : '-bash',
@@ -129,7 +134,7 @@ export function* login(
       depth: shell.depth + 1,
       frame,
     };
-    return yield* across(shell, host, inside, converse(inner));
+    return yield* runRemotely(shell, host, inside, runPromptLoop(inner));
   } finally {
     Object.assign(session, copyEnvironment(frame.kept), { history: [...frame.history], pendingInput: '' });
     delete shell.frame.inner;
@@ -137,22 +142,22 @@ export function* login(
 }
 
 /** Reads and runs command lines until `exit`, `logout` or Ctrl-D. */
-function* converse(shell: Shell): Run {
-  const { session, machine, streams } = shell;
-  const frame = enter(shell, 'conversation', () => ({ kind: 'conversation', list: null }));
+function* runPromptLoop(shell: Shell): ProgramRun {
+  const { session, runtime, streams } = shell;
+  const frame = enterFrame(shell, 'conversation', () => ({ kind: 'conversation', list: null }));
   const inner = { ...shell, frame };
   for (;;) {
     try {
       if (!frame.list) {
-        const prompt = promptOf(machine.ctx, session);
+        const prompt = promptOf(runtime.ctx, session);
         const line = (yield waitIn(frame, { for: 'line' as const, prompt, isCommand: true }))?.line ?? null;
         if (line === null) {
-          streams.stdout.write(farewellOf(session));
+          streams.stdout.write(exitMessageOf(session));
           return session.lastExit;
         }
         frame.list = readCommand(shell, line) ?? null;
       }
-      if (frame.list) session.lastExit = yield* machine.execute(inner, frame.list);
+      if (frame.list) session.lastExit = yield* runtime.execute(inner, frame.list);
     } catch (error) {
       if (error instanceof ShellExit) return error.exitCode;
       if (!(error instanceof Interrupted)) throw error;

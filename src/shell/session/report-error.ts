@@ -31,10 +31,10 @@ export function reportError(shell: Shell, program: string, error: unknown): numb
     shell.streams.stderr.flush();
     return 1;
   }
-  const { machine, session, environment } = shell;
+  const { runtime, session, environment } = shell;
   const reason = error instanceof Error ? (error.stack ?? error.message) : String(error);
-  machine.ctx.emit('shell.program-failed', { program, reason }, environment.host);
+  runtime.ctx.emit('shell.program-failed', { program, reason }, environment.host);
   // Bypass redirections: `2>/dev/null` must not hide that the result is wrong.
-  machine.terminal.show(machine.ctx.world, session.id, 'stderr', MESSAGES[session.readerLang](program));
+  runtime.terminal.show(runtime.ctx.world, session.id, 'stderr', MESSAGES[session.readerLang](program));
   return INTERNAL_ERROR;
 }

@@ -1,20 +1,20 @@
 /** Runs the web interface's requests, each in its own session, so that a busy terminal cannot block them. */
-import { takePid } from '../../simulator/os/units.ts';
+import { allocatePid } from '../../simulator/os/units.ts';
 import { endTask, startTask, writeTaskLog } from '../../simulator/tasks/tasks.ts';
 import { nextRequestNumber, requestError, requestOutput, requestSession } from '../requests.ts';
 import type { Request, RequestState, ShellWorld } from '../types.ts';
 import { newSession } from './connection.ts';
 import { pressKey } from './keys.ts';
-import type { Machine } from './shell.ts';
+import type { ShellRuntime } from './shell.ts';
 import { typeLine } from './typing.ts';
 
-const KEPT = 50;
+const FINISHED_REQUESTS_MAX = 50;
 /** The exit code of a command that loses its terminal (SIGHUP). */
 const HUNG_UP = 129;
 const QUESTIONS_MAX = 16;
 
-export function startRequest(machine: Machine, request: Request): void {
-  const { ctx } = machine;
+export function startRequest(runtime: ShellRuntime, request: Request): void {
+  const { ctx } = runtime;
   const { world } = ctx;
   const { host, line, task } = request;
   const os = world.os[host];
@@ -22,17 +22,17 @@ export function startRequest(machine: Machine, request: Request): void {
   const number = nextRequestNumber(world);
   const session = newSession(ctx.nowMs, { session: requestSession({ number }), host }, undefined);
   session.readerLang = world.shell.sessions[host]?.readerLang ?? session.readerLang;
-  session.pid = takePid(os);
+  session.pid = allocatePid(os);
   session.mode = 'prompt';
   world.shell.sessions[session.id] = session;
   const { length } = world.output;
   const positions = { eventsFrom: world.events.length, outputFrom: length, loggedTo: length };
   const upid = task && startTask(ctx, host, task);
   const kept = (world.shell.requests ?? []).filter(
-    (old) => old.exitCode === undefined || old.number > number - KEPT,
+    (old) => old.exitCode === undefined || old.number > number - FINISHED_REQUESTS_MAX,
   );
   world.shell.requests = [...kept, { ...request, ...positions, number, upid }];
-  typeLine(machine, session.id, line);
+  typeLine(runtime, session.id, line);
 }
 
 /** The first task among the events that follow from the request's command. */
@@ -49,30 +49,30 @@ function startedTask(world: ShellWorld, request: RequestState): string | undefin
 }
 
 /** Answers the command's prompts. Once the answers run out, sends Ctrl-D, and finally Ctrl-C. */
-function answerQuestions(machine: Machine, request: RequestState): readonly string[] {
+function answerQuestions(runtime: ShellRuntime, request: RequestState): readonly string[] {
   const id = requestSession(request);
   const answers = [...(request.answers ?? [])];
-  for (let asked = 1; asked <= QUESTIONS_MAX && machine.scheduler.reader(id); asked++) {
+  for (let asked = 1; asked <= QUESTIONS_MAX && runtime.scheduler.reader(id); asked++) {
     const answer = answers.shift();
-    if (answer === undefined) pressKey(machine, id, asked < QUESTIONS_MAX ? 'ctrl-d' : 'ctrl-c');
-    else typeLine(machine, id, answer);
-    machine.scheduler.run(machine.ctx);
+    if (answer === undefined) pressKey(runtime, id, asked < QUESTIONS_MAX ? 'ctrl-d' : 'ctrl-c');
+    else typeLine(runtime, id, answer);
+    runtime.scheduler.run(runtime.ctx);
   }
   return answers;
 }
 
-function follow(machine: Machine, before: RequestState): RequestState {
-  const { ctx } = machine;
+function updateRequest(runtime: ShellRuntime, before: RequestState): RequestState {
+  const { ctx } = runtime;
   const { world } = ctx;
   const { host, task } = before;
-  const answers = answerQuestions(machine, before);
-  machine.terminal.flush(world);
+  const answers = answerQuestions(runtime, before);
+  runtime.terminal.flush(world);
   const upid = before.upid ?? startedTask(world, before);
   const printed = task ? requestOutput(world, before, { from: before.loggedTo }) : '';
   if (upid !== undefined && printed !== '') writeTaskLog(ctx, host, upid, printed);
   const request = { ...before, answers, upid, loggedTo: world.output.length };
   const session = world.shell.sessions[requestSession(request)];
-  if (session && session.mode !== 'closed' && machine.scheduler.foreground(session.id).length > 0)
+  if (session && session.mode !== 'closed' && runtime.scheduler.foreground(session.id).length > 0)
     return request;
   const ended = {
     ...request,
@@ -86,10 +86,10 @@ function follow(machine: Machine, before: RequestState): RequestState {
 }
 
 /** Updates all running requests. Call this whenever commands have run. */
-export function followRequests(machine: Machine): void {
-  const { shell } = machine.ctx.world;
+export function updateRequests(runtime: ShellRuntime): void {
+  const { shell } = runtime.ctx.world;
   if (!shell.requests?.some(({ exitCode }) => exitCode === undefined)) return;
   shell.requests = shell.requests.map((request) =>
-    request.exitCode === undefined ? follow(machine, request) : request,
+    request.exitCode === undefined ? updateRequest(runtime, request) : request,
   );
 }

@@ -3,16 +3,16 @@
 import { detached, type FrameSlot } from '../frames.ts';
 import { Interrupted } from '../interrupted.ts';
 import type { List } from '../language/syntax.ts';
-import { COST, countStoredText, LimitExceeded, spend } from '../limits.ts';
+import { COST, chargeWork, countStoredText, LimitExceeded } from '../limits.ts';
 import type { ProgramTable } from '../programs/program-table.ts';
-import type { Run, SessionState, ShellContext, ShellEnvironment } from '../types.ts';
+import type { ProgramRun, SessionState, ShellContext, ShellEnvironment } from '../types.ts';
 import type { Jobs } from './jobs.ts';
 import type { Scheduler } from './strands.ts';
 import type { Output, Streams } from './streams.ts';
 import type { Terminal } from './terminal.ts';
 
 /** The services shared by all shells of a simulation. They are not part of the World, but can be rebuilt from it. */
-export interface Machine {
+export interface ShellRuntime {
   /** The context of the handler that is currently running. */
   ctx: ShellContext;
   readonly programs: ProgramTable;
@@ -24,15 +24,15 @@ export interface Machine {
    * Parses and runs `source` in this shell. A syntax error is printed and gives exit code 2; `exit` ends only
    * `source`.
    */
-  readonly interpret: (shell: Shell, source: string) => Run;
+  readonly interpret: (shell: Shell, source: string) => ProgramRun;
   /** Runs a parsed list in this shell; `exit` throws `ShellExit`. */
-  readonly execute: (shell: Shell, list: List) => Run;
+  readonly execute: (shell: Shell, list: List) => ProgramRun;
   /** Sends a signal to a service's process. Prints an error and returns false if there is no such process. */
   readonly killProcess: (shell: Shell, pid: number, signal: number) => boolean;
 }
 
 export interface Shell {
-  readonly machine: Machine;
+  readonly runtime: ShellRuntime;
   readonly session: SessionState;
   readonly environment: ShellEnvironment;
   readonly streams: Streams;
@@ -49,7 +49,7 @@ export interface Shell {
 /** A command that is part of the shell. */
 export interface Builtin {
   readonly name: string;
-  readonly run: (shell: Shell, args: readonly string[]) => Run;
+  readonly run: (shell: Shell, args: readonly string[]) => ProgramRun;
   /** Whether it can safely be restarted on resume: it has no visible effect before it waits or runs other commands. */
   readonly isResumable?: boolean;
 }
@@ -99,20 +99,20 @@ export function isControlFlow(error: unknown): boolean {
 }
 
 /** Prints `-bash: TEXT` on standard error. */
-export function complain(shell: Shell, text: string): void {
+export function printError(shell: Shell, text: string): void {
   shell.streams.stderr.write(`${shell.label}: ${text}\n`);
 }
 
 /** Creates streams connected to the session's terminal. */
-export function terminalStreams(machine: Machine, session: string): Streams {
+export function terminalStreams(runtime: ShellRuntime, session: string): Streams {
   const output = (stream: 'stdout' | 'stderr'): Output => ({
     isTty: true,
     isFull: false,
     terminal: stream,
     write(text) {
-      spend(text.length * COST.shownCharacter, 'too much output for the terminal');
-      countStoredText(machine.ctx.world.shell, text);
-      machine.terminal.show(machine.ctx.world, session, stream, text);
+      chargeWork(text.length * COST.shownCharacter, 'too much output for the terminal');
+      countStoredText(runtime.ctx.world.shell, text);
+      runtime.terminal.show(runtime.ctx.world, session, stream, text);
     },
     flush: () => undefined,
   });
@@ -120,12 +120,16 @@ export function terminalStreams(machine: Machine, session: string): Streams {
 }
 
 /** Creates a session's interactive shell. Its commands can be resumed only if `frame` is given. */
-export function sessionShell(machine: Machine, session: SessionState, frame: FrameSlot = detached()): Shell {
+export function sessionShell(
+  runtime: ShellRuntime,
+  session: SessionState,
+  frame: FrameSlot = detached(),
+): Shell {
   return {
-    machine,
+    runtime,
     session,
     environment: session,
-    streams: terminalStreams(machine, session.id),
+    streams: terminalStreams(runtime, session.id),
     label: '-bash',
     isGuarded: false,
     depth: 0,

@@ -3,24 +3,24 @@
 import { waitBeforeWriting } from '../cluster-wait.ts';
 import { copyEnvironment, getVariable, setVariable, unsetVariable } from '../environment.ts';
 import { readFile, statFile } from '../files.ts';
-import { begin, detached, type FrameOf, recall } from '../frames.ts';
+import { begin, detached, type FrameOf, restoredFrame } from '../frames.ts';
 import { Interrupted } from '../interrupted.ts';
-import { expandToArguments, expandToText, type Surroundings } from '../language/expansion.ts';
+import { type ExpansionContext, expandToArguments, expandToText } from '../language/expansion.ts';
 import type { Assignment, Command } from '../language/syntax.ts';
 import { NotSimulated } from '../not-simulated.ts';
 import { strerror } from '../strerror.ts';
-import type { Resume, Run, ShellEnvironment, Wait } from '../types.ts';
-import { isLeftOut } from './left-out.ts';
-import { findProgram, isOnPath } from './lookup.ts';
-import { placeOf } from './place.ts';
+import type { ProgramRun, Resume, ShellEnvironment, Wait } from '../types.ts';
+import { isUnsimulatedProgram } from './left-out.ts';
+import { findProgram, hasSearchPath } from './lookup.ts';
+import { pathContextOf } from './place.ts';
 import { flushOutput, runProgram } from './process.ts';
-import { type Opening, openRedirects, streamsOf } from './redirects.ts';
+import { type OpenedRedirects, openRedirects, streamsOf } from './redirects.ts';
 import { reportError } from './report-error.ts';
-import { complain, Jump, type Shell } from './shell.ts';
+import { Jump, printError, type Shell } from './shell.ts';
 import { substituteNote } from './substitutes.ts';
-import { hasSubstitution, keepSubstitutions } from './substitutions.ts';
+import { enterSubstitutionFrame, hasSubstitution } from './substitutions.ts';
 import { suggestionNote } from './suggestions.ts';
-import { DEPTH_MAX, surroundings } from './surroundings.ts';
+import { DEPTH_MAX, expansionContextOf } from './surroundings.ts';
 
 declare module '../frames.ts' {
   interface FrameMap {
@@ -28,7 +28,7 @@ declare module '../frames.ts' {
     simple: {
       readonly words: readonly string[];
       readonly extra: Readonly<Record<string, string>>;
-      readonly opening: Opening | null;
+      readonly opening: OpenedRedirects | null;
       readonly target: Target;
     };
     /** A function call. `outer` holds the caller's positional parameters. */
@@ -49,7 +49,7 @@ type Target =
 
 function* assign(
   shell: Shell,
-  words: Surroundings,
+  words: ExpansionContext,
   assignments: readonly Assignment[],
   set: (name: string, value: string) => void,
 ): Generator<Wait, void, Resume> {
@@ -70,14 +70,14 @@ function trace(shell: Shell, words: readonly string[]): void {
 }
 
 /** Runs a simple command and returns its exit code. */
-export function* executeSimple(shell: Shell, command: Simple): Run {
-  const kept = recall(shell, 'simple');
-  if (kept) return yield* invoke(shell, kept);
-  const around = surroundings(shell, keepSubstitutions(shell, command));
-  const words = yield* expandToArguments(around, command.words);
+export function* executeSimple(shell: Shell, command: Simple): ProgramRun {
+  const saved = restoredFrame(shell, 'simple');
+  if (saved) return yield* invoke(shell, saved);
+  const expansion = expansionContextOf(shell, enterSubstitutionFrame(shell, command));
+  const words = yield* expandToArguments(expansion, command.words);
   const [name] = words;
   if (name === undefined) {
-    yield* assign(shell, around, command.assignments, (key, value) =>
+    yield* assign(shell, expansion, command.assignments, (key, value) =>
       setVariable(shell.environment, key, value),
     );
     const opening = yield* openRedirects(shell, command.redirects);
@@ -85,7 +85,7 @@ export function* executeSimple(shell: Shell, command: Simple): Run {
     return opening ? (hasSubstitution(command) ? shell.environment.lastExit : 0) : 1;
   }
   const extra: Record<string, string> = {};
-  yield* assign(shell, around, command.assignments, (key, value) => {
+  yield* assign(shell, expansion, command.assignments, (key, value) => {
     extra[key] = value;
   });
   trace(shell, words);
@@ -104,14 +104,14 @@ function targetOf(shell: Shell, name: string): Target {
   const { functions } = shell.environment;
   const body = Object.hasOwn(functions, name) ? functions[name] : undefined;
   if (body) return { kind: 'function', body };
-  if (shell.machine.builtins.has(builtinName(name))) return { kind: 'builtin' };
+  if (shell.runtime.builtins.has(builtinName(name))) return { kind: 'builtin' };
   const program = findProgram(shell, name);
   if (program) return { kind: 'program', name: program.name };
   return { kind: name.includes('/') ? 'file' : 'nothing' };
 }
 
 /** Runs the resolved command: a function, a builtin, a program or a script. */
-function* invoke(outer: Shell, frame: FrameOf<'simple'>): Run {
+function* invoke(outer: Shell, frame: FrameOf<'simple'>): ProgramRun {
   const streams = frame.opening ? streamsOf(outer, frame.opening) : outer.streams;
   const shell: Shell = { ...outer, streams, frame };
   const [name = '', ...args] = frame.words;
@@ -130,15 +130,15 @@ function* invoke(outer: Shell, frame: FrameOf<'simple'>): Run {
 }
 
 /** Whether this is a standard Debian program that is simulated only on hosts, while the shell is in a container. */
-function isMissingInContainer({ machine, environment }: Shell, name: string): boolean {
-  const program = machine.programs.get(name);
+function isMissingInContainer({ runtime, environment }: Shell, name: string): boolean {
+  const program = runtime.programs.get(name);
   return environment.container !== null && program !== undefined && program.availability === undefined;
 }
 
 function whyNotFound(shell: Shell, name: string): string {
   if (isMissingInContainer(shell, name)) return 'not simulated in containers yet';
-  if (!isOnPath(shell)) return 'No such file or directory';
-  return isLeftOut(shell, name) ? 'not simulated yet' : 'command not found';
+  if (!hasSearchPath(shell)) return 'No such file or directory';
+  return isUnsimulatedProgram(shell, name) ? 'not simulated yet' : 'command not found';
 }
 
 function notFound(shell: Shell, name: string, args: readonly string[] = []): number {
@@ -149,12 +149,12 @@ function notFound(shell: Shell, name: string, args: readonly string[] = []): num
   return 127;
 }
 
-function* startProgram(shell: Shell, name: string, { words, extra }: FrameOf<'simple'>): Run {
-  const program = shell.machine.programs.get(name);
+function* startProgram(shell: Shell, name: string, { words, extra }: FrameOf<'simple'>): ProgramRun {
+  const program = shell.runtime.programs.get(name);
   if (!program) return notFound(shell, name);
   const [typed = '', ...args] = words;
-  const isResumed = recall(shell, 'program') !== undefined;
-  if (!isResumed) yield* waitBeforeWriting(placeOf(shell), typed, args);
+  const isResumed = restoredFrame(shell, 'program') !== undefined;
+  if (!isResumed) yield* waitBeforeWriting(pathContextOf(shell), typed, args);
   return yield* runProgram(shell, program, args, { ...shell.environment.env, ...extra });
 }
 
@@ -162,16 +162,16 @@ function* startProgram(shell: Shell, name: string, { words, extra }: FrameOf<'si
 function* withVariables(
   shell: Shell,
   extra: Readonly<Record<string, string>>,
-  run: (inner: Shell) => Run,
-): Run {
+  run: (inner: Shell) => ProgramRun,
+): ProgramRun {
   const { environment } = shell;
-  let frame = recall(shell, 'variables');
+  let frame = restoredFrame(shell, 'variables');
   if (!frame) {
-    const kept = Object.keys(extra).map((name): [string, string | null] => [
+    const saved = Object.keys(extra).map((name): [string, string | null] => [
       name,
       getVariable(environment, name) ?? null,
     ]);
-    frame = begin<'variables'>(shell, { kind: 'variables', kept });
+    frame = begin<'variables'>(shell, { kind: 'variables', kept: saved });
     for (const [name, value] of Object.entries(extra)) setVariable(environment, name, value);
   }
   try {
@@ -189,8 +189,8 @@ function* runBuiltin(
   name: string,
   args: readonly string[],
   extra: Readonly<Record<string, string>>,
-): Run {
-  const builtin = shell.machine.builtins.get(name);
+): ProgramRun {
+  const builtin = shell.runtime.builtins.get(name);
   if (!builtin) return notFound(shell, name);
   const label = `${shell.label}: ${name}`;
   const run = (inner: Shell) =>
@@ -205,18 +205,18 @@ function* runBuiltin(
   }
 }
 
-function* callFunction(shell: Shell, name: string, body: Command, args: readonly string[]): Run {
+function* callFunction(shell: Shell, name: string, body: Command, args: readonly string[]): ProgramRun {
   if (shell.depth >= DEPTH_MAX) {
-    complain(shell, `${name}: maximum function nesting level exceeded (${DEPTH_MAX})`);
+    printError(shell, `${name}: maximum function nesting level exceeded (${DEPTH_MAX})`);
     throw new Interrupted(1);
   }
-  let frame = recall(shell, 'call');
+  let frame = restoredFrame(shell, 'call');
   if (!frame) {
     frame = begin<'call'>(shell, { kind: 'call', outer: shell.environment.parameters });
     shell.environment.parameters = [...args];
   }
   try {
-    return yield* shell.machine.execute({ ...shell, depth: shell.depth + 1, frame }, functionBody(body));
+    return yield* shell.runtime.execute({ ...shell, depth: shell.depth + 1, frame }, functionBody(body));
   } catch (error) {
     if (error instanceof Jump && error.kind === 'return') return error.count;
     throw error;
@@ -231,22 +231,25 @@ function functionBody(body: Command) {
 }
 
 /** Runs a file as a script, or prints why it cannot be run. */
-function* runFile(shell: Shell, path: string, args: readonly string[]): Run {
-  const running = recall(shell, 'script');
+function* runFile(shell: Shell, path: string, args: readonly string[]): ProgramRun {
+  const running = restoredFrame(shell, 'script');
   if (running) return yield* runScript(shell, path, running);
-  const place = placeOf(shell);
-  const found = statFile(place, path);
+  const context = pathContextOf(shell);
+  const found = statFile(context, path);
   if (!found.ok) {
     const name = /^(?:\/usr)?\/s?bin\/(.*)/.exec(path)?.[1];
-    const errno = name !== undefined && isLeftOut(shell, name) ? 'ENOTSIM' : 'ENOENT';
-    complain(shell, `${path}: ${strerror(name === undefined ? found.errno : errno)}`);
+    const errno = name !== undefined && isUnsimulatedProgram(shell, name) ? 'ENOTSIM' : 'ENOENT';
+    printError(shell, `${path}: ${strerror(name === undefined ? found.errno : errno)}`);
     return 127;
   }
   if (found.value.kind === 'directory' || (found.value.mode & 0o111) === 0) {
-    complain(shell, `${path}: ${found.value.kind === 'directory' ? 'Is a directory' : 'Permission denied'}`);
+    printError(
+      shell,
+      `${path}: ${found.value.kind === 'directory' ? 'Is a directory' : 'Permission denied'}`,
+    );
     return 126;
   }
-  const text = readFile(place, path);
+  const text = readFile(context, path);
   if (!text.ok) return 126;
   const copy = copyEnvironment(shell.environment);
   const environment = { ...copy, parameters: [...args], variables: { IFS: ' \t\n' } };
@@ -258,9 +261,9 @@ function* runFile(shell: Shell, path: string, args: readonly string[]): Run {
 }
 
 /** Runs a script's text in a shell of its own. */
-function* runScript(shell: Shell, path: string, frame: FrameOf<'script'>): Run {
+function* runScript(shell: Shell, path: string, frame: FrameOf<'script'>): ProgramRun {
   const { environment, text } = frame;
-  return yield* shell.machine.interpret(
+  return yield* shell.runtime.interpret(
     { ...shell, environment, label: path, depth: shell.depth + 1, frame },
     text,
   );

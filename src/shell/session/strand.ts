@@ -3,13 +3,13 @@
  * data.
  */
 import { type Frame, type FrameSlot, lastFrame } from '../frames.ts';
-import { immediate } from '../immediate.ts';
-import type { Resume, Run, StrandState, Wait } from '../types.ts';
+import { syncProgram } from '../immediate.ts';
+import type { CoroutineState, ProgramRun, Resume, Wait } from '../types.ts';
 
-export interface Strand {
+export interface Coroutine {
   readonly id: number;
   readonly session: string;
-  run: Run;
+  run: ProgramRun;
   /** The ids of its ancestor coroutines, parent first. */
   readonly ancestors: readonly number[];
   /** The `seq` of its command line's event, which is the cause of everything it does. */
@@ -42,9 +42,9 @@ export interface Strand {
 }
 
 /** Options for starting a coroutine. */
-export interface Start {
+export interface CoroutineOptions {
   readonly session: string;
-  readonly run: Run;
+  readonly run: ProgramRun;
   readonly root: Frame | undefined;
   readonly detached?: FrameSlot;
   /** Defaults to the parent's value. */
@@ -54,16 +54,21 @@ export interface Start {
 }
 
 /** Creates a coroutine that has not run yet. */
-export function newStrand(id: number, nowMs: number, start: Start, parent: Strand | undefined): Strand {
+export function newCoroutine(
+  id: number,
+  nowMs: number,
+  options: CoroutineOptions,
+  parent: Coroutine | undefined,
+): Coroutine {
   return {
     id,
-    session: start.session,
-    run: start.run,
-    root: start.root,
-    ...(start.detached ? { detached: start.detached } : {}),
+    session: options.session,
+    run: options.run,
+    root: options.root,
+    ...(options.detached ? { detached: options.detached } : {}),
     ancestors: parent ? [parent.id, ...parent.ancestors] : [],
-    cause: start.cause ?? parent?.cause,
-    isForeground: start.isForeground ?? parent?.isForeground ?? true,
+    cause: options.cause ?? parent?.cause,
+    isForeground: options.isForeground ?? parent?.isForeground ?? true,
     isStopped: false,
     remotes: [...(parent?.remotes ?? [])],
     wait: undefined,
@@ -81,37 +86,37 @@ export function newStrand(id: number, nowMs: number, start: Start, parent: Stran
 }
 
 /** Whether it can be resumed in a copy of the World, which requires all its state to be in its frames. */
-export function isResumable({ root, from }: Strand): boolean {
+export function isResumable({ root, from }: Coroutine): boolean {
   return root !== undefined && from === lastFrame(root);
 }
 
 /** Converts a suspended coroutine to plain data for the World. */
-export function strandState(strand: Strand): StrandState {
+export function coroutineState(coroutine: Coroutine): CoroutineState {
   return {
-    id: strand.id,
-    session: strand.session,
-    ancestors: strand.ancestors,
-    cause: strand.cause ?? null,
-    isForeground: strand.isForeground,
-    isStopped: strand.isStopped,
-    isPaused: strand.isPaused,
-    remotes: [...strand.remotes],
-    timer: strand.timer ?? null,
-    isWaiting: strand.wait !== undefined,
-    resume: strand.resume ?? null,
-    steps: strand.steps,
-    stepsAtMs: strand.stepsAtMs,
-    exhaustions: strand.exhaustions,
-    root: strand.root ?? null,
-    ...(strand.detached?.inner ? { unkept: strand.detached.inner } : {}),
+    id: coroutine.id,
+    session: coroutine.session,
+    ancestors: coroutine.ancestors,
+    cause: coroutine.cause ?? null,
+    isForeground: coroutine.isForeground,
+    isStopped: coroutine.isStopped,
+    isPaused: coroutine.isPaused,
+    remotes: [...coroutine.remotes],
+    timer: coroutine.timer ?? null,
+    isWaiting: coroutine.wait !== undefined,
+    resume: coroutine.resume ?? null,
+    steps: coroutine.steps,
+    stepsAtMs: coroutine.stepsAtMs,
+    exhaustions: coroutine.exhaustions,
+    root: coroutine.root ?? null,
+    ...(coroutine.detached?.inner ? { unkept: coroutine.detached.inner } : {}),
   };
 }
 
 /** Restores a coroutine from plain data. Its generator still has to be restarted. */
-export function strandOf(state: StrandState): Strand {
+export function restoreCoroutine(state: CoroutineState): Coroutine {
   return {
     ...state,
-    run: immediate(() => 0),
+    run: syncProgram(() => 0),
     remotes: [...state.remotes],
     cause: state.cause ?? undefined,
     root: state.root ?? undefined,
@@ -126,7 +131,7 @@ export function strandOf(state: StrandState): Strand {
 }
 
 /** Creates a placeholder for a finished coroutine, of which only the exit code is known. */
-export function endedStrand(id: number, session: string, exitCode: number): Strand {
-  const start = { session, run: immediate(() => 0), root: undefined, isForeground: false };
-  return { ...newStrand(id, 0, start, undefined), exitCode };
+export function endedCoroutine(id: number, session: string, exitCode: number): Coroutine {
+  const options = { session, run: syncProgram(() => 0), root: undefined, isForeground: false };
+  return { ...newCoroutine(id, 0, options, undefined), exitCode };
 }

@@ -1,13 +1,17 @@
-/**
- * The cooperative scheduler that runs the shells' coroutines in virtual time. Saved state and timers call them
- * `strands`.
- */
+/** The cooperative scheduler that runs the shells' coroutines in virtual time. */
 
 import type { Frame } from '../frames.ts';
 import { Interrupted } from '../interrupted.ts';
 import { countStep, isSliceUsedUp } from '../limits.ts';
-import type { Run, ShellContext, StrandState, Wait } from '../types.ts';
-import { isResumable, newStrand, type Start, type Strand, strandOf, strandState } from './strand.ts';
+import type { CoroutineState, ProgramRun, ShellContext, Wait } from '../types.ts';
+import {
+  type Coroutine,
+  type CoroutineOptions,
+  coroutineState,
+  isResumable,
+  newCoroutine,
+  restoreCoroutine,
+} from './strand.ts';
 import { BrokenPipe } from './streams.ts';
 
 /** The steps that a coroutine may take before it must let time pass, so that no loop hangs the page. */
@@ -19,23 +23,23 @@ const BUSY_PAUSE_MAX_MS = 1000;
 /** The scheduler's interface to the terminal. */
 export interface LineSource {
   /** Shows the prompt. Returns a line that was typed ahead, null if no line will ever come, or undefined to wait. */
-  request(strand: Strand, wait: Wait & { readonly for: 'line' }): string | null | undefined;
-  ended(strand: Strand): void;
+  request(coroutine: Coroutine, wait: Wait & { readonly for: 'line' }): string | null | undefined;
+  ended(coroutine: Coroutine): void;
 }
 
 declare module '../../simulator/kernel/types.ts' {
   interface TimerMap {
     /** Wakes a coroutine after a timed wait or a pause. */
-    'shell.wake': { strand: number };
+    'shell.wake': { coroutine: number };
     /** Wakes the coroutines that are waiting for an event. */
     'shell.events': Record<string, never>;
   }
 }
 
 export class Scheduler {
-  readonly #strands: Strand[] = [];
+  readonly #coroutines: Coroutine[] = [];
   readonly #lines: LineSource;
-  #current: Strand | undefined;
+  #current: Coroutine | undefined;
   #isRunning = false;
   #isEventTimerSet = false;
   #isResuming = false;
@@ -46,7 +50,7 @@ export class Scheduler {
 
   /** Whether all coroutines can be resumed in a copy of the World. */
   get isResumable(): boolean {
-    return this.#strands.every(isResumable);
+    return this.#coroutines.every(isResumable);
   }
 
   /** Whether coroutines are being rerun up to the point where they were waiting in the copied World. */
@@ -55,69 +59,71 @@ export class Scheduler {
   }
 
   /** The coroutines as plain data for the World. Valid once all of them are waiting. */
-  get state(): readonly StrandState[] {
-    return this.#strands.map(strandState);
+  get state(): readonly CoroutineState[] {
+    return this.#coroutines.map(coroutineState);
   }
 
-  get current(): Strand | undefined {
+  get current(): Coroutine | undefined {
     return this.#current;
   }
 
   /** The coroutines of a session, oldest first. */
-  of(session: string): readonly Strand[] {
-    return this.#strands.filter((strand) => strand.session === session);
+  of(session: string): readonly Coroutine[] {
+    return this.#coroutines.filter((coroutine) => coroutine.session === session);
   }
 
-  foreground(session: string): readonly Strand[] {
-    return this.#strands.filter((strand) => strand.session === session && strand.isForeground);
+  foreground(session: string): readonly Coroutine[] {
+    return this.#coroutines.filter((coroutine) => coroutine.session === session && coroutine.isForeground);
   }
 
-  all(): readonly Strand[] {
-    return this.#strands;
+  all(): readonly Coroutine[] {
+    return this.#coroutines;
   }
 
   /** The coroutine that is waiting for keyboard input in this session. */
-  reader(session: string): Strand | undefined {
-    return this.foreground(session).findLast((strand) => strand.wait?.for === 'line' && !strand.signal);
+  reader(session: string): Coroutine | undefined {
+    return this.foreground(session).findLast(
+      (coroutine) => coroutine.wait?.for === 'line' && !coroutine.signal,
+    );
   }
 
   /** Starts a coroutine as a child of the current one. */
-  start(ctx: ShellContext, start: Start): Strand {
-    const strand = newStrand(ctx.world.shell.nextStrandId++, ctx.nowMs, start, this.#current);
-    this.#strands.push(strand);
-    return strand;
+  start(ctx: ShellContext, start: CoroutineOptions): Coroutine {
+    const coroutine = newCoroutine(ctx.world.shell.nextCoroutineId++, ctx.nowMs, start, this.#current);
+    this.#coroutines.push(coroutine);
+    return coroutine;
   }
 
   /** Loads the coroutines of a copied World. They cannot run until `resume` is called. */
-  load(states: readonly StrandState[]): void {
-    this.#strands.push(...states.map(strandOf));
+  load(states: readonly CoroutineState[]): void {
+    this.#coroutines.push(...states.map(restoreCoroutine));
   }
 
   /** Restarts the loaded coroutines. `begin` returns the generator of each one that is not restarted by its parent. */
-  resume(states: readonly StrandState[], begin: (strand: Strand) => Run | undefined): void {
-    for (const [index, strand] of this.#strands.entries()) {
-      const run = begin(strand);
-      if (run) strand.run = run;
-      this.#comeToWait(strand, states[index]?.isWaiting ?? false);
+  resume(states: readonly CoroutineState[], begin: (coroutine: Coroutine) => ProgramRun | undefined): void {
+    for (const [index, coroutine] of this.#coroutines.entries()) {
+      const run = begin(coroutine);
+      if (run) coroutine.run = run;
+      this.#replayToWait(coroutine, states[index]?.isWaiting ?? false);
     }
   }
 
   /** Gives a loaded child coroutine its generator. Called by its parent while resuming. */
-  adopt(id: number, begin: (root: Frame) => Run): Strand {
-    const strand = this.#strands.find((other) => other.id === id);
-    if (!strand?.root) throw new Error(`Strand ${id} is not there to be resumed.`);
-    strand.run = begin(strand.root);
-    return strand;
+  adopt(id: number, begin: (root: Frame) => ProgramRun): Coroutine {
+    const coroutine = this.#coroutines.find((other) => other.id === id);
+    if (!coroutine?.root) throw new Error(`Coroutine ${id} is not there to be resumed.`);
+    coroutine.run = begin(coroutine.root);
+    return coroutine;
   }
 
-  #comeToWait(strand: Strand, isWaiting: boolean): void {
-    this.#current = strand;
+  #replayToWait(coroutine: Coroutine, isWaiting: boolean): void {
+    this.#current = coroutine;
     this.#isResuming = true;
     try {
-      const step = strand.run.next();
-      if (step.done) throw new Error(`Strand ${strand.id} ended when it was resumed.`);
-      strand.wait = isWaiting ? step.value : undefined;
-      strand.from = step.value.from;
+      const step = coroutine.run.next();
+      if (step.done) throw new Error(`Coroutine ${coroutine.id} ended when it was resumed.`);
+      coroutine.wait = isWaiting ? step.value : undefined;
+      coroutine.from = step.value.from;
     } finally {
       this.#isResuming = false;
       this.#current = undefined;
@@ -137,56 +143,56 @@ export class Scheduler {
 
   #pass(ctx: ShellContext): boolean {
     let hasProgressed = false;
-    for (const strand of [...this.#strands]) {
-      if (!this.#isRunnable(strand)) continue;
+    for (const coroutine of [...this.#coroutines]) {
+      if (!this.#isRunnable(coroutine)) continue;
       hasProgressed = true;
-      if (this.#isExhausted(ctx, strand)) this.#pause(ctx, strand);
-      else this.#step(ctx, strand);
+      if (this.#isExhausted(ctx, coroutine)) this.#pause(ctx, coroutine);
+      else this.#step(ctx, coroutine);
     }
     return hasProgressed;
   }
 
-  #isRunnable(strand: Strand): boolean {
-    if (strand.exitCode !== undefined) return false;
-    if (strand.signal) return true;
-    if (strand.isStopped || strand.isPaused) return false;
-    return strand.wait === undefined || (strand.wait.for === 'condition' && strand.wait.isMet());
+  #isRunnable(coroutine: Coroutine): boolean {
+    if (coroutine.exitCode !== undefined) return false;
+    if (coroutine.signal) return true;
+    if (coroutine.isStopped || coroutine.isPaused) return false;
+    return coroutine.wait === undefined || (coroutine.wait.for === 'condition' && coroutine.wait.isMet());
   }
 
-  #isExhausted(ctx: ShellContext, strand: Strand): boolean {
-    if (strand.stepsAtMs !== ctx.nowMs) {
-      strand.stepsAtMs = ctx.nowMs;
-      strand.steps = 0;
+  #isExhausted(ctx: ShellContext, coroutine: Coroutine): boolean {
+    if (coroutine.stepsAtMs !== ctx.nowMs) {
+      coroutine.stepsAtMs = ctx.nowMs;
+      coroutine.steps = 0;
     }
-    const budget = Math.max(STEPS_PER_INSTANT_MIN, STEPS_PER_INSTANT >> strand.exhaustions);
+    const budget = Math.max(STEPS_PER_INSTANT_MIN, STEPS_PER_INSTANT >> coroutine.exhaustions);
     const isDue =
-      strand.wait?.for === 'condition' && strand.wait.isBetweenCommands === true && isSliceUsedUp();
-    return !strand.signal && (strand.steps++ >= budget || isDue);
+      coroutine.wait?.for === 'condition' && coroutine.wait.isBetweenCommands === true && isSliceUsedUp();
+    return !coroutine.signal && (coroutine.steps++ >= budget || isDue);
   }
 
-  #pause(ctx: ShellContext, strand: Strand): void {
-    const ms = Math.min(BUSY_PAUSE_MAX_MS, BUSY_PAUSE_MS * 2 ** Math.min(strand.exhaustions, 10));
-    strand.exhaustions++;
-    strand.isPaused = true;
-    strand.timer = ctx.schedule(ms, 'shell.wake', { strand: strand.id });
+  #pause(ctx: ShellContext, coroutine: Coroutine): void {
+    const ms = Math.min(BUSY_PAUSE_MAX_MS, BUSY_PAUSE_MS * 2 ** Math.min(coroutine.exhaustions, 10));
+    coroutine.exhaustions++;
+    coroutine.isPaused = true;
+    coroutine.timer = ctx.schedule(ms, 'shell.wake', { coroutine: coroutine.id });
   }
 
-  #step(ctx: ShellContext, strand: Strand): void {
+  #step(ctx: ShellContext, coroutine: Coroutine): void {
     countStep();
     const before = this.#current;
-    this.#current = strand;
-    const { signal, resume } = strand;
-    this.#disarm(ctx, strand);
+    this.#current = coroutine;
+    const { signal, resume } = coroutine;
+    this.#disarm(ctx, coroutine);
     try {
-      const go = () => (signal ? strand.run.throw(signal) : strand.run.next(resume));
-      const result = ctx.because(strand.cause, go);
-      if (result.done) this.#end(ctx, strand, result.value);
-      else this.#arm(ctx, strand, result.value);
+      const go = () => (signal ? coroutine.run.throw(signal) : coroutine.run.next(resume));
+      const result = ctx.because(coroutine.cause, go);
+      if (result.done) this.#end(ctx, coroutine, result.value);
+      else this.#arm(ctx, coroutine, result.value);
     } catch (error) {
       if (!(error instanceof Error)) throw error;
       this.#end(
         ctx,
-        strand,
+        coroutine,
         error instanceof Interrupted ? error.exitCode : error instanceof BrokenPipe ? 141 : 1,
         error,
       );
@@ -195,61 +201,62 @@ export class Scheduler {
     }
   }
 
-  #disarm(ctx: ShellContext, strand: Strand): void {
-    ctx.cancel(strand.timer);
-    strand.timer = undefined;
-    strand.wait = undefined;
-    strand.resume = undefined;
-    strand.signal = undefined;
-    strand.isPaused = false;
+  #disarm(ctx: ShellContext, coroutine: Coroutine): void {
+    ctx.cancel(coroutine.timer);
+    coroutine.timer = undefined;
+    coroutine.wait = undefined;
+    coroutine.resume = undefined;
+    coroutine.signal = undefined;
+    coroutine.isPaused = false;
   }
 
-  #arm(ctx: ShellContext, strand: Strand, wait: Wait): void {
-    strand.wait = wait;
-    strand.from = wait.from;
-    if (wait.for !== 'condition') strand.exhaustions = 0;
-    const line = wait.for === 'line' ? this.#lines.request(strand, wait) : undefined;
-    if (line !== undefined) this.answer(strand, line);
+  #arm(ctx: ShellContext, coroutine: Coroutine, wait: Wait): void {
+    coroutine.wait = wait;
+    coroutine.from = wait.from;
+    if (wait.for !== 'condition') coroutine.exhaustions = 0;
+    const line = wait.for === 'line' ? this.#lines.request(coroutine, wait) : undefined;
+    if (line !== undefined) this.answer(coroutine, line);
     else if (wait.for !== 'condition' && wait.ms !== undefined) {
-      strand.timer = ctx.schedule(Math.max(0, wait.ms), 'shell.wake', { strand: strand.id });
+      coroutine.timer = ctx.schedule(Math.max(0, wait.ms), 'shell.wake', { coroutine: coroutine.id });
     }
   }
 
   /** Gives a waiting reader its line. */
-  answer(strand: Strand, line: string | null): void {
-    strand.wait = undefined;
-    strand.resume = { line };
+  answer(coroutine: Coroutine, line: string | null): void {
+    coroutine.wait = undefined;
+    coroutine.resume = { line };
   }
 
-  #end(ctx: ShellContext, strand: Strand, exitCode: number, fault?: Error): void {
-    ctx.cancel(strand.timer);
-    strand.exitCode = exitCode;
-    strand.fault = fault;
-    this.#strands.splice(this.#strands.indexOf(strand), 1);
-    this.#lines.ended(strand);
+  #end(ctx: ShellContext, coroutine: Coroutine, exitCode: number, fault?: Error): void {
+    ctx.cancel(coroutine.timer);
+    coroutine.exitCode = exitCode;
+    coroutine.fault = fault;
+    this.#coroutines.splice(this.#coroutines.indexOf(coroutine), 1);
+    this.#lines.ended(coroutine);
   }
 
   /** A timer of `shell.wake` fired. */
   wake(ctx: ShellContext, id: number): void {
-    const strand = this.#strands.find((other) => other.id === id);
-    if (!strand) return;
-    strand.timer = undefined;
-    if (strand.isPaused) strand.isPaused = false;
-    else strand.wait = undefined;
+    const coroutine = this.#coroutines.find((other) => other.id === id);
+    if (!coroutine) return;
+    coroutine.timer = undefined;
+    if (coroutine.isPaused) coroutine.isPaused = false;
+    else coroutine.wait = undefined;
     this.run(ctx);
   }
 
   /** Schedules the coroutines that are waiting for an event to continue after the current handler. */
   noticeEvent(ctx: ShellContext): void {
-    if (this.#isEventTimerSet || !this.#strands.some((strand) => strand.wait?.for === 'event')) return;
+    if (this.#isEventTimerSet || !this.#coroutines.some((coroutine) => coroutine.wait?.for === 'event'))
+      return;
     this.#isEventTimerSet = true;
     ctx.schedule(0, 'shell.events', {});
   }
 
   wakeForEvents(ctx: ShellContext): void {
     this.#isEventTimerSet = false;
-    for (const strand of this.#strands) {
-      if (strand.wait?.for === 'event') strand.wait = undefined;
+    for (const coroutine of this.#coroutines) {
+      if (coroutine.wait?.for === 'event') coroutine.wait = undefined;
     }
     this.run(ctx);
   }
@@ -257,31 +264,33 @@ export class Scheduler {
   /**
    * Throws an error into these coroutines. Those that only wait for others are skipped, since it propagates to them.
    */
-  signal(strands: readonly Strand[], make: () => Error): void {
-    for (const strand of strands) {
-      if (strand.wait?.for === 'condition' && strand.wait.isJoin) continue;
-      strand.signal = make();
-      strand.isStopped = false;
+  signal(coroutines: readonly Coroutine[], make: () => Error): void {
+    for (const coroutine of coroutines) {
+      if (coroutine.wait?.for === 'condition' && coroutine.wait.isJoin) continue;
+      coroutine.signal = make();
+      coroutine.isStopped = false;
     }
   }
 
   /** Ends coroutines silently, running their `finally` blocks. */
-  kill(ctx: ShellContext, strands: readonly Strand[], exitCode: number): void {
-    for (const strand of [...strands].reverse()) {
-      if (strand.exitCode !== undefined || strand === this.#current) continue;
-      strand.run.return(exitCode);
-      this.#end(ctx, strand, exitCode);
+  kill(ctx: ShellContext, coroutines: readonly Coroutine[], exitCode: number): void {
+    for (const coroutine of [...coroutines].reverse()) {
+      if (coroutine.exitCode !== undefined || coroutine === this.#current) continue;
+      coroutine.run.return(exitCode);
+      this.#end(ctx, coroutine, exitCode);
     }
   }
 
   /** All coroutines of the current command line, including the current one. */
-  relatives(): readonly Strand[] {
+  relatives(): readonly Coroutine[] {
     const origin = this.#current?.ancestors.at(-1) ?? this.#current?.id;
-    return this.#strands.filter(({ id, ancestors }) => (ancestors.at(-1) ?? id) === origin);
+    return this.#coroutines.filter(({ id, ancestors }) => (ancestors.at(-1) ?? id) === origin);
   }
 
   /** A coroutine and all its descendants. */
-  family(root: Strand): readonly Strand[] {
-    return this.#strands.filter((strand) => strand === root || strand.ancestors.includes(root.id));
+  family(root: Coroutine): readonly Coroutine[] {
+    return this.#coroutines.filter(
+      (coroutine) => coroutine === root || coroutine.ancestors.includes(root.id),
+    );
   }
 }

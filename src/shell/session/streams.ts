@@ -9,8 +9,8 @@ import {
 } from '../../simulator/os/files/content.ts';
 import { hasLineFeed, splitFirstLine, splitLines } from '../../simulator/os/files/content-text.ts';
 import type { Errno } from '../../simulator/os/types.ts';
-import { cloneFile, type Place, statFile, writeFile, writeFileAt } from '../files.ts';
-import { COST, limitedText, spend } from '../limits.ts';
+import { cloneFile, type PathContext, statFile, writeFile, writeFileAt } from '../files.ts';
+import { COST, chargeWork, limitedText } from '../limits.ts';
 import { charactersOf } from '../plain-text.ts';
 
 /** Writers wait while a pipe holds more than this (`pipe(7)`). */
@@ -92,7 +92,7 @@ export class Pipe implements Output {
 
   write(text: string): void {
     if (this.#state.isReaderGone) throw new BrokenPipe();
-    spend(COST.step + text.length * COST.pipedCharacter);
+    chargeWork(COST.step + text.length * COST.pipedCharacter);
     this.#state.text = limitedText(appendContent(this.#state.text, text));
   }
 
@@ -112,7 +112,7 @@ export class Pipe implements Output {
   /** The next line without its line feed; null at the end. Call it when `hasLine`. */
   takeLine(): string | null {
     if (this.#state.text === '') return null;
-    spend(COST.line);
+    chargeWork(COST.line);
     if (!this.hasPlainLine && isBulk(this.#state.text)) this.#writeOut();
     const { line, rest } = splitFirstLine(this.#state.text);
     this.#state.text = rest;
@@ -122,7 +122,7 @@ export class Pipe implements Output {
   /** Expands the bulk content of the next lines into real characters. */
   #writeOut(): void {
     const { first, rest } = splitLines(this.#state.text, LINES_AHEAD);
-    spend(LINES_AHEAD * COST.word);
+    chargeWork(LINES_AHEAD * COST.word);
     this.#state.text = joinContent(charactersOf(first), rest);
   }
 
@@ -143,7 +143,7 @@ export class Pipe implements Output {
 }
 
 /** A file that is open for writing: plain data, so that it can be kept in a frame. */
-export interface FileState extends Pick<Place, 'host' | 'container'> {
+export interface FileState extends Pick<PathContext, 'host' | 'container'> {
   readonly cwd: string;
   readonly path: string;
   /** The buffered text. */
@@ -157,7 +157,7 @@ export interface FileState extends Pick<Place, 'host' | 'container'> {
 
 /** The state of a newly opened file. */
 export function fileState(
-  { host, container = null, cwd }: Place,
+  { host, container = null, cwd }: PathContext,
   path: string,
   isAppended = false,
 ): FileState {
@@ -168,10 +168,10 @@ export function fileState(
 export class FileOutput implements Output {
   readonly isTty = false;
   readonly isFull = false;
-  readonly #place: Place;
+  readonly #place: PathContext;
   readonly #state: FileState;
 
-  constructor(ctx: Place['ctx'], state: FileState) {
+  constructor(ctx: PathContext['ctx'], state: FileState) {
     const { host, container, cwd } = state;
     this.#place = { ctx, host, container, cwd };
     this.#state = state;

@@ -1,7 +1,7 @@
 /** Subshells: commands that run on a copy of the environment. */
 import { copyEnvironment } from '../environment.ts';
-import { enter } from '../frames.ts';
-import type { Run, ShellEnvironment } from '../types.ts';
+import { enterFrame } from '../frames.ts';
+import type { ProgramRun, ShellEnvironment } from '../types.ts';
 import { Jump, type Shell, ShellExit } from './shell.ts';
 
 declare module '../frames.ts' {
@@ -11,8 +11,8 @@ declare module '../frames.ts' {
 }
 
 /** Runs `run` in a subshell. `exit` ends only the subshell. */
-export function* inCopy(shell: Shell, run: (inner: Shell) => Run): Run {
-  const frame = enter(shell, 'subshell', () => ({
+export function* runInSubshell(shell: Shell, run: (inner: Shell) => ProgramRun): ProgramRun {
+  const frame = enterFrame(shell, 'subshell', () => ({
     kind: 'subshell',
     environment: copyEnvironment(shell.environment),
   }));
@@ -25,9 +25,9 @@ export function* inCopy(shell: Shell, run: (inner: Shell) => Run): Run {
 }
 
 /** Like `runInSubshell`, for a separate coroutine, where `return`, `break` and `continue` have nothing to unwind to. */
-export function* inOwnStrand(shell: Shell, run: (inner: Shell) => Run): Run {
+export function* runInForkedSubshell(shell: Shell, run: (inner: Shell) => ProgramRun): ProgramRun {
   try {
-    return yield* inCopy(shell, run);
+    return yield* runInSubshell(shell, run);
   } catch (error) {
     if (error instanceof Jump) return error.kind === 'return' ? error.count : 0;
     throw error;

@@ -1,6 +1,6 @@
 /** Saves the results of a command's `$(…)` substitutions, so that it can be resumed while one of them is running. */
 import { copyEnvironment, getVariable } from '../environment.ts';
-import { enter, type FrameOf } from '../frames.ts';
+import { enterFrame, type FrameOf } from '../frames.ts';
 import type { Command, WordPart } from '../language/syntax.ts';
 import type { ShellEnvironment } from '../types.ts';
 import type { Shell } from './shell.ts';
@@ -10,13 +10,13 @@ declare module '../frames.ts' {
     /** Words that are being expanded. */
     substitutions: {
       readonly done: { readonly text: string; readonly exitCode: number }[];
-      running?: Running;
+      running?: RunningSubstitution;
     };
   }
 }
 
 /** A running `$(…)` and its output so far. */
-interface Running {
+interface RunningSubstitution {
   readonly environment: ShellEnvironment;
   text: string;
 }
@@ -38,7 +38,7 @@ export function hasWildcard(text: string): boolean {
 }
 
 /** Whether a word part expands to the same value later. */
-function isLasting({ environment }: Shell, part: WordPart): boolean {
+function isStable({ environment }: Shell, part: WordPart): boolean {
   switch (part.kind) {
     case 'text':
       return part.isQuoted || !hasWildcard(part.text);
@@ -58,15 +58,17 @@ function isLasting({ environment }: Shell, part: WordPart): boolean {
  * Enters the frame that saves substitution results. Undefined if there are none, or the words cannot safely be
  * expanded again.
  */
-export function keepSubstitutions(shell: Shell, command: Simple): FrameOf<'substitutions'> | undefined {
-  if (!hasSubstitution(command) || !partsOf(command).every((part) => isLasting(shell, part)))
-    return undefined;
-  return enter(shell, 'substitutions', () => ({ kind: 'substitutions', done: [] }));
+export function enterSubstitutionFrame(shell: Shell, command: Simple): FrameOf<'substitutions'> | undefined {
+  if (!hasSubstitution(command) || !partsOf(command).every((part) => isStable(shell, part))) return undefined;
+  return enterFrame(shell, 'substitutions', () => ({ kind: 'substitutions', done: [] }));
 }
 
 /** Returns the `$(…)` being resumed, or starts a new one on a copy of the environment. */
-export function runningIn(shell: Shell, kept: FrameOf<'substitutions'> | undefined): Running {
-  const running = kept?.running ?? { environment: copyEnvironment(shell.environment), text: '' };
-  if (kept) kept.running = running;
+export function currentSubstitution(
+  shell: Shell,
+  frame: FrameOf<'substitutions'> | undefined,
+): RunningSubstitution {
+  const running = frame?.running ?? { environment: copyEnvironment(shell.environment), text: '' };
+  if (frame) frame.running = running;
   return running;
 }

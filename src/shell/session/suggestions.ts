@@ -9,7 +9,7 @@ const NEAR_MISS_LENGTH_MIN = 3;
 const MISSING_SPACE = /^(pvecm|pvesr|pvesm|ha-manager|qm|pct|zpool|zfs|ceph|systemctl)[-_]?([a-z]{4,})$/;
 
 /** One character is added, missing or wrong, or two neighbours are swapped. */
-function isOneSlipApart(typed: string, name: string): boolean {
+function isOneEditApart(typed: string, name: string): boolean {
   let at = 0;
   while (at < typed.length && typed[at] === name[at]) at++;
   const [rest, other] = [typed.slice(at), name.slice(at)];
@@ -23,14 +23,14 @@ function candidates(names: readonly string[], typed: string, next: string): read
   const split = MISSING_SPACE.exec(typed);
   return [
     names.filter((name) => name === typed || joined.includes(name)),
-    typed.length < NEAR_MISS_LENGTH_MIN ? [] : names.filter((name) => isOneSlipApart(typed, name)),
+    typed.length < NEAR_MISS_LENGTH_MIN ? [] : names.filter((name) => isOneEditApart(typed, name)),
     split ? [`${split[1]} ${split[2]}`] : [],
   ];
 }
 
 /** A note below "command not found", or nothing. Pipes and files get only what bash would write. */
 export function suggestionNote(shell: Shell, [name = '', next = '']: readonly string[]): string {
-  const { programs } = shell.machine;
+  const { programs } = shell.runtime;
   // A known name is spelled correctly; it is just not installed here.
   if (!shell.streams.stderr.isTty || programs.has(name)) return '';
   for (const group of candidates(programs.names, name.toLowerCase(), next.toLowerCase())) {

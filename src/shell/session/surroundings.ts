@@ -3,17 +3,17 @@
 import { appendContent } from '../../simulator/os/files/content.ts';
 import { hostnameOf } from '../container.ts';
 import { detached, type FrameOf } from '../frames.ts';
-import type { Surroundings } from '../language/expansion.ts';
+import type { ExpansionContext } from '../language/expansion.ts';
 import { patternOf } from '../language/fields.ts';
 import { limitedText } from '../limits.ts';
 import { charactersOf } from '../plain-text.ts';
 import { filesMatching } from '../wildcards.ts';
 import type { Shell } from './shell.ts';
 import { CallbackOutput } from './streams.ts';
-import { hasWildcard, runningIn } from './substitutions.ts';
+import { currentSubstitution, hasWildcard } from './substitutions.ts';
 
 function dynamicVariable(shell: Shell, name: string): string | undefined {
-  const { ctx } = shell.machine;
+  const { ctx } = shell.runtime;
   switch (name) {
     case 'RANDOM':
       return String(ctx.randomInt('shell.random', 0, 32_767));
@@ -43,20 +43,20 @@ function dynamicVariable(shell: Shell, name: string): string | undefined {
 export const DEPTH_MAX = 40;
 
 /** Creates the expansion context. `saved` is the frame that stores the results of `$(…)` for resuming. */
-export function surroundings(shell: Shell, kept?: FrameOf<'substitutions'>): Surroundings {
+export function expansionContextOf(shell: Shell, saved?: FrameOf<'substitutions'>): ExpansionContext {
   let count = 0;
   return {
     environment: shell.environment,
-    matchFiles: (field) => filesMatching({ ctx: shell.machine.ctx, ...shell.environment }, patternOf(field)),
+    matchFiles: (field) => filesMatching({ ctx: shell.runtime.ctx, ...shell.environment }, patternOf(field)),
     dynamicVariable: (name) => dynamicVariable(shell, name),
     *substitute(source) {
-      const before = kept?.done[count++];
+      const before = saved?.done[count++];
       if (before) {
         shell.environment.lastExit = before.exitCode;
         return before.text;
       }
-      const slot = kept?.done.every(({ text }) => !hasWildcard(text)) === true ? kept : undefined;
-      const running = runningIn(shell, slot);
+      const slot = saved?.done.every(({ text }) => !hasWildcard(text)) === true ? saved : undefined;
+      const running = currentSubstitution(shell, slot);
       const inner: Shell = {
         ...shell,
         depth: shell.depth + 1,
@@ -69,12 +69,12 @@ export function surroundings(shell: Shell, kept?: FrameOf<'substitutions'>): Sur
           ),
         },
       };
-      const exitCode = yield* shell.machine.interpret(inner, source);
+      const exitCode = yield* shell.runtime.interpret(inner, source);
       shell.environment.lastExit = exitCode;
       const text = charactersOf(running.text).replaceAll('\0', '');
-      kept?.done.push({ text, exitCode });
-      delete kept?.running;
-      delete kept?.inner;
+      saved?.done.push({ text, exitCode });
+      delete saved?.running;
+      delete saved?.inner;
       return text;
     },
   };

@@ -1,7 +1,7 @@
 /** The output of bash's `time`. Computation takes no virtual time, so only `real` is non-zero. */
 import { getVariable } from '../environment.ts';
 import type { Pipeline } from '../language/syntax.ts';
-import { complain, type Shell } from './shell.ts';
+import { printError, type Shell } from './shell.ts';
 
 /** bash's formats when `TIMEFORMAT` is not set, and with `-p`. */
 const FORMATS = {
@@ -33,5 +33,5 @@ export function printTimes(shell: Shell, { timed }: Pipeline, elapsedMs: number)
     return duration(letter === 'R' ? elapsedMs : 0, places, long === 'l');
   });
   if (wrong === undefined) shell.streams.stderr.write(`${text}\n`);
-  else complain(shell, `TIMEFORMAT: \`${wrong}': invalid format character`);
+  else printError(shell, `TIMEFORMAT: \`${wrong}': invalid format character`);
 }

@@ -2,13 +2,13 @@
 import type { FrameOf } from '../frames.ts';
 import { Interrupted } from '../interrupted.ts';
 import type { List } from '../language/syntax.ts';
-import type { Run, SessionState, Wait } from '../types.ts';
+import type { ProgramRun, SessionState, Wait } from '../types.ts';
 import { noteIgnoredSettings } from './ignored-settings.ts';
 import { promptOf } from './prompt.ts';
 import { readCommand } from './read-command.ts';
 import { reportError } from './report-error.ts';
-import { isControlFlow, Jump, type Machine, ShellExit, sessionShell } from './shell.ts';
-import type { Strand } from './strand.ts';
+import { isControlFlow, Jump, ShellExit, type ShellRuntime, sessionShell } from './shell.ts';
+import type { Coroutine } from './strand.ts';
 
 declare module '../frames.ts' {
   interface FrameMap {
@@ -18,12 +18,12 @@ declare module '../frames.ts' {
 }
 
 function show(
-  machine: Machine,
+  runtime: ShellRuntime,
   session: SessionState,
   stream: 'prompt' | 'echo' | 'stdout',
   text: string,
 ): void {
-  machine.terminal.show(machine.ctx.world, session.id, stream, text);
+  runtime.terminal.show(runtime.ctx.world, session.id, stream, text);
 }
 
 function setMode(session: SessionState, mode: SessionState['mode'], promptText: string): void {
@@ -32,43 +32,43 @@ function setMode(session: SessionState, mode: SessionState['mode'], promptText: 
 }
 
 /** Shows the prompt and waits for a command; lines typed ahead are taken at once. */
-export function showPrompt(machine: Machine, session: SessionState): void {
+export function showPrompt(runtime: ShellRuntime, session: SessionState): void {
   for (;;) {
-    show(machine, session, 'stdout', machine.jobs.takeEnded(session.id));
-    const prompt = promptOf(machine.ctx, session);
+    show(runtime, session, 'stdout', runtime.jobs.takeEnded(session.id));
+    const prompt = promptOf(runtime.ctx, session);
     setMode(session, 'prompt', prompt);
-    show(machine, session, 'prompt', prompt);
+    show(runtime, session, 'prompt', prompt);
     const line = session.typedAhead.shift();
     if (line === undefined) return;
-    show(machine, session, 'echo', `${line}\n`);
-    if (takeCommand(machine, session, line)) return;
+    show(runtime, session, 'echo', `${line}\n`);
+    if (takeCommand(runtime, session, line)) return;
   }
 }
 
 /** Processes a line as all or part of a command. Returns true if a command was started. */
-function takeCommand(machine: Machine, session: SessionState, line: string): boolean {
-  const shell = sessionShell(machine, session);
+function takeCommand(runtime: ShellRuntime, session: SessionState, line: string): boolean {
+  const shell = sessionShell(runtime, session);
   const list = readCommand(shell, line);
   if (!list || list.length === 0) return false;
   setMode(session, 'busy', '');
   const source = session.history.at(-1) ?? line;
-  const { ctx } = machine;
-  const tell = () => ctx.emit('shell.command', { session: session.id, line: source }, session.host);
-  const cause = ctx.because(undefined, tell);
+  const { ctx } = runtime;
+  const emitCommand = () => ctx.emit('shell.command', { session: session.id, line: source }, session.host);
+  const cause = ctx.because(undefined, emitCommand);
   const root: FrameOf<'line'> = { kind: 'line', list, source, host: session.host };
-  const run = runLine(machine, session, root);
-  machine.scheduler.start(ctx, { session: session.id, root, run, isForeground: true, cause });
+  const run = runLine(runtime, session, root);
+  runtime.scheduler.start(ctx, { session: session.id, root, run, isForeground: true, cause });
   return true;
 }
 
 /** Runs one command line of the prompt; `exit` ends the session with it. */
-export function* runLine(machine: Machine, session: SessionState, root: FrameOf<'line'>): Run {
-  const shell = sessionShell(machine, session, root);
+export function* runLine(runtime: ShellRuntime, session: SessionState, root: FrameOf<'line'>): ProgramRun {
+  const shell = sessionShell(runtime, session, root);
   const { list, source: line, host } = root;
   let exitCode = 0;
   let isLeaving = false;
   try {
-    exitCode = yield* machine.execute(shell, list);
+    exitCode = yield* runtime.execute(shell, list);
   } catch (error) {
     if (error instanceof Interrupted) exitCode = error.exitCode;
     else if (error instanceof ShellExit) {
@@ -80,35 +80,35 @@ export function* runLine(machine: Machine, session: SessionState, root: FrameOf<
   noteIgnoredSettings(shell);
   session.lastExit = exitCode;
   if (isLeaving) setMode(session, 'closed', '');
-  machine.ctx.emit('shell.command-ended', { session: session.id, line, exitCode }, host);
+  runtime.ctx.emit('shell.command-ended', { session: session.id, line, exitCode }, host);
   return exitCode;
 }
 
-function isRaw({ wait }: Strand): boolean {
+function isRaw({ wait }: Coroutine): boolean {
   return wait?.for === 'line' && wait.isRaw === true;
 }
 
 /** Gives bytes to a program that reads single keys; false when none does. */
-export function typeKeys(machine: Machine, sessionId: string, data: string): boolean {
-  const reader = machine.scheduler.reader(sessionId);
+export function typeKeys(runtime: ShellRuntime, sessionId: string, data: string): boolean {
+  const reader = runtime.scheduler.reader(sessionId);
   if (!reader || !isRaw(reader)) return false;
-  machine.scheduler.answer(reader, data);
+  runtime.scheduler.answer(reader, data);
   return true;
 }
 
 /** Delivers a typed line to the reading program or the prompt, or buffers it. */
-export function typeLine(machine: Machine, sessionId: string, text: string): void {
-  const session = machine.ctx.world.shell.sessions[sessionId];
+export function typeLine(runtime: ShellRuntime, sessionId: string, text: string): void {
+  const session = runtime.ctx.world.shell.sessions[sessionId];
   if (!session || session.mode === 'closed') return;
-  if (typeKeys(machine, sessionId, `${text}\r`)) return;
-  const reader = machine.scheduler.reader(sessionId);
+  if (typeKeys(runtime, sessionId, `${text}\r`)) return;
+  const reader = runtime.scheduler.reader(sessionId);
   if (reader) {
-    show(machine, session, 'echo', session.mode === 'secret' ? '\n' : `${text}\n`);
+    show(runtime, session, 'echo', session.mode === 'secret' ? '\n' : `${text}\n`);
     setMode(session, 'busy', '');
-    machine.scheduler.answer(reader, text);
+    runtime.scheduler.answer(reader, text);
   } else if (session.mode === 'prompt') {
-    show(machine, session, 'echo', `${text}\n`);
-    if (!takeCommand(machine, session, text)) showPrompt(machine, session);
+    show(runtime, session, 'echo', `${text}\n`);
+    if (!takeCommand(runtime, session, text)) showPrompt(runtime, session);
   } else {
     session.typedAhead.push(text);
   }
@@ -118,31 +118,31 @@ export function typeLine(machine: Machine, sessionId: string, text: string): voi
 export const lineSource = {
   /** Shows the prompt. Returns a line that was typed ahead, null for a background command, or undefined to wait. */
   request(
-    machine: Machine,
-    strand: Strand,
+    runtime: ShellRuntime,
+    coroutine: Coroutine,
     wait: Wait & { readonly for: 'line' },
   ): string | null | undefined {
-    const session = machine.ctx.world.shell.sessions[strand.session];
-    if (!session || !strand.isForeground) return null;
+    const session = runtime.ctx.world.shell.sessions[coroutine.session];
+    if (!session || !coroutine.isForeground) return null;
     if (wait.isRaw) {
       setMode(session, 'keys', '');
       const early = session.typedAhead.shift();
       return early === undefined ? undefined : `${early}\r`;
     }
     const prompt = wait.prompt ?? '';
-    show(machine, session, 'prompt', prompt);
+    show(runtime, session, 'prompt', prompt);
     setMode(session, wait.isCommand ? 'prompt' : wait.secret ? 'secret' : 'question', prompt);
     const line = session.typedAhead.shift();
     if (line === undefined) return undefined;
-    show(machine, session, 'echo', wait.secret ? '\n' : `${line}\n`);
+    show(runtime, session, 'echo', wait.secret ? '\n' : `${line}\n`);
     setMode(session, 'busy', '');
     return line;
   },
 
   /** Shows the prompt again when the last foreground coroutine has ended. */
-  ended(machine: Machine, strand: Strand): void {
-    const session = machine.ctx.world.shell.sessions[strand.session];
-    if (!session || session.mode === 'closed' || !strand.isForeground) return;
-    if (machine.scheduler.foreground(session.id).length === 0) showPrompt(machine, session);
+  ended(runtime: ShellRuntime, coroutine: Coroutine): void {
+    const session = runtime.ctx.world.shell.sessions[coroutine.session];
+    if (!session || session.mode === 'closed' || !coroutine.isForeground) return;
+    if (runtime.scheduler.foreground(session.id).length === 0) showPrompt(runtime, session);
   },
 };

@@ -5,18 +5,18 @@ import type { CephCluster, Pool } from './types.ts';
 /** `mon_target_pg_per_osd` */
 const GROUPS_PER_OSD = 100;
 /** The default minimum number of placement groups (`PG_NUM_MIN`). */
-const LEAST = 32;
+const DEFAULT_MIN_PG_COUNT = 32;
 /** `pg_autoscale_bias`: the metadata pool of a CephFS is small but busy. */
 const METADATA_BIAS = 4;
 
-function keepsDirectories({ fileSystems }: CephCluster, { name }: Pool): boolean {
+function isMetadataPool({ fileSystems }: CephCluster, { name }: Pool): boolean {
   return fileSystems.some((fileSystem) => name === `${fileSystem}_metadata`);
 }
 
 /** `pg_num_min` of a pool. Ceph sets it for the manager's pool and for CephFS metadata pools. */
-export function leastPgCount(cluster: CephCluster, pool: Pool): number | undefined {
+export function minPgCount(cluster: CephCluster, pool: Pool): number | undefined {
   if (pool.application === 'mgr') return 1;
-  return keepsDirectories(cluster, pool) ? 16 : undefined;
+  return isMetadataPool(cluster, pool) ? 16 : undefined;
 }
 
 function nearestPowerOfTwo(value: number): number {
@@ -30,9 +30,9 @@ export function optimalPgCount(cluster: CephCluster, pool: Pool): number {
   const wholeBytes = totalBytes(cluster);
   const share = wholeBytes === 0 ? 0 : (pool.storedBytes * pool.size) / wholeBytes;
   const groups = cluster.osds.filter(({ isIn }) => isIn).length * GROUPS_PER_OSD;
-  const bias = keepsDirectories(cluster, pool) ? METADATA_BIAS : 1;
+  const bias = isMetadataPool(cluster, pool) ? METADATA_BIAS : 1;
   return Math.max(
-    leastPgCount(cluster, pool) ?? LEAST,
+    minPgCount(cluster, pool) ?? DEFAULT_MIN_PG_COUNT,
     nearestPowerOfTwo((share * groups * bias) / pool.size),
   );
 }

@@ -2,7 +2,7 @@
 import type { Context } from '../kernel/types.ts';
 import { cephClusterOf } from './config.ts';
 import { waitingPools } from './groups.ts';
-import { hears } from './reach.ts';
+import { canReachOverCeph } from './reach.ts';
 import type { CephCluster, CephWorld } from './types.ts';
 
 /**
@@ -12,7 +12,7 @@ import type { CephCluster, CephWorld } from './types.ts';
 function stalledPools(world: CephWorld, cluster: CephCluster, host: string): readonly string[] {
   const silent = new Set(
     cluster.osds
-      .filter((osd) => osd.silentSinceMs !== undefined || !hears(world, cluster, host, osd.host))
+      .filter((osd) => osd.silentSinceMs !== undefined || !canReachOverCeph(world, cluster, host, osd.host))
       .map(({ id }) => id),
   );
   return waitingPools(cluster, silent);
@@ -24,7 +24,7 @@ export function isStalled(world: CephWorld, cluster: CephCluster, host: string, 
 }
 
 /** Recomputes `cluster.stalled` and emits `ceph.io` for each host whose list has changed. */
-export function tellClients(ctx: Context<CephWorld>, cluster: CephCluster): void {
+export function updateStalledPools(ctx: Context<CephWorld>, cluster: CephCluster): void {
   const { world } = ctx;
   const before = cluster.stalled;
   const hosts = Object.keys(world.os).filter((host) => cephClusterOf(world, host) === cluster);

@@ -28,7 +28,7 @@ function writtenShare({ images }: CephCluster, { name, objects, writtenObjectsPe
   return Object.values(images).some(({ pool, writer }) => pool === name && writer) ? 1 / objects : 0;
 }
 
-function received(copy: Copy, share: number): Copy {
+function afterReceiving(copy: Copy, share: number): Copy {
   const left = (value: number, done: number) => (value - done < EPSILON ? 0 : value - done);
   if (missingShare([copy], copy.osd) - share < EPSILON) return { osd: copy.osd, unfilled: 0, outdated: 0 };
   const outdated = left(copy.outdated, share);
@@ -49,7 +49,7 @@ export function copiesAt(
   const hasOwnSource = copies.some((copy) => isMember(copy) && isCurrent(copy));
   return copies.map((copy) => {
     if (receivers.includes(copy.osd)) {
-      return received(copy, (RECOVERY_OBJECTS_PER_SECOND * seconds) / objectsIn(group));
+      return afterReceiving(copy, (RECOVERY_OBJECTS_PER_SECOND * seconds) / objectsIn(group));
     }
     // A copy that the members still recover from has all the objects they lack, so it stays current.
     if (written === 0 || isMember(copy) || (isCurrent(copy) && !hasOwnSource)) return copy;
@@ -72,7 +72,7 @@ export function storedCopies(
 }
 
 /** Removes the copies of a destroyed OSD, because a new OSD may get the same id. */
-export function forgetCopies(cluster: CephCluster, id: number): void {
+export function removeCopies(cluster: CephCluster, id: number): void {
   for (const [name, record] of Object.entries(cluster.groups)) {
     cluster.groups[name] = {
       ...record,

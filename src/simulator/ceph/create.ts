@@ -5,7 +5,7 @@ import { startUnit } from '../os/units.ts';
 import { commitFile } from '../pmxcfs/replicate.ts';
 import { CEPH_CONF, formatCephConfig } from './config.ts';
 import { addOsdUnit, osdUnit } from './osd-units.ts';
-import { review } from './review.ts';
+import { reconcile } from './review.ts';
 import { emptyCephCluster } from './spec.ts';
 import type { CephCluster, CephWorld, Pool, PoolSettings } from './types.ts';
 
@@ -41,14 +41,14 @@ export function createOsd(
   cluster.osds.push({ ...disk, id, deviceClass, madeAtMs: ctx.nowMs, isUp: false, isIn: false });
   addOsdUnit(ctx.world.os[host], id);
   startUnit(ctx, host, osdUnit(id));
-  review(ctx, cluster.fsid);
+  reconcile(ctx, cluster.fsid);
 }
 
 /** Adds a CephFS. Its pools must already exist. */
 export function createFileSystem(ctx: Context<CephWorld>, cluster: CephCluster, name: string): void {
   cluster.epoch += 1;
   cluster.fileSystems = [...cluster.fileSystems, name];
-  review(ctx, cluster.fsid);
+  reconcile(ctx, cluster.fsid);
 }
 
 /** Creates an empty pool. */
@@ -61,5 +61,5 @@ export function createPool(
   const id = Math.max(0, ...cluster.pools.map((other) => other.id)) + 1;
   const empty = { objects: 0, storedBytes: 0, writtenObjectsPerSecond: 0 };
   cluster.pools = [...cluster.pools, { ...pool, ...empty, id, epoch: cluster.epoch }];
-  review(ctx, cluster.fsid);
+  reconcile(ctx, cluster.fsid);
 }

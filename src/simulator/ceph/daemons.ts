@@ -2,7 +2,7 @@
 import type { Context } from '../kernel/types.ts';
 import { commitFile } from '../pmxcfs/replicate.ts';
 import { CEPH_CONF, cephConfigText } from './config.ts';
-import { review } from './review.ts';
+import { reconcile } from './review.ts';
 import type { CephCluster, CephWorld, Monitor } from './types.ts';
 
 /** The monitor's IPv4 address as a number, which determines its rank. */
@@ -24,7 +24,7 @@ export function createMonitor(ctx: Context<CephWorld>, cluster: CephCluster, mon
   if (cluster.monitors.length === 0) cluster.managers = [host];
   cluster.monitors = [...cluster.monitors, monitor].sort((a, b) => rankOf(a) - rankOf(b));
   writeAddresses(ctx, cluster, host);
-  review(ctx, cluster.fsid);
+  reconcile(ctx, cluster.fsid);
 }
 
 /** Removes a host's monitor. Quorum then requires a majority of the remaining ones. */
@@ -33,30 +33,30 @@ export function removeMonitor(ctx: Context<CephWorld>, cluster: CephCluster, hos
   cluster.quorum = cluster.quorum.filter((other) => other !== host);
   cluster.quorumSinceMs = ctx.nowMs;
   writeAddresses(ctx, cluster, host);
-  review(ctx, cluster.fsid);
+  reconcile(ctx, cluster.fsid);
 }
 
 /** Adds a metadata server, which is on standby until a file system needs it. */
 export function createMetadataServer(ctx: Context<CephWorld>, cluster: CephCluster, host: string): void {
   cluster.metadataServers = [...cluster.metadataServers, host];
-  review(ctx, cluster.fsid);
+  reconcile(ctx, cluster.fsid);
 }
 
 export function removeMetadataServer(ctx: Context<CephWorld>, cluster: CephCluster, host: string): void {
   cluster.metadataServers = cluster.metadataServers.filter((other) => other !== host);
-  review(ctx, cluster.fsid);
+  reconcile(ctx, cluster.fsid);
 }
 
 /** Adds a manager, which is on standby if another one exists. */
 export function createManager(ctx: Context<CephWorld>, cluster: CephCluster, host: string): void {
   if (cluster.managers.length === 0) cluster.managerSinceMs = ctx.nowMs;
   cluster.managers = [...cluster.managers, host];
-  review(ctx, cluster.fsid);
+  reconcile(ctx, cluster.fsid);
 }
 
 /** Removes a manager. If it was the active one, the next takes over. */
 export function removeManager(ctx: Context<CephWorld>, cluster: CephCluster, host: string): void {
   if (cluster.managers[0] === host) cluster.managerSinceMs = ctx.nowMs;
   cluster.managers = cluster.managers.filter((other) => other !== host);
-  review(ctx, cluster.fsid);
+  reconcile(ctx, cluster.fsid);
 }

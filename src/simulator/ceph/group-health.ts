@@ -34,7 +34,7 @@ export function stuckTimes({ groups }: CephCluster): readonly number[] {
 }
 
 /** Counts the PGs with each problem. A PG's detail line describes the last of its problems. */
-function survey(
+function summarizeProblems(
   nowMs: number,
   cluster: CephCluster,
   groups: readonly GroupState[],
@@ -73,7 +73,7 @@ export function copiesText(
 export function groupChecks(world: CephWorld, cluster: CephCluster): HealthCheck[] {
   const groups = groupStates(cluster).filter(({ state }) => state !== 'active+clean');
   const check = (code: HealthCheck['code'], title: string, ...problems: Problem[]): HealthCheck[] => {
-    const { counts, details } = survey(world.kernel.nowMs, cluster, groups, problems);
+    const { counts, details } = summarizeProblems(world.kernel.nowMs, cluster, groups, problems);
     if (counts.length === 0) return [];
     const objects = code === 'PG_DEGRADED' ? copiesText(world, cluster, 'degraded') : undefined;
     const summary = `${title}: ${[objects ?? [], counts].flat().join(', ')}`;

@@ -115,11 +115,11 @@ export function copyCounts(
 }
 
 /** Names of the pools with a PG that cannot serve clients or that needs an unreachable OSD. */
-export function waitingPools(cluster: CephCluster, unheard: ReadonlySet<number>): readonly string[] {
-  const isUnheard = (osd: number) => unheard.has(osd);
+export function waitingPools(cluster: CephCluster, unreachable: ReadonlySet<number>): readonly string[] {
+  const isUnreachable = (osd: number) => unreachable.has(osd);
   const waiting = placementGroups(cluster).filter(({ id }) => {
     const record = cluster.groups[id];
-    return !canServe(record) || record.acting.some(isUnheard) || record.up.some(isUnheard);
+    return !canServe(record) || record.acting.some(isUnreachable) || record.up.some(isUnreachable);
   });
   return [...new Set(waiting.map(({ pool }) => pool.name))].sort();
 }

@@ -2,7 +2,7 @@
 import { DETECTION_MS, reporters } from './failure-reports.ts';
 import { offlineFileSystems } from './file-system.ts';
 import { groupChecks } from './group-health.ts';
-import { heardHosts } from './reach.ts';
+import { reachableHosts } from './reach.ts';
 import type { CephCluster, CephWorld, HealthCheck, Osd } from './types.ts';
 
 /** `osd_op_complaint_time` */
@@ -11,7 +11,7 @@ const COMPLAINT_MS = 30_000;
 const DEFAULT_SIZE = 3;
 
 function missingManager(world: CephWorld, cluster: CephCluster): HealthCheck[] {
-  const isThere = heardHosts(world, cluster, cluster.managers).length > 0;
+  const isThere = reachableHosts(world, cluster, cluster.managers).length > 0;
   return isThere ? [] : [{ code: 'MGR_DOWN', summary: 'no active mgr', details: [] }];
 }
 
@@ -75,7 +75,7 @@ function slowOps({ kernel: { nowMs } }: CephWorld, cluster: CephCluster): Health
   return [{ code: 'SLOW_OPS', summary, details: [] }];
 }
 
-function setFlags({ isNoout }: CephCluster): HealthCheck[] {
+function flagChecks({ isNoout }: CephCluster): HealthCheck[] {
   const summary = 'noout flag(s) set';
   return isNoout ? [{ code: 'OSDMAP_FLAGS', summary, details: [] }] : [];
 }
@@ -101,7 +101,7 @@ function fileSystemsWithoutServer(world: CephWorld, cluster: CephCluster): Healt
 }
 
 /** The overall status: `HEALTH_OK`, `HEALTH_WARN` or `HEALTH_ERR`. */
-export function healthWord(checks: readonly HealthCheck[]): string {
+export function healthStatus(checks: readonly HealthCheck[]): string {
   if (checks.some(({ isError }) => isError)) return 'HEALTH_ERR';
   return checks.length > 0 ? 'HEALTH_WARN' : 'HEALTH_OK';
 }
@@ -112,7 +112,7 @@ export function healthChecks(world: CephWorld, cluster: CephCluster): readonly H
     ...fileSystemsWithoutServer(world, cluster),
     ...missingManager(world, cluster),
     ...missingMonitors(cluster),
-    ...setFlags(cluster),
+    ...flagChecks(cluster),
     ...downOsds(cluster),
     ...groupChecks(world, cluster),
     ...slowOps(world, cluster),

@@ -4,13 +4,13 @@
  * host.
  */
 import type { Context } from '../kernel/types.ts';
-import { installedOn, lastNoteIn, writtenUntilNow } from '../os/disks/guest-image.ts';
-import { type NewWriter, newWriter } from '../os/steady-writer.ts';
+import { lastHeartbeatMsIn, withOsInstalled, writtenUntilNow } from '../os/disks/guest-image.ts';
+import { newWorkload, type WorkloadOptions } from '../os/steady-writer.ts';
 import { putImage } from './images.ts';
 import type { CephCluster, CephWorld, RbdImage } from './types.ts';
 
 /** The image with everything that its guest has written until now. */
-export function caughtUp(world: CephWorld, image: RbdImage): RbdImage {
+export function withWritesApplied(world: CephWorld, image: RbdImage): RbdImage {
   const { content, writer } = image;
   return writer ? { ...image, ...writtenUntilNow(world, content, writer) } : image;
 }
@@ -20,20 +20,20 @@ export function startImageWrites(
   { nowMs }: Context<CephWorld>,
   cluster: CephCluster,
   image: RbdImage,
-  { host, ...writer }: NewWriter & { readonly host: string },
+  { host, ...writer }: WorkloadOptions & { readonly host: string },
 ): void {
-  const content = installedOn(image.content, writer);
-  putImage(cluster, { ...image, content, writer: { ...newWriter(writer, nowMs), host } });
+  const content = withOsInstalled(image.content, writer);
+  putImage(cluster, { ...image, content, writer: { ...newWorkload(writer, nowMs), host } });
 }
 
 /** Stops the workload on an image, after applying all writes up to now. */
 export function stopImageWrites({ world }: Context<CephWorld>, cluster: CephCluster, image: RbdImage): void {
-  const { writer: _, ...left } = caughtUp(world, image);
+  const { writer: _, ...left } = withWritesApplied(world, image);
   putImage(cluster, left);
 }
 
 /** Stops the workloads of a host that has gone down. Their writes so far are kept. */
-export function loseImageWriters(ctx: Context<CephWorld>, host: string): void {
+export function stopImageWritesOfHost(ctx: Context<CephWorld>, host: string): void {
   for (const cluster of Object.values(ctx.world.ceph)) {
     for (const image of Object.values(cluster.images)) {
       if (image.writer?.host === host) stopImageWrites(ctx, cluster, image);
@@ -45,6 +45,6 @@ export function loseImageWriters(ctx: Context<CephWorld>, host: string): void {
  * The time of the guest's last heartbeat line in the image, in virtual milliseconds; undefined if no guest has
  * written to it.
  */
-export function lastImageNoteMs(world: CephWorld, image: RbdImage): number | undefined {
-  return lastNoteIn(world, image.content);
+export function lastImageHeartbeatMs(world: CephWorld, image: RbdImage): number | undefined {
+  return lastHeartbeatMsIn(world, image.content);
 }

@@ -1,10 +1,10 @@
 /** RBD images as block devices (`rbd map`). A host maps the images of its containers in order to mount them. */
 
-import { remembering } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/remembering.ts';
 import type { Context } from '../kernel/types.ts';
 import { filesInImage } from '../os/disks/image-file-system.ts';
 import type { FileSystem } from '../os/types.ts';
-import { caughtUp } from './image-writes.ts';
+import { withWritesApplied } from './image-writes.ts';
 import { imageKey, putImage } from './images.ts';
 import type { CephCluster, CephWorld, RbdImage } from './types.ts';
 
@@ -15,7 +15,10 @@ export function devicePath({ fsid }: CephCluster, image: RbdImage): string {
   return `/dev/rbd-pve/${fsid}/${imageKey(image)}`;
 }
 
-function placeOf({ ceph }: CephWorld, path: string): { cluster: CephCluster; image: RbdImage } | undefined {
+function findImageByPath(
+  { ceph }: CephWorld,
+  path: string,
+): { cluster: CephCluster; image: RbdImage } | undefined {
   const [, fsid = '', key = ''] = DEVICE.exec(path) ?? [];
   const cluster = ceph[fsid];
   const image = cluster?.images[key];
@@ -24,24 +27,24 @@ function placeOf({ ceph }: CephWorld, path: string): { cluster: CephCluster; ima
 
 /** The content of the device at this path; undefined if it is not an RBD image. */
 export function mappedContent(world: CephWorld, path: string): string | undefined {
-  return placeOf(world, path)?.image.content;
+  return findImageByPath(world, path)?.image.content;
 }
 
 /** The files on the device at this path. */
-export const mappedFileSystem = remembering(
+export const mappedFileSystem = memoize(
   (path): FileSystem<Context<CephWorld>> =>
     filesInImage({
       read({ world }) {
-        const place = placeOf(world, path);
-        if (!place) return undefined;
-        const now = caughtUp(world, place.image);
-        putImage(place.cluster, now);
+        const found = findImageByPath(world, path);
+        if (!found) return undefined;
+        const now = withWritesApplied(world, found.image);
+        putImage(found.cluster, now);
         return now.content;
       },
       write({ world }, _host, content) {
-        const place = placeOf(world, path);
-        if (place) putImage(place.cluster, { ...place.image, content });
-        return place !== undefined;
+        const found = findImageByPath(world, path);
+        if (found) putImage(found.cluster, { ...found.image, content });
+        return found !== undefined;
       },
     }),
 );

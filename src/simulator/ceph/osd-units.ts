@@ -42,14 +42,14 @@ function osdsOn(world: CephWorld, host: string, device: string): readonly Osd[] 
 }
 
 /** Fails the OSDs on a pulled disk. A real OSD exits after every restart until systemd gives up. */
-export function loseDisk(ctx: Context<CephWorld>, host: string, device: string): void {
+export function failOsdsOnDisk(ctx: Context<CephWorld>, host: string, device: string): void {
   for (const { id } of osdsOn(ctx.world, host, device)) {
     failUnit(ctx, host, osdUnit(id), 'exit-code', 1, 'stays-down');
   }
 }
 
 /** Restarts the failed OSDs on a disk that was plugged back in, as udev does. */
-export function regainDisk(ctx: Context<CephWorld>, host: string, device: string): void {
+export function restartOsdsOnDisk(ctx: Context<CephWorld>, host: string, device: string): void {
   for (const { id } of osdsOn(ctx.world, host, device)) {
     if (unitState(ctx.world, host, osdUnit(id))?.active === 'failed') startUnit(ctx, host, osdUnit(id));
   }

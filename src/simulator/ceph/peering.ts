@@ -76,8 +76,8 @@ function peerGroup(group: PlacementGroup, before: GroupRecord, map: OsdMap): Gro
   const acting = canPeer ? chooseActing(pool.size, up, before, full) : up;
   const isActive = canPeer && acting.length >= pool.minSize;
   // A write needs every member, so nothing is written while one of them is silent.
-  const isHeard = ![...acting, ...up].some((osd) => silent.has(osd));
-  const takesWrites = isActive && blocker === undefined && isHeard;
+  const allMembersRespond = ![...acting, ...up].some((osd) => silent.has(osd));
+  const takesWrites = isActive && blocker === undefined && allMembersRespond;
   const interval = `${up}/${acting}/${pool.size}/${pool.minSize}`;
   const undersizedSinceMs = interval === before.interval ? before.undersizedSinceMs : undefined;
   return {
@@ -87,7 +87,7 @@ function peerGroup(group: PlacementGroup, before: GroupRecord, map: OsdMap): Gro
     // Below `min_size`, OSDs still learn of the latest writes from each other.
     lastWriters: takesWrites
       ? acting
-      : [...new Set([...before.lastWriters, ...(canPeer && isHeard ? acting : [])])],
+      : [...new Set([...before.lastWriters, ...(canPeer && allMembersRespond ? acting : [])])],
     receivers: [],
     takesWrites,
     interval,

@@ -7,7 +7,7 @@ function isRunning(world: CephWorld, host: string): boolean {
   return world.os[host]?.boot === 'up';
 }
 
-function hearEachOther(world: CephWorld, a: Monitor, b: Monitor): boolean {
+function reachEachOther(world: CephWorld, a: Monitor, b: Monitor): boolean {
   return canReachAddress(world, a.host, b.address) && canReachAddress(world, b.host, a.address);
 }
 
@@ -17,7 +17,7 @@ export function possibleQuorum(world: CephWorld, { monitors }: CephCluster): rea
   for (const first of running) {
     const group = [first];
     for (const other of running) {
-      if (other !== first && group.every((member) => hearEachOther(world, member, other))) group.push(other);
+      if (other !== first && group.every((member) => reachEachOther(world, member, other))) group.push(other);
     }
     if (group.length > monitors.length / 2) {
       return monitors.filter((monitor) => group.includes(monitor)).map(({ host }) => host);
@@ -45,13 +45,18 @@ export function monitorsAnswer(world: CephWorld, cluster: CephCluster, host: str
 }
 
 /** Whether the OSD is running and reaches a monitor on one of the hosts in `among`. */
-export function isHeard(world: CephWorld, cluster: CephCluster, osd: Osd, among: readonly string[]): boolean {
+export function isOsdReachable(
+  world: CephWorld,
+  cluster: CephCluster,
+  osd: Osd,
+  among: readonly string[],
+): boolean {
   if (!isRunning(world, osd.host) || !isOsdRunning(world, osd)) return false;
   return reachesMonitor(world, cluster, osd.host, among);
 }
 
 /** Whether two hosts reach each other over the monitors' network. */
-export function hears(
+export function canReachOverCeph(
   world: CephWorld,
   { monitors: [first] }: CephCluster,
   host: string,
@@ -65,7 +70,7 @@ export function hears(
 export function reachesPeers(world: CephWorld, cluster: CephCluster, osd: Osd): boolean {
   const runs = (one: Osd) => isRunning(world, one.host) && isOsdRunning(world, one);
   const peers = cluster.osds.filter((other) => other.isUp && runs(other));
-  return runs(osd) && peers.every(({ host }) => hears(world, cluster, osd.host, host));
+  return runs(osd) && peers.every(({ host }) => canReachOverCeph(world, cluster, osd.host, host));
 }
 
 /**
@@ -83,7 +88,7 @@ export function refusesConnections(
 }
 
 /** Filters `hosts` to those that are running and reach a monitor in the quorum. */
-export function heardHosts(
+export function reachableHosts(
   world: CephWorld,
   cluster: CephCluster,
   hosts: readonly string[],

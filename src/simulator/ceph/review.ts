@@ -3,12 +3,12 @@
  * Ceph's defaults.
  */
 import type { Context } from '../kernel/types.ts';
-import { tellClients } from './clients.ts';
+import { updateStalledPools } from './clients.ts';
 import { downAtMs, trackReporters } from './failure-reports.ts';
 import { stuckTimes } from './group-health.ts';
 import { complaintTimes, healthChecks } from './health.ts';
 import { peer } from './peering.ts';
-import { heardHosts, isHeard, possibleQuorum, reachesPeers, refusesConnections } from './reach.ts';
+import { isOsdReachable, possibleQuorum, reachableHosts, reachesPeers, refusesConnections } from './reach.ts';
 import { recoveringOsds } from './recovery.ts';
 import type { CephCluster, CephWorld, Osd } from './types.ts';
 
@@ -27,7 +27,7 @@ function hasPassed(ctx: Context<CephWorld>, sinceMs: number | undefined, ms: num
 /** Promotes a standby if the active manager is unreachable. It stays active when the old one returns. */
 function chooseManager(ctx: Context<CephWorld>, cluster: CephCluster): void {
   const { managers } = cluster;
-  const [active] = heardHosts(ctx.world, cluster, managers);
+  const [active] = reachableHosts(ctx.world, cluster, managers);
   if (active === undefined || active === managers[0]) return;
   cluster.managers = [active, ...managers.filter((host) => host !== active)];
   cluster.managerSinceMs = ctx.nowMs;
@@ -94,9 +94,9 @@ function updateOsdMap(ctx: Context<CephWorld>, cluster: CephCluster): void {
   }
 }
 
-function listen(ctx: Context<CephWorld>, cluster: CephCluster, possible: readonly string[]): void {
+function trackSilentOsds(ctx: Context<CephWorld>, cluster: CephCluster, possible: readonly string[]): void {
   for (const osd of cluster.osds) {
-    if (isHeard(ctx.world, cluster, osd, possible)) {
+    if (isOsdReachable(ctx.world, cluster, osd, possible)) {
       delete osd.silentSinceMs;
       delete osd.hasEnded;
     } else if (possible.length > 0 || !reachesPeers(ctx.world, cluster, osd)) osd.silentSinceMs ??= ctx.nowMs;
@@ -115,7 +115,7 @@ function markRecovering(ctx: Context<CephWorld>, cluster: CephCluster): void {
   }
 }
 
-function tell(ctx: Context<CephWorld>, cluster: CephCluster): void {
+function emitHealthChange(ctx: Context<CephWorld>, cluster: CephCluster): void {
   const checks = healthChecks(ctx.world, cluster).map(({ code }) => code);
   if (checks.join() === cluster.told.join()) return;
   cluster.told = checks;
@@ -139,21 +139,21 @@ function monitorTimes(cluster: CephCluster): readonly number[] {
  * Re-evaluates quorum, OSD map, peering and health, and schedules the next run. Call it after any change that affects
  * the cluster.
  */
-export function review(ctx: Context<CephWorld>, fsid: string): void {
+export function reconcile(ctx: Context<CephWorld>, fsid: string): void {
   const cluster = ctx.world.ceph[fsid];
   if (cluster === undefined) return;
   ctx.cancel(cluster.timer);
   delete cluster.timer;
   const possible = possibleQuorum(ctx.world, cluster);
   elect(ctx, cluster, possible);
-  listen(ctx, cluster, possible);
+  trackSilentOsds(ctx, cluster, possible);
   const hasMajority = cluster.quorum.length > 0 && possible.length > 0;
   if (hasMajority) updateOsdMap(ctx, cluster);
   else delete cluster.reportersSinceMs;
   const recoveredAtMs = peer(cluster, ctx.nowMs);
   markRecovering(ctx, cluster);
-  if (hasMajority) tell(ctx, cluster);
-  tellClients(ctx, cluster);
+  if (hasMajority) emitHealthChange(ctx, cluster);
+  updateStalledPools(ctx, cluster);
   const due = [
     ...after(cluster.electionSinceMs, electionMs(cluster, possible)),
     ...after(recoveredAtMs, 0),

@@ -1,20 +1,20 @@
 /** Administrative changes to the flags, pools and file systems of a Ceph cluster. */
 import type { Context } from '../kernel/types.ts';
-import { review } from './review.ts';
+import { reconcile } from './review.ts';
 import type { CephCluster, CephWorld, PoolSettings } from './types.ts';
 
 /** Sets or clears `noout`, which prevents OSDs from being marked out automatically. */
 export function setNoout(ctx: Context<CephWorld>, cluster: CephCluster, isNoout: boolean): void {
   cluster.isNoout = isNoout;
   cluster.epoch += 1;
-  review(ctx, cluster.fsid);
+  reconcile(ctx, cluster.fsid);
 }
 
 /** Removes a pool. It must not contain any images. */
 export function removePool(ctx: Context<CephWorld>, cluster: CephCluster, name: string): void {
   cluster.epoch += 1;
   cluster.pools = cluster.pools.filter((pool) => pool.name !== name);
-  review(ctx, cluster.fsid);
+  reconcile(ctx, cluster.fsid);
 }
 
 /** Changes a pool's settings, such as `size` or `min_size`. */
@@ -27,12 +27,12 @@ export function changePool(
   cluster.epoch += 1;
   const { epoch } = cluster;
   cluster.pools = cluster.pools.map((pool) => (pool.name === name ? { ...pool, ...change, epoch } : pool));
-  review(ctx, cluster.fsid);
+  reconcile(ctx, cluster.fsid);
 }
 
 /** Removes a CephFS but keeps its pools. */
 export function removeFileSystem(ctx: Context<CephWorld>, cluster: CephCluster, name: string): void {
   cluster.epoch += 1;
   cluster.fileSystems = cluster.fileSystems.filter((other) => other !== name);
-  review(ctx, cluster.fsid);
+  reconcile(ctx, cluster.fsid);
 }

@@ -1,5 +1,5 @@
 /** Ceph: monitors, OSDs and pools, and the maps that the monitors have agreed on. */
-import type { SteadyWriter } from '../os/steady-writer.ts';
+import type { GuestWorkload } from '../os/steady-writer.ts';
 import type { PmxcfsWorld } from '../pmxcfs/types.ts';
 
 /** A monitor; it has the name of its host. */
@@ -78,7 +78,7 @@ export interface RbdImage {
   /** The snapshot that it was cloned from, such as `base-100-disk-0@__base__`. */
   readonly parent?: string;
   /** The guest that writes to it, and its host. */
-  readonly writer?: SteadyWriter & { readonly host: string };
+  readonly writer?: GuestWorkload & { readonly host: string };
 }
 
 type CheckCode =

@@ -1,8 +1,8 @@
 /** The course's dual node with one replicated HA guest, built without the shell so that the landing page stays small. */
-import { clusterRooms, type World } from '../cluster.ts';
+import { clusterSubsystems, type World } from '../cluster.ts';
 import { createEngine } from '../kernel/engine.ts';
 import { cloneWorld, Simulation } from '../kernel/simulation.ts';
-import type { Context, Room } from '../kernel/types.ts';
+import type { Context, Subsystem } from '../kernel/types.ts';
 import { createWorld } from '../scenario.ts';
 import { ownCluster } from '../scenarios/own-cluster.ts';
 import { allocateVolume } from '../storage/allocate.ts';
@@ -45,22 +45,22 @@ function createStorage(ctx: Context<World>, host: string): void {
 }
 
 /** Creates the storage. This subsystem is registered for the first boot only. */
-const installer: Room<World> = {
+const installer: Subsystem<World> = {
   name: 'installer',
   listeners: { 'os.booted': (ctx, { host = '' }) => createStorage(ctx, host) },
 };
 
 function buildWorld(): World {
-  const spec = ownCluster({ nodes: 2, bond: 'qdevice', ceph: 'none' });
+  const spec = ownCluster({ nodes: 2, topology: 'qdevice', ceph: 'none' });
   const world = createWorld({ ...spec, pveFiles: PVE_FILES, runningForMs: 0 }, SEED);
-  createEngine(world, [...clusterRooms.map((create) => create()), installer]).runUntil(READY_AT_MS);
+  createEngine(world, [...clusterSubsystems.map((create) => create()), installer]).runUntil(READY_AT_MS);
   return world;
 }
 
 export function startDualNode(): Simulation<World> {
   return new Simulation({
     start: buildWorld,
-    rooms: clusterRooms,
+    subsystems: clusterSubsystems,
     clone: (world) => cloneWorld(world, ['events']),
   });
 }

@@ -2,7 +2,7 @@
  * Measures HA failover time. The whole cluster is simulated, the guest's node loses power at a random point in the HA
  * daemons' rounds, and the time is taken until the guest responds again.
  */
-import { clusterRooms, type World } from '../cluster.ts';
+import { clusterSubsystems, type World } from '../cluster.ts';
 import { downtimes } from '../guests/heartbeat.ts';
 import { createEngine } from '../kernel/engine.ts';
 import { drawInts } from '../kernel/random.ts';
@@ -71,8 +71,8 @@ function faultMomentMs({ kernel }: World): number {
   return drawInts(kernel, 'failover.moment', 10, 0, PHASE_MS - 1).at(-1) ?? 0;
 }
 
-function reportedAt(events: readonly SimEvent[], isIt: (event: SimEvent) => boolean): number {
-  return events.find(isIt)?.atMs ?? Number.NaN;
+function reportedAt(events: readonly SimEvent[], matches: (event: SimEvent) => boolean): number {
+  return events.find(matches)?.atMs ?? Number.NaN;
 }
 
 function isChange(event: SimEvent, to: string): boolean {
@@ -100,7 +100,7 @@ export function measureFailover(spec: ClusterSpec, seed: number, victim: Victim)
   const { world, node } = startWorld(spec, seed, victim);
   const engine = createEngine(
     world,
-    clusterRooms.map((make) => make()),
+    clusterSubsystems.map((make) => make()),
   );
   engine.runUntil(faultMomentMs(world));
   const faultAtMs = world.kernel.nowMs;
@@ -109,7 +109,7 @@ export function measureFailover(spec: ClusterSpec, seed: number, victim: Victim)
   while (!isBack() && engine.step(faultAtMs + GIVE_UP_MS));
   if (!isBack()) throw new Error(`Seed ${seed}: the guest of ${node} did not come back.`);
   const after = world.events.filter(({ atMs }) => atMs >= faultAtMs);
-  const since = (isIt: (event: SimEvent) => boolean) => reportedAt(after, isIt) - faultAtMs;
+  const since = (matches: (event: SimEvent) => boolean) => reportedAt(after, matches) - faultAtMs;
   const startedMs = since(({ type }) => type === 'guests.started');
   const answeredMs = world.kernel.nowMs - faultAtMs;
   return {

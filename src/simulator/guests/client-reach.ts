@@ -4,7 +4,7 @@ import { isSilenced, withPartition, withPath } from '../hardware/path-cuts.ts';
 import { hasCarrier } from '../hardware/reachability.ts';
 import type { HardwareState, HardwareWorld, PathCut } from '../hardware/types.ts';
 import type { SimEvent } from '../kernel/types.ts';
-import type { Answering, GuestsState, Vmid } from './types.ts';
+import type { GuestsState, UptimePeriod, Vmid } from './types.ts';
 import '../hardware/events.ts';
 
 /** A time range in virtual milliseconds. */
@@ -13,12 +13,12 @@ export interface Span {
   readonly untilMs: number;
 }
 
-interface Witnessed extends Pick<HardwareWorld, 'hardware' | 'events'> {
+interface ReachWorld extends Pick<HardwareWorld, 'hardware' | 'events'> {
   readonly guests: GuestsState;
 }
 
 /** Whether the network lets clients, such as the admin's browser, reach this host now. */
-export function isReachedByClients(world: Witnessed & HardwareWorld, host: string): boolean {
+export function isReachedByClients(world: ReachWorld & HardwareWorld, host: string): boolean {
   const { hardware, guests } = world;
   const nic = hardware.hosts[host]?.nics.find(({ network }) => network === guests.clientNetwork);
   return !nic || (hasCarrier(world, nic) && !isSilenced(hardware, host, nic.network));
@@ -79,7 +79,7 @@ function hardwareEvents(events: readonly SimEvent[]): readonly SimEvent[] {
 }
 
 /** The spans in which clients could not reach this host. Replays the events, starting with everything connected. */
-function cutSpans({ events, guests, hardware }: Witnessed, host: string): readonly Span[] {
+function cutSpans({ events, guests, hardware }: ReachWorld, host: string): readonly Span[] {
   const { clientNetwork = '' } = guests;
   const past: HardwareState = { ...hardware, pathCuts: [] };
   const spans: Span[] = [];
@@ -92,11 +92,11 @@ function cutSpans({ events, guests, hardware }: Witnessed, host: string): readon
       ? { part: 'paths', isCut: isSilenced(past, host, clientNetwork) }
       : cutOf(event, hardware, host, clientNetwork);
     if (!cut) continue;
-    const wasWhole = broken.size === 0;
+    const wasConnected = broken.size === 0;
     if (cut.isCut) broken.add(cut.part);
     else broken.delete(cut.part);
-    if (wasWhole && broken.size > 0) sinceMs = event.atMs;
-    if (!wasWhole && broken.size === 0) spans.push({ sinceMs, untilMs: event.atMs });
+    if (wasConnected && broken.size > 0) sinceMs = event.atMs;
+    if (!wasConnected && broken.size === 0) spans.push({ sinceMs, untilMs: event.atMs });
   }
   return broken.size === 0 ? spans : [...spans, { sinceMs, untilMs: Number.POSITIVE_INFINITY }];
 }
@@ -121,7 +121,7 @@ export function gaps(whole: Span, spans: readonly Span[]): Span[] {
 }
 
 /** The spans in which a client got answers, oldest first. */
-export function answeredSpans(world: Witnessed, vmid: Vmid): readonly Answering[] {
+export function answeredSpans(world: ReachWorld, vmid: Vmid): readonly UptimePeriod[] {
   return (world.guests.answering[vmid] ?? []).flatMap(({ host, sinceMs, untilAtMs }) =>
     gaps({ sinceMs, untilMs: untilAtMs ?? Number.POSITIVE_INFINITY }, cutSpans(world, host)).map((span) => ({
       host,

@@ -6,14 +6,14 @@ import { allocateVolume } from '../storage/allocate.ts';
 import { storageOf } from '../storage/volume-id.ts';
 import { findGuestDisk, findVolume } from '../storage/volumes.ts';
 import { cloudInitData, cloudInitDrive } from './cloud-init.ts';
-import { guestConfig, guestPath, guestText } from './config.ts';
-import { formatGuestText } from './config-text.ts';
+import { guestConfig, guestConfigFile, guestPath } from './config.ts';
+import { formatGuestConfigFile } from './config-text.ts';
 import type { GuestsWorld, Vmid } from './types.ts';
 
 /** `CLOUDINIT_DISK_SIZE` */
 export const CLOUD_INIT_BYTES = 4 * 2 ** 20;
 /** The message that tools print when they generate the drive. */
-export const GENERATING = 'generating cloud-init ISO\n';
+export const GENERATING_ISO_MESSAGE = 'generating cloud-init ISO\n';
 /** An ISO image begins with space for a boot loader, followed by the volume descriptor with the label. */
 const SYSTEM_AREA_BYTES = 32_768;
 const SECTOR_BYTES = 2048;
@@ -54,13 +54,17 @@ function writeCloudInitDrive<W extends GuestsWorld>(ctx: Context<W>, host: strin
  * Regenerates the drive from the current settings and clears the record of changes. Returns whether the VM has a
  * cloud-init drive.
  */
-export function tellCloudInit<W extends GuestsWorld>(ctx: Context<W>, host: string, vmid: Vmid): boolean {
-  const text = guestText(ctx.world, host, 'qemu', vmid);
+export function regenerateCloudInit<W extends GuestsWorld>(
+  ctx: Context<W>,
+  host: string,
+  vmid: Vmid,
+): boolean {
+  const text = guestConfigFile(ctx.world, host, 'qemu', vmid);
   if (text === undefined) return false;
   writeCloudInitDrive(ctx, host, vmid);
   if (text.cloudInit !== undefined) {
     const { cloudInit: _, ...others } = text;
-    const written = formatGuestText('qemu', others);
+    const written = formatGuestConfigFile('qemu', others);
     commitFile(ctx, host, guestPath(host, 'qemu', vmid), written, written);
   }
   return cloudInitDrive(text.config) !== undefined;

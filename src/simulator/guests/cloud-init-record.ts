@@ -13,19 +13,19 @@ interface Change {
   readonly after: string | undefined;
 }
 
-function isTold(key: string): boolean {
+function affectsCloudInit(key: string): boolean {
   return CLOUD_INIT_SETTINGS.test(key) || /^(?:name|net\d+)$/.test(key);
 }
 
 /** Returns the record with one more change. Its key `added` lists the settings that had no previous value. */
-export function withRecorded(record: GuestConfig, { key, before, after }: Change): GuestConfig {
-  if (!isTold(key) || before === after) return record;
+export function withRecordedChange(record: GuestConfig, { key, before, after }: Change): GuestConfig {
+  if (!affectsCloudInit(key) || before === after) return record;
   const { added, ...old } = record;
-  const { [key]: told, ...others } = old;
+  const { [key]: recorded, ...others } = old;
   const names = readList(added);
   const write = (settings: GuestConfig, list: readonly string[]): GuestConfig =>
     list.length > 0 ? { ...settings, added: [...list].sort().join() } : settings;
-  if (told !== undefined) return after === told ? write(others, names) : record;
+  if (recorded !== undefined) return after === recorded ? write(others, names) : record;
   if (names.includes(key)) {
     return after === undefined
       ? write(

@@ -2,7 +2,7 @@
 import { contentSha1 } from '../os/hashes/sha1.ts';
 import type { OsHost } from '../os/types.ts';
 import type { GuestConfig } from './config-text.ts';
-import { type GuestDisk, guestDisks, readOptions } from './disks.ts';
+import { type GuestDisk, guestDisks, parseDeviceOptions } from './disks.ts';
 import type { Vmid } from './types.ts';
 
 /** Matches the configuration keys that are passed to cloud-init. */
@@ -45,7 +45,7 @@ function maskOf(bits: number): string {
 /** The YAML lines for one network card, with its IPv4 and IPv6 subnets. */
 function cardLines(number: string, card: string, settings: string): readonly string[] {
   const [, mac = ''] = /=([0-9A-F:]{17})/i.exec(card) ?? [];
-  const { ip, gw, ip6, gw6 } = readOptions(settings);
+  const { ip, gw, ip6, gw6 } = parseDeviceOptions(settings);
   const [address, bits] = (ip ?? '').split('/');
   const gateway = (to: string | undefined) => (to === undefined ? [] : [`        gateway: '${to}'`]);
   const four =

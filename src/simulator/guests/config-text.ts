@@ -8,7 +8,7 @@ import type { GuestFile } from '../pmxcfs/guests.ts';
 /** A guest's settings, by key. */
 export type GuestConfig = Readonly<Record<string, string>>;
 
-export interface GuestText {
+export interface GuestConfigFile {
   readonly config: GuestConfig;
   /** The settings at the time of each snapshot, by snapshot name. */
   readonly snapshots: Readonly<Record<string, GuestConfig>>;
@@ -19,7 +19,7 @@ export interface GuestText {
 }
 
 /** Returns a copy with the lock set, or removed if `lock` is undefined. */
-export function withLock(text: GuestText, lock: string | undefined): GuestText {
+export function withLock(text: GuestConfigFile, lock: string | undefined): GuestConfigFile {
   const { lock: _, ...config } = text.config;
   return { ...text, config: lock === undefined ? config : { ...config, lock } };
 }
@@ -45,12 +45,12 @@ function readLines(text: string): GuestConfig {
 }
 
 /** Parses a whole configuration file. */
-export function readGuestText(text: string): GuestText {
+export function parseGuestConfigFile(text: string): GuestConfigFile {
   const [head = '', ...all] = text.split(/^(?=\[)/m);
   const isPending = (section: string) => /^\[(?:PENDING|pve:pending)\]/i.test(section);
-  const isTold = (section: string) => section.startsWith(CLOUD_INIT_TITLE);
-  const waiting = all.find(isPending);
-  const told = all.find(isTold);
+  const isCloudInit = (section: string) => section.startsWith(CLOUD_INIT_TITLE);
+  const pendingSection = all.find(isPending);
+  const cloudInitSection = all.find(isCloudInit);
   const sections = all.filter((section) => !isPending(section));
   const snapshots = sections.flatMap((section) => {
     const [, name] = /^\[([\w-]+)\]/.exec(section) ?? [];
@@ -59,8 +59,8 @@ export function readGuestText(text: string): GuestText {
   return {
     config: readLines(head),
     snapshots: Object.fromEntries(snapshots),
-    ...(waiting === undefined ? {} : { pending: readLines(waiting) }),
-    ...(told === undefined ? {} : { cloudInit: readLines(told) }),
+    ...(pendingSection === undefined ? {} : { pending: readLines(pendingSection) }),
+    ...(cloudInitSection === undefined ? {} : { cloudInit: readLines(cloudInitSection) }),
   };
 }
 
@@ -73,16 +73,17 @@ function formatLines({ description, ...config }: GuestConfig): string {
 }
 
 /** Formats a whole configuration file, with keys and snapshots sorted by name. */
-export function formatGuestText(
+export function formatGuestConfigFile(
   type: GuestFile['type'],
-  { config, snapshots, pending, cloudInit = {} }: GuestText,
+  { config, snapshots, pending, cloudInit = {} }: GuestConfigFile,
 ): string {
   const section = (title: string, of: GuestConfig) => `\n[${title}]\n${formatLines(of)}`;
-  const isWaiting = pending !== undefined && Object.keys(pending).length > 0;
-  const waiting = isWaiting ? section(PENDING_TITLES[type], pending) : '';
-  const told = Object.keys(cloudInit).length > 0 ? `\n${CLOUD_INIT_TITLE}\n${formatLines(cloudInit)}` : '';
+  const hasPending = pending !== undefined && Object.keys(pending).length > 0;
+  const pendingSection = hasPending ? section(PENDING_TITLES[type], pending) : '';
+  const cloudInitSection =
+    Object.keys(cloudInit).length > 0 ? `\n${CLOUD_INIT_TITLE}\n${formatLines(cloudInit)}` : '';
   const sections = Object.keys(snapshots)
     .sort()
     .map((name) => section(name, snapshots[name] ?? {}));
-  return formatLines(config) + waiting + told + sections.join('');
+  return formatLines(config) + pendingSection + cloudInitSection + sections.join('');
 }

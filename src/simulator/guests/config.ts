@@ -1,10 +1,10 @@
 /** Configuration files of guests: `nodes/NODE/qemu-server/VMID.conf`. */
-import { remembering } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/remembering.ts';
 import { contentSha1 } from '../os/hashes/sha1.ts';
 import { runningPmxcfs } from '../pmxcfs/cluster-link.ts';
 import { entryAt } from '../pmxcfs/database.ts';
 import { type GuestFile, guestsOf } from '../pmxcfs/guests.ts';
-import { type GuestConfig, type GuestText, readGuestText } from './config-text.ts';
+import { type GuestConfig, type GuestConfigFile, parseGuestConfigFile } from './config-text.ts';
 import type { GuestsWorld, Vmid } from './types.ts';
 
 export type { GuestConfig } from './config-text.ts';
@@ -19,7 +19,7 @@ export function guestPath(node: string, type: GuestFile['type'], vmid: Vmid): st
   return `nodes/${node}/${DIRECTORIES[type]}/${vmid}.conf`;
 }
 
-const knownText = remembering(readGuestText, 4096);
+const parseCached = memoize(parseGuestConfigFile, 4096);
 
 /** All guests in this host's `/etc/pve`, ordered by VMID. Empty while it is not mounted. */
 export function clusterGuests(world: GuestsWorld, host: string): readonly GuestFile[] {
@@ -56,15 +56,15 @@ function fileOf(
 }
 
 /** A guest's parsed configuration file, as read on `host`; undefined if the guest is not on `node`. */
-export function guestText(
+export function guestConfigFile(
   world: GuestsWorld,
   host: string,
   type: GuestFile['type'],
   vmid: Vmid,
   node = host,
-): GuestText | undefined {
+): GuestConfigFile | undefined {
   const content = fileOf(world, host, type, vmid, node);
-  return content === undefined ? undefined : knownText(content);
+  return content === undefined ? undefined : parseCached(content);
 }
 
 /** The SHA-1 of a local guest's configuration file, which Proxmox VE uses to detect concurrent changes. */
@@ -80,7 +80,7 @@ export function guestConfig(
   vmid: Vmid,
   node = host,
 ): GuestConfig | undefined {
-  return guestText(world, host, type, vmid, node)?.config;
+  return guestConfigFile(world, host, type, vmid, node)?.config;
 }
 
 /** Memory of a guest, in bytes. */

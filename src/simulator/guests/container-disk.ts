@@ -9,7 +9,7 @@ import { usableStorage } from '../storage/config.ts';
 import { pluginOf } from '../storage/plugins.ts';
 import type { StorageResult, Volume, VolumeId } from '../storage/types.ts';
 import { findGuestDisk, findVolume } from '../storage/volumes.ts';
-import { zfsPlaceOf } from '../storage/zfspool/place.ts';
+import { volumeDatasetOf } from '../storage/zfspool/place.ts';
 import { snapshotOf } from '../zfs/dataset/lookup.ts';
 import { type FilesToUnpack, unpackInto } from '../zfs/dataset/unpack.ts';
 import type { GuestsWorld, Vmid } from './types.ts';
@@ -69,7 +69,7 @@ function fill<W extends GuestsWorld>(
   files: FilesToUnpack,
 ): boolean {
   if (volume.format === 'raw') return format(ctx, host, volume, files);
-  const place = zfsPlaceOf(ctx.world, host, volume);
+  const place = volumeDatasetOf(ctx.world, host, volume);
   return place !== undefined && unpackInto(ctx, host, place.pool, place.dataset, files);
 }
 
@@ -103,7 +103,7 @@ export function filesOfDisk(
     return Object.fromEntries(files.map(([path, node]) => [path.slice(1), node]));
   }
   const found = findVolume(world, host, volume);
-  const place = found.ok && zfsPlaceOf(world, host, found.value);
+  const place = found.ok && volumeDatasetOf(world, host, found.value);
   if (!place) return {};
   const { pool, dataset } = place;
   const tree =

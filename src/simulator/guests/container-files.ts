@@ -5,18 +5,18 @@ import { debianNumbered } from '../os/pve-releases.ts';
 import type { FileNode } from '../os/types.ts';
 import type { FilesToUnpack } from '../zfs/dataset/unpack.ts';
 import type { GuestConfig } from './config-text.ts';
-import { readOptions } from './disks.ts';
+import { parseDeviceOptions } from './disks.ts';
 
 /** The size of the template's packages, whose files are not simulated individually. */
 const PACKAGES_BYTES = 527 * 2 ** 20;
 const CARD = /^net\d+$/;
 
-function marked(text: string): string {
+function withPveMarkers(text: string): string {
   return `# --- BEGIN PVE ---\n${text}# --- END PVE ---\n`;
 }
 
 function cardStanza(text: string): string {
-  const { name = 'eth0', ip = 'manual', gw } = readOptions(text);
+  const { name = 'eth0', ip = 'manual', gw } = parseDeviceOptions(text);
   const isStatic = ip.includes('/');
   const lines = isStatic ? [`\taddress ${ip}`, ...(gw === undefined ? [] : [`\tgateway ${gw}`])] : [];
   return [`auto ${name}`, `iface ${name} inet ${isStatic ? 'static' : ip}`, ...lines, ''].join('\n');
@@ -28,7 +28,7 @@ function interfacesText(config: GuestConfig): string {
   return ['auto lo\niface lo inet loopback\n', ...stanzas].join('\n');
 }
 
-interface Surroundings {
+interface ContainerSetup {
   readonly hostname: string;
   readonly timezone: string;
   /** The content of the host's resolv.conf. */
@@ -44,7 +44,7 @@ interface Surroundings {
 /** The files of a container made from a template of Debian, by their path without the leading slash. */
 export function containerFiles(
   config: GuestConfig,
-  { hostname, timezone, resolver, rootLine, debian, keys }: Surroundings,
+  { hostname, timezone, resolver, rootLine, debian, keys }: ContainerSetup,
 ): FilesToUnpack {
   const fresh = freshTree({ role: 'witness', nics: [] }, { hostname, timezone }, debianNumbered(debian));
   const text = (content: string): FileNode => ({
@@ -57,8 +57,8 @@ export function containerFiles(
   });
   const files = {
     ...fresh,
-    '/etc/hosts': text(`127.0.0.1 localhost\n::1 localhost\n${marked(`127.0.1.1 ${hostname}\n`)}`),
-    '/etc/resolv.conf': text(marked(resolver)),
+    '/etc/hosts': text(`127.0.0.1 localhost\n::1 localhost\n${withPveMarkers(`127.0.1.1 ${hostname}\n`)}`),
+    '/etc/resolv.conf': text(withPveMarkers(resolver)),
     '/etc/shadow': { ...text(rootLine), mode: 0o640, group: 'shadow' },
     '/etc/network/interfaces': text(interfacesText(config)),
     ...(keys === undefined ? {} : { '/root/.ssh/authorized_keys': { ...text(keys), mode: 0o600 } }),

@@ -24,7 +24,7 @@ export interface GuestDisk {
 }
 
 /** Parses a property string such as `name=eth0,bridge=vmbr0`. */
-export function readOptions(text: string): Readonly<Record<string, string>> {
+export function parseDeviceOptions(text: string): Readonly<Record<string, string>> {
   const options = text.split(',').filter(Boolean);
   return Object.fromEntries(
     options.map((option) => {
@@ -35,10 +35,10 @@ export function readOptions(text: string): Readonly<Record<string, string>> {
 }
 
 /** Parses a disk entry such as `vmdata:vm-100-disk-0,discard=on,size=32G`. */
-export function readDisk(key: string, text: string): GuestDisk {
+export function parseDiskEntry(key: string, text: string): GuestDisk {
   const [first = '', ...rest] = text.split(',');
   const named = /^(?:file|volume)=(.*)$/.exec(first)?.[1];
-  const options = readOptions(rest.join(','));
+  const options = parseDeviceOptions(rest.join(','));
   const isCdrom = options.media === 'cdrom' || first === 'none';
   return {
     key,
@@ -50,9 +50,9 @@ export function readDisk(key: string, text: string): GuestDisk {
 }
 
 /** Formats a disk entry: the volume, then its options sorted by name. */
-export function writeDisk({ volume, options }: Pick<GuestDisk, 'volume' | 'options'>): string {
-  const words = Object.keys(options).sort();
-  return [volume, ...words.map((word) => `${word}=${options[word]}`)].join(',');
+export function formatDiskEntry({ volume, options }: Pick<GuestDisk, 'volume' | 'options'>): string {
+  const names = Object.keys(options).sort();
+  return [volume, ...names.map((word) => `${word}=${options[word]}`)].join(',');
 }
 
 /** Formats a size for the `size` option: `32G`, `4100M`. */
@@ -67,7 +67,7 @@ export function diskSizeText(bytes: number): string {
 export function guestDisks(config: GuestConfig): readonly GuestDisk[] {
   return Object.entries(config)
     .filter(([key]) => DISK_KEY.test(key))
-    .map(([key, text]) => readDisk(key, text))
+    .map(([key, text]) => parseDiskEntry(key, text))
     .sort((a, b) => (a.key < b.key ? -1 : 1));
 }
 
@@ -114,7 +114,7 @@ export function systemVolume(world: StorageWorld, host: string, config: GuestCon
 }
 
 /** Returns the running guest that has this volume open, if any. Checks this host, or all hosts for shared storage. */
-export function openedBy(world: GuestsWorld, host: string, volume: VolumeId): Vmid | undefined {
+export function guestUsingVolume(world: GuestsWorld, host: string, volume: VolumeId): Vmid | undefined {
   const storage = usableStorage(world, host, storageOf(volume));
   const isEverywhere = storage.ok && isShared(storage.value);
   const hosts = isEverywhere ? Object.keys(world.guests.running) : [host];

@@ -3,7 +3,7 @@
 import { cloudInitDrive } from './cloud-init.ts';
 import { guestConfig } from './config.ts';
 import type { GuestConfig } from './config-text.ts';
-import { readOptions } from './disks.ts';
+import { parseDeviceOptions } from './disks.ts';
 import type { GuestsWorld, RunningGuest } from './types.ts';
 
 export interface GuestCard {
@@ -44,8 +44,10 @@ function addressOf(
 
 /** The IP settings of a network card. A VM without `ipconfigN` uses DHCP. */
 function settingsOf(config: GuestConfig, key: string): Readonly<Record<string, string>> {
-  const own = readOptions(config[key] ?? '');
-  return config.rootfs === undefined ? readOptions(config[`ipconfig${key.slice(3)}`] ?? 'ip=dhcp') : own;
+  const own = parseDeviceOptions(config[key] ?? '');
+  return config.rootfs === undefined
+    ? parseDeviceOptions(config[`ipconfig${key.slice(3)}`] ?? 'ip=dhcp')
+    : own;
 }
 
 /** The network cards of a guest that runs on this host, sorted by number. */
@@ -63,7 +65,7 @@ export function guestCards(
       const usual = type === 'qemu' && !cloudInitDrive(config) ? `ens${FIRST_SLOT + number}` : `eth${number}`;
       const [mac = ''] = /(?:[0-9a-f]{2}:){5}[0-9a-f]{2}/i.exec(config[key] ?? '') ?? [];
       return {
-        name: readOptions(config[key] ?? '').name ?? usual,
+        name: parseDeviceOptions(config[key] ?? '').name ?? usual,
         mac: mac.toLowerCase(),
         prefixLength: 24,
         ...addressOf(world, host, vmid, settingsOf(config, key)),

@@ -8,7 +8,7 @@ import { leaveSpan, openSpan } from './heartbeat.ts';
 import type { GuestsWorld, RunningGuest } from './types.ts';
 import { beginWriting, diskOf, endWriting } from './written-data.ts';
 
-function isHeldUp(world: GuestsWorld, host: string, guest: RunningGuest): boolean {
+function isBlocked(world: GuestsWorld, host: string, guest: RunningGuest): boolean {
   if (guest.isPaused) return true;
   const disk = diskOf(world, host, guest);
   return disk !== undefined && isVolumeStalled(world, host, disk);
@@ -40,7 +40,7 @@ export function beginAnswering<W extends GuestsWorld>(
   guest: RunningGuest,
   isResuming = false,
 ): void {
-  if (isHeldUp(ctx.world, host, guest)) {
+  if (isBlocked(ctx.world, host, guest)) {
     hang(ctx, host, guest);
     return;
   }
@@ -48,7 +48,7 @@ export function beginAnswering<W extends GuestsWorld>(
   openSpan(ctx.world.guests, guest.vmid, host, ctx.nowMs);
 }
 
-function goOn<W extends GuestsWorld>(ctx: Context<W>, host: string, guest: RunningGuest): void {
+function resume<W extends GuestsWorld>(ctx: Context<W>, host: string, guest: RunningGuest): void {
   const { vmid, pid, phase, leftMs = 0 } = guest;
   delete guest.isHanging;
   delete guest.leftMs;
@@ -63,12 +63,12 @@ function goOn<W extends GuestsWorld>(ctx: Context<W>, host: string, guest: Runni
 }
 
 /** Hangs or resumes each guest of a host, according to whether it is paused or its disk is stalled. */
-export function reviewGuests<W extends GuestsWorld>(ctx: Context<W>, host: string): void {
+export function updateHangingGuests<W extends GuestsWorld>(ctx: Context<W>, host: string): void {
   for (const guest of Object.values(ctx.world.guests.running[host] ?? {})) {
     // QEMU has not opened the disk yet.
     if (guest.phase === 'starting') continue;
-    const mustHang = isHeldUp(ctx.world, host, guest);
+    const mustHang = isBlocked(ctx.world, host, guest);
     if (mustHang && !guest.isHanging) hang(ctx, host, guest);
-    if (!mustHang && guest.isHanging) goOn(ctx, host, guest);
+    if (!mustHang && guest.isHanging) resume(ctx, host, guest);
   }
 }

@@ -2,7 +2,7 @@
  * Tracks a guest's availability as seen by a client that writes one numbered record per second. Only the spans in
  * which the guest answered are stored, so uneventful time costs nothing.
  */
-import type { Answering, GuestsState, Vmid } from './types.ts';
+import type { GuestsState, UptimePeriod, Vmid } from './types.ts';
 
 /** Records that a guest starts answering. If it runs twice, its client switches to the newer copy. */
 export function openSpan(guests: GuestsState, vmid: Vmid, host: string, nowMs: number): void {
@@ -41,7 +41,7 @@ export interface Downtime {
 }
 
 /** The gaps between the spans, including a downtime that has not ended yet. */
-export function downtimes(spans: readonly Answering[]): Downtime[] {
+export function downtimes(spans: readonly UptimePeriod[]): Downtime[] {
   return spans.flatMap(({ untilAtMs }, at): Downtime[] => {
     if (untilAtMs === undefined) return [];
     const next = spans[at + 1]?.sinceMs;

@@ -17,6 +17,6 @@ export const VM: GuestKind = { type: 'qemu', tool: 'qm', noun: 'VM', service: 'v
 export const CT: GuestKind = { type: 'lxc', tool: 'pct', noun: 'CT', service: 'ct', task: 'vz' };
 
 /** Returns the kind for a guest type such as `qemu` or `lxc`. */
-export function kindOf(type: GuestFile['type']): GuestKind {
+export function guestKindOf(type: GuestFile['type']): GuestKind {
   return type === 'qemu' ? VM : CT;
 }

@@ -2,7 +2,7 @@
 
 import { PROCESSORS } from '../hardware/processors.ts';
 import type { Context } from '../kernel/types.ts';
-import { takePid } from '../os/units.ts';
+import { allocatePid } from '../os/units.ts';
 import { isWritable } from '../pmxcfs/cluster-link.ts';
 import type { GuestFile } from '../pmxcfs/guests.ts';
 import { serverRefusal } from '../storage/activate.ts';
@@ -10,14 +10,14 @@ import type { StorageRefusal } from '../storage/types.ts';
 import { importStoragePools } from '../storage/zfspool/import.ts';
 import { mountSubvolume } from '../storage/zfspool/mount.ts';
 import { missingBridge } from './bridges.ts';
-import { tellCloudInit } from './cloud-init-drive.ts';
+import { regenerateCloudInit } from './cloud-init-drive.ts';
 import { findGuest, guestConfig } from './config.ts';
 import { type GuestConfig, hasAgent } from './config-text.ts';
 import { attachedDisks, missingDisk, storageWithoutImages } from './disks.ts';
-import { beginAnswering, endAnswering, reviewGuests } from './hanging.ts';
+import { beginAnswering, endAnswering, updateHangingGuests } from './hanging.ts';
 import { canAllocate, oomVictim } from './host-memory.ts';
 import type { EndReason, GuestsWorld, RunningGuest, Vmid } from './types.ts';
-import { makePendingChanges } from './vm-changes-at-start.ts';
+import { commitPendingChanges } from './vm-changes-at-start.ts';
 
 /**
  * Durations in milliseconds. `start`: from the command until the guest runs (devices, memory, process). `stop`: until
@@ -65,7 +65,11 @@ export function runningGuest(world: GuestsWorld, host: string, vmid: Vmid): Runn
 }
 
 /** Registers a guest's process on a host. */
-export function putProcess<W extends GuestsWorld>(ctx: Context<W>, host: string, guest: RunningGuest): void {
+export function addRunningGuest<W extends GuestsWorld>(
+  ctx: Context<W>,
+  host: string,
+  guest: RunningGuest,
+): void {
   const running = ctx.world.guests.running[host] ?? {};
   running[guest.vmid] = guest;
   ctx.world.guests.running[host] = running;
@@ -105,7 +109,7 @@ export function startGuest<W extends GuestsWorld>(ctx: Context<W>, host: string,
   if (runningGuest(ctx.world, host, vmid) !== undefined) return refuse('already-running');
   if (!isWritable(ctx.world, host)) return refuse('no-quorum');
   const { type } = file;
-  makePendingChanges(ctx, host, vmid);
+  commitPendingChanges(ctx, host, vmid);
   const config = guestConfig(ctx.world, host, type, vmid) ?? {};
   const storage = type === 'qemu' ? storageWithoutImages(ctx.world, host, config) : undefined;
   if (storage !== undefined) return { ok: false, reason: 'wrong-content', storage };
@@ -118,16 +122,16 @@ export function startGuest<W extends GuestsWorld>(ctx: Context<W>, host: string,
   }
   const refusal = hostRefusal(ctx.world, host, type, config);
   if (refusal) return { ok: false, ...refusal };
-  if (type === 'qemu') tellCloudInit(ctx, host, vmid);
-  const pid = takePid(os);
-  putProcess(ctx, host, { vmid, type, pid, startedAtMs: ctx.nowMs, phase: 'starting' });
+  if (type === 'qemu') regenerateCloudInit(ctx, host, vmid);
+  const pid = allocatePid(os);
+  addRunningGuest(ctx, host, { vmid, type, pid, startedAtMs: ctx.nowMs, phase: 'starting' });
   const seq = ctx.emit('guests.starting', { vmid }, host);
   ctx.because(seq, () => ctx.schedule(durationsOf(type).start, 'guests.started', { host, vmid, pid }));
   return DONE;
 }
 
 /** Returns the running guest only if it still has this PID, that is, it has not been restarted since. */
-export function sameProcess(
+export function guestWithPid(
   world: GuestsWorld,
   { host, vmid, pid }: { host: string; vmid: Vmid; pid: number },
 ): RunningGuest | undefined {
@@ -149,38 +153,38 @@ export function bootMsOf({ guests }: GuestsWorld, { type }: Pick<RunningGuest, '
 function boot<W extends GuestsWorld>(
   ctx: Context<W>,
   guest: RunningGuest,
-  of: { host: string; vmid: Vmid; pid: number },
+  target: { host: string; vmid: Vmid; pid: number },
 ): void {
   guest.phase = 'booting';
   delete guest.isHanging;
-  const seq = ctx.emit('guests.started', { vmid: of.vmid }, of.host);
+  const seq = ctx.emit('guests.started', { vmid: target.vmid }, target.host);
   ctx.because(seq, () => {
-    guest.phaseTimer = ctx.schedule(bootMsOf(ctx.world, guest), 'guests.booted', of);
-    reviewGuests(ctx, of.host);
+    guest.phaseTimer = ctx.schedule(bootMsOf(ctx.world, guest), 'guests.booted', target);
+    updateHangingGuests(ctx, target.host);
   });
 }
 
 /** Called when a starting guest's process is running; begins the boot. */
 export function finishStart<W extends GuestsWorld>(
   ctx: Context<W>,
-  of: { host: string; vmid: Vmid; pid: number },
+  target: { host: string; vmid: Vmid; pid: number },
 ): void {
-  const guest = sameProcess(ctx.world, of);
-  if (guest?.phase === 'starting') boot(ctx, guest, of);
+  const guest = guestWithPid(ctx.world, target);
+  if (guest?.phase === 'starting') boot(ctx, guest, target);
 }
 
 /** Called when the guest's operating system has booted; it serves clients from now on. */
 export function finishBoot<W extends GuestsWorld>(
   ctx: Context<W>,
-  of: { host: string; vmid: Vmid; pid: number },
+  target: { host: string; vmid: Vmid; pid: number },
 ): void {
-  const guest = sameProcess(ctx.world, of);
+  const guest = guestWithPid(ctx.world, target);
   if (guest?.phase !== 'booting') return;
   guest.phase = 'up';
   delete guest.phaseTimer;
-  beginAnswering(ctx, of.host, guest);
-  ctx.emit('guests.booted', { vmid: of.vmid }, of.host);
-  runOomKiller(ctx, of.host);
+  beginAnswering(ctx, target.host, guest);
+  ctx.emit('guests.booted', { vmid: target.vmid }, target.host);
+  runOomKiller(ctx, target.host);
 }
 
 /** Removes a guest's process immediately. */
@@ -242,7 +246,7 @@ export function shutDownGuest<W extends GuestsWorld>(ctx: Context<W>, host: stri
 }
 
 /** Ends all guests of a host that has lost power or was reset. */
-export function loseGuests<W extends GuestsWorld>(ctx: Context<W>, host: string): void {
+export function endGuestsOnHostLoss<W extends GuestsWorld>(ctx: Context<W>, host: string): void {
   for (const vmid of Object.keys(ctx.world.guests.running[host] ?? {}))
     endGuest(ctx, host, vmid, 'host-lost');
 }

@@ -1,8 +1,8 @@
 /** Handles the `lock` setting of a guest's configuration when the guest is started. */
 import type { Context } from '../kernel/types.ts';
 import { commitFile } from '../pmxcfs/replicate.ts';
-import { clusterGuests, findGuest, guestConfig, guestPath, guestText } from './config.ts';
-import { formatGuestText, withLock } from './config-text.ts';
+import { clusterGuests, findGuest, guestConfig, guestConfigFile, guestPath } from './config.ts';
+import { formatGuestConfigFile, withLock } from './config-text.ts';
 import { type GuestResult, startGuest } from './lifecycle.ts';
 import type { GuestsWorld, Vmid } from './types.ts';
 
@@ -24,9 +24,9 @@ export function startUnlockedGuest<W extends GuestsWorld>(
  */
 export function removeBackupLocks<W extends GuestsWorld>(ctx: Context<W>, host: string): readonly string[] {
   return clusterGuests(ctx.world, host).flatMap(({ vmid, type }) => {
-    const found = guestText(ctx.world, host, type, vmid);
+    const found = guestConfigFile(ctx.world, host, type, vmid);
     if (found?.config.lock !== 'backup' || found.config.template === '1') return [];
-    const text = formatGuestText(type, withLock(found, undefined));
+    const text = formatGuestConfigFile(type, withLock(found, undefined));
     commitFile(ctx, host, guestPath(host, type, vmid), text, text);
     return [`removed left over backup lock from '${vmid}'!`];
   });

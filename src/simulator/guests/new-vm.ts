@@ -3,7 +3,7 @@
 import { drawInts } from '../kernel/random.ts';
 import type { Context } from '../kernel/types.ts';
 import { releaseOf } from '../os/pve-releases.ts';
-import { secondsAt } from '../os/wall-clock.ts';
+import { epochSecondsOf } from '../os/wall-clock.ts';
 import type { GuestConfig } from './config-text.ts';
 import type { GuestsWorld } from './types.ts';
 import { defaultBootOrder, writeBootOrder } from './vm-boot.ts';
@@ -50,7 +50,7 @@ export function completeVm<W extends GuestsWorld>(
     smbios1: `uuid=${newUuid(ctx)}`,
     ...config,
     ...(machine === undefined ? {} : { machine }),
-    meta: `creation-qemu=${qemu},ctime=${secondsAt(ctx.world, ctx.nowMs)}`,
+    meta: `creation-qemu=${qemu},ctime=${epochSecondsOf(ctx.world, ctx.nowMs)}`,
     vmgenid: config.vmgenid === undefined || config.vmgenid === '1' ? newUuid(ctx) : config.vmgenid,
   };
 }

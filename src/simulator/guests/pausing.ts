@@ -1,6 +1,6 @@
 /** `qm suspend` and `qm resume`: QEMU stops a VM's CPUs. The VM keeps its memory, and its clients wait. */
 import type { Context } from '../kernel/types.ts';
-import { reviewGuests } from './hanging.ts';
+import { updateHangingGuests } from './hanging.ts';
 import { type GuestResult, runningGuest } from './lifecycle.ts';
 import type { GuestsWorld, Vmid } from './types.ts';
 
@@ -17,6 +17,6 @@ export function setPaused<W extends GuestsWorld>(
   if (isPaused) guest.isPaused = true;
   else delete guest.isPaused;
   const seq = ctx.emit(isPaused ? 'guests.paused' : 'guests.resumed', { vmid }, host);
-  ctx.because(seq, () => reviewGuests(ctx, host));
+  ctx.because(seq, () => updateHangingGuests(ctx, host));
   return { ok: true };
 }

@@ -1,10 +1,10 @@
 /** Registers the timers, event listeners and inputs of the guests subsystem. */
 import * as z from 'zod/mini';
 import { inputName } from '../kernel/input-name.ts';
-import type { Room } from '../kernel/types.ts';
+import type { Subsystem } from '../kernel/types.ts';
 import '../hardware/events.ts';
-import { reviewGuests } from './hanging.ts';
-import { endGuest, finishBoot, finishStart, loseGuests, sameProcess } from './lifecycle.ts';
+import { updateHangingGuests } from './hanging.ts';
+import { endGuest, endGuestsOnHostLoss, finishBoot, finishStart, guestWithPid } from './lifecycle.ts';
 import type { GuestsState, GuestsWorld } from './types.ts';
 
 /** The default boot time of a guest. A scenario can override it. */
@@ -23,23 +23,23 @@ declare module '../kernel/types.ts' {
 }
 
 /** Creates the subsystem. All of its state is in the World. */
-export function guestsRoom<W extends GuestsWorld>(): Room<W> {
+export function guestsSubsystem<W extends GuestsWorld>(): Subsystem<W> {
   return {
     name: 'guests',
-    steady: ['guests.started', 'guests.booted', 'guests.ended', 'guests.data-lost'],
+    keepsTopology: ['guests.started', 'guests.booted', 'guests.ended', 'guests.data-lost'],
     timers: {
       'guests.started': finishStart,
       'guests.booted': finishBoot,
       'guests.ended'(ctx, payload) {
-        if (sameProcess(ctx.world, payload)) endGuest(ctx, payload.host, payload.vmid, payload.reason);
+        if (guestWithPid(ctx.world, payload)) endGuest(ctx, payload.host, payload.vmid, payload.reason);
       },
     },
     listeners: {
       'storage.io'(ctx, { host }) {
-        if (host !== undefined) reviewGuests(ctx, host);
+        if (host !== undefined) updateHangingGuests(ctx, host);
       },
       'hardware.power-off'(ctx, { host }) {
-        if (host !== undefined) loseGuests(ctx, host);
+        if (host !== undefined) endGuestsOnHostLoss(ctx, host);
       },
     },
     inputs: {

@@ -1,7 +1,7 @@
 /** Guest snapshots, which cover all volumes and the configuration (`PVE::AbstractConfig`). */
 
 import type { Context } from '../kernel/types.ts';
-import { secondsAt } from '../os/wall-clock.ts';
+import { epochSecondsOf } from '../os/wall-clock.ts';
 import {
   deleteVolumeSnapshot,
   newerSnapshots,
@@ -9,7 +9,7 @@ import {
   snapshotVolume,
 } from '../storage/snapshots.ts';
 import type { StorageRefusal, StorageResult, VolumeId } from '../storage/types.ts';
-import { type GuestConfig, type GuestText, withLock } from './config-text.ts';
+import { type GuestConfig, type GuestConfigFile, withLock } from './config-text.ts';
 import { attachedDisks, type GuestDisk } from './disks.ts';
 import type { GuestsWorld } from './types.ts';
 import { withUnusedVolumes } from './volumes.ts';
@@ -23,15 +23,15 @@ export type SnapshotRefusal =
 
 export type SnapshotResult =
   /** `ignored`: the errors that a forced removal skipped. */
-  | { readonly ok: true; readonly text: GuestText; readonly ignored?: readonly StorageRefusal[] }
+  | { readonly ok: true; readonly text: GuestConfigFile; readonly ignored?: readonly StorageRefusal[] }
   /** `left`: the locked configuration that remains after a failure halfway through. */
-  | { readonly ok: false; readonly refusal: SnapshotRefusal; readonly left?: GuestText };
+  | { readonly ok: false; readonly refusal: SnapshotRefusal; readonly left?: GuestConfigFile };
 
 /** Keys that are not copied between the current configuration and a snapshot. */
-const NOT_KEPT = /^(?:description|lock|snaptime|snapstate|vmstate|unused\d+)$/;
+const NOT_COPIED = /^(?:description|lock|snaptime|snapstate|vmstate|unused\d+)$/;
 
-function keptOf(config: GuestConfig): GuestConfig {
-  return Object.fromEntries(Object.entries(config).filter(([key]) => !NOT_KEPT.test(key)));
+function copiedSettings(config: GuestConfig): GuestConfig {
+  return Object.fromEntries(Object.entries(config).filter(([key]) => !NOT_COPIED.test(key)));
 }
 
 function refuse(refusal: SnapshotRefusal): SnapshotResult {
@@ -51,7 +51,7 @@ function forEachVolume(
 }
 
 /** Does a snapshot of the guest still need this volume? */
-export function isInSnapshot({ snapshots }: Pick<GuestText, 'snapshots'>, volume: VolumeId): boolean {
+export function isInSnapshot({ snapshots }: Pick<GuestConfigFile, 'snapshots'>, volume: VolumeId): boolean {
   return Object.values(snapshots)
     .flatMap(attachedDisks)
     .some((disk) => disk.volume === volume);
@@ -61,7 +61,7 @@ export function isInSnapshot({ snapshots }: Pick<GuestText, 'snapshots'>, volume
 export function takeGuestSnapshot<W extends GuestsWorld>(
   ctx: Context<W>,
   host: string,
-  { config, snapshots }: GuestText,
+  { config, snapshots }: GuestConfigFile,
   name: string,
   notes: string | undefined,
 ): SnapshotResult {
@@ -78,8 +78,8 @@ export function takeGuestSnapshot<W extends GuestsWorld>(
     return refuse({ reason: 'storage', refusal });
   }
   const kept = {
-    ...keptOf(config),
-    snaptime: String(secondsAt(ctx.world, ctx.nowMs)),
+    ...copiedSettings(config),
+    snaptime: String(epochSecondsOf(ctx.world, ctx.nowMs)),
     ...(notes ? { description: `${notes}\n` } : {}),
   };
   return {
@@ -102,7 +102,7 @@ function withParent(
 export function deleteGuestSnapshot<W extends GuestsWorld>(
   ctx: Context<W>,
   host: string,
-  before: GuestText,
+  before: GuestConfigFile,
   name: string,
   isForced: boolean,
 ): SnapshotResult {
@@ -130,7 +130,7 @@ function volumesIn(config: GuestConfig): readonly VolumeId[] {
 }
 
 /** Replication snapshots do not block a rollback: they are removed, and the next run takes a new one. */
-function isOfReplication(snapshot: string): boolean {
+function isReplicationSnapshot(snapshot: string): boolean {
   return snapshot.startsWith('__replicate_');
 }
 
@@ -138,14 +138,14 @@ function isOfReplication(snapshot: string): boolean {
 export function rollbackRefusal(
   world: GuestsWorld,
   host: string,
-  { snapshots }: GuestText,
+  { snapshots }: GuestConfigFile,
   name: string,
 ): SnapshotRefusal | undefined {
   const snapshot = snapshots[name];
   if (!snapshot) return { reason: 'no-such-snapshot', name };
   const refusal = forEachVolume(attachedDisks(snapshot), (volume): StorageResult<unknown> => {
     const newer = newerSnapshots(world, host, volume, name);
-    if (!newer.ok || newer.value.every(isOfReplication)) return newer;
+    if (!newer.ok || newer.value.every(isReplicationSnapshot)) return newer;
     return { ok: false, refusal: { rule: 'volume.not-latest-snapshot', volume, snapshot: name } };
   });
   if (refusal) return { reason: 'storage', refusal };
@@ -156,12 +156,12 @@ export function rollbackRefusal(
 export function clearRollbackPath<W extends GuestsWorld>(
   ctx: Context<W>,
   host: string,
-  { snapshots }: GuestText,
+  { snapshots }: GuestConfigFile,
   name: string,
 ): readonly string[] {
   return volumesIn(snapshots[name] ?? {}).flatMap((volume) => {
     const newer = newerSnapshots(ctx.world, host, volume, name);
-    return (newer.ok ? newer.value.filter(isOfReplication) : []).map((other) => {
+    return (newer.ok ? newer.value.filter(isReplicationSnapshot) : []).map((other) => {
       deleteVolumeSnapshot(ctx, host, volume, other);
       return `${volume}@${other}`;
     });
@@ -172,7 +172,7 @@ export function clearRollbackPath<W extends GuestsWorld>(
 export function rollBackGuest<W extends GuestsWorld>(
   ctx: Context<W>,
   host: string,
-  before: GuestText,
+  before: GuestConfigFile,
   name: string,
 ): SnapshotResult {
   const { config, snapshots } = before;
@@ -182,7 +182,7 @@ export function rollBackGuest<W extends GuestsWorld>(
   if (refusal)
     return { ok: false, refusal: { reason: 'storage', refusal }, left: withLock(before, 'rollback') };
   const own = Object.entries(config).filter(([key]) => /^(?:description|unused\d+)$/.test(key));
-  const restored = { ...Object.fromEntries(own), ...keptOf(snapshot), parent: name };
+  const restored = { ...Object.fromEntries(own), ...copiedSettings(snapshot), parent: name };
   return {
     ok: true,
     text: withUnusedVolumes({ config: restored, snapshots, pending: {} }, volumesIn(config)),

@@ -26,7 +26,7 @@ export interface RunningGuest {
 }
 
 /** A period during which a guest responded to its clients. */
-export interface Answering {
+export interface UptimePeriod {
   readonly host: string;
   readonly sinceMs: number;
   /** Absent while the period lasts. */
@@ -48,7 +48,7 @@ export interface GuestsState {
   /** Running guests by host and VMID. */
   running: Record<string, Record<Vmid, RunningGuest>>;
   /** The periods in which each guest responded to clients, oldest first. */
-  answering: Record<Vmid, Answering[]>;
+  answering: Record<Vmid, UptimePeriod[]>;
   /** Data losses by guest, oldest first. Guests without any are omitted. */
   lostData: Record<Vmid, readonly LostData[]>;
   /** How long a guest's operating system takes to boot, in milliseconds. */

@@ -1,6 +1,6 @@
 /** The boot order of a VM's drives and network cards. */
 import type { GuestConfig } from './config-text.ts';
-import { type GuestDisk, readDisk, readOptions } from './disks.ts';
+import { type GuestDisk, parseDeviceOptions, parseDiskEntry } from './disks.ts';
 
 /**
  * The buses and their numbers of drives, in the order in which they are searched for a boot drive
@@ -28,7 +28,7 @@ export const DRIVE_NAMES: readonly string[] = [
 /** The boot order of a new VM: its first disk, first CD drive and first network card. */
 export function defaultBootOrder(config: GuestConfig): readonly string[] {
   const drives = DRIVE_NAMES.slice(0, -2).flatMap((name) =>
-    config[name] === undefined ? [] : [readDisk(name, config[name])],
+    config[name] === undefined ? [] : [parseDiskEntry(name, config[name])],
   );
   const disk = drives.find(({ isCdrom }) => !isCdrom)?.key;
   const cdrom = drives.find(({ isCdrom, volume }) => isCdrom && !volume.includes('-cloudinit'))?.key;
@@ -43,7 +43,7 @@ export function writeBootOrder(devices: readonly string[]): string {
 
 /** Parses the `boot` setting into a list of devices. */
 export function bootOrder(config: GuestConfig): readonly string[] {
-  const { order } = readOptions(config.boot ?? '');
+  const { order } = parseDeviceOptions(config.boot ?? '');
   return order?.split(/[;\s]+/).filter(Boolean) ?? [];
 }
 
@@ -52,7 +52,7 @@ export function bootDisk(config: GuestConfig): GuestDisk | undefined {
   return bootOrder(config)
     .flatMap((name) => {
       const text = config[name];
-      return text === undefined || !DRIVE_NAMES.includes(name) ? [] : [readDisk(name, text)];
+      return text === undefined || !DRIVE_NAMES.includes(name) ? [] : [parseDiskEntry(name, text)];
     })
     .find(({ isCdrom }) => !isCdrom);
 }

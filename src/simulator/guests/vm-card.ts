@@ -1,6 +1,6 @@
 /** Network cards of VMs: `virtio=BC:24:11:0A:5C:F2,bridge=vmbr0`. */
 import type { Context } from '../kernel/types.ts';
-import { readOptions } from './disks.ts';
+import { parseDeviceOptions } from './disks.ts';
 import { newMacAddress } from './network-card.ts';
 import type { GuestsWorld } from './types.ts';
 
@@ -18,7 +18,7 @@ interface Card {
 }
 
 function readCard(text: string): Card {
-  const { model: named, macaddr, ...all } = readOptions(text);
+  const { model: named, macaddr, ...all } = parseDeviceOptions(text);
   const model = named ?? Object.keys(all).find((key) => MODELS.includes(key));
   const { [model ?? '']: ownAddress, ...options } = all;
   return { model, macaddr: macaddr ?? (ownAddress || undefined), options };
@@ -27,14 +27,14 @@ function readCard(text: string): Card {
 /** Validates a `netN` value. Returns the error messages by property, or an empty object. */
 export function cardProblems(text: string): Readonly<Record<string, string>> {
   const { model, macaddr, options } = readCard(text);
-  const strange = Object.keys(options).filter((key) => !OPTIONS.includes(key));
+  const unknownKeys = Object.keys(options).filter((key) => !OPTIONS.includes(key));
   return {
     ...(model === undefined ? { model: 'property is missing and it is not optional' } : {}),
     ...(macaddr === undefined || ADDRESS.test(macaddr)
       ? {}
       : { macaddr: 'invalid format - value does not look like a valid unicast MAC address' }),
     ...Object.fromEntries(
-      strange.map((key) => [
+      unknownKeys.map((key) => [
         key,
         'property is not defined in schema and the schema does not allow additional properties',
       ]),
@@ -53,7 +53,7 @@ export function completeCard<W extends GuestsWorld>(
 }
 
 /** Returns the `netN` value with a new MAC address. */
-export function renewCard<W extends GuestsWorld>(
+export function withNewMacAddress<W extends GuestsWorld>(
   ctx: Pick<Context<W>, 'world'>,
   host: string,
   text: string,

@@ -5,14 +5,14 @@
 import { readList } from '../pmxcfs/section-config.ts';
 import type { VolumeId } from '../storage/types.ts';
 import { CLOUD_INIT_SETTINGS, cloudInitDrive } from './cloud-init.ts';
-import { withRecorded } from './cloud-init-record.ts';
-import type { GuestConfig, GuestText } from './config-text.ts';
-import { attachedDisks, readDisk } from './disks.ts';
+import { withRecordedChange } from './cloud-init-record.ts';
+import type { GuestConfig, GuestConfigFile } from './config-text.ts';
+import { attachedDisks, parseDiskEntry } from './disks.ts';
 import type { Vmid } from './types.ts';
 import { bootOrder, DRIVE_NAMES } from './vm-boot.ts';
 
 /** Settings that can always be changed while the VM is running (`$fast_plug_option`). */
-const AT_ONCE =
+const FAST_PLUG_KEYS =
   /^(?:balloon|description|hookscript|lock|migrate_(?:downtime|speed)|name|onboot|protection|shares|startup|tags|vmstatestorage|unused\d+)$/;
 const DEFAULT_HOTPLUG = 'network,disk,usb';
 const UNUSED_MAX = 256;
@@ -27,8 +27,8 @@ function hasFeature({ hotplug = '1' }: GuestConfig, feature: string): boolean {
 }
 
 /** Whether an attached disk can be changed while the VM is running. A volume in the boot order cannot be replaced. */
-function isDiskSwapped(config: GuestConfig, key: string, value: string | undefined): boolean {
-  const [before, after] = [readDisk(key, config[key] ?? ''), readDisk(key, value ?? '')];
+function canChangeDiskLive(config: GuestConfig, key: string, value: string | undefined): boolean {
+  const [before, after] = [parseDiskEntry(key, config[key] ?? ''), parseDiskEntry(key, value ?? '')];
   if (before.volume !== after.volume) return !bootOrder(config).includes(key);
   return Object.keys({ ...before.options, ...after.options }).every(
     (option) => before.options[option] === after.options[option] || LIVE_OPTIONS.test(option),
@@ -39,14 +39,17 @@ function isDiskSwapped(config: GuestConfig, key: string, value: string | undefin
  * Whether a setting can be changed, or deleted, while the VM is running. Network cards and disks can be hotplugged,
  * except on IDE and SATA.
  */
-function isTakenRunning(config: GuestConfig, key: string, value: string | undefined): boolean {
-  if (AT_ONCE.test(key) || CLOUD_INIT_SETTINGS.test(key)) return true;
+function canHotplug(config: GuestConfig, key: string, value: string | undefined): boolean {
+  if (FAST_PLUG_KEYS.test(key) || CLOUD_INIT_SETTINGS.test(key)) return true;
   if (/^net\d+$/.test(key)) return hasFeature(config, 'network');
   // The medium of a CD drive can be changed on any bus.
-  if (DRIVE_NAMES.includes(key) && [config[key], value].every((text = '') => readDisk(key, text).isCdrom))
+  if (
+    DRIVE_NAMES.includes(key) &&
+    [config[key], value].every((text = '') => parseDiskEntry(key, text).isCdrom)
+  )
     return true;
   if (!/^(?:scsi|virtio)\d+$/.test(key) || !hasFeature(config, 'disk')) return false;
-  return config[key] === undefined || isDiskSwapped(config, key, value);
+  return config[key] === undefined || canChangeDiskLive(config, key, value);
 }
 
 /** Does the volume belong to this VM, by its name? */
@@ -74,12 +77,12 @@ function withoutUsed(config: GuestConfig): GuestConfig {
 }
 
 /** Sets a key, or deletes it if `value` is undefined. A disk that this detaches is kept as unused. */
-function changed(config: GuestConfig, vmid: Vmid, key: string, value: string | undefined): GuestConfig {
+function withSetting(config: GuestConfig, vmid: Vmid, key: string, value: string | undefined): GuestConfig {
   const { [key]: before, ...others } = config;
   const next = value === undefined ? others : { ...others, [key]: value };
   if (before === undefined || !DRIVE_NAMES.includes(key)) return next;
-  const { volume, isCdrom } = readDisk(key, before);
-  const isKept = !isCdrom && isOwnVolume(volume, vmid) && volume !== readDisk(key, value ?? '').volume;
+  const { volume, isCdrom } = parseDiskEntry(key, before);
+  const isKept = !isCdrom && isOwnVolume(volume, vmid) && volume !== parseDiskEntry(key, value ?? '').volume;
   return isKept ? withUnused(next, volume).config : next;
 }
 
@@ -89,25 +92,25 @@ interface ChangedSettings {
   readonly freed: readonly VolumeId[];
 }
 
-function keyOf(word: string): string {
-  return word.replace(WITH_VOLUME, '');
+function keyOf(entry: string): string {
+  return entry.replace(WITH_VOLUME, '');
 }
 
 /**
  * Deletes a setting. An attached disk's volume becomes unused; it is freed if it was unused already or is marked with
  * `WITH_VOLUME`.
  */
-function without({ config, freed }: ChangedSettings, vmid: Vmid, word: string): ChangedSettings {
-  const key = keyOf(word);
+function withoutSetting({ config, freed }: ChangedSettings, vmid: Vmid, entry: string): ChangedSettings {
+  const key = keyOf(entry);
   const { [key]: text = '', ...others } = config;
-  const isFreed = key.startsWith('unused') || (word !== key && DRIVE_NAMES.includes(key));
-  if (!isFreed) return { config: changed(config, vmid, key, undefined), freed };
-  const { volume } = readDisk(key, text);
+  const isFreed = key.startsWith('unused') || (entry !== key && DRIVE_NAMES.includes(key));
+  if (!isFreed) return { config: withSetting(config, vmid, key, undefined), freed };
+  const { volume } = parseDiskEntry(key, text);
   return { config: others, freed: isOwnVolume(volume, vmid) ? [...freed, volume] : freed };
 }
 
-function listed(going: readonly string[]): GuestConfig {
-  return going.length > 0 ? { delete: going.join(',') } : {};
+function deleteListEntry(deletions: readonly string[]): GuestConfig {
+  return deletions.length > 0 ? { delete: deletions.join(',') } : {};
 }
 
 /** A requested change: the values to set (`settings`) and the keys to delete (`gone`). */
@@ -120,52 +123,67 @@ export interface VmChange {
 
 /** Adds a change to the pending section. A pending disk that it supersedes is kept as unused. */
 export function withPending(
-  text: GuestText,
+  text: GuestConfigFile,
   vmid: Vmid,
   { settings, gone, freesVolumes }: VmChange,
-): GuestText {
+): GuestConfigFile {
   const { delete: before, ...pending } = text.pending ?? {};
   const isNamed = (key: string) => gone.includes(key) || settings[key] !== undefined;
-  const going = [
-    ...readList(before).filter((word) => !isNamed(keyOf(word))),
+  const deletions = [
+    ...readList(before).filter((entry) => !isNamed(keyOf(entry))),
     ...gone.map((key) => (freesVolumes ? `${WITH_VOLUME}${key}` : key)),
   ];
   const config = DRIVE_NAMES.filter((key) => pending[key] !== undefined && isNamed(key))
-    .map((key) => ({ given: readDisk(key, pending[key] ?? ''), next: readDisk(key, settings[key] ?? '') }))
+    .map((key) => ({
+      given: parseDiskEntry(key, pending[key] ?? ''),
+      next: parseDiskEntry(key, settings[key] ?? ''),
+    }))
     .filter(({ given, next }) => isOwnVolume(given.volume, vmid) && given.volume !== next.volume)
     .reduce((state, { given }) => withUnused(state, given.volume).config, text.config);
   const kept = Object.entries(pending).filter(([key]) => !gone.includes(key));
-  return { ...text, config, pending: { ...Object.fromEntries(kept), ...settings, ...listed(going) } };
+  return {
+    ...text,
+    config,
+    pending: { ...Object.fromEntries(kept), ...settings, ...deleteListEntry(deletions) },
+  };
 }
 
 /** Applies all pending changes to a stopped VM, or the hotpluggable ones to a running VM. The rest stay pending. */
 export function applyPending(
-  text: GuestText,
+  text: GuestConfigFile,
   vmid: Vmid,
   isRunning: boolean,
-): { readonly text: GuestText; readonly freed: readonly VolumeId[] } {
+): { readonly text: GuestConfigFile; readonly freed: readonly VolumeId[] } {
   const { delete: list, ...settings } = text.pending ?? {};
-  const isTaken = (key: string, value?: string) => !isRunning || isTakenRunning(text.config, key, value);
-  const going = readList(list).filter((word) => text.config[keyOf(word)] !== undefined);
-  const less = going
-    .filter((word) => isTaken(keyOf(word)))
-    .reduce<ChangedSettings>((state, word) => without(state, vmid, word), { config: text.config, freed: [] });
+  const canApply = (key: string, value?: string) => !isRunning || canHotplug(text.config, key, value);
+  const deletions = readList(list).filter((entry) => text.config[keyOf(entry)] !== undefined);
+  const afterDeletions = deletions
+    .filter((entry) => canApply(keyOf(entry)))
+    .reduce<ChangedSettings>((state, entry) => withoutSetting(state, vmid, entry), {
+      config: text.config,
+      freed: [],
+    });
   const changes = Object.entries(settings);
   const config = changes
-    .filter(([key, value]) => isTaken(key, value))
-    .reduce((state, [key, value]) => changed(state, vmid, key, value), less.config);
-  const later = changes.filter(([key, value]) => !isTaken(key, value) && config[key] !== value);
-  const staying = going.filter((word) => !isTaken(keyOf(word)));
-  const pending = { ...Object.fromEntries(later), ...listed(staying) };
-  const told = isRunning ? recordOf(text, config) : text.cloudInit;
-  const next = { ...text, config: withoutUsed(config), pending, ...(told ? { cloudInit: told } : {}) };
-  return { text: next, freed: [...less.freed, ...lostCloudInitDrive(text.config, config)] };
+    .filter(([key, value]) => canApply(key, value))
+    .reduce((state, [key, value]) => withSetting(state, vmid, key, value), afterDeletions.config);
+  const later = changes.filter(([key, value]) => !canApply(key, value) && config[key] !== value);
+  const pendingDeletions = deletions.filter((entry) => !canApply(keyOf(entry)));
+  const pending = { ...Object.fromEntries(later), ...deleteListEntry(pendingDeletions) };
+  const cloudInitRecord = isRunning ? recordOf(text, config) : text.cloudInit;
+  const next = {
+    ...text,
+    config: withoutUsed(config),
+    pending,
+    ...(cloudInitRecord ? { cloudInit: cloudInitRecord } : {}),
+  };
+  return { text: next, freed: [...afterDeletions.freed, ...lostCloudInitDrive(text.config, config)] };
 }
 
 /** Updates a running VM's record of changed cloud-init settings. */
-function recordOf({ config: before, cloudInit = {} }: GuestText, after: GuestConfig): GuestConfig {
+function recordOf({ config: before, cloudInit = {} }: GuestConfigFile, after: GuestConfig): GuestConfig {
   return [...new Set([...Object.keys(before), ...Object.keys(after)])].reduce(
-    (record, key) => withRecorded(record, { key, before: before[key], after: after[key] }),
+    (record, key) => withRecordedChange(record, { key, before: before[key], after: after[key] }),
     cloudInit,
   );
 }
@@ -177,6 +195,6 @@ function lostCloudInitDrive(before: GuestConfig, after: GuestConfig): readonly V
 }
 
 /** The configuration with all pending changes applied. */
-export function comingConfig(text: GuestText, vmid: Vmid): GuestConfig {
+export function configAfterPending(text: GuestConfigFile, vmid: Vmid): GuestConfig {
   return applyPending(text, vmid, false).text.config;
 }

@@ -4,7 +4,7 @@ import { allocateVolume } from '../storage/allocate.ts';
 import type { StorageResult, VolumeId } from '../storage/types.ts';
 import { findVolume } from '../storage/volumes.ts';
 import { CLOUD_INIT_BYTES } from './cloud-init-drive.ts';
-import { diskSizeText, readDisk, writeDisk } from './disks.ts';
+import { diskSizeText, formatDiskEntry, parseDiskEntry } from './disks.ts';
 import type { GuestsWorld, Vmid } from './types.ts';
 
 const MIB = 2 ** 20;
@@ -13,7 +13,7 @@ const KIB = 2 ** 10;
 const FIXED_BYTES: Readonly<Record<string, number>> = { efidisk0: MIB, tpmstate0: 4 * MIB };
 
 /** Parses a request for a new volume, such as `vmdata:32` (GiB). The storage is optional. */
-export function askedVolume(
+export function parseVolumeRequest(
   volume: string,
 ): { readonly storage: string | undefined; readonly sizeBytes: number } | undefined {
   const [, storage, size] = /^(?:([^/:\s]+):)?(\d+(?:\.\d+)?)$/.exec(volume) ?? [];
@@ -40,10 +40,10 @@ export function makeVmDisk<W extends GuestsWorld>(
   vmid: Vmid,
   { key, text, storage }: { readonly key: string; readonly text: string; readonly storage?: string },
 ): StorageResult<VmDisk> {
-  const { volume, options } = readDisk(key, text);
+  const { volume, options } = parseDiskEntry(key, text);
   const { format: _, size: __, ...kept } = options;
   if (volume === 'none' || volume === 'cdrom') {
-    return { ok: true, value: { text: writeDisk({ volume, options: kept }) } };
+    return { ok: true, value: { text: formatDiskEntry({ volume, options: kept }) } };
   }
   const own = cloudInitStorage(volume, storage);
   if (own !== undefined) {
@@ -56,20 +56,23 @@ export function makeVmDisk<W extends GuestsWorld>(
       name,
     });
     if (!made.ok) return made;
-    const written = writeDisk({ volume: made.value, options: { ...kept, media: 'cdrom' } });
+    const written = formatDiskEntry({ volume: made.value, options: { ...kept, media: 'cdrom' } });
     return { ok: true, value: { text: written, made: made.value } };
   }
-  const asked = askedVolume(volume);
+  const asked = parseVolumeRequest(volume);
   if (!asked) {
     const found = findVolume(ctx.world, host, volume);
     if (!found.ok) return found;
     const size = diskSizeText(found.value.sizeBytes);
-    return { ok: true, value: { text: writeDisk({ volume, options: { ...kept, size } }) } };
+    return { ok: true, value: { text: formatDiskEntry({ volume, options: { ...kept, size } }) } };
   }
   const sizeBytes = FIXED_BYTES[key] ?? asked.sizeBytes;
   const on = asked.storage ?? storage ?? '';
   const made = allocateVolume(ctx, host, { storage: on, vmid, format: 'raw', sizeBytes });
   if (!made.ok) return made;
-  const written = writeDisk({ volume: made.value, options: { ...kept, size: diskSizeText(sizeBytes) } });
+  const written = formatDiskEntry({
+    volume: made.value,
+    options: { ...kept, size: diskSizeText(sizeBytes) },
+  });
   return { ok: true, value: { text: written, made: made.value } };
 }

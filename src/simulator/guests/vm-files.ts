@@ -3,7 +3,7 @@
  * stored on the VM's disk, so they follow it into snapshots, clones and backups and to other nodes.
  */
 
-import { remembering } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/remembering.ts';
 import type { Context } from '../kernel/types.ts';
 import { filesInImage } from '../os/disks/image-file-system.ts';
 import { type ImageTree, imageOf, newImageTree, treeOfImage } from '../os/disks/image-files.ts';
@@ -12,7 +12,7 @@ import { freshTree } from '../os/files/fresh-tree.ts';
 import { trixie } from '../os/pve-releases.ts';
 import { shadowLine } from '../os/shadow.ts';
 import { guidOf } from '../os/steady-ids.ts';
-import { DATA_BYTES, NOTES_BYTES, NOTES_FILE } from '../os/steady-writer.ts';
+import { DATA_BYTES, HEARTBEAT_BYTES, HEARTBEAT_FILE } from '../os/steady-writer.ts';
 import type { FileNode, FileSystem } from '../os/types.ts';
 import { findGuestDisk } from '../storage/volumes.ts';
 import { guestConfig } from './config.ts';
@@ -34,7 +34,7 @@ interface Changes {
  * The disk offset of the change record, after the operating system. The space behind it is a ring buffer for file
  * data.
  */
-const CHANGES_AT = NOTES_BYTES + DATA_BYTES + SYSTEM_BYTES.other;
+const CHANGES_AT = HEARTBEAT_BYTES + DATA_BYTES + SYSTEM_BYTES.other;
 const CHANGES_BYTES = 2 ** 16;
 /** The largest share of a small disk that the operating system may occupy. */
 const SYSTEM_SHARE_MAX = 0.9;
@@ -100,7 +100,9 @@ export function vmTree(world: GuestsWorld, host: string, vmid: Vmid): ImageTree 
   if (!disk) return undefined;
   const all = {
     ...installed(world, host, vmid, disk.volume.sizeBytes),
-    [`/${NOTES_FILE}`]: file(sliceContent(disk.content, 0, NOTES_BYTES).match(/^(?:\d+\n)+/)?.[0] ?? ''),
+    [`/${HEARTBEAT_FILE}`]: file(
+      sliceContent(disk.content, 0, HEARTBEAT_BYTES).match(/^(?:\d+\n)+/)?.[0] ?? '',
+    ),
     ...changesOn(disk.content).files,
   };
   const files = Object.entries(all).filter((entry): entry is [string, FileNode] => entry[1] !== null);
@@ -115,10 +117,10 @@ function writeTree(ctx: Context<GuestsWorld>, host: string, vmid: Vmid, after: F
   const before = changesOn(disk.content);
   const files = { ...before.files, ...difference(base, after) };
   const grownBytes = Math.max(0, bytesIn(files) - bytesIn(before.files));
-  const roomBytes = disk.volume.sizeBytes - CHANGES_AT - CHANGES_BYTES;
-  if (grownBytes > roomBytes) return false;
+  const capacityBytes = disk.volume.sizeBytes - CHANGES_AT - CHANGES_BYTES;
+  if (grownBytes > capacityBytes) return false;
   const { plugin, volume } = disk;
-  const position = before.writtenBytes % Math.max(1, roomBytes - grownBytes);
+  const position = before.writtenBytes % Math.max(1, capacityBytes - grownBytes);
   const data = randomContent(Number(vmid), before.writtenBytes, grownBytes);
   const record = recordContent(
     JSON.stringify({ files, writtenBytes: before.writtenBytes + grownBytes }),
@@ -131,7 +133,7 @@ function writeTree(ctx: Context<GuestsWorld>, host: string, vmid: Vmid, after: F
 }
 
 /** The files of a running VM as a file system of their own. */
-export const vmFileSystem = remembering(
+export const vmFileSystem = memoize(
   (vmid): FileSystem<Context<GuestsWorld>> => ({
     ...filesInImage<GuestsWorld>({
       read(ctx, host) {

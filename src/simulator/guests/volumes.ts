@@ -1,6 +1,6 @@
 /** Every volume that a guest's file refers to: in its settings, its snapshots and its pending changes. */
 import type { VolumeId } from '../storage/types.ts';
-import type { GuestConfig, GuestText } from './config-text.ts';
+import type { GuestConfig, GuestConfigFile } from './config-text.ts';
 import { type GuestDisk, guestDisks } from './disks.ts';
 
 export interface GuestVolume extends GuestDisk {
@@ -11,7 +11,7 @@ export interface GuestVolume extends GuestDisk {
 }
 
 /** Sorted by id. A volume is replicated if any of its references says so. */
-export function guestVolumes({ config, snapshots, pending = {} }: GuestText): readonly GuestVolume[] {
+export function guestVolumes({ config, snapshots, pending = {} }: GuestConfigFile): readonly GuestVolume[] {
   const found = new Map<VolumeId, GuestVolume>();
   const add = (disk: GuestDisk, use: GuestVolume['use'], names: readonly string[] = []) => {
     const known = found.get(disk.volume) ?? { ...disk, use, snapshots: [] };
@@ -34,7 +34,7 @@ export function mountType(path: string): 'bind' | 'device' {
 }
 
 /** Adds an `unusedN` entry for each of these volumes that the configuration does not refer to. */
-export function withUnusedVolumes(text: GuestText, volumes: readonly VolumeId[]): GuestText {
+export function withUnusedVolumes(text: GuestConfigFile, volumes: readonly VolumeId[]): GuestConfigFile {
   const known = new Set(guestVolumes(text).map(({ volume }) => volume));
   const config = { ...text.config };
   for (const volume of volumes.filter((id) => !known.has(id))) {
@@ -46,7 +46,10 @@ export function withUnusedVolumes(text: GuestText, volumes: readonly VolumeId[])
 }
 
 /** Replaces the ids of volumes wherever the file refers to them. */
-export function withRenamedVolumes(text: GuestText, names: ReadonlyMap<VolumeId, VolumeId>): GuestText {
+export function withRenamedVolumes(
+  text: GuestConfigFile,
+  names: ReadonlyMap<VolumeId, VolumeId>,
+): GuestConfigFile {
   const renamed = (config: GuestConfig): GuestConfig => {
     const changed = guestDisks(config).map(({ key, volume }) => [
       key,

@@ -1,6 +1,6 @@
 /** Starts and stops a guest's synthetic disk writes, and detects lost writes when the guest starts again. */
 import type { Context } from '../kernel/types.ts';
-import { NOTE_EVERY_MS } from '../os/steady-writer.ts';
+import { HEARTBEAT_INTERVAL_MS } from '../os/steady-writer.ts';
 import { lastWriteMs, startGuestWrites, stopGuestWrites } from '../storage/guest-writes.ts';
 import type { VolumeId } from '../storage/types.ts';
 import { guestConfig } from './config.ts';
@@ -43,7 +43,7 @@ export function missingWrites(
       untilMs: untilAtMs,
     }))
     // A gap of up to one heartbeat interval does not count as a loss.
-    .filter(({ fromMs, untilMs }) => untilMs - fromMs > NOTE_EVERY_MS)
+    .filter(({ fromMs, untilMs }) => untilMs - fromMs > HEARTBEAT_INTERVAL_MS)
     .filter((span) => !known.some((lost) => lost.fromMs <= span.fromMs && span.untilMs <= lost.untilMs));
   const [first, last] = [missing[0], missing.at(-1)];
   return first && last && { fromMs: first.fromMs, untilMs: last.untilMs };
@@ -61,13 +61,13 @@ export function beginWriting<W extends GuestsWorld>(
   if (disk === undefined) return;
   guest.disk = disk;
   const { vmid } = guest;
-  const notedMs = lastWriteMs(world, host, disk);
+  const lastHeartbeatMs = lastWriteMs(world, host, disk);
   // Writes that were waiting while the guest hung are completed, not lost. Nor is anything lost while another copy
   // still answers.
   const lost =
-    isResuming || isAnswering(world.guests, vmid) ? undefined : missingWrites(world, vmid, notedMs);
+    isResuming || isAnswering(world.guests, vmid) ? undefined : missingWrites(world, vmid, lastHeartbeatMs);
   if (lost) {
-    const found = { foundAtMs: ctx.nowMs, ...lost, isEverything: notedMs === undefined };
+    const found = { foundAtMs: ctx.nowMs, ...lost, isEverything: lastHeartbeatMs === undefined };
     world.guests.lostData[vmid] = [...(world.guests.lostData[vmid] ?? []), found];
     ctx.emit('guests.data-lost', { vmid, ...lost }, host);
   }

@@ -1,4 +1,4 @@
-import { remembering } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/remembering.ts';
 
 /** A read or write of the cluster file system that failed, with the reason the file system gave. */
 export class ClusterFileError extends Error {
@@ -9,7 +9,7 @@ export class ClusterFileError extends Error {
  * Returns a cached error for each reason. Daemons without quorum hit one every round, and its stack trace is never
  * read.
  */
-export const clusterFileError = remembering((reason: string) => new ClusterFileError(reason));
+export const clusterFileError = memoize((reason: string) => new ClusterFileError(reason));
 
 /**
  * The message of a `ClusterFileError`, for a log line.

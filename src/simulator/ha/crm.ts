@@ -145,7 +145,7 @@ function stayMaster(crm: CrmState, env: CrmEnvironment): void {
   changeStatus(crm, env, 'wait_for_quorum');
 }
 
-function letGo(crm: CrmState, env: CrmEnvironment): void {
+function releaseLockAndWatchdog(crm: CrmState, env: CrmEnvironment): void {
   closeWatchdog(crm, env);
   if (env.releaseLock(MANAGER_LOCK)) env.report('crm-lock-released', {});
   else env.report('crm-lock-not-released', {});
@@ -174,7 +174,7 @@ function work(crm: CrmState, env: CrmEnvironment): void {
 
 function workAsMaster(crm: CrmState, env: CrmEnvironment): boolean {
   if (crm.isShutdownRequested) {
-    letGo(crm, env);
+    releaseLockAndWatchdog(crm, env);
     return false;
   }
   if (env.isViewCurrent()) work(crm, env);

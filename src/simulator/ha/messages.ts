@@ -9,7 +9,7 @@ interface OfService {
 interface OfNode {
   readonly node: string;
 }
-interface Failure {
+interface WithReason {
   readonly reason: string;
 }
 interface Move extends OfService {
@@ -25,7 +25,7 @@ export interface DaemonMessages {
   };
   'got-lock': { readonly lock: string };
   'view-inconsistent': Record<never, never>;
-  'unexpected-error': Failure;
+  'unexpected-error': WithReason;
   'loop-end': Record<never, never>;
   'killed-by-poweroff': Record<never, never>;
 }
@@ -36,8 +36,8 @@ export interface CrmMessages {
   'crm-lock-released': Record<never, never>;
   'crm-lock-not-released': Record<never, never>;
   'crm-idle': { readonly rounds: number };
-  'manager-status-unreadable': Failure;
-  'service-config-unreadable': Failure;
+  'manager-status-unreadable': WithReason;
+  'service-config-unreadable': WithReason;
   'disarm-watchdog-released': Record<never, never>;
   'disarm-rearming': Record<never, never>;
   'disarm-master-taken-over': Record<never, never>;
@@ -77,7 +77,7 @@ export interface CrmMessages {
   'groups-node-version': OfNode & { readonly version: string };
   'groups-step-done': { readonly step: 'rules' | 'resources' | 'deletion' };
   'groups-done': Record<never, never>;
-  'groups-aborted': Failure;
+  'groups-aborted': WithReason;
   'groups-failed': Record<never, never>;
   'groups-retry': { readonly rounds: number };
 }
@@ -146,9 +146,9 @@ export interface LrmMessages {
   'lost-lock-services-left': { readonly services: number };
   'lost-lock-gives-up': { readonly seconds: number };
   'lrm-disarmed': { readonly isInMaintenance: boolean };
-  'service-status-unreadable': Failure;
+  'service-status-unreadable': WithReason;
   'lrm-status-not-quorate': Record<never, never>;
-  'lrm-status-unwritable': Failure;
+  'lrm-status-unwritable': WithReason;
   'start-begins': OfService;
   'start-done': OfService;
   'start-failed': OfService;

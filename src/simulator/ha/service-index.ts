@@ -1,5 +1,5 @@
 /** Cached lookups on the manager's service status, which every daemon needs in every round. */
-import { remembering } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/remembering.ts';
 import type { ManagerStatus, Sid } from './types.ts';
 
 type Services = ManagerStatus['service_status'];
@@ -12,7 +12,7 @@ interface ServiceIndex {
 }
 
 /** Memoised per status object, which is not mutated once it has been read. */
-const indexOf = remembering((services: Services): ServiceIndex => {
+const indexOf = memoize((services: Services): ServiceIndex => {
   const byNode = new Map<string, Sid[]>();
   const fenced = new Set<string>();
   for (const [sid, { node, state }] of Object.entries(services)) {

@@ -2,7 +2,7 @@
  * Types and constants shared by the HA stack. Property names match the files in `/etc/pve/ha` (manager_status,
  * lrm_status, resources.cfg), so the same data can be stored and displayed. Times are in seconds.
  */
-import { sameText } from '../kernel/remembering.ts';
+import { intern } from '../kernel/remembering.ts';
 
 /** A service's id: type and name, as `vm:101`. */
 export type Sid = string;
@@ -40,7 +40,7 @@ export type RequestedState = 'started' | 'stopped' | 'disabled' | 'ignored';
 export type MoveKind = 'migrate' | 'relocate';
 
 /** An administrator's command, queued until the service's next transition. */
-export type RememberedCommand = { kind: MoveKind; target: string } | { kind: 'stop'; timeout: number };
+export type QueuedServiceCommand = { kind: MoveKind; target: string } | { kind: 'stop'; timeout: number };
 
 /** A service's entry in the manager status. */
 export interface ServiceStatus {
@@ -50,7 +50,7 @@ export interface ServiceStatus {
   uid: string;
   target?: string;
   timeout?: number;
-  cmd?: RememberedCommand;
+  cmd?: QueuedServiceCommand;
   running?: 1;
   failed_nodes?: string[];
   maintenance_node?: string;
@@ -118,7 +118,7 @@ export const EXIT = {
 export const MANAGER_LOCK = 'ha_manager_lock';
 
 /** The lock a node's local resource manager holds while it has work. */
-export const agentLock = sameText((node) => `ha_agent_${node}_lock`);
+export const agentLock = intern((node) => `ha_agent_${node}_lock`);
 
 /** A master or agent counts as dead when its lock is older than this. */
 export const LOCK_LIFETIME_S = 120;

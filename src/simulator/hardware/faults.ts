@@ -5,7 +5,7 @@ import type { Context } from '../kernel/types.ts';
 import { findDisk, plugDisk, pullDisk, setDiskErrors, slowDisk } from './disks.ts';
 import { withPartition, withPath } from './path-cuts.ts';
 import './events.ts';
-import { isFed, powerOff, powerOn, resetHost, setFeed, setSwitch } from './power.ts';
+import { hasMainsPower, powerOff, powerOn, resetHost, setFeed, setSwitch } from './power.ts';
 import type { Fault, HardwareWorld, PathCut } from './types.ts';
 
 const percent = z.number().check(z.gte(0), z.lte(100));
@@ -63,8 +63,14 @@ function unknownHost(world: HardwareWorld, host: string): string | undefined {
 }
 
 /** An error message if the device's power feed is off; otherwise undefined. */
-function unfed(world: HardwareWorld, what: string, device: { readonly feed?: string }): string | undefined {
-  return isFed(world, device) ? undefined : `${what} gets no power: its feed '${device.feed}' is off.`;
+function validatePowerFeed(
+  world: HardwareWorld,
+  what: string,
+  device: { readonly feed?: string },
+): string | undefined {
+  return hasMainsPower(world, device)
+    ? undefined
+    : `${what} gets no power: its feed '${device.feed}' is off.`;
 }
 
 function unknownSwitch(world: HardwareWorld, name: string): string | undefined {
@@ -87,7 +93,7 @@ function beyondDisk(world: HardwareWorld, host: string, device: string, endMib: 
 }
 
 /** Returns an error message if the fault cannot be applied. Does not check the unit of `kill-unit`. */
-export function whyRefused(world: HardwareWorld, fault: Fault): string | undefined {
+export function validateHardwareFault(world: HardwareWorld, fault: Fault): string | undefined {
   switch (fault.kind) {
     case 'power-off':
     case 'reset':
@@ -95,7 +101,7 @@ export function whyRefused(world: HardwareWorld, fault: Fault): string | undefin
       return unknownHost(world, fault.host);
     case 'power-on': {
       const host = world.hardware.hosts[fault.host];
-      return host ? unfed(world, `Host '${fault.host}'`, host) : unknownHost(world, fault.host);
+      return host ? validatePowerFeed(world, `Host '${fault.host}'`, host) : unknownHost(world, fault.host);
     }
     case 'unplug':
     case 'plug': {
@@ -108,7 +114,9 @@ export function whyRefused(world: HardwareWorld, fault: Fault): string | undefin
       return unknownSwitch(world, fault.switch);
     case 'switch-on': {
       const device = world.hardware.switches[fault.switch];
-      return device ? unfed(world, `Switch '${fault.switch}'`, device) : unknownSwitch(world, fault.switch);
+      return device
+        ? validatePowerFeed(world, `Switch '${fault.switch}'`, device)
+        : unknownSwitch(world, fault.switch);
     }
     case 'feed-off':
     case 'feed-on':
@@ -167,12 +175,12 @@ function setPath(ctx: Context<HardwareWorld>, cut: PathCut, isCut: boolean): voi
  * @throws RefusedFault if the fault is invalid; nothing is changed then.
  */
 export function applyFault(ctx: Context<HardwareWorld>, fault: Fault): void {
-  const refusal = whyRefused(ctx.world, fault);
+  const refusal = validateHardwareFault(ctx.world, fault);
   if (refusal !== undefined) throw new RefusedFault(refusal);
-  carryOut(ctx, fault);
+  execute(ctx, fault);
 }
 
-function carryOut(ctx: Context<HardwareWorld>, fault: Fault): void {
+function execute(ctx: Context<HardwareWorld>, fault: Fault): void {
   switch (fault.kind) {
     case 'power-off':
       powerOff(ctx, fault.host);

@@ -4,7 +4,7 @@ import './events.ts';
 import type { HardwareWorld } from './types.ts';
 
 /** Whether a device's power feed is on. A device without a feed always has power. */
-export function isFed({ hardware }: HardwareWorld, { feed }: { readonly feed?: string }): boolean {
+export function hasMainsPower({ hardware }: HardwareWorld, { feed }: { readonly feed?: string }): boolean {
   return feed === undefined || hardware.feeds[feed]?.power !== 'off';
 }
 
@@ -15,7 +15,7 @@ export function powerOn(
   reason: 'button' | 'reset' | 'feed' = 'button',
 ): void {
   const machine = ctx.world.hardware.hosts[host];
-  if (!machine || machine.power === 'on' || !isFed(ctx.world, machine)) return;
+  if (!machine || machine.power === 'on' || !hasMainsPower(ctx.world, machine)) return;
   machine.power = 'on';
   machine.poweredOnAtMs = ctx.nowMs;
   ctx.emit('hardware.power-on', { reason }, host);
@@ -61,16 +61,16 @@ export function setFeed(ctx: Context<HardwareWorld>, feedName: string, power: 'o
   const { feeds, hosts, switches } = ctx.world.hardware;
   const feed = feeds[feedName];
   if (!feed || feed.power === power) return;
-  const onIt = (device: { readonly feed?: string; readonly power: 'on' | 'off' }) =>
+  const isRunningOnFeed = (device: { readonly feed?: string; readonly power: 'on' | 'off' }) =>
     device.feed === feedName && device.power === 'on';
   const isFailing = power === 'off';
   const concerned = isFailing
     ? {
         hosts: Object.values(hosts)
-          .filter(onIt)
+          .filter(isRunningOnFeed)
           .map(({ name }) => name),
         switches: Object.values(switches)
-          .filter(onIt)
+          .filter(isRunningOnFeed)
           .map(({ name }) => name),
       }
     : feed.fellWithIt;

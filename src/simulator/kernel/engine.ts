@@ -9,8 +9,8 @@ import type {
   InputOf,
   KernelWorld,
   ParsedInput,
-  Room,
   SimEvent,
+  Subsystem,
   Timer,
   TimerKind,
   TimerMap,
@@ -50,7 +50,10 @@ function insertTimer(timers: Timer[], timer: Timer): void {
 }
 
 type Listener<W extends KernelWorld, K extends EventType> = (ctx: Context<W>, event: SimEvent<K>) => void;
-type TimerRule<W extends KernelWorld, K extends TimerKind> = (ctx: Context<W>, payload: TimerMap[K]) => void;
+type TimerHandler<W extends KernelWorld, K extends TimerKind> = (
+  ctx: Context<W>,
+  payload: TimerMap[K],
+) => void;
 
 /** An event or timer under construction, whose cause can still be set. */
 interface Caused {
@@ -58,21 +61,26 @@ interface Caused {
 }
 
 /** Creates an engine that runs these subsystems on a World. */
-export function createEngine<W extends KernelWorld>(world: W, rooms: readonly Room<W>[]): Engine<W> {
+export function createEngine<W extends KernelWorld>(
+  world: W,
+  subsystems: readonly Subsystem<W>[],
+): Engine<W> {
   const { kernel } = world;
-  const steady: ReadonlySet<string> = new Set(rooms.flatMap((room) => room.steady ?? []));
+  const keepsTopology: ReadonlySet<string> = new Set(
+    subsystems.flatMap((subsystem) => subsystem.keepsTopology ?? []),
+  );
   const listeners: { [K in EventType]?: readonly Listener<W, K>[] } = {};
-  const timerRules: { [K in TimerKind]?: TimerRule<W, K> } = {};
+  const timerHandlers: { [K in TimerKind]?: TimerHandler<W, K> } = {};
   let cause: number | undefined;
-  let calm: object | undefined;
+  let topologyToken: object | undefined;
 
   const context: Context<W> = {
     world,
     get nowMs() {
       return kernel.nowMs;
     },
-    get calm() {
-      return calm;
+    get topologyToken() {
+      return topologyToken;
     },
     emit<K extends EventType>(type: K, data: EventMap[K], host?: string) {
       const seq = kernel.nextEventSeq++;
@@ -81,7 +89,7 @@ export function createEngine<W extends KernelWorld>(world: W, rooms: readonly Ro
         host === undefined ? { seq, atMs, type, data } : { seq, atMs, type, host, data };
       if (cause !== undefined) event.cause = cause;
       world.events.push(event);
-      if (!steady.has(type)) calm = undefined;
+      if (!keepsTopology.has(type)) topologyToken = undefined;
       notify(event);
       return seq;
     },
@@ -120,9 +128,9 @@ export function createEngine<W extends KernelWorld>(world: W, rooms: readonly Ro
   function listenersOf<K extends EventType>(type: K): readonly Listener<W, K>[] {
     const known: readonly Listener<W, K>[] | undefined = listeners[type];
     if (known !== undefined) return known;
-    const found = rooms.flatMap((room): Listener<W, K>[] => {
-      const own: Listener<W, K> | undefined = room.listeners?.[type];
-      return [...(own ? [own] : []), ...(room.onEvent ? [room.onEvent] : [])];
+    const found = subsystems.flatMap((subsystem): Listener<W, K>[] => {
+      const own: Listener<W, K> | undefined = subsystem.listeners?.[type];
+      return [...(own ? [own] : []), ...(subsystem.onEvent ? [subsystem.onEvent] : [])];
     });
     Object.assign(listeners, { [type]: found });
     return found;
@@ -141,25 +149,25 @@ export function createEngine<W extends KernelWorld>(world: W, rooms: readonly Ro
   }
 
   /** The timer's handler, from the first subsystem that has one. */
-  function ruleOf<K extends TimerKind>(kind: K): TimerRule<W, K> {
-    const known: TimerRule<W, K> | undefined = timerRules[kind];
+  function timerHandlerOf<K extends TimerKind>(kind: K): TimerHandler<W, K> {
+    const known: TimerHandler<W, K> | undefined = timerHandlers[kind];
     if (known !== undefined) return known;
-    for (const room of rooms) {
-      const rule: TimerRule<W, K> | undefined = room.timers?.[kind];
-      if (rule === undefined) continue;
-      Object.assign(timerRules, { [kind]: rule });
-      return rule;
+    for (const subsystem of subsystems) {
+      const handler: TimerHandler<W, K> | undefined = subsystem.timers?.[kind];
+      if (handler === undefined) continue;
+      Object.assign(timerHandlers, { [kind]: handler });
+      return handler;
     }
-    throw new Error(`No room has a rule for the timer '${kind}'.`);
+    throw new Error(`No subsystem has a rule for the timer '${kind}'.`);
   }
 
   function fire<K extends TimerKind>({ kind, payload, cause: seq }: Timer<K>): void {
-    const rule = ruleOf(kind);
-    calm = steady.has(kind) ? (calm ?? {}) : undefined;
+    const handler = timerHandlerOf(kind);
+    topologyToken = keepsTopology.has(kind) ? (topologyToken ?? {}) : undefined;
     const before = cause;
     cause = seq;
     try {
-      rule(context, payload);
+      handler(context, payload);
     } finally {
       cause = before;
     }
@@ -186,24 +194,24 @@ export function createEngine<W extends KernelWorld>(world: W, rooms: readonly Ro
     return true;
   }
 
-  function inputRule<K extends InputKind>(kind: K) {
-    for (const room of rooms) {
-      const rule = room.inputs?.[kind];
-      if (rule) return rule;
+  function inputHandlerOf<K extends InputKind>(kind: K) {
+    for (const subsystem of subsystems) {
+      const handler = subsystem.inputs?.[kind];
+      if (handler) return handler;
     }
     return undefined;
   }
 
   function isInputKind(kind: string): kind is InputKind {
-    return rooms.some((room) => Object.hasOwn(room.inputs ?? {}, kind));
+    return subsystems.some((subsystem) => Object.hasOwn(subsystem.inputs ?? {}, kind));
   }
 
   function isInput(value: { readonly kind: string }): value is Input {
-    return isInputKind(value.kind) && inputRule(value.kind)?.schema.safeParse(value).success === true;
+    return isInputKind(value.kind) && inputHandlerOf(value.kind)?.schema.safeParse(value).success === true;
   }
 
   function parse(kind: InputKind, data: unknown): ParsedInput {
-    const result = inputRule(kind)?.schema.safeParse(data);
+    const result = inputHandlerOf(kind)?.schema.safeParse(data);
     if (!result?.success) {
       const problems = result?.error.issues.map((issue) => issue.message) ?? [];
       return { ok: false, reason: `${kind}: ${problems.join('; ')}` };
@@ -212,15 +220,15 @@ export function createEngine<W extends KernelWorld>(world: W, rooms: readonly Ro
     return isInput(input) ? { ok: true, input } : { ok: false, reason: `${kind}: not an input` };
   }
 
-  for (const room of rooms) room.resume?.(context);
+  for (const subsystem of subsystems) subsystem.resume?.(context);
 
   return {
     world,
     apply<K extends InputKind>(input: InputOf<K>) {
-      const rule = inputRule<K>(input.kind);
-      if (!rule) throw new Error(`No room takes the input '${input.kind}'.`);
-      calm = undefined;
-      because(undefined, () => rule.apply(context, input));
+      const handler = inputHandlerOf<K>(input.kind);
+      if (!handler) throw new Error(`No subsystem handles the input '${input.kind}'.`);
+      topologyToken = undefined;
+      because(undefined, () => handler.apply(context, input));
       fireInstant(kernel.nowMs);
     },
     runUntil(atMs) {
@@ -228,7 +236,7 @@ export function createEngine<W extends KernelWorld>(world: W, rooms: readonly Ro
       if (atMs > kernel.nowMs) kernel.nowMs = atMs;
     },
     step,
-    isRestorable: () => rooms.every((room) => room.isRestorable?.() ?? true),
+    isRestorable: () => subsystems.every((subsystem) => subsystem.isRestorable?.() ?? true),
     parseInput(kind, data) {
       return isInputKind(kind) ? parse(kind, data) : { ok: false, reason: `unknown input '${kind}'` };
     },

@@ -1,44 +1,41 @@
 /** Memoisation for pure functions. The caches are not part of any World. */
 
 /** A memoised function. Its results are shared, so do not modify them. */
-export interface Remembering<Q, T> {
-  (question: Q): T;
+export interface Memoized<Q, T> {
+  (key: Q): T;
   /** Adds a known result to the cache. */
-  know(question: Q, answer: T): void;
+  prime(key: Q, value: T): void;
 }
 
 /**
  * Memoises a function of a string or an immutable object. Keeps the results for at least the last `size` distinct
  * arguments.
  */
-export function remembering<T extends object, Q = string>(
-  answerTo: (question: Q) => T,
-  size = 128,
-): Remembering<Q, T> {
+export function memoize<T extends object, Q = string>(compute: (key: Q) => T, size = 128): Memoized<Q, T> {
   let latest = new Map<Q, T>();
   let older = latest;
-  const know = (question: Q, answer: T) => {
+  const prime = (key: Q, value: T) => {
     if (latest.size >= size) {
       older = latest;
       latest = new Map();
     }
-    latest.set(question, answer);
+    latest.set(key, value);
   };
-  const ask = (question: Q) => {
-    const before = latest.get(question) ?? older.get(question);
-    if (before !== undefined) return before;
-    const answer = answerTo(question);
-    know(question, answer);
-    return answer;
+  const lookup = (key: Q) => {
+    const cached = latest.get(key) ?? older.get(key);
+    if (cached !== undefined) return cached;
+    const value = compute(key);
+    prime(key, value);
+    return value;
   };
-  return Object.assign(ask, { know });
+  return Object.assign(lookup, { prime });
 }
 
 /**
  * Memoises a function that builds a string, so that it returns the same instance each time. That speeds up repeated
  * lookups by the string.
  */
-export function sameText(make: (text: string) => string): (text: string) => string {
-  const made = remembering((text) => ({ made: make(text) }));
+export function intern(make: (text: string) => string): (text: string) => string {
+  const made = memoize((text) => ({ made: make(text) }));
   return (text) => made(text).made;
 }

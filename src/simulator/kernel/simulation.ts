@@ -1,7 +1,7 @@
 /** Runs a simulation: applies inputs, records them in a journal, and rewinds by replaying from checkpoints. */
 import { createEngine, type Engine } from './engine.ts';
 import { NotLoaded } from './not-loaded.ts';
-import type { Input, KernelWorld, ParsedInput, RoomFactory } from './types.ts';
+import type { Input, KernelWorld, ParsedInput, SubsystemFactory } from './types.ts';
 
 /** A checkpoint (a copy of the World) is taken after this much virtual time, or this many inputs. */
 const CHECKPOINT_EVERY_MS = 30_000;
@@ -13,11 +13,11 @@ const CHECKPOINT_SHARE = 1 / 24;
 const CHECKPOINTS_MAX = 64;
 
 /** The initial state and subsystems of a simulation. `start` must return an equal World on every call. */
-export interface Definition<W extends KernelWorld> {
+export interface SimulationDefinition<W extends KernelWorld> {
   readonly start: () => W;
   /** Does the work of the first `start` in advance, and yields its progress wherever it may be paused. */
   readonly prepare?: () => Generator<number, void, void>;
-  readonly rooms: readonly RoomFactory<W>[];
+  readonly subsystems: readonly SubsystemFactory<W>[];
   /** Returns a copy that shares no mutable state (see `cloneWorld`). */
   readonly clone: (world: W) => W;
 }
@@ -46,15 +46,15 @@ interface Checkpoint<W> {
  * Deep-copies plain data. Shared references stay shared, because handlers may compare by identity. Strings are
  * immutable and not copied, so long ones cost a checkpoint nothing. `copies` maps objects to their existing copies.
  */
-function copyOf<T>(value: T, made: Map<object, unknown>): T;
-function copyOf(value: unknown, made: Map<object, unknown>): unknown {
+function deepCopy<T>(value: T, copies: Map<object, unknown>): T;
+function deepCopy(value: unknown, copies: Map<object, unknown>): unknown {
   if (typeof value !== 'object' || value === null) return value;
-  const known = made.get(value);
+  const known = copies.get(value);
   if (known !== undefined) return known;
   const copy: unknown[] | Record<string, unknown> = Array.isArray(value) ? [...value] : { ...value };
-  made.set(value, copy);
-  if (Array.isArray(copy)) for (let at = 0; at < copy.length; at++) copy[at] = copyOf(copy[at], made);
-  else for (const key of Object.keys(copy)) copy[key] = copyOf(copy[key], made);
+  copies.set(value, copy);
+  if (Array.isArray(copy)) for (let at = 0; at < copy.length; at++) copy[at] = deepCopy(copy[at], copies);
+  else for (const key of Object.keys(copy)) copy[key] = deepCopy(copy[key], copies);
   return copy;
 }
 
@@ -69,7 +69,7 @@ export function cloneWorld<W extends KernelWorld>(world: W, appendOnly: readonly
   }
   const rest = { ...world };
   for (const key of appendOnly) delete rest[key];
-  const copy = copyOf(rest, new Map());
+  const copy = deepCopy(rest, new Map());
   for (const key of appendOnly) {
     const list = shared[key];
     if (list !== undefined) Object.assign(copy, { [key]: Array.isArray(list) ? list.slice() : list });
@@ -83,7 +83,7 @@ export function cloneWorld<W extends KernelWorld>(world: W, appendOnly: readonly
 export class Simulation<W extends KernelWorld> {
   /** Virtual time of the first World. Nothing before it can be reached. */
   readonly startMs: number;
-  readonly #definition: Definition<W>;
+  readonly #definition: SimulationDefinition<W>;
   readonly #keepsCheckpoints: boolean;
   #engine: Engine<W>;
   #entries: JournalEntry[] = [];
@@ -94,10 +94,10 @@ export class Simulation<W extends KernelWorld> {
   #isStepping = false;
 
   /** A run that is never rewound is faster without checkpoints. */
-  constructor(definition: Definition<W>, { keepsCheckpoints = true } = {}) {
+  constructor(definition: SimulationDefinition<W>, { keepsCheckpoints = true } = {}) {
     this.#keepsCheckpoints = keepsCheckpoints;
     this.#definition = definition;
-    this.#engine = this.#enliven(definition.start());
+    this.#engine = this.#createEngine(definition.start());
     this.startMs = this.nowMs;
   }
 
@@ -138,7 +138,7 @@ export class Simulation<W extends KernelWorld> {
       this.#advance(input.ms);
       return;
     }
-    this.forgetFuture();
+    this.discardFuture();
     const entry = { atMs: this.nowMs, input };
     this.#atomically(() => this.#engine.apply(input));
     this.#entries.push(entry);
@@ -196,7 +196,7 @@ export class Simulation<W extends KernelWorld> {
     this.#entries = this.#entries.slice(0, count);
     this.#endMs = atMs;
     this.#dropCheckpointsAfter(count, atMs);
-    this.#wakeCheckpoint(this.#checkpoints.at(-1));
+    this.#loadCheckpoint(this.#checkpoints.at(-1));
   }
 
   /** A copy of the World that another run can start from; undefined while something runs that cannot be resumed. */
@@ -222,7 +222,7 @@ export class Simulation<W extends KernelWorld> {
     this.#entries = [...journal.entries];
     this.#endMs = journal.endMs;
     this.#checkpoints = [];
-    this.#wakeCheckpoint(undefined);
+    this.#loadCheckpoint(undefined);
   }
 
   /**
@@ -233,7 +233,7 @@ export class Simulation<W extends KernelWorld> {
     this.#entries = [...entries];
     this.#endMs = world.kernel.nowMs;
     this.#checkpoints = [{ world, nowMs: this.#endMs, entriesApplied: entries.length, beforeReplay }];
-    this.#wakeCheckpoint(this.#checkpoints[0]);
+    this.#loadCheckpoint(this.#checkpoints[0]);
   }
 
   /**
@@ -251,10 +251,10 @@ export class Simulation<W extends KernelWorld> {
     }
   }
 
-  #enliven(world: W): Engine<W> {
+  #createEngine(world: W): Engine<W> {
     return createEngine(
       world,
-      this.#definition.rooms.map((make) => make()),
+      this.#definition.subsystems.map((make) => make()),
     );
   }
 
@@ -289,7 +289,7 @@ export class Simulation<W extends KernelWorld> {
       if (error instanceof NotLoaded) {
         this.#endMs = endMs;
         this.#dropCheckpointsAfter(position, nowMs);
-        this.#wakeCheckpoint(this.#checkpoints.at(-1));
+        this.#loadCheckpoint(this.#checkpoints.at(-1));
         if (!this.#isStepping) this.#restore(position, nowMs);
       }
       throw error;
@@ -297,7 +297,7 @@ export class Simulation<W extends KernelWorld> {
   }
 
   /** Discards the journal and checkpoints after the current position. */
-  forgetFuture(): void {
+  discardFuture(): void {
     if (!this.isInPast) return;
     this.#entries.length = this.#applied;
     this.#endMs = this.nowMs;
@@ -320,7 +320,7 @@ export class Simulation<W extends KernelWorld> {
     this.#leaveResumedPart(count, atMs);
     const from = this.#checkpoints.findLast((c) => c.entriesApplied <= count && c.nowMs <= atMs);
     const isOnTheWay = this.#applied <= count && this.nowMs <= atMs && (from?.nowMs ?? 0) <= this.nowMs;
-    if (!isOnTheWay) this.#wakeCheckpoint(from);
+    if (!isOnTheWay) this.#loadCheckpoint(from);
     for (const entry of this.#entries.slice(this.#applied, count)) {
       this.#replayEntry(entry);
     }
@@ -328,8 +328,8 @@ export class Simulation<W extends KernelWorld> {
   }
 
   /** Replaces the current World with a checkpoint's, or with the initial one. */
-  #wakeCheckpoint(from: Checkpoint<W> | undefined): void {
-    this.#engine = this.#enliven(from ? this.#definition.clone(from.world) : this.#definition.start());
+  #loadCheckpoint(from: Checkpoint<W> | undefined): void {
+    this.#engine = this.#createEngine(from ? this.#definition.clone(from.world) : this.#definition.start());
     this.#applied = from?.entriesApplied ?? 0;
   }
 

@@ -91,7 +91,7 @@ export interface Context<W extends KernelWorld> {
    * changed. Undefined while a timer or event that is not listed in `keepsTopology` is being handled. See
    * `cacheByTopology`.
    */
-  readonly calm?: object | undefined;
+  readonly topologyToken?: object | undefined;
   /** Records an event, calls its listeners synchronously and returns its `seq`. */
   emit<K extends EventType>(type: K, data: EventMap[K], host?: string): number;
   /**
@@ -111,22 +111,22 @@ export interface Context<W extends KernelWorld> {
 }
 
 /** Validates and applies one kind of input. */
-export interface InputRule<W extends KernelWorld, K extends InputKind> {
+export interface InputHandler<W extends KernelWorld, K extends InputKind> {
   /** Validates untrusted data, such as that from a link or a saved run. */
   readonly schema: ZodMiniType<InputMap[K]>;
   readonly apply: (ctx: Context<W>, input: InputOf<K>) => void;
 }
 
 /** One part of the simulator, such as ZFS or HA: its timer handlers, event listeners and input handlers. */
-export interface Room<W extends KernelWorld> {
+export interface Subsystem<W extends KernelWorld> {
   readonly name: string;
   readonly timers?: { readonly [K in TimerKind]?: (ctx: Context<W>, payload: TimerMap[K]) => void };
   /** Frequent timers and events that do not change the topology, and so keep `Context.topologyToken` valid. */
-  readonly steady?: readonly (TimerKind | EventType)[];
+  readonly keepsTopology?: readonly (TimerKind | EventType)[];
   readonly listeners?: { readonly [K in EventType]?: (ctx: Context<W>, event: SimEvent<K>) => void };
   /** Called for every event, after the listeners for its type. May schedule timers, but must not emit. */
   readonly onEvent?: (ctx: Context<W>, event: SimEvent) => void;
-  readonly inputs?: { readonly [K in InputKind]?: InputRule<W, K> };
+  readonly inputs?: { readonly [K in InputKind]?: InputHandler<W, K> };
   /**
    * False while the subsystem has work in progress that is not stored in the World. No checkpoint is taken then,
    * because it could not be resumed from a copy.
@@ -137,4 +137,4 @@ export interface Room<W extends KernelWorld> {
 }
 
 /** Subsystems are created afresh for each run, so that state outside the World never leaks into another run. */
-export type RoomFactory<W extends KernelWorld> = () => Room<W>;
+export type SubsystemFactory<W extends KernelWorld> = () => Subsystem<W>;

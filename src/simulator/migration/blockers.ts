@@ -8,7 +8,7 @@ import { jobsOf } from '../replication/jobs.ts';
 import { isReplicating } from '../replication/run.ts';
 import { usableStorage } from '../storage/config.ts';
 import { storageOf } from '../storage/volume-id.ts';
-import type { MigrationOrder, MigrationWorld } from './types.ts';
+import type { MigrationRequest, MigrationWorld } from './types.ts';
 
 /** The reason why a migration is refused before its task starts. */
 export type MigrationRefusal =
@@ -34,7 +34,7 @@ export function migrationRefusal(
   world: MigrationWorld,
   host: string,
   { type }: GuestKind,
-  { vmid, target, way, isForced = false, targetStorage }: MigrationOrder,
+  { vmid, target, mode, isForced = false, targetStorage }: MigrationRequest,
 ): MigrationRefusal | undefined {
   const isHere = clusterGuests(world, host).some((guest) => guest.vmid === vmid && guest.node === host);
   const config = guestConfig(world, host, type, vmid);
@@ -50,7 +50,7 @@ export function migrationRefusal(
     .filter(({ guest }) => guest === vmid)
     .map((job) => job.target);
   const isElsewhere = targets.length > 0 && !targets.includes(target);
-  if (way === 'live' && isElsewhere && !isForced) {
+  if (mode === 'live' && isElsewhere && !isForced) {
     return { rule: 'migration.not-a-replication-target', node: target };
   }
   return undefined;
@@ -68,13 +68,13 @@ export function migrationBlocker(
   world: MigrationWorld,
   host: string,
   { type, noun }: GuestKind,
-  { vmid, target, way, isForced }: MigrationOrder,
+  { vmid, target, mode, isForced }: MigrationRequest,
 ): MigrationBlocker | undefined {
   const config = guestConfig(world, host, type, vmid) ?? {};
   const job = jobsOf(world, host).find((other) => other.guest === vmid && other.target === target);
   if (job?.removal !== undefined) return { rule: 'migration.job-in-removal' };
   if (noun === 'VM') {
-    const keys = isForced && way === 'offline' ? [] : hostDevices(config);
+    const keys = isForced && mode === 'offline' ? [] : hostDevices(config);
     return keys.length > 0 ? { rule: 'migration.device', keys } : undefined;
   }
   const mount = guestDisks(config).find(

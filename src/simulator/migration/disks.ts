@@ -6,21 +6,21 @@ import { startRun } from '../replication/run.ts';
 import { pipelineFailure } from '../replication/texts.ts';
 import { usableStorage } from '../storage/config.ts';
 import { openDisk } from '../storage/open-disk.ts';
-import { nextLook, type Pace, SSH_BYTES_PER_SECOND } from '../storage/pace.ts';
+import { nextTick, SSH_BYTES_PER_SECOND, type StreamTransfer } from '../storage/pace.ts';
 import { storageRefusalText } from '../storage/texts.ts';
 import { storageOf } from '../storage/volume-id.ts';
 import { abort } from './finish.ts';
 import { diskLimit } from './limits.ts';
-import { wordsOf } from './release-texts.ts';
-import { change, next, say } from './say.ts';
+import { releaseVariantsOf } from './release-texts.ts';
+import { logMigration, scheduleStep, updateMigration } from './say.ts';
 import { isCloudInitVolume } from './scan.ts';
-import { dropSnapshot, onlineDisks, SNAPSHOT, waiting } from './snapshot.ts';
+import { diskToCopy, dropSnapshot, onlineDisks, SNAPSHOT } from './snapshot.ts';
 import { type Transport, transportOf } from './transport.ts';
-import type { LocalVolume, Migration, MigrationWorld, Step } from './types.ts';
+import type { LocalVolume, Migration, MigrationStep, MigrationWorld } from './types.ts';
 
 /** The step that follows once all of these disks are transferred. */
-function stepAfterDisks({ way }: Migration): Step {
-  return way === 'live' ? 'start-remote' : 'move';
+function stepAfterDisks({ mode }: Migration): MigrationStep {
+  return mode === 'live' ? 'start-remote' : 'move';
 }
 
 /**
@@ -31,16 +31,16 @@ export function replicate<W extends MigrationWorld>(ctx: Context<W>, before: Mig
   const { host, vmid, target, kind } = before;
   const job = jobsOf(ctx.world, host).find((other) => other.guest === vmid && other.target === target);
   if (job === undefined) {
-    next(ctx, before, 'copy', 0);
+    scheduleStep(ctx, before, 'copy', 0);
     return;
   }
   const tracked = onlineDisks(before).filter(({ isReplicated }) => isReplicated);
   const volumes = before.volumes.map((disk) =>
     tracked.includes(disk) ? { ...disk, isTracked: true as const } : disk,
   );
-  say(
+  logMigration(
     ctx,
-    change(ctx, before, { volumes }),
+    updateMigration(ctx, before, { volumes }),
     ...tracked.map(({ key }) => `${key}: start tracking writes using block-dirty-bitmap 'repl_${key}'`),
     ...(kind.noun === 'VM' ? ['replicating disk images'] : []),
   );
@@ -70,7 +70,7 @@ function withTransport<W extends MigrationWorld>(
   migration: Migration,
   run: (transport: Transport, disk: LocalVolume) => void,
 ): void {
-  const disk = waiting(migration);
+  const disk = diskToCopy(migration);
   if (disk === undefined) return;
   const transport = findTransport(ctx, migration, disk);
   if (typeof transport === 'string') abort(ctx, migration, storageFailure(migration, disk, transport));
@@ -78,23 +78,24 @@ function withTransport<W extends MigrationWorld>(
 }
 
 function mayRename(world: MigrationWorld, migration: Migration, { volume }: LocalVolume): boolean {
-  return !isCloudInitVolume(volume) || wordsOf(world, migration).renamesCloudInit;
+  return !isCloudInitVolume(volume) || releaseVariantsOf(world, migration).renamesCloudInit;
 }
 
-function paceOf(world: MigrationWorld, migration: Migration, transport: Transport): Pace {
+function transferOf(world: MigrationWorld, migration: Migration, transport: Transport): StreamTransfer {
   const bytes = transport.bytes();
-  const limit = diskLimit(world, migration, waiting(migration)?.volume ?? '');
+  const limit = diskLimit(world, migration, diskToCopy(migration)?.volume ?? '');
   return { startedAtMs: migration.stepAtMs, bytes, bytesPerSecond: Math.min(SSH_BYTES_PER_SECOND, limit) };
 }
 
 /** Starts copying the next disk, or moves to the next step if none is left. */
-export function copy<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
-  if (waiting(before) === undefined) {
-    next(ctx, before, stepAfterDisks(before), 0);
+export function copyNextDisk<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
+  if (diskToCopy(before) === undefined) {
+    scheduleStep(ctx, before, stepAfterDisks(before), 0);
     return;
   }
   const isFirst = before.volumes.every(({ copy }) => copy === undefined);
-  const begun = isFirst && before.kind.noun === 'VM' ? say(ctx, before, 'copying local disk images') : before;
+  const begun =
+    isFirst && before.kind.noun === 'VM' ? logMigration(ctx, before, 'copying local disk images') : before;
   withTransport(ctx, begun, (transport, disk) => {
     const { conflict, format, brokenPipe } = transport;
     const prepared = transport.prepare();
@@ -102,51 +103,53 @@ export function copy<W extends MigrationWorld>(ctx: Context<W>, before: Migratio
       abort(ctx, begun, storageFailure(begun, disk, storageRefusalText(prepared.refusal)));
     } else if (conflict !== undefined && !mayRename(ctx.world, begun, disk)) {
       const sent = format === 'zfs' ? prepared.value : [];
-      abort(ctx, say(ctx, begun, ...sent, conflict, brokenPipe), copyFailure(ctx, begun));
+      abort(ctx, logMigration(ctx, begun, ...sent, conflict, brokenPipe), copyFailure(ctx, begun));
     } else {
       const renamed = conflict === undefined ? [] : [`${conflict} - importing with a different name`];
-      const migration = change(ctx, say(ctx, begun, ...prepared.value, ...renamed), { stepAtMs: ctx.nowMs });
-      const look = nextLook(paceOf(ctx.world, migration, transport), ctx.nowMs);
-      next(ctx, migration, look.step, look.ms);
+      const migration = updateMigration(ctx, logMigration(ctx, begun, ...prepared.value, ...renamed), {
+        stepAtMs: ctx.nowMs,
+      });
+      const tick = nextTick(transferOf(ctx.world, migration, transport), ctx.nowMs);
+      scheduleStep(ctx, migration, tick.step, tick.ms);
     }
   });
 }
 
 /** Logs the progress of the copy, once per second. */
-export function progress<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
+export function logCopyProgress<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
   withTransport(ctx, before, (transport) => {
-    const pace = paceOf(ctx.world, before, transport);
-    const migration = say(ctx, before, transport.progressLine(pace));
-    const look = nextLook(pace, ctx.nowMs);
-    next(ctx, migration, look.step, look.ms);
+    const transfer = transferOf(ctx.world, before, transport);
+    const migration = logMigration(ctx, before, transport.progressLine(transfer));
+    const tick = nextTick(transfer, ctx.nowMs);
+    scheduleStep(ctx, migration, tick.step, tick.ms);
   });
 }
 
 /** Completes the copy by importing the disk on the target. */
-export function arrive<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
+export function finishDiskCopy<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
   withTransport(ctx, before, (transport, disk) => {
-    const brought = transport.bring();
-    if (!brought.ok) {
-      abort(ctx, before, storageFailure(before, disk, storageRefusalText(brought.refusal)));
+    const imported = transport.importOnTarget();
+    if (!imported.ok) {
+      abort(ctx, before, storageFailure(before, disk, storageRefusalText(imported.refusal)));
       return;
     }
     dropSnapshot(ctx, before);
-    const { value: copy } = brought;
-    const migration = say(
+    const { value: copy } = imported;
+    const migration = logMigration(
       ctx,
       before,
-      ...transport.closingLines(paceOf(ctx.world, before, transport)),
+      ...transport.closingLines(transferOf(ctx.world, before, transport)),
       `successfully imported '${copy}'`,
       `volume '${disk.volume}' is '${copy}' on the target`,
     );
     const volumes = migration.volumes.map((other) => (other === disk ? { ...disk, copy } : other));
-    next(ctx, change(ctx, migration, { volumes }), 'copy', 0);
+    scheduleStep(ctx, updateMigration(ctx, migration, { volumes }), 'copy', 0);
   });
 }
 
 /** The error of a copy whose pipeline broke. */
 export function copyFailure<W extends MigrationWorld>(ctx: Context<W>, migration: Migration): string {
-  const disk = waiting(migration);
+  const disk = diskToCopy(migration);
   if (disk === undefined) return 'aborting';
   const transport = findTransport(ctx, migration, disk);
   if (typeof transport === 'string') return storageFailure(migration, disk, transport);

@@ -2,8 +2,8 @@
  * Completes or aborts a migration: handles the guest's lock, configuration and replication state, and cleans up its
  * disks.
  */
-import { guestPath, guestText } from '../guests/config.ts';
-import { formatGuestText, type GuestText, withLock } from '../guests/config-text.ts';
+import { guestConfigFile, guestPath } from '../guests/config.ts';
+import { formatGuestConfigFile, type GuestConfigFile, withLock } from '../guests/config-text.ts';
 import { runOomKiller, startGuest } from '../guests/lifecycle.ts';
 import type { Vmid } from '../guests/types.ts';
 import { withRenamedVolumes } from '../guests/volumes.ts';
@@ -11,10 +11,10 @@ import type { Context } from '../kernel/types.ts';
 import { isWritable } from '../pmxcfs/cluster-link.ts';
 import { commitFile, commitMove } from '../pmxcfs/replicate.ts';
 import { sshCommand } from '../pmxcfs/ssh-command.ts';
-import { jobsOf, turnJobs } from '../replication/jobs.ts';
+import { jobsOf, switchJobTargets } from '../replication/jobs.ts';
 import { guestStates, saveGuestStates, targetId } from '../replication/state.ts';
 import { freeVolume } from '../storage/allocate.ts';
-import { change, migrationOf, say, sayPlain } from './say.ts';
+import { logMigration, logPlain, migrationOf, updateMigration } from './say.ts';
 import { dropSnapshot } from './snapshot.ts';
 import { clockDuration } from './texts.ts';
 import type { Migration, MigrationWorld } from './types.ts';
@@ -24,12 +24,12 @@ function rewrite<W extends MigrationWorld>(
   ctx: Context<W>,
   { host, kind, vmid }: Migration,
   node: string,
-  edit: (text: GuestText) => GuestText,
+  edit: (text: GuestConfigFile) => GuestConfigFile,
 ): void {
-  const found = guestText(ctx.world, host, kind.type, vmid, node);
+  const found = guestConfigFile(ctx.world, host, kind.type, vmid, node);
   if (!found || !isWritable(ctx.world, host)) return;
-  const text = formatGuestText(kind.type, edit(found));
-  if (text === formatGuestText(kind.type, found)) return;
+  const text = formatGuestConfigFile(kind.type, edit(found));
+  if (text === formatGuestConfigFile(kind.type, found)) return;
   commitFile(ctx, host, guestPath(node, kind.type, vmid), text, text);
 }
 
@@ -63,13 +63,14 @@ export function moveConfig<W extends MigrationWorld>(ctx: Context<W>, migration:
 export function handOverReplication<W extends MigrationWorld>(ctx: Context<W>, before: Migration): Migration {
   const { host, target, vmid } = before;
   if (!jobsOf(ctx.world, host).some(({ guest }) => guest === vmid)) return before;
-  const { [targetId({ target })]: led, ...others } = guestStates(ctx.world, host, vmid);
-  const states = led === undefined ? others : { ...others, [targetId({ target: host })]: led };
-  const words = `pvesr set-state ${vmid} \\''${JSON.stringify(states)}'\\'`;
-  const migration = say(ctx, before, `# ${sshCommand(ctx.world, host, target)} ${words}`);
+  const { [targetId({ target })]: targetState, ...others } = guestStates(ctx.world, host, vmid);
+  const states =
+    targetState === undefined ? others : { ...others, [targetId({ target: host })]: targetState };
+  const command = `pvesr set-state ${vmid} \\''${JSON.stringify(states)}'\\'`;
+  const migration = logMigration(ctx, before, `# ${sshCommand(ctx.world, host, target)} ${command}`);
   saveGuestStates(ctx, host, vmid, {});
   saveGuestStates(ctx, target, vmid, states);
-  turnJobs(ctx, host, vmid, target, host);
+  switchJobTargets(ctx, host, vmid, target, host);
   return migration;
 }
 
@@ -77,13 +78,13 @@ function durationOf({ startedAtMs }: Migration, nowMs: number): string {
   return `(duration ${clockDuration(nowMs - startedAtMs)})`;
 }
 
-function tellEnd<W extends MigrationWorld>(
+function emitEnded<W extends MigrationWorld>(
   ctx: Context<W>,
   { host, vmid, target }: Migration,
   error?: string,
 ) {
-  const told = { vmid, target };
-  ctx.emit('migration.ended', error === undefined ? told : { ...told, error }, host);
+  const payload = { vmid, target };
+  ctx.emit('migration.ended', error === undefined ? payload : { ...payload, error }, host);
 }
 
 /** Completes a successful migration. Frees the source volumes, except the replicated ones. */
@@ -91,9 +92,13 @@ export function finish<W extends MigrationWorld>(ctx: Context<W>, before: Migrat
   const { host, volumes, target } = before;
   for (const { volume, isReplicated } of volumes) if (!isReplicated) freeVolume(ctx, host, volume);
   unlockGuest(ctx, before, target);
-  const migration = say(ctx, before, `migration finished successfully ${durationOf(before, ctx.nowMs)}`);
-  change(ctx, migration, { result: 'ok' });
-  tellEnd(ctx, migration);
+  const migration = logMigration(
+    ctx,
+    before,
+    `migration finished successfully ${durationOf(before, ctx.nowMs)}`,
+  );
+  updateMigration(ctx, migration, { result: 'ok' });
+  emitEnded(ctx, migration);
   runOomKiller(ctx, target);
 }
 
@@ -104,11 +109,11 @@ export function abort<W extends MigrationWorld>(ctx: Context<W>, before: Migrati
     if (copy !== undefined && !isReplicated) freeVolume(ctx, target, copy);
   }
   const tidied = dropSnapshot(ctx, before)
-    ? sayPlain(ctx, before, 'send/receive failed, cleaning up snapshot(s)..')
+    ? logPlain(ctx, before, 'send/receive failed, cleaning up snapshot(s)..')
     : before;
   if (phase > 0) unlockGuest(ctx, before, host);
   const duration = durationOf(before, ctx.nowMs);
-  const isStartedAgain = before.way === 'restart' && startGuest(ctx, host, before.vmid).ok;
+  const isStartedAgain = before.mode === 'restart' && startGuest(ctx, host, before.vmid).ok;
   const restart = isStartedAgain ? ['start final cleanup', 'start container on source node'] : [];
   const bitmaps = volumes.flatMap(({ key, isTracked }) =>
     isTracked ? [`${key}: removing block-dirty-bitmap 'repl_${key}'`] : [],
@@ -125,9 +130,9 @@ export function abort<W extends MigrationWorld>(ctx: Context<W>, before: Migrati
       `ERROR: migration finished with problems ${duration}`,
     ],
   };
-  const now = say(ctx, tidied, ...lines[phase]);
-  change(ctx, now, { result: { error: phase === 2 ? 'migration problems' : 'migration aborted' } });
-  tellEnd(ctx, now, error);
+  const now = logMigration(ctx, tidied, ...lines[phase]);
+  updateMigration(ctx, now, { result: { error: phase === 2 ? 'migration problems' : 'migration aborted' } });
+  emitEnded(ctx, now, error);
 }
 
 /** Cancels a running migration, unless the guest has already moved. */

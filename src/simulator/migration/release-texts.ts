@@ -3,7 +3,7 @@ import { isPveAtLeast, isVersionAtLeast } from '../os/version-order.ts';
 import type { LocalVolume, Migration, MigrationWorld } from './types.ts';
 
 /** The variants that apply to the release on the source node. */
-export interface MigrationWords {
+export interface ReleaseVariants {
   /** Logged at the start of a live migration. */
   readonly warnings: readonly string[];
   /** The reason that is logged for each local disk found. */
@@ -18,14 +18,14 @@ export interface MigrationWords {
   /** Mirrors that are ready write to both sides at once. */
   readonly hasActiveMirrors: boolean;
   readonly completing: string;
-  readonly tellsTransferred: boolean;
+  readonly logsTransferred: boolean;
   /** The snapshots that block a live migration. `snapshots` includes those that are replicated to the target. */
   readonly minds: 'snapshots' | 'non-replicated snapshots';
 }
 
 const CONNTRACK = 'conntrack state migration not supported or disabled, active connections might get dropped';
 
-export function wordsOf(world: MigrationWorld, { host }: Pick<Migration, 'host'>): MigrationWords {
+export function releaseVariantsOf(world: MigrationWorld, { host }: Pick<Migration, 'host'>): ReleaseVariants {
   const isAtLeast = (release: string) => isPveAtLeast(world.os[host], release);
   return {
     warnings: isAtLeast('9') ? [CONNTRACK] : [],
@@ -40,7 +40,7 @@ export function wordsOf(world: MigrationWorld, { host }: Pick<Migration, 'host'>
     job: ({ key }) => `${isAtLeast('9') ? 'mirror' : 'drive'}-${key}`,
     hasActiveMirrors: isAtLeast('8.3'),
     completing: isAtLeast('8.4') ? 'Completing block job...' : 'Completing block job_id...',
-    tellsTransferred: isAtLeast('9'),
+    logsTransferred: isAtLeast('9'),
     minds: isAtLeast('7.4') ? 'non-replicated snapshots' : 'snapshots',
   };
 }

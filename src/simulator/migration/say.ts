@@ -4,7 +4,7 @@ import type { Vmid } from '../guests/types.ts';
 import type { Context } from '../kernel/types.ts';
 import { clockText, dateText, wallTime } from '../os/wall-clock.ts';
 import { writeTaskLog } from '../tasks/tasks.ts';
-import type { Migration, MigrationWorld, Step } from './types.ts';
+import type { Migration, MigrationStep, MigrationWorld } from './types.ts';
 
 /** The running or most recent migration of a guest from this host. */
 export function migrationOf(world: MigrationWorld, host: string, vmid: Vmid): Migration | undefined {
@@ -12,7 +12,7 @@ export function migrationOf(world: MigrationWorld, host: string, vmid: Vmid): Mi
 }
 
 /** Stores and returns an updated copy of a migration. Migration objects are immutable. */
-export function change<W extends MigrationWorld>(
+export function updateMigration<W extends MigrationWorld>(
   ctx: Context<W>,
   migration: Migration,
   changes: Partial<Migration>,
@@ -24,25 +24,25 @@ export function change<W extends MigrationWorld>(
 }
 
 /** Logs lines without a timestamp, as the output of QEMU's block jobs appears. */
-export function sayPlain<W extends MigrationWorld>(
+export function logPlain<W extends MigrationWorld>(
   ctx: Context<W>,
   migration: Migration,
   ...texts: readonly string[]
 ): Migration {
   const { host, task, lines } = migration;
   if (task !== undefined) writeTaskLog(ctx, host, task, texts.map((text) => `${text}\n`).join(''));
-  return change(ctx, migration, { lines: [...lines, ...texts], saidAtMs: ctx.nowMs });
+  return updateMigration(ctx, migration, { lines: [...lines, ...texts], saidAtMs: ctx.nowMs });
 }
 
 /** Logs lines, each with a timestamp. */
-export function say<W extends MigrationWorld>(
+export function logMigration<W extends MigrationWorld>(
   ctx: Context<W>,
   migration: Migration,
   ...texts: readonly string[]
 ): Migration {
   const time = wallTime(ctx.world, migration.host, ctx.nowMs);
   const stamp = `${dateText(time)} ${clockText(time)}`;
-  return sayPlain(
+  return logPlain(
     ctx,
     migration,
     ...texts.flatMap((text) => text.split('\n')).map((text) => `${stamp} ${text}`),
@@ -50,10 +50,10 @@ export function say<W extends MigrationWorld>(
 }
 
 /** Schedules the next step after `delayMs`. */
-export function next<W extends MigrationWorld>(
+export function scheduleStep<W extends MigrationWorld>(
   ctx: Context<W>,
   { host, vmid, startedAtMs }: Migration,
-  step: Step,
+  step: MigrationStep,
   delayMs: number,
 ): void {
   ctx.schedule(delayMs, 'migration.step', { host, vmid, startedAtMs, step });

@@ -1,13 +1,13 @@
 /** The log lines and errors of a migration's volume scan. */
 import type { GuestKind } from '../guests/kinds.ts';
 import { storageRefusalText } from '../storage/texts.ts';
-import type { MigrationWords } from './release-texts.ts';
+import type { ReleaseVariants } from './release-texts.ts';
 import type { ScanProblem, VolumeProblem } from './scan.ts';
 import type { LocalVolume } from './types.ts';
 
 const SCAN_FAILED = 'Problem found while scanning volumes';
 
-export function foundLine({ reasons }: MigrationWords, { noun }: GuestKind, disk: LocalVolume): string {
+export function foundLine({ reasons }: ReleaseVariants, { noun }: GuestKind, disk: LocalVolume): string {
   const { volume, use, isReplicated } = disk;
   if (noun === 'CT')
     return `found local volume '${volume}' (${use === 'snapshot' ? reasons.snapshot : 'in current VM config'})`;

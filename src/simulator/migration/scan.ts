@@ -1,5 +1,5 @@
 /** The search for a guest's local volumes at the beginning of a migration (`scan_local_volumes`). */
-import { guestText } from '../guests/config.ts';
+import { guestConfigFile } from '../guests/config.ts';
 import type { GuestKind } from '../guests/kinds.ts';
 import { type GuestVolume, guestVolumes } from '../guests/volumes.ts';
 import { jobsOf } from '../replication/jobs.ts';
@@ -10,8 +10,8 @@ import { isShared } from '../storage/plugins.ts';
 import type { StorageRefusal, VolumeId } from '../storage/types.ts';
 import { baseOf, ownerOf, storageOf } from '../storage/volume-id.ts';
 import { findVolume, volumesOf } from '../storage/volumes.ts';
-import { type MigrationWords, wordsOf } from './release-texts.ts';
-import type { LocalVolume, MigrationOrder, MigrationWorld } from './types.ts';
+import { type ReleaseVariants, releaseVariantsOf } from './release-texts.ts';
+import type { LocalVolume, MigrationRequest, MigrationWorld } from './types.ts';
 
 /** The reason why a volume cannot be migrated. */
 export type VolumeProblem =
@@ -21,7 +21,7 @@ export type VolumeProblem =
   | { readonly rule: 'migration.cdrom-drive'; readonly snapshots: readonly string[] }
   | { readonly rule: 'migration.storage'; readonly refusal: StorageRefusal }
   | { readonly rule: 'migration.other-owner'; readonly owner: string }
-  | { readonly rule: 'migration.snapshot'; readonly minds: MigrationWords['minds'] }
+  | { readonly rule: 'migration.snapshot'; readonly minds: ReleaseVariants['minds'] }
   | { readonly rule: 'migration.linked-clone'; readonly base: string };
 
 export type ScanProblem = VolumeProblem & { readonly volume: VolumeId };
@@ -50,20 +50,20 @@ function hasClones(world: MigrationWorld, host: string, volume: VolumeId): boole
 function problemOf(
   world: MigrationWorld,
   host: string,
-  { vmid, way, withLocalDisks }: MigrationOrder,
+  { vmid, mode, withLocalDisks }: MigrationRequest,
   { volume, use, isReplicated, hasSnapshots }: LocalVolume,
   isCdrom: boolean,
 ): VolumeProblem | undefined {
   if (volume.startsWith('/')) return { rule: 'migration.local-path' };
-  if (way === 'live' && use === 'attached' && !withLocalDisks) return { rule: 'migration.needs-option' };
+  if (mode === 'live' && use === 'attached' && !withLocalDisks) return { rule: 'migration.needs-option' };
   const disk = openDisk(world, host, volume);
   if (isCdrom && !isCloudInitVolume(volume)) return { rule: 'migration.local-cdrom' };
   if (!disk.ok) return { rule: 'migration.storage', refusal: disk.refusal };
   if (isCdrom) return undefined;
   const owner = ownerOf(volume) ?? '';
   if (owner !== vmid) return { rule: 'migration.other-owner', owner };
-  const { minds } = wordsOf(world, { host });
-  if (way === 'live' && hasSnapshots && (!isReplicated || minds === 'snapshots'))
+  const { minds } = releaseVariantsOf(world, { host });
+  if (mode === 'live' && hasSnapshots && (!isReplicated || minds === 'snapshots'))
     return { rule: 'migration.snapshot', minds };
   if (hasClones(world, host, volume)) return { rule: 'migration.has-clones' };
   const base = baseOf(volume);
@@ -75,10 +75,10 @@ export function scanVolumes(
   world: MigrationWorld,
   host: string,
   { type }: GuestKind,
-  order: MigrationOrder,
+  order: MigrationRequest,
 ): Scan {
   const { vmid, target } = order;
-  const text = guestText(world, host, type, vmid);
+  const text = guestConfigFile(world, host, type, vmid);
   const hasJob = jobsOf(world, host).some((job) => job.guest === vmid && job.target === target);
   const replicated = hasJob ? replicatedVolumes(world, host, { vmid, type }, 'scan') : [];
   const volumes: LocalVolume[] = [];

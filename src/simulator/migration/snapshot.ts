@@ -8,12 +8,12 @@ import type { LocalVolume, Migration, MigrationWorld } from './types.ts';
 export const SNAPSHOT = '__migration__';
 
 /** The disks that QEMU mirrors while the VM runs. All others are copied beforehand. */
-export function onlineDisks({ volumes, way }: Migration): readonly LocalVolume[] {
-  return way === 'live' ? volumes.filter(({ use }) => use === 'attached') : [];
+export function onlineDisks({ volumes, mode }: Migration): readonly LocalVolume[] {
+  return mode === 'live' ? volumes.filter(({ use }) => use === 'attached') : [];
 }
 
 /** The disk that is copied next, or is being copied. */
-export function waiting(migration: Migration): LocalVolume | undefined {
+export function diskToCopy(migration: Migration): LocalVolume | undefined {
   const online = onlineDisks(migration);
   return migration.volumes.find(
     (disk) => !online.includes(disk) && !disk.isReplicated && disk.copy === undefined,
@@ -22,6 +22,6 @@ export function waiting(migration: Migration): LocalVolume | undefined {
 
 /** Deletes the temporary snapshot of the disk being copied. Returns false if there is none. */
 export function dropSnapshot<W extends MigrationWorld>(ctx: Context<W>, migration: Migration): boolean {
-  const disk = waiting(migration);
+  const disk = diskToCopy(migration);
   return disk !== undefined && deleteVolumeSnapshot(ctx, migration.host, disk.volume, SNAPSHOT).ok;
 }

@@ -2,7 +2,7 @@
 
 import { findGuest, guestConfig } from '../guests/config.ts';
 import { attachedDisks } from '../guests/disks.ts';
-import { kindOf } from '../guests/kinds.ts';
+import { guestKindOf } from '../guests/kinds.ts';
 import { runningGuest, shutDownGuest, startGuest } from '../guests/lifecycle.ts';
 import { guestRefusalText } from '../guests/texts.ts';
 import type { Context } from '../kernel/types.ts';
@@ -14,23 +14,23 @@ import { usableStorage } from '../storage/config.ts';
 import { isShared } from '../storage/plugins.ts';
 import { storageOf } from '../storage/volume-id.ts';
 import { type MigrationRefusal, migrationBlocker, migrationRefusal } from './blockers.ts';
-import { arrive, copy, copyFailure, progress, replicate } from './disks.ts';
+import { copyFailure, copyNextDisk, finishDiskCopy, logCopyProgress, replicate } from './disks.ts';
 import { abort, finish, handOverReplication, lockGuest, moveConfig, unlockGuest } from './finish.ts';
-import { wordsOf } from './release-texts.ts';
-import { change, migrationOf, next, say } from './say.ts';
+import { releaseVariantsOf } from './release-texts.ts';
+import { logMigration, migrationOf, scheduleStep, updateMigration } from './say.ts';
 import { scanVolumes } from './scan.ts';
 import { foundLine, scanFailure } from './scan-texts.ts';
 import { copyMemory, switchOver } from './switch.ts';
 import { followMirror, mirror, openTunnel, startRemote } from './target.ts';
 import { blockerText } from './texts.ts';
-import type { Migration, MigrationOrder, MigrationWorld, Step } from './types.ts';
+import type { Migration, MigrationRequest, MigrationStep, MigrationWorld } from './types.ts';
 
 /** The duration of the first SSH call to the target, and the kernel's timeout if it is unreachable. */
 const CALL_MS = 700;
 const NO_ROUTE_MS = 3100;
 /** The default shutdown timeout of a container, in seconds. */
 const TIMEOUT_S = 180;
-const LOOK_MS = 500;
+const POLL_MS = 500;
 /** The duration of `pct start` on the target. */
 const START_MS = 1500;
 
@@ -38,11 +38,11 @@ const START_MS = 1500;
 export function startMigration<W extends MigrationWorld>(
   ctx: Context<W>,
   host: string,
-  order: MigrationOrder,
+  order: MigrationRequest,
 ): MigrationRefusal | undefined {
-  const { vmid, target, way } = order;
+  const { vmid, target, mode } = order;
   const { world } = ctx;
-  const kind = kindOf(findGuest(world, host, vmid)?.type ?? 'qemu');
+  const kind = guestKindOf(findGuest(world, host, vmid)?.type ?? 'qemu');
   const refusal = migrationRefusal(world, host, kind, order);
   if (refusal) return refusal;
   const pid = runningGuest(world, host, vmid)?.pid;
@@ -50,9 +50,13 @@ export function startMigration<W extends MigrationWorld>(
   const fresh = { lines: [], volumes: [], phase: 0, stepAtMs: ctx.nowMs, stepBytes: 0 } as const;
   const times = { startedAtMs: ctx.nowMs, saidAtMs: ctx.nowMs };
   const process = pid === undefined ? {} : { pid };
-  const migration = change(ctx, { ...order, ...process, kind, host, ...connection, ...fresh, ...times }, {});
-  ctx.emit('migration.started', { vmid, target, way }, host);
-  next(ctx, migration, 'scan', canReachNode(world, host, target) ? CALL_MS : NO_ROUTE_MS);
+  const migration = updateMigration(
+    ctx,
+    { ...order, ...process, kind, host, ...connection, ...fresh, ...times },
+    {},
+  );
+  ctx.emit('migration.started', { vmid, target, mode }, host);
+  scheduleStep(ctx, migration, 'scan', canReachNode(world, host, target) ? CALL_MS : NO_ROUTE_MS);
   return undefined;
 }
 
@@ -61,8 +65,8 @@ function awaitShutdown<W extends MigrationWorld>(ctx: Context<W>, migration: Mig
   const { host, vmid, startedAtMs, timeoutS = TIMEOUT_S } = migration;
   // Repeat the request, because a container that is still booting ignores it.
   shutDownGuest(ctx, host, vmid);
-  if (runningGuest(ctx.world, host, vmid) === undefined) next(ctx, migration, 'scan', 0);
-  else if (ctx.nowMs - startedAtMs < timeoutS * 1000) next(ctx, migration, 'shutdown', LOOK_MS);
+  if (runningGuest(ctx.world, host, vmid) === undefined) scheduleStep(ctx, migration, 'scan', 0);
+  else if (ctx.nowMs - startedAtMs < timeoutS * 1000) scheduleStep(ctx, migration, 'shutdown', POLL_MS);
   else abort(ctx, migration, 'container did not stop');
 }
 
@@ -79,7 +83,7 @@ function sharedLines(world: MigrationWorld, { host, vmid, kind }: Migration): re
 
 /** Checks the connection to the target, locks the guest and scans its local volumes. */
 function scan<W extends MigrationWorld>(ctx: Context<W>, started: Migration): void {
-  const { host, vmid, target, kind, way } = started;
+  const { host, vmid, target, kind, mode } = started;
   const traffic = trafficOf(ctx.world, started);
   if (traffic.unknownNetwork !== undefined) {
     abort(ctx, started, `failed to get ip for node '${target}' in network '${traffic.unknownNetwork}'`);
@@ -93,20 +97,20 @@ function scan<W extends MigrationWorld>(ctx: Context<W>, started: Migration): vo
   const failure = sshFailure(ctx, host, target) ?? networkFailure(ctx.world, host, traffic);
   if (failure !== undefined) {
     const command = sshCommand(ctx.world, host, target, traffic.address);
-    const before = say(ctx, started, `# ${command} /bin/true`, ...failure.split('\n'));
+    const before = logMigration(ctx, started, `# ${command} /bin/true`, ...failure.split('\n'));
     abort(ctx, before, "Can't connect to destination address using public key");
     return;
   }
-  if (way === 'restart' && runningGuest(ctx.world, host, vmid) !== undefined) {
-    awaitShutdown(ctx, say(ctx, started, `shutdown CT ${vmid}`));
+  if (mode === 'restart' && runningGuest(ctx.world, host, vmid) !== undefined) {
+    awaitShutdown(ctx, logMigration(ctx, started, `shutdown CT ${vmid}`));
     return;
   }
-  const words = wordsOf(ctx.world, started);
+  const variants = releaseVariantsOf(ctx.world, started);
 
-  const before = say(
+  const before = logMigration(
     ctx,
-    change(ctx, started, { phase: 1 }),
-    ...(way === 'live' && !started.keepsConnections ? words.warnings : []),
+    updateMigration(ctx, started, { phase: 1 }),
+    ...(mode === 'live' && !started.keepsConnections ? variants.warnings : []),
     ...(traffic.isDedicated
       ? [`use dedicated network address for sending migration traffic (${traffic.address})`]
       : []),
@@ -114,38 +118,38 @@ function scan<W extends MigrationWorld>(ctx: Context<W>, started: Migration): vo
   );
   lockGuest(ctx, before);
   const { volumes, problems } = scanVolumes(ctx.world, host, kind, before);
-  const found = volumes.map((volume) => foundLine(words, kind, volume));
-  const migration = say(ctx, before, ...sharedLines(ctx.world, before), ...found);
+  const found = volumes.map((volume) => foundLine(variants, kind, volume));
+  const migration = logMigration(ctx, before, ...sharedLines(ctx.world, before), ...found);
   if (problems.length === 0) {
-    replicate(ctx, change(ctx, migration, { volumes }));
+    replicate(ctx, updateMigration(ctx, migration, { volumes }));
     return;
   }
   const { log, error } = scanFailure(kind, problems);
-  abort(ctx, say(ctx, migration, ...log), error);
+  abort(ctx, logMigration(ctx, migration, ...log), error);
 }
 
 /** Moves the configuration of a stopped guest to the target. */
 function move<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
-  const { host, vmid, target, kind, way } = before;
+  const { host, vmid, target, kind, mode } = before;
   if (!moveConfig(ctx, before)) {
     abort(ctx, before, `failed to move config to node '${target}' - Permission denied`);
     return;
   }
   ctx.emit('migration.moved', { vmid, source: host, pauseMs: 0 }, target);
-  const handed = handOverReplication(ctx, change(ctx, before, { hasMoved: true }));
-  const migration = kind.noun === 'CT' ? say(ctx, handed, 'start final cleanup') : handed;
-  next(ctx, migration, way === 'restart' ? 'start' : 'end', 0);
+  const handed = handOverReplication(ctx, updateMigration(ctx, before, { hasMoved: true }));
+  const migration = kind.noun === 'CT' ? logMigration(ctx, handed, 'start final cleanup') : handed;
+  scheduleStep(ctx, migration, mode === 'restart' ? 'start' : 'end', 0);
 }
 
 function startOnTarget<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
   const { host, vmid, target, kind } = before;
   unlockGuest(ctx, before, target);
   const command = `# ${sshCommand(ctx.world, host, target)} pct start ${vmid}`;
-  const migration = say(ctx, before, 'start container on target node', command);
+  const migration = logMigration(ctx, before, 'start container on target node', command);
   const started = startGuest(ctx, target, vmid);
-  next(
+  scheduleStep(
     ctx,
-    started.ok ? migration : say(ctx, migration, guestRefusalText(target, kind, vmid, started)),
+    started.ok ? migration : logMigration(ctx, migration, guestRefusalText(target, kind, vmid, started)),
     'end',
     START_MS,
   );
@@ -153,12 +157,12 @@ function startOnTarget<W extends MigrationWorld>(ctx: Context<W>, before: Migrat
 
 type Handler = <W extends MigrationWorld>(ctx: Context<W>, migration: Migration) => void;
 
-const HANDLERS: Readonly<Record<Step, Handler>> = {
+const HANDLERS: Readonly<Record<MigrationStep, Handler>> = {
   shutdown: awaitShutdown,
   scan,
-  copy,
-  progress,
-  arrive,
+  copy: copyNextDisk,
+  progress: logCopyProgress,
+  arrive: finishDiskCopy,
   'start-remote': startRemote,
   tunnel: openTunnel,
   mirror,
@@ -171,31 +175,36 @@ const HANDLERS: Readonly<Record<Step, Handler>> = {
 };
 
 /** The steps that run without an open connection to the target. */
-const ALONE: readonly Step[] = ['shutdown', 'scan', 'end'];
+const LOCAL_STEPS: readonly MigrationStep[] = ['shutdown', 'scan', 'end'];
 
 /** Runs a scheduled step. Does nothing if its migration has ended or been replaced. */
-export function step<W extends MigrationWorld>(
+export function runMigrationStep<W extends MigrationWorld>(
   ctx: Context<W>,
-  of: { host: string; vmid: string; startedAtMs: number; step: Step },
+  of: { host: string; vmid: string; startedAtMs: number; step: MigrationStep },
 ): void {
   const migration = migrationOf(ctx.world, of.host, of.vmid);
   if (migration?.startedAtMs !== of.startedAtMs || migration.result !== undefined) return;
   const connection = connectionState(ctx.world, of.host, migration, migration.saidAtMs);
-  if (connection === 'open' || migration.hasMoved || ALONE.includes(of.step)) {
+  if (connection === 'open' || migration.hasMoved || LOCAL_STEPS.includes(of.step)) {
     HANDLERS[of.step](ctx, migration);
-  } else if (connection === 'silent') next(ctx, migration, of.step, LOOK_MS);
-  else loseTarget(ctx, migration);
+  } else if (connection === 'silent') scheduleStep(ctx, migration, of.step, POLL_MS);
+  else onTargetLost(ctx, migration);
 }
 
 /** Aborts after the connection to the target was lost. A running VM continues on the source. */
-function loseTarget<W extends MigrationWorld>(ctx: Context<W>, migration: Migration): void {
-  if (migration.phase === 2) abort(ctx, say(ctx, migration, 'migration status error: failed'), 'aborting');
+function onTargetLost<W extends MigrationWorld>(ctx: Context<W>, migration: Migration): void {
+  if (migration.phase === 2)
+    abort(ctx, logMigration(ctx, migration, 'migration status error: failed'), 'aborting');
   else
-    abort(ctx, say(ctx, migration, 'client_loop: send disconnect: Broken pipe'), copyFailure(ctx, migration));
+    abort(
+      ctx,
+      logMigration(ctx, migration, 'client_loop: send disconnect: Broken pipe'),
+      copyFailure(ctx, migration),
+    );
 }
 
 /** Continues or aborts the migration that was waiting for the guest's replication run. */
-export function goOnAfterReplication<W extends MigrationWorld>(
+export function continueAfterReplication<W extends MigrationWorld>(
   ctx: Context<W>,
   host: string,
   guest: string,
@@ -203,6 +212,6 @@ export function goOnAfterReplication<W extends MigrationWorld>(
 ): void {
   const migration = migrationOf(ctx.world, host, guest);
   if (migration === undefined || migration.result !== undefined || migration.hasMoved) return;
-  if (error === undefined) next(ctx, migration, 'copy', 0);
+  if (error === undefined) scheduleStep(ctx, migration, 'copy', 0);
   else abort(ctx, migration, error);
 }

@@ -4,21 +4,21 @@
  */
 
 import { guestConfig, guestMemoryBytes } from '../guests/config.ts';
-import { beginAnswering, reviewGuests } from '../guests/hanging.ts';
+import { beginAnswering, updateHangingGuests } from '../guests/hanging.ts';
 import { closeSpan } from '../guests/heartbeat.ts';
-import { bootMsOf, endGuest, putProcess, sameProcess } from '../guests/lifecycle.ts';
+import { addRunningGuest, bootMsOf, endGuest, guestWithPid } from '../guests/lifecycle.ts';
 import type { RunningGuest } from '../guests/types.ts';
 import { beginWriting, diskOf, endWriting } from '../guests/written-data.ts';
 import type { Context } from '../kernel/types.ts';
 import { bytesText } from '../os/amounts.ts';
-import { takePid } from '../os/units.ts';
+import { allocatePid } from '../os/units.ts';
 import { type Traffic, trafficOf } from '../replication/traffic.ts';
 import { mirrorVolume } from '../storage/mirror-volume.ts';
 import { abort, handOverReplication, moveConfig } from './finish.ts';
 import { type MemoryLimits, memoryLimits } from './limits.ts';
 import { type Precopy, precopy, usedMemoryBytes } from './memory.ts';
-import { type MigrationWords, wordsOf } from './release-texts.ts';
-import { change, next, say, sayPlain } from './say.ts';
+import { type ReleaseVariants, releaseVariantsOf } from './release-texts.ts';
+import { logMigration, logPlain, scheduleStep, updateMigration } from './say.ts';
 import { onlineDisks } from './snapshot.ts';
 import { mirrorError } from './target.ts';
 import type { LocalVolume, Migration, MigrationWorld } from './types.ts';
@@ -89,9 +89,9 @@ export function copyMemory<W extends MigrationWorld>(ctx: Context<W>, before: Mi
     ms === 0
       ? openingLines(memoryBytes, before, memoryLimits(ctx.world, before), trafficOf(ctx.world, before))
       : [`migration active, transferred ${amount}, ${speed}`];
-  const migration = say(ctx, before, ...lines);
-  if (leftMs > SECOND_MS) next(ctx, migration, 'memory', SECOND_MS);
-  else next(ctx, migration, 'switch', Math.max(0, leftMs) + plan.pauseMs);
+  const migration = logMigration(ctx, before, ...lines);
+  if (leftMs > SECOND_MS) scheduleStep(ctx, migration, 'memory', SECOND_MS);
+  else scheduleStep(ctx, migration, 'switch', Math.max(0, leftMs) + plan.pauseMs);
 }
 
 /** Ends the VM's process on the source and continues it on the target in the same state. */
@@ -110,23 +110,23 @@ function moveProcess<W extends MigrationWorld>(
   const moved: RunningGuest = {
     vmid,
     type,
-    pid: takePid(os),
+    pid: allocatePid(os),
     startedAtMs: ctx.nowMs,
     phase,
     ...(isPaused ? { isPaused } : {}),
     ...(disk === undefined ? {} : { disk }),
   };
-  putProcess(ctx, target, moved);
+  addRunningGuest(ctx, target, moved);
   if (phase === 'up') beginAnswering(ctx, target, moved);
   if (phase === 'booting') {
     const of = { host: target, vmid, pid: moved.pid };
     moved.phaseTimer = ctx.schedule(bootMsOf(ctx.world, moved), 'guests.booted', of);
-    reviewGuests(ctx, target);
+    updateHangingGuests(ctx, target);
   }
 }
 
 function closingLines(
-  { tellsTransferred }: MigrationWords,
+  { logsTransferred }: ReleaseVariants,
   plan: Precopy,
   memoryBytes: number,
 ): readonly string[] {
@@ -134,14 +134,12 @@ function closingLines(
   const speed = `average migration speed: ${bytesText(memoryBytes / seconds, 1)}/s - downtime ${plan.pauseMs} ms`;
   return [
     ...(seconds > 0 ? [speed] : []),
-    ...(tellsTransferred
-      ? [`migration completed, transferred ${bytesText(plan.sentBytes, 1)} VM-state`]
-      : []),
+    ...(logsTransferred ? [`migration completed, transferred ${bytesText(plan.sentBytes, 1)} VM-state`] : []),
     'migration status: completed',
   ];
 }
 
-function mirrorEnds({ job, completing }: MigrationWords, migration: Migration): readonly string[] {
+function mirrorEnds({ job, completing }: ReleaseVariants, migration: Migration): readonly string[] {
   const volumes = onlineDisks(migration);
   if (volumes.length === 0) return [];
   return [
@@ -170,17 +168,17 @@ function settleDisks<W extends MigrationWorld>(
 /** Switches the VM over to the target once its memory has been copied. */
 export function switchOver<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
   const { host, vmid, pid = 0, target } = before;
-  const guest = sameProcess(ctx.world, { host, vmid, pid });
+  const guest = guestWithPid(ctx.world, { host, vmid, pid });
   if (guest === undefined) {
     abort(ctx, before, `VM ${vmid} not running`);
     return;
   }
   if (guest.isHanging && !guest.isPaused) {
     // QEMU releases a disk only after all pending writes have completed.
-    next(ctx, before, 'switch', SECOND_MS);
+    scheduleStep(ctx, before, 'switch', SECOND_MS);
     return;
   }
-  const words = wordsOf(ctx.world, before);
+  const variants = releaseVariantsOf(ctx.world, before);
   const memoryBytes = memoryOf(ctx.world, before);
   const plan = planOf(ctx.world, before);
   // The guest's disk is looked up in its configuration, so writes must stop before that file is moved.
@@ -192,19 +190,21 @@ export function switchOver<W extends MigrationWorld>(ctx: Context<W>, before: Mi
       before,
       failed === undefined
         ? `failed to move config to node '${target}' - Permission denied`
-        : mirrorError(words.job(failed)),
+        : mirrorError(variants.job(failed)),
     );
     return;
   }
   moveProcess(ctx, before, guest, plan.pauseMs);
   ctx.emit('migration.moved', { vmid, source: host, pauseMs: plan.pauseMs }, target);
-  const told = sayPlain(
+  const logged = logPlain(
     ctx,
-    say(ctx, before, ...closingLines(words, plan, memoryBytes)),
-    ...mirrorEnds(words, before),
+    logMigration(ctx, before, ...closingLines(variants, plan, memoryBytes)),
+    ...mirrorEnds(variants, before),
   );
-  const handed = handOverReplication(ctx, told);
+  const handed = handOverReplication(ctx, logged);
   const hasDisks = onlineDisks(before).length > 0;
-  const last = hasDisks ? say(ctx, handed, 'stopping NBD storage migration server on target.') : handed;
-  next(ctx, change(ctx, last, { hasMoved: true }), 'end', CLEANUP_MS);
+  const last = hasDisks
+    ? logMigration(ctx, handed, 'stopping NBD storage migration server on target.')
+    : handed;
+  scheduleStep(ctx, updateMigration(ctx, last, { hasMoved: true }), 'end', CLEANUP_MS);
 }

@@ -7,13 +7,13 @@ import type { Context } from '../kernel/types.ts';
 import { bytesText, durationText } from '../os/amounts.ts';
 import { trafficOf } from '../replication/traffic.ts';
 import { allocateVolume } from '../storage/allocate.ts';
-import { hasRoomFor, mirrorLagBytes, mirrorVolume } from '../storage/mirror-volume.ts';
+import { hasSpaceForMirror, mirrorLagBytes, mirrorVolume } from '../storage/mirror-volume.ts';
 import { storageRefusalText } from '../storage/texts.ts';
 import { storageOf } from '../storage/volume-id.ts';
 import { abort } from './finish.ts';
 import { diskLimit } from './limits.ts';
-import { type MigrationWords, wordsOf } from './release-texts.ts';
-import { change, next, say, sayPlain } from './say.ts';
+import { type ReleaseVariants, releaseVariantsOf } from './release-texts.ts';
+import { logMigration, logPlain, scheduleStep, updateMigration } from './say.ts';
 import { onlineDisks } from './snapshot.ts';
 import type { LocalVolume, Migration, MigrationWorld } from './types.ts';
 
@@ -27,8 +27,8 @@ const SECOND_MS = 1000;
 /** Starts the paused process on the target that will receive the VM. */
 export function startRemote<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
   const { vmid, target } = before;
-  const migration = say(ctx, before, `starting VM ${vmid} on remote node '${target}'`);
-  next(ctx, change(ctx, migration, { phase: 2 }), 'tunnel', REMOTE_START_MS);
+  const migration = logMigration(ctx, before, `starting VM ${vmid} on remote node '${target}'`);
+  scheduleStep(ctx, updateMigration(ctx, migration, { phase: 2 }), 'tunnel', REMOTE_START_MS);
 }
 
 /**
@@ -59,7 +59,7 @@ export function openTunnel<W extends MigrationWorld>(ctx: Context<W>, before: Mi
     const lines = guestRefusalText(target, kind, vmid, refusal)
       .split('\n')
       .map((line) => `[${target}] ${line}`);
-    abort(ctx, say(ctx, before, ...lines), 'remote command failed with exit code 255');
+    abort(ctx, logMigration(ctx, before, ...lines), 'remote command failed with exit code 255');
     return;
   }
   const volumes: LocalVolume[] = [];
@@ -69,22 +69,22 @@ export function openTunnel<W extends MigrationWorld>(ctx: Context<W>, before: Mi
     if (typeof placed === 'string') {
       abort(
         ctx,
-        change(ctx, before, { volumes: [...volumes, ...before.volumes.slice(volumes.length)] }),
+        updateMigration(ctx, before, { volumes: [...volumes, ...before.volumes.slice(volumes.length)] }),
         placed,
       );
       return;
     }
     volumes.push(placed);
   }
-  const migration = say(
+  const migration = logMigration(
     ctx,
-    change(ctx, before, { volumes }),
+    updateMigration(ctx, before, { volumes }),
     ...onlineDisks({ ...before, volumes }).map(
       ({ volume, copy }) => `volume '${volume}' is '${copy}' on the target`,
     ),
     'start remote tunnel',
   );
-  next(ctx, migration, 'mirror', TUNNEL_MS);
+  scheduleStep(ctx, migration, 'mirror', TUNNEL_MS);
 }
 
 /** The progress line of a disk mirror after `ms` milliseconds. */
@@ -103,25 +103,28 @@ export function mirror<W extends MigrationWorld>(ctx: Context<W>, before: Migrat
   const isFirst = volumes.every(({ isMirrored }) => !isMirrored);
   const heading =
     volumes.length > 0 ? ['ssh tunnel ver 1', 'starting storage migration'] : ['ssh tunnel ver 1'];
-  const started = isFirst ? say(ctx, before, ...heading) : before;
+  const started = isFirst ? logMigration(ctx, before, ...heading) : before;
   if (disk === undefined) {
-    next(ctx, change(ctx, started, { stepAtMs: ctx.nowMs }), 'memory', 0);
+    scheduleStep(ctx, updateMigration(ctx, started, { stepAtMs: ctx.nowMs }), 'memory', 0);
     return;
   }
   const { key, volume, copy = volume, isReplicated, sizeBytes } = disk;
   const bytes = isReplicated ? mirrorLagBytes(ctx, { host, volume, target, copy }) : sizeBytes;
   const { address, isInsecure } = trafficOf(ctx.world, before);
-  const place = isInsecure ? `${address}:60001` : `unix:/run/qemu-server/${vmid}_nbd.migrate`;
-  const socket = `nbd:${place}:exportname=drive-${key}`;
-  const told = say(ctx, started, `${key}: start migration to ${socket}`);
+  const endpoint = isInsecure ? `${address}:60001` : `unix:/run/qemu-server/${vmid}_nbd.migrate`;
+  const socket = `nbd:${endpoint}:exportname=drive-${key}`;
+  const logged = logMigration(ctx, started, `${key}: start migration to ${socket}`);
   const reused = isReplicated ? [`drive mirror re-using dirty bitmap 'repl_${key}'`] : [];
   const lines = [
     ...reused,
     `drive mirror is starting for drive-${key}`,
-    mirrorLine(wordsOf(ctx.world, before).job(disk), 0, bytes, 0),
+    mirrorLine(releaseVariantsOf(ctx.world, before).job(disk), 0, bytes, 0),
   ];
-  const migration = change(ctx, sayPlain(ctx, told, ...lines), { stepAtMs: ctx.nowMs, stepBytes: bytes });
-  next(ctx, migration, 'mirroring', SECOND_MS);
+  const migration = updateMigration(ctx, logPlain(ctx, logged, ...lines), {
+    stepAtMs: ctx.nowMs,
+    stepBytes: bytes,
+  });
+  scheduleStep(ctx, migration, 'mirroring', SECOND_MS);
 }
 
 /** The error of a mirror job whose target is full or gone. */
@@ -134,7 +137,7 @@ export function followMirror<W extends MigrationWorld>(ctx: Context<W>, before: 
   const { volumes, stepAtMs, stepBytes } = before;
   const disk = onlineDisks(before).find(({ isMirrored }) => !isMirrored);
   if (disk === undefined) return;
-  const words = wordsOf(ctx.world, before);
+  const variants = releaseVariantsOf(ctx.world, before);
   const ms = ctx.nowMs - stepAtMs;
   const rate = Math.min(MIRROR_RATE, diskLimit(ctx.world, before, disk.volume));
   const sent = Math.min(stepBytes, (ms / SECOND_MS) * rate);
@@ -144,24 +147,29 @@ export function followMirror<W extends MigrationWorld>(ctx: Context<W>, before: 
     volume: disk.volume,
     copy: disk.copy ?? disk.volume,
   };
-  if (!(sent < stepBytes ? hasRoomFor(ctx, mirrored, sent) : mirrorVolume(ctx, mirrored))) {
-    abort(ctx, before, mirrorError(words.job(disk)));
+  if (!(sent < stepBytes ? hasSpaceForMirror(ctx, mirrored, sent) : mirrorVolume(ctx, mirrored))) {
+    abort(ctx, before, mirrorError(variants.job(disk)));
     return;
   }
-  const migration = sayPlain(ctx, before, mirrorLine(words.job(disk), sent, stepBytes, ms));
+  const migration = logPlain(ctx, before, mirrorLine(variants.job(disk), sent, stepBytes, ms));
   if (sent < stepBytes) {
-    next(ctx, migration, 'mirroring', SECOND_MS);
+    scheduleStep(ctx, migration, 'mirroring', SECOND_MS);
     return;
   }
 
   const done = volumes.map((other) => (other === disk ? { ...disk, isMirrored: true as const } : other));
-  const ready = change(ctx, migration, { volumes: done });
+  const ready = updateMigration(ctx, migration, { volumes: done });
   const isLast = onlineDisks(ready).every(({ isMirrored }) => isMirrored);
-  next(ctx, isLast ? sayPlain(ctx, ready, ...activeLines(words, onlineDisks(ready))) : ready, 'mirror', 0);
+  scheduleStep(
+    ctx,
+    isLast ? logPlain(ctx, ready, ...activeLines(variants, onlineDisks(ready))) : ready,
+    'mirror',
+    0,
+  );
 }
 
 function activeLines(
-  { hasActiveMirrors, job }: MigrationWords,
+  { hasActiveMirrors, job }: ReleaseVariants,
   volumes: readonly LocalVolume[],
 ): readonly string[] {
   const ready = "all 'mirror' jobs are ready";

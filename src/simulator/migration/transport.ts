@@ -1,10 +1,10 @@
 /** Copies a disk that is not in use to another node: as a ZFS stream or, if it is a file, with dd. */
 import type { Context } from '../kernel/types.ts';
-import { summary, transferText } from '../os/disks/dd-text.ts';
+import { ddSummary, transferText } from '../os/disks/dd-text.ts';
 import { allocateVolume, freeName, freeVolume } from '../storage/allocate.ts';
 import { copyVolume, estimateExport } from '../storage/copy-volume.ts';
 import { mirrorVolume } from '../storage/mirror-volume.ts';
-import { type Pace, paceLine, sentBytes } from '../storage/pace.ts';
+import { type StreamTransfer, sendProgressLine, sentBytes } from '../storage/pace.ts';
 import { deleteVolumeSnapshot, snapshotVolume } from '../storage/snapshots.ts';
 import type { Storage, StorageResult, Volume, VolumeId } from '../storage/types.ts';
 import { findGuestDisk, volumesOf } from '../storage/volumes.ts';
@@ -23,16 +23,16 @@ export interface Transport {
   prepare(): StorageResult<readonly string[]>;
   /** The number of bytes to send. Valid only after `prepare`. */
   bytes(): number;
-  progressLine(pace: Pace): string;
+  progressLine(transfer: StreamTransfer): string;
   /** The log lines at the end of the copy. */
-  closingLines(pace: Pace): readonly string[];
+  closingLines(transfer: StreamTransfer): readonly string[];
   /** The sender's error message if the target stops reading. */
   readonly brokenPipe: string;
   /** Creates the copy on the target and returns its volume id. */
-  bring(): StorageResult<VolumeId>;
+  importOnTarget(): StorageResult<VolumeId>;
 }
 
-type Way = Omit<Transport, 'conflict'>;
+type BaseTransport = Omit<Transport, 'conflict'>;
 
 function nameOf(id: VolumeId): string {
   return id.replace(/^.*[:/]/, '').replace(/\.raw$/, '');
@@ -44,7 +44,7 @@ function asStream<W extends MigrationWorld>(
   { id: volume, dataset }: Volume,
   storage: Storage,
   name: string,
-): Way {
+): BaseTransport {
   const wanted = { volume, snapshot: SNAPSHOT };
   return {
     format: 'zfs',
@@ -58,10 +58,10 @@ function asStream<W extends MigrationWorld>(
       const estimated = estimateExport(ctx.world, host, wanted);
       return estimated.ok ? estimated.value.bytes : 0;
     },
-    progressLine: (pace) => paceLine(ctx.world, host, `${dataset}@${SNAPSHOT}`, pace),
+    progressLine: (transfer) => sendProgressLine(ctx.world, host, `${dataset}@${SNAPSHOT}`, transfer),
     closingLines: () => [],
     brokenPipe: `command 'zfs send -Rpv -- ${dataset}@${SNAPSHOT}' failed: got signal 13`,
-    bring() {
+    importOnTarget() {
       const copied = copyVolume(ctx, host, target, wanted, `${storage.properties.pool}/${name}`);
       if (!copied.ok) return copied;
       const copy = `${storage.id}:${name}`;
@@ -77,9 +77,9 @@ function asFile<W extends MigrationWorld>(
   { id: volume, sizeBytes, path }: Volume,
   storage: Storage,
   name: string,
-): Way {
+): BaseTransport {
   const { nowMs } = ctx;
-  const secondsOf = ({ startedAtMs }: Pace) => (nowMs - startedAtMs) / 1000;
+  const secondsOf = ({ startedAtMs }: StreamTransfer) => (nowMs - startedAtMs) / 1000;
   return {
     format: 'raw+size',
     prepare() {
@@ -89,16 +89,16 @@ function asFile<W extends MigrationWorld>(
       return { ok: true, value: line === undefined ? [] : [line] };
     },
     bytes: () => sizeBytes,
-    progressLine: (pace) =>
-      transferText(Math.floor(sentBytes(pace, nowMs) / BLOCK_BYTES) * BLOCK_BYTES, secondsOf(pace)),
-    closingLines(pace) {
+    progressLine: (transfer) =>
+      transferText(Math.floor(sentBytes(transfer, nowMs) / BLOCK_BYTES) * BLOCK_BYTES, secondsOf(transfer)),
+    closingLines(transfer) {
       const blocks = Math.floor(sizeBytes / BLOCK_BYTES);
       const copied = { blocksIn: blocks, blocksOut: blocks, partIn: 0, partOut: 0 };
-      const text = summary({ ...copied, bytes: sizeBytes, seconds: secondsOf(pace) }, 'default');
+      const text = ddSummary({ ...copied, bytes: sizeBytes, seconds: secondsOf(transfer) }, 'default');
       return text.trimEnd().split('\n');
     },
     brokenPipe: `command 'dd 'if=${path}' 'bs=4k' 'status=progress'' failed: got signal 13`,
-    bring() {
+    importOnTarget() {
       const wanted = { storage: storage.id, vmid, name, sizeBytes, isForContainer: kind.noun === 'CT' };
       const made = allocateVolume(ctx, target, { ...wanted, format: 'raw' });
       if (!made.ok || mirrorVolume(ctx, { host, target, volume, copy: made.value })) return made;
@@ -122,8 +122,8 @@ export function transportOf<W extends MigrationWorld>(
   const taken = there.find(({ id }) => nameOf(id) === nameOf(source.id));
   const format = source.format === 'subvol' ? 'subvol' : 'raw';
   const name = taken ? freeName(there, { format, vmid: migration.vmid }) : nameOf(source.id);
-  const way = (source.dataset === undefined ? asFile : asStream)(ctx, migration, source, storage, name);
-  if (!taken) return way;
+  const transport = (source.dataset === undefined ? asFile : asStream)(ctx, migration, source, storage, name);
+  if (!taken) return transport;
   const what = taken.dataset === undefined ? `file '${taken.path}'` : `volume '${taken.dataset}'`;
-  return { ...way, conflict: `${what} already exists` };
+  return { ...transport, conflict: `${what} already exists` };
 }

@@ -8,13 +8,13 @@ import type { VolumeId } from '../storage/types.ts';
 import type { Upid } from '../tasks/types.ts';
 
 /** `live`: a running VM. `offline`: a stopped guest. `restart`: a container is shut down and started on the target. */
-export type Way = 'live' | 'offline' | 'restart';
+export type MigrationMode = 'live' | 'offline' | 'restart';
 
 /** The parameters of a requested migration. */
-export interface MigrationOrder {
+export interface MigrationRequest {
   readonly vmid: Vmid;
   readonly target: string;
-  readonly way: Way;
+  readonly mode: MigrationMode;
   /** Allows local disks to be copied. */
   readonly withLocalDisks: boolean;
   /** Allows a target to which the guest is not replicated. */
@@ -55,7 +55,7 @@ export interface LocalVolume {
   readonly isTracked?: true;
 }
 
-export type Step =
+export type MigrationStep =
   | 'shutdown'
   | 'scan'
   | 'copy'
@@ -71,7 +71,7 @@ export type Step =
   | 'start'
   | 'end';
 
-export interface Migration extends MigrationOrder, Connection {
+export interface Migration extends MigrationRequest, Connection {
   readonly kind: GuestKind;
   readonly host: string;
   readonly startedAtMs: number;
@@ -103,12 +103,12 @@ export interface MigrationWorld extends ReplicationWorld {
 
 declare module '../kernel/types.ts' {
   interface EventMap {
-    'migration.started': { vmid: string; target: string; way: Way };
+    'migration.started': { vmid: string; target: string; mode: MigrationMode };
     /** The guest now belongs to the event's host. `pauseMs` is the downtime of a live migration. */
     'migration.moved': { vmid: string; source: string; pauseMs: number };
     'migration.ended': { vmid: string; target: string; error?: string };
   }
   interface TimerMap {
-    'migration.step': { host: string; vmid: string; startedAtMs: number; step: Step };
+    'migration.step': { host: string; vmid: string; startedAtMs: number; step: MigrationStep };
   }
 }

@@ -9,10 +9,10 @@ import { isBootable } from './disks/system-disk.ts';
 import { FIRMWARE_MS, KERNEL_MS, STOP_STEP_MS, UNMOUNT_MS, WITNESS_BOOT_MS } from './durations.ts';
 import type { OsHost, OsWorld } from './types.ts';
 import { inBootOrder, unitDefinition } from './unit-table.ts';
-import { isActivating, isReadyToStop, isUnitActive, loseProcesses, startUnit, stopUnit } from './units.ts';
+import { dropAllProcesses, isActivating, isReadyToStop, isUnitActive, startUnit, stopUnit } from './units.ts';
 
 /** How often a shutdown checks whether a service has finished its work. */
-const ENDING_LOOK_MS = 1000;
+const STOP_POLL_MS = 1000;
 
 /** Units of this host that start at boot, in order. */
 function bootUnits(os: OsHost): string[] {
@@ -100,7 +100,7 @@ export function shutdownStep(
   const unit = running().at(-1);
   if (unit !== undefined) {
     if (!isReadyToStop(ctx, host, unit, then)) {
-      ctx.schedule(ENDING_LOOK_MS, 'os.shutdown-step', { host, bootCount, then });
+      ctx.schedule(STOP_POLL_MS, 'os.shutdown-step', { host, bootCount, then });
       return;
     }
     stopUnit(ctx, host, unit);
@@ -122,5 +122,5 @@ export function losePower(ctx: Context<OsWorld>, host: string): void {
   unmountAll(ctx, host);
   os.boot = 'off';
   delete os.bootProblem;
-  loseProcesses(os, ctx.nowMs);
+  dropAllProcesses(os, ctx.nowMs);
 }

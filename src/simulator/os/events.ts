@@ -1,5 +1,5 @@
 /** The events and timers of the operating system subsystem. */
-import type { EndedFor } from './types.ts';
+import type { AfterStop } from './types.ts';
 
 /** One SSH connection, as the server sees it. */
 export interface SshClient {
@@ -38,7 +38,7 @@ declare module '../kernel/types.ts' {
     /** The start has failed because the process exited immediately. */
     'os.unit-not-ready': { unit: string };
     /** The service is asked to stop. A listener that needs time to finish sets `isEndingWork`. */
-    'os.unit-stopping': { unit: string; then: EndedFor };
+    'os.unit-stopping': { unit: string; then: AfterStop };
     /** The service was stopped by `systemctl stop` or a shutdown. */
     'os.unit-stopped': { unit: string; pid: number };
     /** The service exited by itself or was killed by a signal. */

@@ -2,10 +2,10 @@
 
 import * as z from 'zod/mini';
 import { findDisk } from '../hardware/disks.ts';
-import { applyFault, faultSchema, RefusedFault, whyRefused } from '../hardware/faults.ts';
+import { applyFault, faultSchema, RefusedFault, validateHardwareFault } from '../hardware/faults.ts';
 import type { Fault } from '../hardware/types.ts';
 import type { Context } from '../kernel/types.ts';
-import { diskKey, tellOverwritten } from './disks/block-devices.ts';
+import { diskKey, emitOverwritten } from './disks/block-devices.ts';
 import type { OsWorld } from './types.ts';
 import { unitName } from './unit-table.ts';
 import { killUnit, unitState } from './units.ts';
@@ -17,7 +17,7 @@ export const faultInputSchema = z.object({ fault: faultSchema });
 
 /** Returns an error message if the fault cannot be injected now. Buttons use it before sending the input. */
 export function faultRefusal(world: OsWorld, fault: Fault): string | undefined {
-  const refusal = whyRefused(world, fault);
+  const refusal = validateHardwareFault(world, fault);
   if (refusal !== undefined || fault.kind !== 'kill-unit') return refusal;
   const state = unitState(world, fault.host, unitName(fault.unit));
   if (!state) return `Host '${fault.host}' has no unit '${fault.unit}'.`;
@@ -32,7 +32,7 @@ function corruptDisk(
   const disk = findDisk(ctx.world, host, device);
   if (!disk) return;
   const from = fromMib * MIB;
-  tellOverwritten(ctx, host, { medium: diskKey(disk), startBytes: 0 }, from, from + mib * MIB);
+  emitOverwritten(ctx, host, { medium: diskKey(disk), startBytes: 0 }, from, from + mib * MIB);
 }
 
 /**

@@ -3,17 +3,17 @@
  * faults.
  */
 
-import type { RoomFactory } from '../kernel/types.ts';
+import type { SubsystemFactory } from '../kernel/types.ts';
 import { beginBoot, bootStep, losePower, shutdownStep } from './boot.ts';
 import { startNetworking, stopNetworking } from './network/networking.ts';
 import { startSshd } from './network/sshd.ts';
 import './events.ts';
-import { loseOverwritten } from './disks/partition-tables.ts';
+import { discardOverwritten } from './disks/partition-tables.ts';
 import { faultInputSchema, injectFault } from './faults.ts';
 import type { OsWorld } from './types.ts';
 import { restartFailedUnit } from './units.ts';
 
-export const osRoom: RoomFactory<OsWorld> = () => ({
+export const osSubsystem: SubsystemFactory<OsWorld> = () => ({
   name: 'os',
   timers: {
     'os.boot-step': (ctx, { host, bootCount, step }) => bootStep(ctx, host, bootCount, step),
@@ -33,7 +33,7 @@ export const osRoom: RoomFactory<OsWorld> = () => ({
       if (ctx.world.os[host]?.units.networking?.enabled === false) stopNetworking(ctx, host);
     },
     'hardware.power-on': (ctx, event) => beginBoot(ctx, event.host ?? ''),
-    'device.overwritten': (ctx, { host = '', data }) => loseOverwritten(ctx, host, data),
+    'device.overwritten': (ctx, { host = '', data }) => discardOverwritten(ctx, host, data),
     'hardware.power-off': (ctx, event) => losePower(ctx, event.host ?? ''),
   },
   inputs: {

@@ -18,18 +18,18 @@ export function charactersFrom(text: string, count: number, alphabet: string): s
 }
 
 /** An upper-case GUID in the format of version 4. */
-export function guidOf(thing: string): string {
-  const digits = charactersFrom(`guid ${thing}`, 32, DIGITS);
+export function guidOf(seed: string): string {
+  const digits = charactersFrom(`guid ${seed}`, 32, DIGITS);
   return digits.replace(/^(.{8})(.{4}).(.{3}).(.{3})(.{12})$/, '$1-$2-4$3-A$4-$5');
 }
 
 /** An LVM UUID, such as `yXMM4U-NI1V-d2Bx-LGZq-zdXV-BxRD-VuDisz`. */
-export function lvmIdOf(thing: string): string {
-  const letters = charactersFrom(`lvm ${thing}`, 32, LETTERS);
+export function lvmIdOf(seed: string): string {
+  const letters = charactersFrom(`lvm ${seed}`, 32, LETTERS);
   return letters.replace(/^(.{6})(.{4})(.{4})(.{4})(.{4})(.{4})(.{6})$/, '$1-$2-$3-$4-$5-$6-$7');
 }
 
 /** A FAT volume id, such as `AAB0-FB5E`. */
-export function fatIdOf(thing: string): string {
-  return charactersFrom(`fat ${thing}`, 8, DIGITS).replace(/^(.{4})/, '$1-');
+export function fatIdOf(seed: string): string {
+  return charactersFrom(`fat ${seed}`, 8, DIGITS).replace(/^(.{4})/, '$1-');
 }

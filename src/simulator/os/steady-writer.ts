@@ -6,7 +6,7 @@
 import type { KernelWorld } from '../kernel/types.ts';
 import { randomContent } from './files/content.ts';
 
-export interface SteadyWriter {
+export interface GuestWorkload {
   readonly bytesPerSecond: number;
   /** The seed of the random data. */
   readonly seed: number;
@@ -22,35 +22,35 @@ export interface SteadyWriter {
  * Options for a new workload. `seed` differs for each guest; `systemBytes` is the size of its installed operating
  * system.
  */
-export interface NewWriter extends Pick<SteadyWriter, 'bytesPerSecond' | 'seed'> {
+export interface WorkloadOptions extends Pick<GuestWorkload, 'bytesPerSecond' | 'seed'> {
   readonly systemBytes: number;
 }
 
 /** The paths of the heartbeat and data files in a container, relative to its root. */
-export const NOTES_FILE = 'root/heartbeat';
+export const HEARTBEAT_FILE = 'root/heartbeat';
 export const DATA_FILE = 'var/log/journal/system.journal';
 /** The space for heartbeats at the start of a VM's disk. The ring buffer follows it. */
-export const NOTES_BYTES = 2 ** 20;
+export const HEARTBEAT_BYTES = 2 ** 20;
 /** The size of the ring buffer for data. */
 export const DATA_BYTES = 64 * 2 ** 20;
 /** The number of heartbeat lines that are kept. */
-const NOTES_MAX = 600;
+const HEARTBEATS_MAX = 600;
 const SECOND_MS = 1000;
-export const NOTE_EVERY_MS = SECOND_MS;
+export const HEARTBEAT_INTERVAL_MS = SECOND_MS;
 
 /** Creates a workload that starts now. */
-export function newWriter({ bytesPerSecond, seed }: NewWriter, nowMs: number): SteadyWriter {
+export function newWorkload({ bytesPerSecond, seed }: WorkloadOptions, nowMs: number): GuestWorkload {
   return { bytesPerSecond, seed, startedAtMs: nowMs, writtenUntilAtMs: nowMs, writtenBytes: 0 };
 }
 
 /** Extracts the heartbeats from a text. Each is a line with a Unix time in seconds. */
-export function notesIn(text: string): readonly string[] {
+export function heartbeatsIn(text: string): readonly string[] {
   return text.match(/^\d+$/gm) ?? [];
 }
 
 /** The time of a heartbeat, in virtual milliseconds. */
-export function noteMs({ kernel }: KernelWorld, note: string): number {
-  return Number(note) * SECOND_MS - kernel.startEpochMs;
+export function heartbeatMs({ kernel }: KernelWorld, heartbeat: string): number {
+  return Number(heartbeat) * SECOND_MS - kernel.startEpochMs;
 }
 
 function epochSeconds({ kernel }: KernelWorld, atMs: number): number {
@@ -58,23 +58,23 @@ function epochSeconds({ kernel }: KernelWorld, atMs: number): number {
 }
 
 /** The number of whole wall-clock seconds whose writes have not been applied yet. */
-export function unwrittenSeconds(world: KernelWorld, { writtenUntilAtMs }: SteadyWriter): number {
+export function unwrittenSeconds(world: KernelWorld, { writtenUntilAtMs }: GuestWorkload): number {
   return epochSeconds(world, world.kernel.nowMs) - epochSeconds(world, writtenUntilAtMs);
 }
 
 /**
  * Appends the heartbeats that are missing since the workload started, and returns the text of the most recent lines.
  */
-export function notesUntilNow(
+export function heartbeatsUntilNow(
   world: KernelWorld,
   before: readonly string[],
-  { startedAtMs }: SteadyWriter,
+  { startedAtMs }: GuestWorkload,
 ): string {
   const last = epochSeconds(world, world.kernel.nowMs);
   const next = Math.max(epochSeconds(world, startedAtMs), Number(before.at(-1) ?? 0)) + 1;
-  const first = Math.max(next, last - NOTES_MAX + 1);
+  const first = Math.max(next, last - HEARTBEATS_MAX + 1);
   const coming = Array.from({ length: Math.max(0, last - first + 1) }, (_, index) => String(first + index));
-  return [...before, ...coming].slice(-NOTES_MAX).join('\n').concat('\n');
+  return [...before, ...coming].slice(-HEARTBEATS_MAX).join('\n').concat('\n');
 }
 
 /**
@@ -82,7 +82,7 @@ export function notesUntilNow(
  * immediately is skipped.
  */
 export function nextData(
-  { seed, writtenBytes }: SteadyWriter,
+  { seed, writtenBytes }: GuestWorkload,
   bytes: number,
 ): readonly { readonly at: number; readonly part: string }[] {
   const parts: { at: number; part: string }[] = [];

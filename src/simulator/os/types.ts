@@ -1,11 +1,11 @@
 /** The operating system of a host as far as the course needs it: units, files, packages, boot. */
 import type { DiskFileSystem, FileNode, HardwareWorld } from '../hardware/types.ts';
-import type { SteadyWriter } from './steady-writer.ts';
+import type { GuestWorkload } from './steady-writer.ts';
 
 export type { FileNode } from '../hardware/types.ts';
 
 /** The action that follows a service's stop; `nothing` if only that service is being stopped. */
-export type EndedFor = 'power-off' | 'reboot' | 'nothing';
+export type AfterStop = 'power-off' | 'reboot' | 'nothing';
 
 export interface UnitState {
   readonly name: string;
@@ -34,7 +34,7 @@ export interface DiskMount {
 }
 
 /** A bind mount. */
-export interface Bind {
+export interface BindMount {
   readonly at: string;
   readonly source: string;
 }
@@ -68,11 +68,11 @@ export interface OsHost {
   /** Mounted file systems of disks, in the order in which they were mounted; absent = none. */
   mounts?: readonly DiskMount[];
   /** Bind mounts of directories and images, if any. */
-  binds?: readonly Bind[];
+  binds?: readonly BindMount[];
   /** Files that running guests write to as their disks, by path; absent = none. */
   guestImages?: Record<
     string,
-    SteadyWriter & { /** On a storage server: the node that runs the guest. */ readonly client?: string }
+    GuestWorkload & { /** On a storage server: the node that runs the guest. */ readonly client?: string }
   >;
   /** Installed package → version. */
   packages: Record<string, string>;

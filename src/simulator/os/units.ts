@@ -1,7 +1,7 @@
 /** Starts, stops and queries the systemd units of a host. */
 import type { Context } from '../kernel/types.ts';
 import './events.ts';
-import type { EndedFor, OsHost, OsWorld, UnitState } from './types.ts';
+import type { AfterStop, OsHost, OsWorld, UnitState } from './types.ts';
 import { type UnitDefinition, unitDefinition, unitTable } from './unit-table.ts';
 
 export type StartResult =
@@ -28,13 +28,13 @@ function isRunning({ active }: UnitState): boolean {
 }
 
 /** Allocates a process id that is unique since the host's boot. */
-export function takePid(os: OsHost): number {
+export function allocatePid(os: OsHost): number {
   const pid = os.nextPid;
   os.nextPid += 1;
   return pid;
 }
 
-function settle(state: UnitState, active: UnitState['active'], nowMs: number, result?: string): void {
+function setActiveState(state: UnitState, active: UnitState['active'], nowMs: number, result?: string): void {
   state.active = active;
   delete state.isEndingWork;
   state.sinceMs = nowMs;
@@ -85,8 +85,8 @@ export function launchUnit(ctx: Context<OsWorld>, host: string, unit: string): S
     ctx.emit('os.unit-skipped', { unit, path: missing }, host);
     return { ok: true, skippedFor: missing };
   }
-  settle(state, 'active', ctx.nowMs);
-  const pid = takePid(os);
+  setActiveState(state, 'active', ctx.nowMs);
+  const pid = allocatePid(os);
   os.nextPid += definition?.workers ?? 0;
   if (!definition?.isOneShot) state.pid = pid;
   ctx.emit('os.unit-started', { unit, pid }, host);
@@ -115,7 +115,7 @@ export function completeStart(ctx: Context<OsWorld>, host: string, unit: string)
   const isUp = os.boot !== 'shutting-down';
   if (state.active === 'activating') {
     const { pid = 0 } = state;
-    settle(state, 'active', ctx.nowMs);
+    setActiveState(state, 'active', ctx.nowMs);
     delete state.pid;
     if (isUp) ctx.emit('os.unit-ready', { unit, pid }, host);
   }
@@ -128,7 +128,7 @@ export function completeStart(ctx: Context<OsWorld>, host: string, unit: string)
  * Emits `os.unit-stopping` unless the service is already stopping. Returns false while it is still finishing its
  * work.
  */
-export function isReadyToStop(ctx: Context<OsWorld>, host: string, unit: string, then: EndedFor): boolean {
+export function isReadyToStop(ctx: Context<OsWorld>, host: string, unit: string, then: AfterStop): boolean {
   const state = unitState(ctx.world, host, unit);
   if (state?.active === 'active' && state.isEndingWork === undefined)
     ctx.emit('os.unit-stopping', { unit, then }, host);
@@ -146,7 +146,7 @@ export function stopUnit(ctx: Context<OsWorld>, host: string, unit: string): boo
   }
   const wasActive = isRunning(state);
   const pid = state.pid ?? 0;
-  settle(state, 'inactive', ctx.nowMs);
+  setActiveState(state, 'inactive', ctx.nowMs);
   if (wasActive) ctx.emit('os.unit-stopped', { unit, pid }, host);
   return true;
 }
@@ -179,7 +179,7 @@ export function failUnit(
   const state = os?.units[unit];
   if (!os || !state || !isRunning(state)) return;
   const pid = state.pid ?? 0;
-  settle(state, 'failed', ctx.nowMs, result);
+  setActiveState(state, 'failed', ctx.nowMs, result);
   ctx.emit('os.unit-failed', { unit, pid, result, status }, host);
   const restartMs = unitDefinition(unit)?.restartMs;
   if (restartMs !== undefined && then === 'may-restart') {
@@ -192,7 +192,7 @@ export function endUnit(ctx: Context<OsWorld>, host: string, unit: string): void
   const state = unitState(ctx.world, host, unit);
   if (!state || !isRunning(state)) return;
   const pid = state.pid ?? 0;
-  settle(state, 'inactive', ctx.nowMs);
+  setActiveState(state, 'inactive', ctx.nowMs);
   ctx.emit('os.unit-stopped', { unit, pid }, host);
 }
 
@@ -228,6 +228,6 @@ export function enableUnit(ctx: Context<OsWorld>, host: string, unit: string, en
 }
 
 /** Marks all units inactive after a power loss or reset. Emits no events and keeps the files. */
-export function loseProcesses(os: OsHost, nowMs: number): void {
-  for (const state of Object.values(os.units)) settle(state, 'inactive', nowMs);
+export function dropAllProcesses(os: OsHost, nowMs: number): void {
+  for (const state of Object.values(os.units)) setActiveState(state, 'inactive', nowMs);
 }

@@ -1,5 +1,5 @@
 /** Converts virtual time to a host's local date and time, and formats it. */
-import { remembering } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/remembering.ts';
 import type { OsWorld } from './types.ts';
 
 export interface WallTime {
@@ -63,14 +63,14 @@ export function isTimezone(name: string): boolean {
   }
 }
 
-export function two(value: number): string {
+export function twoDigits(value: number): string {
   return String(value).padStart(2, '0');
 }
 
 /** Formats a UTC offset: `+0100`. */
 export function offsetText(minutes: number, separator = ''): string {
   const size = Math.abs(minutes);
-  return `${minutes < 0 ? '-' : '+'}${two(Math.floor(size / 60))}${separator}${two(size % 60)}`;
+  return `${minutes < 0 ? '-' : '+'}${twoDigits(Math.floor(size / 60))}${separator}${twoDigits(size % 60)}`;
 }
 
 /** A zone's UTC offset and abbreviation at a given time. */
@@ -112,14 +112,14 @@ function readZone(epochMs: number, timezone: string): ZoneTime {
  * Caches zone lookups per quarter of an hour, since clocks change only on those boundaries. The key is
  * `QUARTER ZONE`.
  */
-const zoneIn = remembering((quarter): ZoneTime => {
+const zoneForQuarter = memoize((quarter): ZoneTime => {
   const at = quarter.indexOf(' ');
   return readZone(Number(quarter.slice(0, at)) * QUARTER_MS, quarter.slice(at + 1));
 });
 
 /** Converts milliseconds since 1970 to calendar fields in a time zone. */
-export function breakDown(epochMs: number, timezone: string): WallTime {
-  const { offsetMs, name } = zoneIn(`${Math.floor(epochMs / QUARTER_MS)} ${timezone}`);
+export function toWallTime(epochMs: number, timezone: string): WallTime {
+  const { offsetMs, name } = zoneForQuarter(`${Math.floor(epochMs / QUARTER_MS)} ${timezone}`);
   const shown = new Date(epochMs + offsetMs);
   const offsetMinutes = Math.round(offsetMs / MINUTE_MS);
   const zone = /^(GMT|UTC)[+-]/.test(name) ? offsetText(offsetMinutes).replace(/00$/, '') : name;
@@ -147,33 +147,33 @@ export function epochMsOf(world: OsWorld, atMs: number): number {
 }
 
 /** Converts virtual time to seconds since 1970. */
-export function secondsAt(world: OsWorld, atMs: number): number {
+export function epochSecondsOf(world: OsWorld, atMs: number): number {
   return Math.floor(epochMsOf(world, atMs) / 1000);
 }
 
 /** Converts virtual time to a host's local time. */
 export function wallTime(world: OsWorld, host: string, atMs: number): WallTime {
-  return breakDown(epochMsOf(world, atMs), timezoneOf(world, host));
+  return toWallTime(epochMsOf(world, atMs), timezoneOf(world, host));
 }
 
 /** `2026-11-22`. */
 export function dateText(time: WallTime): string {
-  return `${time.year}-${two(time.month)}-${two(time.day)}`;
+  return `${time.year}-${twoDigits(time.month)}-${twoDigits(time.day)}`;
 }
 
 /** `07:00:12`. */
 export function clockText(time: WallTime): string {
-  return `${two(time.hour)}:${two(time.minute)}:${two(time.second)}`;
+  return `${twoDigits(time.hour)}:${twoDigits(time.minute)}:${twoDigits(time.second)}`;
 }
 
 /** systemd's timestamp format: `Sun 2026-11-22 07:00:12 CET`. */
-export function stampText(time: WallTime): string {
+export function systemdTimestamp(time: WallTime): string {
   return `${time.weekday} ${dateText(time)} ${clockText(time)} ${time.zone}`;
 }
 
 /** The timestamp of a log line: `Nov 22 07:00:12`. */
 export function logStamp(time: WallTime): string {
-  return `${MONTHS[time.month - 1] ?? ''} ${two(time.day)} ${clockText(time)}`;
+  return `${MONTHS[time.month - 1] ?? ''} ${twoDigits(time.day)} ${clockText(time)}`;
 }
 
 /** `Sun Nov 22 07:00:12 2026`, as asctime writes it. */

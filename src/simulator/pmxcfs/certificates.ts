@@ -16,7 +16,7 @@ const CA_BYTES = 1489;
 const NODE_CERTIFICATE_BYTES = 1236;
 const SERIAL_FILE = 'priv/pve-root-ca.srl';
 
-function isThere(world: PmxcfsWorld, host: string, path: string): boolean {
+function exists(world: PmxcfsWorld, host: string, path: string): boolean {
   return entryAt(runningPmxcfs(world, host)?.pmxcfs.database, path) !== undefined;
 }
 
@@ -33,15 +33,15 @@ function writePem<W extends PmxcfsWorld>(
 const keyOf = (use: string, bytes: number) => ['PRIVATE KEY', use, bytes] as const;
 
 function provideAuthKey<W extends PmxcfsWorld>(ctx: Context<W>, host: string): void {
-  if (isThere(ctx.world, host, 'priv/authkey.key')) return;
+  if (exists(ctx.world, host, 'priv/authkey.key')) return;
   writePem(ctx, host, 'priv/authkey.key', keyOf('Signs the tickets of the API.', RSA_2048_BYTES));
   writePem(ctx, host, 'authkey.pub', ['PUBLIC KEY', 'Checks the tickets of the API.', PUBLIC_2048_BYTES]);
 }
 
 /** Creates the CA if it is missing. Returns true if it did, which invalidates existing certificates. */
 function provideAuthority<W extends PmxcfsWorld>(ctx: Context<W>, host: string): boolean {
-  const hasKey = isThere(ctx.world, host, 'priv/pve-root-ca.key');
-  if (hasKey && isThere(ctx.world, host, 'pve-root-ca.pem')) return false;
+  const hasKey = exists(ctx.world, host, 'priv/pve-root-ca.key');
+  if (hasKey && exists(ctx.world, host, 'pve-root-ca.pem')) return false;
   if (!hasKey) writePem(ctx, host, 'priv/pve-root-ca.key', keyOf('Key of the CA.', RSA_4096_BYTES));
   const names = 'CN=Proxmox Virtual Environment, O=PVE Cluster Manager CA';
   writePem(ctx, host, 'pve-root-ca.pem', ['CERTIFICATE', names, CA_BYTES]);
@@ -76,14 +76,14 @@ export function provideCertificates<W extends PmxcfsWorld>(
   isForced: boolean,
 ): void {
   provideAuthKey(ctx, host);
-  if (!isThere(ctx.world, host, 'pve-www.key')) {
+  if (!exists(ctx.world, host, 'pve-www.key')) {
     writePem(ctx, host, 'pve-www.key', keyOf('Against forged requests to the API.', RSA_2048_BYTES));
   }
   const nodeKey = `nodes/${host}/pve-ssl.key`;
-  if (!isThere(ctx.world, host, nodeKey)) {
+  if (!exists(ctx.world, host, nodeKey)) {
     writePem(ctx, host, nodeKey, keyOf(`Key of ${host}.`, RSA_2048_BYTES));
   }
   const isNewAuthority = provideAuthority(ctx, host);
-  const isMissing = !isThere(ctx.world, host, `nodes/${host}/pve-ssl.pem`);
+  const isMissing = !exists(ctx.world, host, `nodes/${host}/pve-ssl.pem`);
   if (isForced || isNewAuthority || isMissing) writeNodeCertificate(ctx, host);
 }

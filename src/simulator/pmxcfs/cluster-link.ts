@@ -51,7 +51,7 @@ function hasMember(ring: ShownRing, nodeId: number, name: string): boolean {
  * The hosts now in this host's pmxcfs process group, ordered by node id; only the host itself if it is not connected.
  * Rings of two clusters may have the same id, so members are also matched by name.
  */
-export function groupOf(world: PmxcfsWorld, host: string): string[] {
+export function processGroupOf(world: PmxcfsWorld, host: string): string[] {
   const own = connectedRing(world, host);
   if (own === undefined) return [host];
   const members: { name: string; nodeId: number }[] = [];
@@ -67,10 +67,10 @@ export function groupOf(world: PmxcfsWorld, host: string): string[] {
  * The process group as this host's pmxcfs sees it. A member whose pmxcfs exits while its corosync runs leaves at
  * once. One whose corosync or host is gone stays until this host's corosync has formed a membership without it.
  */
-export function knownGroupOf(world: PmxcfsWorld, host: string): string[] {
+export function knownProcessGroupOf(world: PmxcfsWorld, host: string): string[] {
   const own = connectedRing(world, host);
   const before = runningPmxcfs(world, host)?.process.members ?? [];
-  const live = groupOf(world, host);
+  const live = processGroupOf(world, host);
   if (own === undefined) return live;
   const silent = before.filter((name) => {
     const ring = shownRing(world, name);

@@ -4,8 +4,8 @@
  */
 
 import type { Context } from '../kernel/types.ts';
-import { secondsAt } from '../os/wall-clock.ts';
-import { groupOf, type RunningPmxcfs, runningPmxcfs } from './cluster-link.ts';
+import { epochSecondsOf } from '../os/wall-clock.ts';
+import { processGroupOf, type RunningPmxcfs, runningPmxcfs } from './cluster-link.ts';
 import type { ClusterLogEntry, PmxcfsWorld } from './types.ts';
 
 /** Entries a host keeps (the real ring buffer counts bytes: 128 kB). */
@@ -33,7 +33,7 @@ function nodeDigest(node: string): number {
 
 /** Orders entries by second, node and uid (logger.c of pve-cluster). Returns 0 for the same entry. */
 function compareEntries(world: PmxcfsWorld, a: ClusterLogEntry, b: ClusterLogEntry): number {
-  const seconds = secondsAt(world, a.loggedAtMs) - secondsAt(world, b.loggedAtMs);
+  const seconds = epochSecondsOf(world, a.loggedAtMs) - epochSecondsOf(world, b.loggedAtMs);
   const nodes = a.node === b.node ? 0 : (nodeDigest(a.node) - nodeDigest(b.node)) | 0;
   return seconds || nodes || a.uid - b.uid;
 }
@@ -54,7 +54,7 @@ export function writeClusterLog<W extends PmxcfsWorld>(
   const origin = runningPmxcfs(ctx.world, host);
   if (origin === undefined) return;
   const entry = newEntry(origin, ctx.nowMs, line);
-  for (const member of groupOf(ctx.world, host)) {
+  for (const member of processGroupOf(ctx.world, host)) {
     const log = runningPmxcfs(ctx.world, member)?.pmxcfs.clusterLog;
     log?.push(entry);
     if (log !== undefined && log.length > CLUSTER_LOG_MAX) log.shift();

@@ -34,14 +34,14 @@ export function connectionState(
   world: PmxcfsWorld,
   host: string,
   { target, targetBoot, dedicatedAddress }: Connection,
-  heardAtMs: number,
+  lastTrafficAtMs: number,
 ): ConnectionState {
   const isReachable =
     dedicatedAddress === undefined
       ? canReachNode(world, host, target)
       : world.os[target]?.boot === 'up' && canReachAddress(world, host, dedicatedAddress);
   if (!isReachable) {
-    return world.kernel.nowMs - heardAtMs >= SILENCE_MS ? 'lost' : 'silent';
+    return world.kernel.nowMs - lastTrafficAtMs >= SILENCE_MS ? 'lost' : 'silent';
   }
   return world.os[target]?.bootCount === targetBoot ? 'open' : 'lost';
 }

@@ -4,10 +4,10 @@ import type { Database, PmxcfsProcess } from './types.ts';
 import { isWatched, WATCHED_FILES } from './watched-files.ts';
 
 /** The kinds of change to a path that the counters distinguish. */
-export type Step = 'created' | 'written' | 'deleted' | 'moved-here' | 'moved-away';
+export type FileChangeKind = 'created' | 'written' | 'deleted' | 'moved-here' | 'moved-away';
 
 /** Counts one change of a file, as this host's pmxcfs does. */
-export function countFileChange(process: PmxcfsProcess, path: string, step: Step): void {
+export function countFileChange(process: PmxcfsProcess, path: string, step: FileChangeKind): void {
   if (isWatched(path)) process.fileVersions[path] = (process.fileVersions[path] ?? 1) + 1;
   const guest = guestOfPath(path);
   if (guest === undefined) return;

@@ -1,6 +1,6 @@
 /** Operations on one node's replica of the pmxcfs database, which holds the files of /etc/pve. */
 import { byteLength } from '../os/files/content.ts';
-import { forgetGuests } from './guests.ts';
+import { invalidateGuestList } from './guests.ts';
 import type { Database, DatabaseEntry } from './types.ts';
 
 /** The size limits for one file and for all files together, in bytes (memdb.h of pve-cluster 9.1). */
@@ -35,7 +35,7 @@ export function entryAt(database: Database | undefined, path: string): DatabaseE
 const UNASSIGNABLE = '__proto__';
 
 function setEntry(database: Database, path: string, value: DatabaseEntry, isNew: boolean): void {
-  if (isNew) forgetGuests(database);
+  if (isNew) invalidateGuestList(database);
   if (path !== UNASSIGNABLE) {
     database.entries[path] = value;
     return;
@@ -45,7 +45,7 @@ function setEntry(database: Database, path: string, value: DatabaseEntry, isNew:
 }
 
 function dropEntry(database: Database, path: string): void {
-  forgetGuests(database);
+  invalidateGuestList(database);
   delete database.entries[path];
 }
 
@@ -106,7 +106,7 @@ export function putEntry(
 }
 
 /** Whether this is the first version of an entry, that is, its last change created it. */
-export function isFirst({ inode, version }: DatabaseEntry): boolean {
+export function isFirstVersion({ inode, version }: DatabaseEntry): boolean {
   return inode === version;
 }
 

@@ -1,12 +1,12 @@
 /** Reads `/etc/pve/datacenter.cfg`. */
-import { remembering } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/remembering.ts';
 import { runningPmxcfs } from './cluster-link.ts';
 import { entryAt } from './database.ts';
 import type { PmxcfsWorld } from './types.ts';
 
 type Settings = Readonly<Record<string, string>>;
 
-const parse = remembering(
+const parse = memoize(
   (text): Settings =>
     Object.fromEntries(
       [...text.matchAll(/^([\w-]+):(.*)$/gm)].map(([, key = '', value = '']) => [key, value.trim()]),

@@ -33,12 +33,17 @@ function refuse(errno: Errno): { readonly ok: false; readonly errno: Errno } {
   return { ok: false, errno };
 }
 
-interface Place {
+interface ResolvedPath {
   readonly running: RunningPmxcfs;
   readonly path: string;
 }
 
-function locate(world: PmxcfsWorld, host: string, absolute: string, followLast: boolean): Place | undefined {
+function locate(
+  world: PmxcfsWorld,
+  host: string,
+  absolute: string,
+  followLast: boolean,
+): ResolvedPath | undefined {
   const running = runningPmxcfs(world, host);
   return running && { running, path: resolveLinks(host, relativePath(absolute), followLast) };
 }
@@ -47,7 +52,10 @@ function locate(world: PmxcfsWorld, host: string, absolute: string, followLast: 
  * The error for a write at this moment, if any: EACCES without quorum; EPERM if the write hung until quorum was lost,
  * or did not wait for a lost token.
  */
-function refusalOfWrites<W extends PmxcfsWorld>(ctx: Context<W>, { running }: Place): Errno | undefined {
+function refusalOfWrites<W extends PmxcfsWorld>(
+  ctx: Context<W>,
+  { running }: ResolvedPath,
+): Errno | undefined {
   if (running.process.failedWrites > 0) {
     running.process.failedWrites -= 1;
     return 'EPERM';
@@ -57,7 +65,7 @@ function refusalOfWrites<W extends PmxcfsWorld>(ctx: Context<W>, { running }: Pl
 }
 
 /** The error for creating an entry at this path, if any. Quorum is checked separately. */
-function refusalOfCreation({ running, path }: Place): Errno | undefined {
+function refusalOfCreation({ running, path }: ResolvedPath): Errno | undefined {
   const { database } = running.pmxcfs;
   const parent = parentOf(path);
   if (!isDirectory(database, parent)) return entryAt(database, parent) === undefined ? 'ENOENT' : 'ENOTDIR';
@@ -68,7 +76,7 @@ function refusalOfCreation({ running, path }: Place): Errno | undefined {
 /** Stores `content` within the size limits. `text` is the part that was actually written. */
 function writeContent<W extends PmxcfsWorld>(
   ctx: Context<W>,
-  { running, path }: Place,
+  { running, path }: ResolvedPath,
   content: string,
   text: string,
 ): FileResult<void> {
@@ -91,21 +99,21 @@ function change<W extends PmxcfsWorld>(
   text: string,
   make: (before: string) => string,
 ): FileResult<void> {
-  const place = locate(ctx.world, host, path, true);
-  if (place === undefined) return refuse('ENOENT');
-  const { database } = place.running.pmxcfs;
-  if (place.path === '' || isDirectory(database, place.path)) return refuse('EISDIR');
-  if (isGeneratedFile(place.path)) return refuse('EACCES');
-  const before = entryAt(database, place.path);
+  const resolved = locate(ctx.world, host, path, true);
+  if (resolved === undefined) return refuse('ENOENT');
+  const { database } = resolved.running.pmxcfs;
+  if (resolved.path === '' || isDirectory(database, resolved.path)) return refuse('EISDIR');
+  if (isGeneratedFile(resolved.path)) return refuse('EACCES');
+  const before = entryAt(database, resolved.path);
   const refusal =
-    (before === undefined ? refusalOfCreation(place) : undefined) ??
-    refusalOfWrites(ctx, place) ??
-    (before === undefined && !isVmidFree(database, place.path) ? 'EEXIST' : undefined);
+    (before === undefined ? refusalOfCreation(resolved) : undefined) ??
+    refusalOfWrites(ctx, resolved) ??
+    (before === undefined && !isVmidFree(database, resolved.path) ? 'EEXIST' : undefined);
   if (refusal !== undefined) return refuse(refusal);
-  return writeContent(ctx, place, make(before?.content ?? ''), text);
+  return writeContent(ctx, resolved, make(before?.content ?? ''), text);
 }
 
-function refusalOfMove(from: Place, to: Place): Errno | undefined {
+function refusalOfMove(from: ResolvedPath, to: ResolvedPath): Errno | undefined {
   const { database } = from.running.pmxcfs;
   const target = entryAt(database, to.path);
   const isTargetDirectory = target?.kind === 'directory';
@@ -118,25 +126,30 @@ function refusalOfMove(from: Place, to: Place): Errno | undefined {
 /** The cluster file system, with the operations that the shell uses. All errors are as recorded from pmxcfs 9.1.6. */
 export const clusterFileSystem: FileSystem<Context<PmxcfsWorld>> = {
   stat(ctx, host, path, followLink): FileResult<FileStat> {
-    const place = locate(ctx.world, host, path, followLink);
-    const status = place && statusOf(ctx.world, place.running, place.path);
+    const resolved = locate(ctx.world, host, path, followLink);
+    const status = resolved && statusOf(ctx.world, resolved.running, resolved.path);
     return status === undefined ? refuse('ENOENT') : { ok: true, value: status };
   },
 
   list(ctx, host, path) {
-    const place = locate(ctx.world, host, path, true);
-    if (place === undefined) return refuse('ENOENT');
-    const { database } = place.running.pmxcfs;
-    if (!isDirectory(database, place.path)) {
-      return refuse(statusOf(ctx.world, place.running, place.path) === undefined ? 'ENOENT' : 'ENOTDIR');
+    const resolved = locate(ctx.world, host, path, true);
+    if (resolved === undefined) return refuse('ENOENT');
+    const { database } = resolved.running.pmxcfs;
+    if (!isDirectory(database, resolved.path)) {
+      return refuse(
+        statusOf(ctx.world, resolved.running, resolved.path) === undefined ? 'ENOENT' : 'ENOTDIR',
+      );
     }
-    const own = childNames(database, place.path);
-    return { ok: true, value: place.path === '' ? [...GENERATED_FILES, ...LINK_NAMES, ...own].sort() : own };
+    const own = childNames(database, resolved.path);
+    return {
+      ok: true,
+      value: resolved.path === '' ? [...GENERATED_FILES, ...LINK_NAMES, ...own].sort() : own,
+    };
   },
 
   read(ctx, host, path) {
-    const place = locate(ctx.world, host, path, true);
-    const status = place && statusOf(ctx.world, place.running, place.path);
+    const resolved = locate(ctx.world, host, path, true);
+    const status = resolved && statusOf(ctx.world, resolved.running, resolved.path);
     if (status === undefined) return refuse('ENOENT');
     return status.kind === 'directory' ? refuse('EISDIR') : { ok: true, value: status.content };
   },
@@ -155,25 +168,26 @@ export const clusterFileSystem: FileSystem<Context<PmxcfsWorld>> = {
   },
 
   makeDirectory(ctx, host, path) {
-    const place = locate(ctx.world, host, path, false);
-    if (place === undefined) return refuse('ENOENT');
-    if (statusOf(ctx.world, place.running, place.path) !== undefined) return refuse('EEXIST');
-    const refusal = refusalOfCreation(place) ?? refusalOfWrites(ctx, place);
+    const resolved = locate(ctx.world, host, path, false);
+    if (resolved === undefined) return refuse('ENOENT');
+    if (statusOf(ctx.world, resolved.running, resolved.path) !== undefined) return refuse('EEXIST');
+    const refusal = refusalOfCreation(resolved) ?? refusalOfWrites(ctx, resolved);
     if (refusal !== undefined) return refuse(refusal);
-    commitDirectory(ctx, host, place.path);
+    commitDirectory(ctx, host, resolved.path);
     return done;
   },
 
   remove(ctx, host, path) {
-    const place = locate(ctx.world, host, path, false);
-    const status = place && statusOf(ctx.world, place.running, place.path);
-    if (place === undefined || status === undefined) return refuse('ENOENT');
-    if (place.path === '') return refuse('EBUSY');
-    if (isGeneratedFile(place.path) || linkTarget(host, place.path) !== undefined) return refuse('EACCES');
-    const isFull = childNames(place.running.pmxcfs.database, place.path).length > 0;
-    const refusal = refusalOfWrites(ctx, place) ?? (isFull ? 'ENOTEMPTY' : undefined);
+    const resolved = locate(ctx.world, host, path, false);
+    const status = resolved && statusOf(ctx.world, resolved.running, resolved.path);
+    if (resolved === undefined || status === undefined) return refuse('ENOENT');
+    if (resolved.path === '') return refuse('EBUSY');
+    if (isGeneratedFile(resolved.path) || linkTarget(host, resolved.path) !== undefined)
+      return refuse('EACCES');
+    const hasChildren = childNames(resolved.running.pmxcfs.database, resolved.path).length > 0;
+    const refusal = refusalOfWrites(ctx, resolved) ?? (hasChildren ? 'ENOTEMPTY' : undefined);
     if (refusal !== undefined) return refuse(refusal);
-    commitRemoval(ctx, host, place.path);
+    commitRemoval(ctx, host, resolved.path);
     return done;
   },
 
@@ -189,20 +203,20 @@ export const clusterFileSystem: FileSystem<Context<PmxcfsWorld>> = {
   },
 
   setTimes(ctx, host, path) {
-    const place = locate(ctx.world, host, path, true);
-    const entry = entryAt(place?.running.pmxcfs.database, place?.path ?? '');
-    if (place === undefined || entry === undefined) return refuse('ENOENT');
-    const refusal = refusalOfWrites(ctx, place);
+    const resolved = locate(ctx.world, host, path, true);
+    const entry = entryAt(resolved?.running.pmxcfs.database, resolved?.path ?? '');
+    if (resolved === undefined || entry === undefined) return refuse('ENOENT');
+    const refusal = refusalOfWrites(ctx, resolved);
     if (refusal !== undefined) return refuse(refusal);
-    if (entry.kind === 'file') commitFile(ctx, host, place.path, entry.content, '');
+    if (entry.kind === 'file') commitFile(ctx, host, resolved.path, entry.content, '');
     return done;
   },
 
   chmod(ctx, host, path, mode) {
-    const place = locate(ctx.world, host, path, true);
-    const status = place && statusOf(ctx.world, place.running, place.path);
-    if (place === undefined || status === undefined) return refuse('ENOENT');
-    const allowed = isPrivate(place.path) ? 0o600 : 0o640;
+    const resolved = locate(ctx.world, host, path, true);
+    const status = resolved && statusOf(ctx.world, resolved.running, resolved.path);
+    if (resolved === undefined || status === undefined) return refuse('ENOENT');
+    const allowed = isPrivate(resolved.path) ? 0o600 : 0o640;
     return mode === allowed ? done : refuse('EPERM');
   },
 

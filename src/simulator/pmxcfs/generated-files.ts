@@ -1,4 +1,4 @@
-import { secondsAt } from '../os/wall-clock.ts';
+import { epochSecondsOf } from '../os/wall-clock.ts';
 import { guestsOf } from './guests.ts';
 import { hashTableOrder } from './hash-order.ts';
 import type { Database, PmxcfsHost, PmxcfsProcess, PmxcfsWorld } from './types.ts';
@@ -43,7 +43,7 @@ function renderGuestList(database: Database, process: PmxcfsProcess): string {
 function renderVersions(world: PmxcfsWorld, host: string, process: PmxcfsProcess): string {
   const files = WATCHED_FILES.map((path) => `"${path}": ${process.fileVersions[path] ?? 1},\n`).join('');
   return (
-    `{\n"starttime": ${secondsAt(world, process.startedAtMs)},\n"clinfo": ${process.clusterInfoVersion},\n` +
+    `{\n"starttime": ${epochSecondsOf(world, process.startedAtMs)},\n"clinfo": ${process.clusterInfoVersion},\n` +
     `"vmlist": ${process.guestListVersion},\n${files}"kvstore": {\n"${host}": {\n}\n}\n}\n`
   );
 }
@@ -53,7 +53,7 @@ function renderClusterLog(world: PmxcfsWorld, pmxcfs: PmxcfsHost): string {
     .toReversed()
     .map(
       (line) =>
-        `{"uid": ${line.uid}, "time": ${secondsAt(world, line.loggedAtMs)}, "pri": ${line.priority}, "tag": "${line.tag}", ` +
+        `{"uid": ${line.uid}, "time": ${epochSecondsOf(world, line.loggedAtMs)}, "pri": ${line.priority}, "tag": "${line.tag}", ` +
         `"pid": ${line.pid}, "node": "${line.node}", "user": "${line.user}", "msg": "${line.message}"}`,
     );
   return `{\n"data": [\n${lines.join(',\n')}\n]\n}\n`;

@@ -24,22 +24,22 @@ export function guestOfPath(path: string): GuestFile | undefined {
 }
 
 /** The cached guest list of each database. */
-const known = new WeakMap<Database['entries'], readonly GuestFile[]>();
+const guestListCache = new WeakMap<Database['entries'], readonly GuestFile[]>();
 
 /** Clears the cached guest list. Call it when a path is added or removed. */
-export function forgetGuests({ entries }: Database): void {
-  known.delete(entries);
+export function invalidateGuestList({ entries }: Database): void {
+  guestListCache.delete(entries);
 }
 
 /** All guests in a database, sorted by VMID. Returns the same array until a path is added or removed. */
 export function guestsOf({ entries }: Database): readonly GuestFile[] {
-  const before = known.get(entries);
+  const before = guestListCache.get(entries);
   if (before !== undefined) return before;
   const guests = Object.keys(entries)
     .map(guestOfPath)
     .filter((guest) => guest !== undefined)
     .sort((a, b) => Number(a.vmid) - Number(b.vmid));
-  known.set(entries, guests);
+  guestListCache.set(entries, guests);
   return guests;
 }
 

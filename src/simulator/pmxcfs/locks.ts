@@ -1,7 +1,7 @@
 /** Cluster-wide locks: directories below /etc/pve/priv/lock. */
-import { sameText } from '../kernel/remembering.ts';
+import { intern } from '../kernel/remembering.ts';
 import type { Context } from '../kernel/types.ts';
-import { groupOf, isWritable, nodeIdOf, runningPmxcfs } from './cluster-link.ts';
+import { isWritable, nodeIdOf, processGroupOf, runningPmxcfs } from './cluster-link.ts';
 import { entryAt } from './database.ts';
 import { commitDirectory, commitRemoval } from './replicate.ts';
 import type { PmxcfsWorld } from './types.ts';
@@ -9,7 +9,7 @@ import type { PmxcfsWorld } from './types.ts';
 /** A lock whose owner left without releasing it expires after this time (cfs-utils.c of pve-cluster). */
 export const LOCK_LIFETIME_MS = 120_000;
 
-const lockPath = sameText((name) => `priv/lock/${name}`);
+const lockPath = intern((name) => `priv/lock/${name}`);
 
 function ensureDirectories<W extends PmxcfsWorld>(ctx: Context<W>, host: string): void {
   for (const path of ['priv', 'priv/lock']) {
@@ -26,7 +26,7 @@ function ensureDirectories<W extends PmxcfsWorld>(ctx: Context<W>, host: string)
 export function lockedSinceMs(world: PmxcfsWorld, host: string, name: string): number | undefined {
   const held = entryAt(runningPmxcfs(world, host)?.pmxcfs.database, lockPath(name));
   if (held === undefined) return undefined;
-  const [lowest = host] = groupOf(world, host);
+  const [lowest = host] = processGroupOf(world, host);
   return Math.max(held.modifiedAtMs, runningPmxcfs(world, lowest)?.process.filesSinceMs ?? 0);
 }
 

@@ -2,7 +2,7 @@
 
 import type { Context } from '../kernel/types.ts';
 import { isUnitActive } from '../os/units.ts';
-import { secondsAt } from '../os/wall-clock.ts';
+import { epochSecondsOf } from '../os/wall-clock.ts';
 import { isWritable, runningPmxcfs } from './cluster-link.ts';
 import { isDirectory } from './database.ts';
 import { commitFile } from './replicate.ts';
@@ -16,7 +16,7 @@ export function publishLrmStatus<W extends PmxcfsWorld>(ctx: Context<W>, host: s
   const running = runningPmxcfs(ctx.world, host);
   if (running === undefined || !isUnitActive(ctx.world, host, 'pve-ha-lrm')) return;
   if (!isWritable(ctx.world, host) || !isDirectory(running.pmxcfs.database, `nodes/${host}`)) return;
-  const timestamp = secondsAt(ctx.world, ctx.nowMs);
+  const timestamp = epochSecondsOf(ctx.world, ctx.nowMs);
   const text = JSON.stringify({ mode: 'active', results: {}, state: 'wait_for_agent_lock', timestamp });
   commitFile(ctx, host, `nodes/${host}/lrm_status`, text, text);
 }

@@ -1,7 +1,7 @@
 /** Keeps pmxcfs in step with corosync: connection, quorum, group members and cluster information. */
 import type { Context, SimEvent } from '../kernel/types.ts';
 import { corosyncConfig, isQuorate as isRingQuorate, nodeName, shownRing } from '../quorum/views.ts';
-import { knownGroupOf, type RunningPmxcfs, runningPmxcfs } from './cluster-link.ts';
+import { knownProcessGroupOf, type RunningPmxcfs, runningPmxcfs } from './cluster-link.ts';
 import { logPmxcfs, memberName, synchroniseGroup } from './synchronise.ts';
 import type { PmxcfsWorld } from './types.ts';
 
@@ -21,7 +21,7 @@ export function requestRefresh<W extends PmxcfsWorld>(ctx: Context<W>): void {
 }
 
 /** Requests a refresh, and records the corosync event as the cause of the resulting changes. */
-export function hearCorosync<W extends PmxcfsWorld>(ctx: Context<W>, { seq, host = '' }: SimEvent): void {
+export function onCorosyncEvent<W extends PmxcfsWorld>(ctx: Context<W>, { seq, host = '' }: SimEvent): void {
   ctx.world.pmxcfs.corosyncNews[host] = seq;
   requestRefresh(ctx);
 }
@@ -80,10 +80,10 @@ export function tryToConnect<W extends PmxcfsWorld>(
 }
 
 /** Updates one host from its corosync. Returns the group's members if they have changed. */
-function lookAt<W extends PmxcfsWorld>(ctx: Context<W>, running: RunningPmxcfs): string[] | undefined {
-  const members = knownGroupOf(ctx.world, running.host);
+function refreshHost<W extends PmxcfsWorld>(ctx: Context<W>, running: RunningPmxcfs): string[] | undefined {
+  const members = knownProcessGroupOf(ctx.world, running.host);
   const isNew = members.join() !== running.process.members.join();
-  if (isNew) takeMembers(ctx, running, members);
+  if (isNew) setMembers(ctx, running, members);
   learnAddresses(ctx.world, running);
   updateQuorum(ctx, running);
   if (isNew) finishWaitingWrites(ctx, running);
@@ -111,11 +111,7 @@ function learnAddresses(world: PmxcfsWorld, { process }: RunningPmxcfs): void {
   }
 }
 
-function takeMembers<W extends PmxcfsWorld>(
-  ctx: Context<W>,
-  running: RunningPmxcfs,
-  members: string[],
-): void {
+function setMembers<W extends PmxcfsWorld>(ctx: Context<W>, running: RunningPmxcfs, members: string[]): void {
   const { process } = running;
   const isFirst = process.members.length === 0;
   process.members = members;
@@ -143,7 +139,11 @@ function finishWaitingWrites<W extends PmxcfsWorld>(ctx: Context<W>, running: Ru
 }
 
 /** Runs `act` with the host's last unhandled corosync event, if any, as its cause. */
-function becauseOfNews<W extends PmxcfsWorld, T>(ctx: Context<W>, { host }: RunningPmxcfs, act: () => T): T {
+function withCorosyncCause<W extends PmxcfsWorld, T>(
+  ctx: Context<W>,
+  { host }: RunningPmxcfs,
+  act: () => T,
+): T {
   const { corosyncNews } = ctx.world.pmxcfs;
   const seq = corosyncNews[host];
   delete corosyncNews[host];
@@ -156,11 +156,11 @@ export function refreshMemberships<W extends PmxcfsWorld>(ctx: Context<W>): void
   pmxcfs.isRefreshDue = false;
   for (const running of allRunning(ctx.world)) {
     if (running.process.isConnected && shownRing(ctx.world, running.host) === undefined)
-      becauseOfNews(ctx, running, () => disconnect(ctx, running));
+      withCorosyncCause(ctx, running, () => disconnect(ctx, running));
   }
   const changedGroups = new Map<string, string[]>();
   for (const running of allRunning(ctx.world).filter(({ process }) => process.isConnected)) {
-    const members = becauseOfNews(ctx, running, () => lookAt(ctx, running));
+    const members = withCorosyncCause(ctx, running, () => refreshHost(ctx, running));
     if (members) changedGroups.set(members.join(), members);
   }
   for (const members of changedGroups.values()) synchroniseGroup(ctx, members);

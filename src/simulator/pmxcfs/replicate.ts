@@ -1,15 +1,15 @@
 /** Commits a change to /etc/pve, simultaneously on every replica in the writer's partition. */
-import { whileCalm } from '../kernel/calm.ts';
+import { cacheByTopology } from '../kernel/calm.ts';
 import type { Context } from '../kernel/types.ts';
-import { groupOf, nodeIdOf, type RunningPmxcfs, runningPmxcfs } from './cluster-link.ts';
+import { nodeIdOf, processGroupOf, type RunningPmxcfs, runningPmxcfs } from './cluster-link.ts';
 import { acceptCorosyncConf } from './corosync-conf.ts';
 import { countFileChange, countReload, writesOf } from './counters.ts';
-import { type Change, deleteEntry, isDirectory, isFirst, moveEntry, putEntry } from './database.ts';
+import { type Change, deleteEntry, isDirectory, isFirstVersion, moveEntry, putEntry } from './database.ts';
 import { refreshMemberships } from './membership.ts';
 import type { DatabaseEntry, PmxcfsWorld } from './types.ts';
 
-const groupNow = whileCalm((ctx: Context<PmxcfsWorld>, host): readonly RunningPmxcfs[] =>
-  groupOf(ctx.world, host).flatMap((member) => runningPmxcfs(ctx.world, member) ?? []),
+const groupNow = cacheByTopology((ctx: Context<PmxcfsWorld>, host): readonly RunningPmxcfs[] =>
+  processGroupOf(ctx.world, host).flatMap((member) => runningPmxcfs(ctx.world, member) ?? []),
 );
 
 function replicas<W extends PmxcfsWorld>(ctx: Context<W>, host: string): readonly RunningPmxcfs[] {
@@ -50,7 +50,7 @@ export function commitFile<W extends PmxcfsWorld>(
   for (const { pmxcfs, process } of group) {
     const { database } = pmxcfs;
     entry = putEntry(database, path, 'file', content, change, entry);
-    const isNew = isFirst(entry);
+    const isNew = isFirstVersion(entry);
     database.version += Math.max(0, writes + (isNew ? 0 : -1));
     if (isNew) countFileChange(process, path, 'created');
     for (let write = 0; write < writes; write++) countFileChange(process, path, 'written');

@@ -3,7 +3,7 @@
  * quorum.
  */
 
-import type { Room } from '../kernel/types.ts';
+import type { Subsystem } from '../kernel/types.ts';
 import { failUnit } from '../os/units.ts';
 import { ensureBaseFiles } from './base-files.ts';
 import '../hardware/events.ts';
@@ -15,7 +15,7 @@ import { runningPmxcfs } from './cluster-link.ts';
 import { startPmxcfs, stopPmxcfs } from './daemon.ts';
 import { publishLrmStatus } from './lrm-status.ts';
 import {
-  hearCorosync,
+  onCorosyncEvent,
   refreshMemberships,
   requestRefresh,
   tryToConnect,
@@ -31,10 +31,10 @@ export function emptyPmxcfsState(): PmxcfsState {
 }
 
 /** Creates the subsystem. All of its state is in the World. */
-export function pmxcfsRoom<W extends PmxcfsWorld>(): Room<W> {
+export function pmxcfsSubsystem<W extends PmxcfsWorld>(): Subsystem<W> {
   return {
     name: 'pmxcfs',
-    steady: ['pmxcfs.changed', 'pmxcfs.cluster-log', 'pmxcfs.base-files'],
+    keepsTopology: ['pmxcfs.changed', 'pmxcfs.cluster-log', 'pmxcfs.base-files'],
     timers: {
       'pmxcfs.refresh'(ctx) {
         if (ctx.world.pmxcfs.isRefreshDue) refreshMemberships(ctx);
@@ -78,11 +78,11 @@ export function pmxcfsRoom<W extends PmxcfsWorld>(): Room<W> {
       'hardware.power-off'(ctx, { host }) {
         if (host !== undefined) stopPmxcfs(ctx, host, false);
       },
-      'quorum.corosync-ready': hearCorosync,
-      'quorum.corosync-ended': hearCorosync,
-      'quorum.synchronized': hearCorosync,
-      'quorum.gained': hearCorosync,
-      'quorum.lost': hearCorosync,
+      'quorum.corosync-ready': onCorosyncEvent,
+      'quorum.corosync-ended': onCorosyncEvent,
+      'quorum.synchronized': onCorosyncEvent,
+      'quorum.gained': onCorosyncEvent,
+      'quorum.lost': onCorosyncEvent,
       'quorum.reloaded'(ctx, { host }) {
         const running = host === undefined ? undefined : runningPmxcfs(ctx.world, host);
         if (running?.process.isConnected === true) updateClusterInfo(ctx, running, true);

@@ -1,6 +1,6 @@
 /** SSH trust between two hosts: the client checks the host key, the server checks the login. */
 
-import { remembering } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/remembering.ts';
 import type { LoginRefusal } from '../os/events.ts';
 import { localText, matchesPattern } from '../os/files/config-files.ts';
 import { normalise } from '../os/files/paths.ts';
@@ -25,7 +25,7 @@ export function keyFileText(world: PmxcfsWorld, host: string, path: string): str
     ?.content;
 }
 
-const parseKeys = remembering((text) =>
+const parseKeys = memoize((text) =>
   text.split('\n').flatMap((line, index) => {
     const key = line.trimStart().startsWith('#') ? undefined : publicKeyIn(line);
     return key === undefined ? [] : [{ key, names: knownHostNames(line), line: index + 1 }];

@@ -22,7 +22,7 @@ export function candidatesOf({ procList, failedList }: Gatherer): number[] {
 }
 
 /** The candidates that have not yet sent the same lists as this node. */
-export function silentOf(own: Gatherer): number[] {
+export function unconfirmedCandidates(own: Gatherer): number[] {
   return candidatesOf(own).filter((nodeId) => nodeId !== own.nodeId && !own.agreedWith.includes(nodeId));
 }
 
@@ -38,7 +38,7 @@ export function enterGather(
 }
 
 /** Whether a join message has new information and comes from a node that is not marked as failed. */
-function isNews(own: Gatherer, from: Gatherer): boolean {
+function hasNewInformation(own: Gatherer, from: Gatherer): boolean {
   const isKnown = isSubset(from.procList, own.procList) && isSubset(from.failedList, own.failedList);
   return !isKnown && !own.failedList.includes(from.nodeId);
 }
@@ -68,14 +68,14 @@ function isIgnored(own: Gatherer, from: Gatherer): boolean {
  * restarts the receiver's consensus timeout.
  */
 export function isHeldUpBy(own: Gatherer, from: Gatherer): boolean {
-  if (own.phase !== 'gather' || !isNews(own, from)) return false;
+  if (own.phase !== 'gather' || !hasNewInformation(own, from)) return false;
   return isSubset(from.procList, own.procList) && isSubset(failedBy(own, from), own.failedList);
 }
 
 /** Handles a join message. Returns whether the receiver now has to send a new one itself. */
-export function hearJoin(own: Gatherer, from: Gatherer): boolean {
+export function onJoinMessage(own: Gatherer, from: Gatherer): boolean {
   if (isIgnored(own, from) || isHeldUpBy(own, from)) return false;
-  if (isNews(own, from)) {
+  if (hasNewInformation(own, from)) {
     enterGather(own, { present: from.procList, failed: failedBy(own, from) });
     return true;
   }

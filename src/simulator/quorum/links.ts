@@ -10,74 +10,79 @@ import {
   linkKey,
   parseLinkKey,
   peerHost,
-  type Running,
+  type RunningCorosync,
   runningOn,
   runningProcesses,
-  soundLinks,
+  workingLinks,
 } from './paths.ts';
 import type { KnetLink } from './state.ts';
 import {
+  type DelayRange,
   LINK_DOWN_AFTER_LEAVE,
   LINK_DOWN_WHILE_GATHERING,
-  linkCrashSpread,
-  linkCutSpread,
-  linkStartSpread,
-  linkUpSpread,
-  type Spread,
+  linkCrashDelay,
+  linkCutDelay,
+  linkStartDelay,
+  linkUpDelay,
 } from './timing.ts';
 import type { QuorumWorld } from './types.ts';
 
 /** The reason for rechecking links. It determines how quickly a change is detected. */
 export type LinkCause = 'start' | 'leave' | 'crash' | 'network';
 
-function delayMs(ctx: Context<QuorumWorld>, spread: Spread): number {
-  return ctx.randomInt('quorum.link', spread[0], spread[1]);
+function delayMs(ctx: Context<QuorumWorld>, range: DelayRange): number {
+  return ctx.randomInt('quorum.link', range[0], range[1]);
 }
 
 /**
  * The delay for detecting a dead link. A closed port is reported quickly; an unreachable peer is detected only by a
  * timeout.
  */
-function downSpread(ctx: Context<QuorumWorld>, own: Running, key: string, cause: LinkCause): Spread {
+function linkDownDelay(
+  ctx: Context<QuorumWorld>,
+  own: RunningCorosync,
+  key: string,
+  cause: LinkCause,
+): DelayRange {
   const { peerNodeId, linkNumber } = parseLinkKey(key);
   const host = peerHost(ctx.world, own, peerNodeId, linkNumber);
   const isHostUp = host !== undefined && ctx.world.hardware.hosts[host]?.power === 'on';
-  if (!isHostUp || cause === 'network' || cause === 'start') return linkCutSpread(own.process.config);
+  if (!isHostUp || cause === 'network' || cause === 'start') return linkCutDelay(own.process.config);
   if (cause === 'leave') return LINK_DOWN_AFTER_LEAVE;
   const isGathering = own.process.phase === 'gather';
-  return isGathering ? LINK_DOWN_WHILE_GATHERING : linkCrashSpread(own.process.config);
+  return isGathering ? LINK_DOWN_WHILE_GATHERING : linkCrashDelay(own.process.config);
 }
 
-function reconsiderLink(
+function recheckLink(
   ctx: Context<QuorumWorld>,
-  own: Running,
+  own: RunningCorosync,
   key: string,
-  isSound: boolean,
+  isWorking: boolean,
   cause: LinkCause,
   drawn: Map<string, number>,
 ): void {
   const link: KnetLink = own.process.links[key] ?? { isUp: false, upSinceMs: 0 };
   own.process.links[key] = link;
-  if (link.isUp === isSound) {
+  if (link.isUp === isWorking) {
     ctx.cancel(link.pending?.timerId);
     delete link.pending;
     return;
   }
-  if (link.pending?.isUp === isSound) return;
+  if (link.pending?.isUp === isWorking) return;
   ctx.cancel(link.pending?.timerId);
   const { linkNumber } = parseLinkKey(key);
-  const group = `${linkNumber}:${isSound}`;
-  const upSpread = cause === 'start' ? linkStartSpread : linkUpSpread;
-  const spread = isSound ? upSpread(own.process.config) : downSpread(ctx, own, key, cause);
-  const waitMs = drawn.get(group) ?? delayMs(ctx, spread);
+  const group = `${linkNumber}:${isWorking}`;
+  const upDelay = cause === 'start' ? linkStartDelay : linkUpDelay;
+  const range = isWorking ? upDelay(own.process.config) : linkDownDelay(ctx, own, key, cause);
+  const waitMs = drawn.get(group) ?? delayMs(ctx, range);
   drawn.set(group, waitMs);
   const { host, process } = own;
-  const timerId = ctx.schedule(waitMs, 'quorum.link', { host, pid: process.pid, link: key, isUp: isSound });
-  link.pending = { timerId, isUp: isSound };
+  const timerId = ctx.schedule(waitMs, 'quorum.link', { host, pid: process.pid, link: key, isUp: isWorking });
+  link.pending = { timerId, isUp: isWorking };
 }
 
 /** Removes the links that are no longer configured, without logging. */
-function forgetLinks(ctx: Context<QuorumWorld>, own: Running, kept: ReadonlySet<string>): void {
+function removeOtherLinks(ctx: Context<QuorumWorld>, own: RunningCorosync, kept: ReadonlySet<string>): void {
   for (const [key, link] of Object.entries(own.process.links)) {
     if (kept.has(key)) continue;
     ctx.cancel(link.pending?.timerId);
@@ -86,7 +91,7 @@ function forgetLinks(ctx: Context<QuorumWorld>, own: Running, kept: ReadonlySet<
 }
 
 /** Rechecks all links after a network or process change, and schedules each node's detection of the differences. */
-export function reconsiderLinks(ctx: Context<QuorumWorld>, cause: LinkCause): void {
+export function recheckLinks(ctx: Context<QuorumWorld>, cause: LinkCause): void {
   const running = runningProcesses(ctx.world);
   for (const own of running) {
     const { nodeId, config } = own.process;
@@ -95,20 +100,20 @@ export function reconsiderLinks(ctx: Context<QuorumWorld>, cause: LinkCause): vo
     for (const node of config.nodes) {
       if (node.nodeId === nodeId) continue;
       const peer = running.find((other) => other !== own && other.process.nodeId === node.nodeId);
-      const sound = peer === undefined ? [] : soundLinks(ctx.world, own, peer);
+      const working = peer === undefined ? [] : workingLinks(ctx.world, own, peer);
       for (const link of config.linkNumbers) {
         if (node.addresses[link] === undefined) continue;
         const key = linkKey(node.nodeId, link);
         kept.add(key);
-        reconsiderLink(ctx, own, key, sound.includes(link), cause, drawn);
+        recheckLink(ctx, own, key, working.includes(link), cause, drawn);
       }
     }
-    forgetLinks(ctx, own, kept);
+    removeOtherLinks(ctx, own, kept);
   }
 }
 
 /** The link that carries the traffic to a peer: the highest priority wins, then the lowest number. */
-function bestLinkTo({ process }: Running, peerNodeId: number, config = process.config) {
+function bestLinkTo({ process }: RunningCorosync, peerNodeId: number, config = process.config) {
   const priorityOf = (link: number) => config.linkPriorities?.[link] ?? 1;
   const [bestLink] = config.linkNumbers
     .filter((link) => isUsable(process.links[linkKey(peerNodeId, link)]))
@@ -117,7 +122,11 @@ function bestLinkTo({ process }: Running, peerNodeId: number, config = process.c
 }
 
 /** After a reload: logs the peers whose best link is not what it was with the previous configuration. */
-export function reportBestLinks(ctx: Context<QuorumWorld>, own: Running, before: CorosyncConfig): void {
+export function reportBestLinks(
+  ctx: Context<QuorumWorld>,
+  own: RunningCorosync,
+  before: CorosyncConfig,
+): void {
   for (const { nodeId: peerNodeId } of own.process.config.nodes) {
     const old = bestLinkTo(own, peerNodeId, before);
     const best = bestLinkTo(own, peerNodeId);
@@ -131,7 +140,7 @@ export function reportBestLinks(ctx: Context<QuorumWorld>, own: Running, before:
  * When a link changes, knet rescans all links and so finds those it had missed, unless they came up at that same
  * instant.
  */
-function noticeOverlooked({ process }: Running, changed: KnetLink, nowMs: number): void {
+function noticeOverlooked({ process }: RunningCorosync, changed: KnetLink, nowMs: number): void {
   if (!changed.isUp) delete changed.isOverlooked;
   for (const link of Object.values(process.links)) {
     if (link !== changed && link.isUp && link.upSinceMs < nowMs) delete link.isOverlooked;
@@ -139,7 +148,7 @@ function noticeOverlooked({ process }: Running, changed: KnetLink, nowMs: number
 }
 
 /** Applies and reports a detected link change. Returns false if the process or link no longer exists. */
-export function settleLink(
+export function applyLinkChange(
   ctx: Context<QuorumWorld>,
   payload: { host: string; pid: number; link: string; isUp: boolean },
 ): boolean {

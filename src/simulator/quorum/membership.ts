@@ -1,28 +1,35 @@
 /** The Totem membership protocol: nodes gather, reach consensus and form a ring, retrying as long as they disagree. */
 import type { Context } from '../kernel/types.ts';
-import { candidatesOf, enterGather, hearJoin, isDisturbedBy, isHeldUpBy, silentOf } from './join.ts';
+import {
+  candidatesOf,
+  enterGather,
+  isDisturbedBy,
+  isHeldUpBy,
+  onJoinMessage,
+  unconfirmedCandidates,
+} from './join.ts';
 import {
   areConnected,
   type Connections,
   connectionsOf,
-  type Running,
+  type RunningCorosync,
   runningOn,
   runningProcesses,
 } from './paths.ts';
-import { areTogether, ringMates, walkRing } from './rings.ts';
+import { areTogether, ringPeers, walkRing } from './rings.ts';
 import type { CorosyncProcess } from './state.ts';
 import { beginSync } from './sync.ts';
 import {
   consensusMs,
+  type DelayRange,
+  FOREIGN_RING_DELAY,
   JOIN_REPEAT,
   LEAVE,
   MERGE,
-  type Spread,
-  STRANGER,
   tokenMs,
-  tokenRepeatSpread,
+  tokenRetransmitDelay,
 } from './timing.ts';
-import { awaitToken, cancelRingTimers, reconsiderRings } from './token.ts';
+import { awaitToken, cancelRingTimers, recheckRings } from './token.ts';
 import type { QuorumWorld } from './types.ts';
 
 /** Each membership raises the counter of the ring by this much. */
@@ -32,27 +39,27 @@ const RING_STEP = 4;
  * One instantaneous exchange of messages: the connectivity, the nodes that entered or re-entered gather, and those
  * that formed a ring.
  */
-interface Talk extends Connections {
+interface Exchange extends Connections {
   readonly gathering: Set<CorosyncProcess>;
   readonly formed: Set<CorosyncProcess>;
 }
 
 /** Delivers the join messages of all gathering nodes to their peers until nothing changes. */
-function spreadJoins({ all, connected, gathering, formed }: Talk): void {
-  const tell = (from: Running): boolean => {
+function spreadJoins({ all, connected, gathering, formed }: Exchange): void {
+  const broadcastJoin = (from: RunningCorosync): boolean => {
     const listeners = all.filter((to) => to !== from && !formed.has(to.process) && connected(from, to));
-    const stirred = listeners.filter((to) => hearJoin(to.process, from.process));
-    for (const { process } of stirred) gathering.add(process);
-    return stirred.length > 0;
+    const changed = listeners.filter((to) => onJoinMessage(to.process, from.process));
+    for (const { process } of changed) gathering.add(process);
+    return changed.length > 0;
   };
-  let isNews = true;
-  while (isNews) {
-    const speakers = all.filter(({ process }) => process.phase === 'gather');
-    isNews = speakers.map(tell).includes(true);
+  let hasChanged = true;
+  while (hasChanged) {
+    const senders = all.filter(({ process }) => process.phase === 'gather');
+    hasChanged = senders.map(broadcastJoin).includes(true);
   }
 }
 
-function nextCounter(ctx: Context<QuorumWorld>, group: readonly Running[]): number {
+function nextCounter(ctx: Context<QuorumWorld>, group: readonly RunningCorosync[]): number {
   const { ringCounters } = ctx.world.quorum;
   const known = group.map(({ host, process }) => Math.max(process.ring.counter, ringCounters[host] ?? 0));
   const counter = Math.max(...known) + RING_STEP;
@@ -60,7 +67,7 @@ function nextCounter(ctx: Context<QuorumWorld>, group: readonly Running[]): numb
   return counter;
 }
 
-function formRing(ctx: Context<QuorumWorld>, group: readonly Running[]): void {
+function formRing(ctx: Context<QuorumWorld>, group: readonly RunningCorosync[]): void {
   const members = group.map(({ process }) => process.nodeId);
   const ring = { lowestNodeId: members[0] ?? 0, counter: nextCounter(ctx, group), members };
   for (const { process } of group) {
@@ -80,7 +87,7 @@ function formRing(ctx: Context<QuorumWorld>, group: readonly Running[]): void {
  * Handles a commit token that cannot complete its round. The nodes that it reached retransmit it until the token
  * timeout. Returns whether it reached a new node.
  */
-function holdCommitToken(ctx: Context<QuorumWorld>, path: readonly Running[]): boolean {
+function holdCommitToken(ctx: Context<QuorumWorld>, path: readonly RunningCorosync[]): boolean {
   const reached = path.filter(({ process }) => process.phase === 'gather');
   if (reached.length > 0) nextCounter(ctx, path);
   for (const node of reached) {
@@ -91,15 +98,15 @@ function holdCommitToken(ctx: Context<QuorumWorld>, path: readonly Running[]): b
   return reached.length > 0;
 }
 
-function maySendCommitToken({ process }: Running): boolean {
+function maySendCommitToken({ process }: RunningCorosync): boolean {
   const isLowest = candidatesOf(process)[0] === process.nodeId;
-  const isAgreed = process.phase === 'gather' && silentOf(process).length === 0;
+  const isAgreed = process.phase === 'gather' && unconfirmedCandidates(process).length === 0;
   return isLowest && (isAgreed || process.phase === 'commit');
 }
 
 /** The lowest node of each agreeing group sends the commit token. Returns whether that changed anything. */
-function sendCommitTokens(ctx: Context<QuorumWorld>, { all, connected, formed }: Talk): boolean {
-  const send = (own: Running): boolean => {
+function sendCommitTokens(ctx: Context<QuorumWorld>, { all, connected, formed }: Exchange): boolean {
+  const send = (own: RunningCorosync): boolean => {
     const candidates = candidatesOf(own.process);
     const agreeing = all.filter(
       ({ process }) => process.phase !== 'operational' && candidatesOf(process).join() === candidates.join(),
@@ -113,7 +120,7 @@ function sendCommitTokens(ctx: Context<QuorumWorld>, { all, connected, formed }:
   return all.filter(maySendCommitToken).map(send).includes(true);
 }
 
-function awaitConsensus(ctx: Context<QuorumWorld>, { host, process }: Running): void {
+function awaitConsensus(ctx: Context<QuorumWorld>, { host, process }: RunningCorosync): void {
   cancelRingTimers(ctx, process);
   const waitMs = consensusMs(process.config);
   const timerId = ctx.schedule(waitMs, 'quorum.consensus', { host, pid: process.pid });
@@ -121,7 +128,7 @@ function awaitConsensus(ctx: Context<QuorumWorld>, { host, process }: Running): 
 }
 
 /** Schedules a merge wherever a newly formed ring is in contact with nodes outside it. */
-function disturbRings(ctx: Context<QuorumWorld>, { all, connected, formed }: Talk): void {
+function scheduleMergesForNewRings(ctx: Context<QuorumWorld>, { all, connected, formed }: Exchange): void {
   for (const own of all) {
     const { host, process } = own;
     if (process.phase !== 'operational' || process.mergeTimer !== undefined) continue;
@@ -133,7 +140,7 @@ function disturbRings(ctx: Context<QuorumWorld>, { all, connected, formed }: Tal
         isDisturbedBy(process, other.process),
     );
     if (!isDisturbed) continue;
-    const waitMs = ctx.randomInt('quorum.merge', STRANGER[0], STRANGER[1]);
+    const waitMs = ctx.randomInt('quorum.merge', FOREIGN_RING_DELAY[0], FOREIGN_RING_DELAY[1]);
     process.mergeTimer = ctx.schedule(waitMs, 'quorum.merge', { host, pid: process.pid });
   }
 }
@@ -143,24 +150,28 @@ function disturbRings(ctx: Context<QuorumWorld>, { all, connected, formed }: Tal
  * timeout.
  */
 export function exchangeJoins(ctx: Context<QuorumWorld>, gathering: readonly CorosyncProcess[]): void {
-  const talk: Talk = { ...connectionsOf(ctx.world), gathering: new Set(gathering), formed: new Set() };
-  do spreadJoins(talk);
-  while (sendCommitTokens(ctx, talk));
-  for (const own of talk.all) {
-    if (own.process.phase === 'gather' && talk.gathering.has(own.process)) awaitConsensus(ctx, own);
+  const exchange: Exchange = {
+    ...connectionsOf(ctx.world),
+    gathering: new Set(gathering),
+    formed: new Set(),
+  };
+  do spreadJoins(exchange);
+  while (sendCommitTokens(ctx, exchange));
+  for (const own of exchange.all) {
+    if (own.process.phase === 'gather' && exchange.gathering.has(own.process)) awaitConsensus(ctx, own);
   }
-  disturbRings(ctx, talk);
-  reconsiderRings(ctx);
+  scheduleMergesForNewRings(ctx, exchange);
+  recheckRings(ctx);
 }
 
 /** Handles the token timeout by entering the gather phase. */
-export function loseToken(ctx: Context<QuorumWorld>, host: string, pid: number): void {
+export function onTokenTimeout(ctx: Context<QuorumWorld>, host: string, pid: number): void {
   const own = runningOn(ctx.world, host);
   if (own?.process.pid !== pid) return;
   const { process } = own;
   delete process.tokenTimer;
   const { config, nodeId } = process;
-  const mates = ringMates(ctx.world, own);
+  const mates = ringPeers(ctx.world, own);
   const isFirst = mates.every((mate) => mate.process.nodeId > nodeId);
   if (process.phase === 'operational' && isFirst) {
     const data = { pid, tokenMs: tokenMs(config), consensusMs: consensusMs(config) };
@@ -175,18 +186,18 @@ export function loseToken(ctx: Context<QuorumWorld>, host: string, pid: number):
  * Handles the consensus timeout: marks the nodes that have not agreed as failed. All nodes whose timeout has expired
  * do so together.
  */
-export function reachConsensus(ctx: Context<QuorumWorld>, host: string, pid: number): void {
+export function onConsensusTimeout(ctx: Context<QuorumWorld>, host: string, pid: number): void {
   if (runningOn(ctx.world, host)?.process.pid !== pid) return;
   const { all, connected } = connectionsOf(ctx.world);
   const late = all.filter(({ process }) => (process.consensus?.atMs ?? ctx.nowMs + 1) <= ctx.nowMs);
-  const isHeldUp = (own: Running): boolean =>
+  const isHeldUp = (own: RunningCorosync): boolean =>
     all.some(
       (other) =>
         other.process.phase === 'gather' && connected(own, other) && isHeldUpBy(own.process, other.process),
     );
   const givenUp = late.map((own) => ({
     process: own.process,
-    failed: isHeldUp(own) ? [] : silentOf(own.process),
+    failed: isHeldUp(own) ? [] : unconfirmedCandidates(own.process),
   }));
   for (const { process, failed } of givenUp) enterGather(process, { failed });
   exchangeJoins(
@@ -196,14 +207,14 @@ export function reachConsensus(ctx: Context<QuorumWorld>, host: string, pid: num
 }
 
 /** The delay until a newly reachable peer is noticed. It depends on which message either side is retransmitting. */
-function hearingSpread(own: Running, others: readonly Running[]): Spread {
+function discoveryDelay(own: RunningCorosync, others: readonly RunningCorosync[]): DelayRange {
   const phases = [own, ...others].map(({ process }) => process.phase);
-  if (phases.includes('commit')) return tokenRepeatSpread(own.process.config);
+  if (phases.includes('commit')) return tokenRetransmitDelay(own.process.config);
   return own.process.phase === 'gather' ? JOIN_REPEAT : MERGE;
 }
 
 /** After a link change, schedules a merge if this node reaches a peer that is not in a working ring with it. */
-export function lookForOthers(ctx: Context<QuorumWorld>, host: string): void {
+export function scheduleMerge(ctx: Context<QuorumWorld>, host: string): void {
   const own = runningOn(ctx.world, host);
   if (!own || own.process.mergeTimer !== undefined) return;
   const isMember = own.process.phase === 'operational';
@@ -212,13 +223,13 @@ export function lookForOthers(ctx: Context<QuorumWorld>, host: string): void {
       other.host !== host && !(isMember && areTogether(own, other)) && areConnected(ctx.world, own, other),
   );
   if (others.length === 0) return;
-  const [minMs, maxMs] = hearingSpread(own, others);
+  const [minMs, maxMs] = discoveryDelay(own, others);
   const waitMs = ctx.randomInt('quorum.merge', minMs, maxMs);
   own.process.mergeTimer = ctx.schedule(waitMs, 'quorum.merge', { host, pid: own.process.pid });
 }
 
 /** The reachable, operational nodes of other rings that are new to this node. */
-function strangersOf({ all, connected }: Connections, own: Running): number[] {
+function foreignNodesOf({ all, connected }: Connections, own: RunningCorosync): number[] {
   const { phase, procList } = own.process;
   return all
     .filter((other) => other.process.phase === 'operational' && !areTogether(own, other))
@@ -237,7 +248,7 @@ export function merge(ctx: Context<QuorumWorld>, host: string, pid: number): voi
   if (own?.process.pid !== pid) return;
   const { process } = own;
   delete process.mergeTimer;
-  const present = process.phase === 'commit' ? [] : strangersOf(connections, own);
+  const present = process.phase === 'commit' ? [] : foreignNodesOf(connections, own);
   const hasLeaver = process.phase !== 'commit' && process.leaving.length > 0;
   const hasNews = present.length > 0 || hasLeaver;
   if (hasNews) enterGather(process, { present });
@@ -248,7 +259,11 @@ export function merge(ctx: Context<QuorumWorld>, host: string, pid: number): voi
  * Handles a member's leave message. The others form a new membership almost at once, unless another node is
  * unresponsive.
  */
-export function releaseLeaver(ctx: Context<QuorumWorld>, mates: readonly Running[], nodeId: number): void {
+export function onLeaveMessage(
+  ctx: Context<QuorumWorld>,
+  mates: readonly RunningCorosync[],
+  nodeId: number,
+): void {
   const waitMs = ctx.randomInt('quorum.merge', LEAVE[0], LEAVE[1]);
   for (const { host, process } of mates) {
     const { pid } = process;

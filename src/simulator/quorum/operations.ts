@@ -9,10 +9,10 @@ import { ignoredCorosyncSettings } from './config-keys.ts';
 import type { CorosyncConfig } from './config-types.ts';
 import type { AddressChange } from './events.ts';
 import { reportBestLinks } from './links.ts';
-import { connectionsOf, type Running, runningOn } from './paths.ts';
-import { reconsider } from './process.ts';
-import { isRingWhole } from './rings.ts';
-import { announce, circleOf, publishQuorum } from './sync.ts';
+import { connectionsOf, type RunningCorosync, runningOn } from './paths.ts';
+import { recheckConnectivity } from './process.ts';
+import { isRingIntact } from './rings.ts';
+import { broadcastVoteInfo, publishQuorum, reachableMembers } from './sync.ts';
 import type { QuorumWorld } from './types.ts';
 import { rereadVoteSettings, type VoteChange } from './vote-settings.ts';
 import { calculateQuorum, ownNode, setExpected, totalVotes } from './votequorum.ts';
@@ -22,8 +22,8 @@ export type ExpectedResult = { readonly ok: true } | { readonly ok: false; reado
 const KILLED_STATUS = 255;
 const RELOAD_RETRY_MS = 500;
 
-function expectEverywhere(ctx: Context<QuorumWorld>, own: Running, expectedVotes: number): void {
-  for (const member of circleOf(ctx.world, own)) {
+function expectEverywhere(ctx: Context<QuorumWorld>, own: RunningCorosync, expectedVotes: number): void {
+  for (const member of reachableMembers(ctx.world, own)) {
     const { votequorum: vq, pid } = member.process;
     setExpected(vq, expectedVotes);
     const data = { pid, expectedVotes: ownNode(vq).expectedVotes, quorum: vq.quorum };
@@ -69,7 +69,7 @@ const LINK_IN_USE =
 
 function reread(
   ctx: Context<QuorumWorld>,
-  { host, process }: Running,
+  { host, process }: RunningCorosync,
   requestedBy: number,
 ): VoteChange | undefined {
   const { pid } = process;
@@ -102,28 +102,28 @@ export function reloadConfig(ctx: Context<QuorumWorld>, host: string): boolean {
   const own = runningOn(ctx.world, host);
   if (!own) return false;
   const { all, connected } = connectionsOf(ctx.world);
-  if (!all.some((node) => node.host === host && isRingWhole(node, all, connected))) {
+  if (!all.some((node) => node.host === host && isRingIntact(node, all, connected))) {
     // The request travels with the token, so it waits until there is a working ring again.
     ctx.schedule(RELOAD_RETRY_MS, 'quorum.reload', { host, pid: own.process.pid });
     return true;
   }
-  const members = circleOf(ctx.world, own);
+  const members = reachableMembers(ctx.world, own);
   const changes = members.map((member) => ({ member, change: reread(ctx, member, own.process.nodeId) }));
   const wanted = changes.flatMap(({ member, change }) =>
     change?.hasNewExpected
       ? [{ member, expectedVotes: ownNode(member.process.votequorum).expectedVotes }]
       : [],
   );
-  for (const { member, change } of changes) if (change) announce(ctx, member);
+  for (const { member, change } of changes) if (change) broadcastVoteInfo(ctx, member);
   for (const { member, expectedVotes } of wanted) expectEverywhere(ctx, member, expectedVotes);
-  reconsider(ctx, 'network');
+  recheckConnectivity(ctx, 'network');
   return changes.some(({ member, change }) => member.host === host && change !== undefined);
 }
 
 /** `corosync-cfgtool -k`: makes a member's corosync exit with an error. Returns false if there is no such member. */
 export function killNode(ctx: Context<QuorumWorld>, host: string, nodeId: number): boolean {
   const own = runningOn(ctx.world, host);
-  const victim = own && circleOf(ctx.world, own).find((member) => member.process.nodeId === nodeId);
+  const victim = own && reachableMembers(ctx.world, own).find((member) => member.process.nodeId === nodeId);
   if (!victim) return false;
   failUnit(ctx, victim.host, 'corosync', 'exit-code', KILLED_STATUS);
   return true;

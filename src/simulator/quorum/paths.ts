@@ -7,13 +7,13 @@ import { tokenMs } from './timing.ts';
 import type { ConfiguredNode, QuorumWorld } from './types.ts';
 
 /** A running corosync process and its host. */
-export interface Running {
+export interface RunningCorosync {
   readonly host: string;
   readonly process: CorosyncProcess;
 }
 
 /** Every corosync that has finished starting, by node id. */
-export function runningProcesses(world: QuorumWorld): Running[] {
+export function runningProcesses(world: QuorumWorld): RunningCorosync[] {
   return Object.entries(world.quorum.corosync)
     .map(([host, process]) => ({ host, process }))
     .filter(({ process }) => process.isReady)
@@ -21,7 +21,7 @@ export function runningProcesses(world: QuorumWorld): Running[] {
 }
 
 /** The running corosync of a host. */
-export function runningOn(world: QuorumWorld, host: string): Running | undefined {
+export function runningOn(world: QuorumWorld, host: string): RunningCorosync | undefined {
   const process = world.quorum.corosync[host];
   return process?.isReady ? { host, process } : undefined;
 }
@@ -31,28 +31,33 @@ export function configuredNode(process: CorosyncProcess, nodeId: number): Config
   return process.config.nodes.find((node) => node.nodeId === nodeId);
 }
 
-function addressOf(own: Running, nodeId: number, link: number): string | undefined {
+function addressOf(own: RunningCorosync, nodeId: number, link: number): string | undefined {
   return configuredNode(own.process, nodeId)?.addresses[link];
 }
 
 /** This node's configured address for a link. */
-export function localAddress(own: Running, link: number): string | undefined {
+export function localAddress(own: RunningCorosync, link: number): string | undefined {
   return addressOf(own, own.process.nodeId, link);
 }
 
 /** The host a peer's address of this link belongs to. */
-export function peerHost(world: QuorumWorld, own: Running, nodeId: number, link: number): string | undefined {
+export function peerHost(
+  world: QuorumWorld,
+  own: RunningCorosync,
+  nodeId: number,
+  link: number,
+): string | undefined {
   const address = addressOf(own, nodeId, link);
   return address === undefined ? undefined : findAddress(world, address)?.host;
 }
 
 /** Whether the network's latency lets the token visit all nodes within the token timeout. */
-function isFastEnough(world: QuorumWorld, { process }: Running, network: string): boolean {
+function isFastEnough(world: QuorumWorld, { process }: RunningCorosync, network: string): boolean {
   return latencyMs(world, network) * process.config.nodes.length < tokenMs(process.config);
 }
 
 /** Whether both processes agree on this link's addresses, and packets get through in both directions. */
-function isLinkSound(world: QuorumWorld, a: Running, b: Running, link: number): boolean {
+function isLinkWorking(world: QuorumWorld, a: RunningCorosync, b: RunningCorosync, link: number): boolean {
   const addressA = addressOf(a, a.process.nodeId, link);
   const addressB = addressOf(a, b.process.nodeId, link);
   if (addressA === undefined || addressB === undefined) return false;
@@ -66,9 +71,9 @@ function isLinkSound(world: QuorumWorld, a: Running, b: Running, link: number): 
 }
 
 /** The numbers of the working links between two processes. There are none if their keys differ. */
-export function soundLinks(world: QuorumWorld, a: Running, b: Running): number[] {
+export function workingLinks(world: QuorumWorld, a: RunningCorosync, b: RunningCorosync): number[] {
   if (a.process.authkey !== b.process.authkey || a.process.nodeId === b.process.nodeId) return [];
-  return a.process.config.linkNumbers.filter((link) => isLinkSound(world, a, b, link));
+  return a.process.config.linkNumbers.filter((link) => isLinkWorking(world, a, b, link));
 }
 
 /** Name of a link in `CorosyncProcess.links`. */
@@ -88,8 +93,8 @@ export function isUsable(link: KnetLink | undefined): boolean {
 }
 
 /** Whether two processes share a working link that both have detected as up. */
-export function areConnected(world: QuorumWorld, a: Running, b: Running): boolean {
-  return soundLinks(world, a, b).some(
+export function areConnected(world: QuorumWorld, a: RunningCorosync, b: RunningCorosync): boolean {
+  return workingLinks(world, a, b).some(
     (link) =>
       isUsable(a.process.links[linkKey(b.process.nodeId, link)]) &&
       isUsable(b.process.links[linkKey(a.process.nodeId, link)]),
@@ -98,16 +103,16 @@ export function areConnected(world: QuorumWorld, a: Running, b: Running): boolea
 
 /** A snapshot of the running processes and their connectivity. */
 export interface Connections {
-  readonly all: readonly Running[];
+  readonly all: readonly RunningCorosync[];
   /** Both arguments must be elements of `all`. */
-  readonly connected: (a: Running, b: Running) => boolean;
+  readonly connected: (a: RunningCorosync, b: RunningCorosync) => boolean;
 }
 
 /** Creates a snapshot that caches the result for each pair. Do not keep it across changes to the World. */
 export function connectionsOf(world: QuorumWorld): Connections {
   const all = runningProcesses(world);
-  const known = new Map<Running, Map<Running, boolean>>(all.map((own) => [own, new Map()]));
-  const connected = (a: Running, b: Running): boolean => {
+  const known = new Map<RunningCorosync, Map<RunningCorosync, boolean>>(all.map((own) => [own, new Map()]));
+  const connected = (a: RunningCorosync, b: RunningCorosync): boolean => {
     const isKnown = known.get(a)?.get(b);
     if (isKnown !== undefined) return isKnown;
     const isConnected = areConnected(world, a, b);

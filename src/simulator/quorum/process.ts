@@ -7,23 +7,23 @@ import { endUnit, failUnit } from '../os/units.ts';
 import type { ConfigCheck } from './config-check.ts';
 import { type ConfigRefusal, checkConfig, checkServices } from './config-check.ts';
 import { ignoredCorosyncSettings } from './config-keys.ts';
-import { type LinkCause, reconsiderLinks } from './links.ts';
-import { exchangeJoins, releaseLeaver } from './membership.ts';
-import { type Running, runningOn } from './paths.ts';
-import { ringMates } from './rings.ts';
+import { type LinkCause, recheckLinks } from './links.ts';
+import { exchangeJoins, onLeaveMessage } from './membership.ts';
+import { type RunningCorosync, runningOn } from './paths.ts';
+import { ringPeers } from './rings.ts';
 import type { CorosyncProcess } from './state.ts';
 import { START_UP } from './timing.ts';
-import { cancelProcessTimers, reconsiderRings } from './token.ts';
+import { cancelProcessTimers, recheckRings } from './token.ts';
 import type { CorosyncConfig, QuorumWorld } from './types.ts';
 import { startVotequorum } from './vote-settings.ts';
 
 /** Rechecks links and rings after a network or process change. */
-export function reconsider(ctx: Context<QuorumWorld>, cause: LinkCause): void {
-  reconsiderLinks(ctx, cause);
-  reconsiderRings(ctx);
+export function recheckConnectivity(ctx: Context<QuorumWorld>, cause: LinkCause): void {
+  recheckLinks(ctx, cause);
+  recheckRings(ctx);
 }
 
-function refuseStart(ctx: Context<QuorumWorld>, host: string, pid: number, refusal: ConfigRefusal): void {
+function rejectStart(ctx: Context<QuorumWorld>, host: string, pid: number, refusal: ConfigRefusal): void {
   const { error, status, isParserError, place, subsystem = 'MAIN' } = refusal;
   const end = `Corosync Cluster Engine exiting with status ${status} at ${place}.`;
   const lines = [{ level: subsystem === 'MAIN' ? 'error' : 'crit', subsystem, text: error }];
@@ -70,7 +70,7 @@ export function startCorosync(ctx: Context<QuorumWorld>, host: string, pid: numb
   const version = (ctx.world.os[host]?.packages.corosync ?? '').replace(/-.*/, '');
   if (start.ok || !start.isParserError) ctx.emit('quorum.corosync-starting', { pid, version }, host);
   if (!start.ok) {
-    refuseStart(ctx, host, pid, start);
+    rejectStart(ctx, host, pid, start);
     return;
   }
   ctx.world.quorum.corosync[host] = newProcess(start.nodeId, pid, start.config, start.authkey);
@@ -96,7 +96,7 @@ export function becomeReady(ctx: Context<QuorumWorld>, host: string, pid: number
   const peers = config.nodes.map((node) => node.nodeId).filter((id) => id !== nodeId);
   ctx.emit('quorum.corosync-ready', { pid, nodeId, links, peers }, host);
   exchangeJoins(ctx, [process]);
-  reconsider(ctx, 'start');
+  recheckConnectivity(ctx, 'start');
 }
 
 function removeProcess(ctx: Context<QuorumWorld>, host: string): CorosyncProcess | undefined {
@@ -110,13 +110,13 @@ function removeProcess(ctx: Context<QuorumWorld>, host: string): CorosyncProcess
 /** Stops corosync cleanly. Its leave message lets the other members continue without waiting for a timeout. */
 export function leaveCluster(ctx: Context<QuorumWorld>, host: string): void {
   const own = runningOn(ctx.world, host);
-  const mates = own ? ringMates(ctx.world, own) : [];
+  const mates = own ? ringPeers(ctx.world, own) : [];
   const process = removeProcess(ctx, host);
   if (!process) return;
   const { pid, nodeId } = process;
   ctx.emit('quorum.corosync-ended', { pid, nodeId, reason: 'leave' }, host);
-  releaseLeaver(ctx, mates, nodeId);
-  reconsider(ctx, 'leave');
+  onLeaveMessage(ctx, mates, nodeId);
+  recheckConnectivity(ctx, 'leave');
 }
 
 /** Removes a crashed corosync. The other members notice only when the token times out. */
@@ -124,22 +124,25 @@ export function crashCorosync(ctx: Context<QuorumWorld>, host: string): void {
   const process = removeProcess(ctx, host);
   if (!process) return;
   ctx.emit('quorum.corosync-ended', { pid: process.pid, nodeId: process.nodeId, reason: 'crash' }, host);
-  reconsider(ctx, 'crash');
+  recheckConnectivity(ctx, 'crash');
 }
 
 /** Exits corosync if another member of its new ring has a higher `config_version`. */
-export function endOutdated(ctx: Context<QuorumWorld>, host: string, pid: number): void {
+export function exitIfConfigOutdated(ctx: Context<QuorumWorld>, host: string, pid: number): void {
   const own = runningOn(ctx.world, host);
   if (own?.process.pid !== pid) return;
   const ownVersion = own.process.config.configVersion;
-  const mates = ringMates(ctx.world, own);
-  const received = Math.max(ownVersion, ...mates.map((mate: Running) => mate.process.config.configVersion));
+  const mates = ringPeers(ctx.world, own);
+  const received = Math.max(
+    ownVersion,
+    ...mates.map((mate: RunningCorosync) => mate.process.config.configVersion),
+  );
   if (received === ownVersion) return;
   const { nodeId } = own.process;
   removeProcess(ctx, host);
   const versions = { received, own: ownVersion };
   ctx.emit('quorum.corosync-ended', { pid, nodeId, reason: 'config-version', versions }, host);
   endUnit(ctx, host, 'corosync');
-  releaseLeaver(ctx, mates, nodeId);
-  reconsider(ctx, 'leave');
+  onLeaveMessage(ctx, mates, nodeId);
+  recheckConnectivity(ctx, 'leave');
 }

@@ -8,12 +8,12 @@ import type { Context } from '../kernel/types.ts';
 import { resolveName } from '../os/network/names.ts';
 import { failStart } from '../os/unit-reports.ts';
 import { failUnit } from '../os/units.ts';
-import { canReachQnetd, qnetdHost, type Running, runningOn } from './paths.ts';
+import { canReachQnetd, qnetdHost, type RunningCorosync, runningOn } from './paths.ts';
 import { deviceStartError, QNETD_PORT, trustsQnetd } from './qdevice-requirements.ts';
 import { dropClient, receiveReport } from './qnetd.ts';
 import type { QdeviceProcess } from './state.ts';
-import { announce, finishSync } from './sync.ts';
-import { DEVICE_CONNECT, DEVICE_LOST, DEVICE_REPORT, type Spread } from './timing.ts';
+import { broadcastVoteInfo, finishSync } from './sync.ts';
+import { DEVICE_CONNECT, DEVICE_LOST, DEVICE_REPORT, type DelayRange } from './timing.ts';
 import type { QuorumWorld } from './types.ts';
 import { ownNode, totalVotes } from './votequorum.ts';
 
@@ -23,8 +23,8 @@ const LAST_PORT = 60_999;
 const WAIT_FOR_COROSYNC_MS = 200;
 
 /** Draws a delay in milliseconds from a range, using the QDevice's random stream. */
-export function draw(ctx: Context<QuorumWorld>, spread: Spread): number {
-  return ctx.randomInt('quorum.device', spread[0], spread[1]);
+export function drawDelayMs(ctx: Context<QuorumWorld>, range: DelayRange): number {
+  return ctx.randomInt('quorum.device', range[0], range[1]);
 }
 
 /** The host of the configured qnetd, if qnetd is running there. */
@@ -81,8 +81,8 @@ export function registerDevice(ctx: Context<QuorumWorld>, host: string, pid: num
   node.isDeviceAlive = true;
   node.hasDeviceVote = false;
   ctx.emit('quorum.device-registered', { pid }, host);
-  announce(ctx, own);
-  connectIn(ctx, host, qdevice, draw(ctx, DEVICE_CONNECT));
+  broadcastVoteInfo(ctx, own);
+  connectIn(ctx, host, qdevice, drawDelayMs(ctx, DEVICE_CONNECT));
 }
 
 /** Schedules a connection attempt, unless one is already scheduled. */
@@ -144,14 +144,14 @@ function sendReport(ctx: Context<QuorumWorld>, host: string, qdevice: QdevicePro
 export function reportSoon(ctx: Context<QuorumWorld>, host: string): void {
   const qdevice = ctx.world.quorum.qdevices[host];
   if (!qdevice?.isRegistered) return;
-  ctx.schedule(draw(ctx, DEVICE_REPORT), 'quorum.device-report', { host, pid: qdevice.pid });
+  ctx.schedule(drawDelayMs(ctx, DEVICE_REPORT), 'quorum.device-report', { host, pid: qdevice.pid });
 }
 
 /**
  * With lms, reports again after the vote exchange, because only then have all nodes of a partition reported the same
  * membership.
  */
-export function askAgain(ctx: Context<QuorumWorld>, host: string): void {
+export function reportAgainForLms(ctx: Context<QuorumWorld>, host: string): void {
   if (ctx.world.quorum.qdevices[host]?.device.algorithm === 'lms') reportSoon(ctx, host);
 }
 
@@ -159,7 +159,7 @@ export function askAgain(ctx: Context<QuorumWorld>, host: string): void {
  * Reports this node's membership to qnetd, or withdraws the vote if there is no connection. Does nothing while
  * corosync is already forming the next membership.
  */
-export function report(ctx: Context<QuorumWorld>, host: string, pid: number): void {
+export function reportToQnetd(ctx: Context<QuorumWorld>, host: string, pid: number): void {
   const qdevice = ctx.world.quorum.qdevices[host];
   const process = runningOn(ctx.world, host)?.process;
   if (qdevice?.pid !== pid || process?.phase !== 'operational') return;
@@ -180,7 +180,7 @@ export function receiveAnswer(
   castVote(ctx, host, hasVote);
 }
 
-function stopWaiting(ctx: Context<QuorumWorld>, own: Running): void {
+function stopWaiting(ctx: Context<QuorumWorld>, own: RunningCorosync): void {
   own.process.isWaitingForDevice = false;
   ctx.cancel(own.process.deviceTimer);
   delete own.process.deviceTimer;
@@ -194,26 +194,26 @@ function castVote(ctx: Context<QuorumWorld>, host: string, hasVote: boolean): vo
   if (!own || qdevice?.ringCounter !== own.process.ring.counter) return;
   const node = ownNode(own.process.votequorum);
   if (!node.isDeviceRegistered) return;
-  const isNews = !node.isDeviceAlive || node.hasDeviceVote !== hasVote;
+  const hasChanged = !node.isDeviceAlive || node.hasDeviceVote !== hasVote;
   node.isDeviceAlive = true;
   node.hasDeviceVote = hasVote;
-  if (isNews) {
+  if (hasChanged) {
     const { pid, votequorum: vq } = own.process;
     ctx.emit('quorum.device-vote', { pid, hasVote, votes: totalVotes(vq), quorum: vq.quorum }, host);
-    announce(ctx, own);
+    broadcastVoteInfo(ctx, own);
   }
   stopWaiting(ctx, own);
 }
 
 /** Marks the device as lost after it has not polled votequorum in time. */
-export function loseDevice(ctx: Context<QuorumWorld>, host: string, pid: number): void {
+export function onDeviceTimeout(ctx: Context<QuorumWorld>, host: string, pid: number): void {
   const own = runningOn(ctx.world, host);
   if (own?.process.pid !== pid) return;
   const node = ownNode(own.process.votequorum);
   node.isDeviceAlive = false;
   node.hasDeviceVote = false;
   ctx.emit('quorum.device-lost', { pid }, host);
-  announce(ctx, own);
+  broadcastVoteInfo(ctx, own);
   stopWaiting(ctx, own);
 }
 
@@ -252,7 +252,7 @@ export function endQdevice(
   delete ctx.world.quorum.qdevices[host];
   const own = runningOn(ctx.world, host);
   if (own && isClean) unregister(ctx, own);
-  if (own && !isClean) missCalls(ctx, own);
+  if (own && !isClean) startDeviceTimeout(ctx, own);
   const server = qnetdHost(ctx.world, host, qdevice.device.host);
   if (server !== undefined && canReachQnetd(ctx.world, host, qdevice.device.host)) {
     for (const [name, cluster] of Object.entries(ctx.world.quorum.qnetds[server]?.clusters ?? {})) {
@@ -263,17 +263,17 @@ export function endQdevice(
   return qdevice;
 }
 
-function unregister(ctx: Context<QuorumWorld>, own: Running): void {
+function unregister(ctx: Context<QuorumWorld>, own: RunningCorosync): void {
   const node = ownNode(own.process.votequorum);
   node.isDeviceRegistered = false;
   node.isDeviceAlive = false;
   node.hasDeviceVote = false;
-  announce(ctx, own);
+  broadcastVoteInfo(ctx, own);
   stopWaiting(ctx, own);
 }
 
-function missCalls(ctx: Context<QuorumWorld>, own: Running): void {
+function startDeviceTimeout(ctx: Context<QuorumWorld>, own: RunningCorosync): void {
   const payload = { host: own.host, pid: own.process.pid };
   ctx.cancel(own.process.deviceTimer);
-  own.process.deviceTimer = ctx.schedule(draw(ctx, DEVICE_LOST), 'quorum.device-silent', payload);
+  own.process.deviceTimer = ctx.schedule(drawDelayMs(ctx, DEVICE_LOST), 'quorum.device-silent', payload);
 }

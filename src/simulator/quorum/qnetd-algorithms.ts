@@ -38,8 +38,8 @@ function isBetter(cluster: QnetdCluster, client: QnetdClient, best: QnetdClient 
   const half = configured.length / 2;
   if (size !== half) return size > half;
   if (best === undefined) return true;
-  const heard = (ring: Ring) => ring.members.filter((nodeId) => cluster.clients[nodeId]).length;
-  const advantage = heard(client.ring) - heard(best.ring);
+  const countConnected = (ring: Ring) => ring.members.filter((nodeId) => cluster.clients[nodeId]).length;
+  const advantage = countConnected(client.ring) - countConnected(best.ring);
   if (advantage !== 0) return advantage > 0;
   const wasActive = cluster.quoratePartition.includes(client.nodeId);
   if (cluster.keepsActivePartition !== false && wasActive !== cluster.quoratePartition.includes(best.nodeId))

@@ -42,10 +42,10 @@ export function endQnetd(ctx: Context<QuorumWorld>, host: string): void {
 }
 
 function send(ctx: Context<QuorumWorld>, clusterName: string, client: QnetdClient, vote: Ballot): void {
-  const isNews = client.vote !== vote;
+  const hasChanged = client.vote !== vote;
   client.vote = vote;
   if (vote === 'wait') return;
-  if (isNews) ctx.emit('quorum.qnetd-vote', { cluster: clusterName, nodeId: client.nodeId, vote });
+  if (hasChanged) ctx.emit('quorum.qnetd-vote', { cluster: clusterName, nodeId: client.nodeId, vote });
   const qdevice = ctx.world.quorum.qdevices[client.host];
   if (!qdevice) return;
   const payload = {
@@ -153,8 +153,8 @@ export function dropClient(
   const { address, port } = client;
   const data = { pid: qnetd.pid, cluster: clusterName, nodeId, address, port, isSilent };
   ctx.emit('quorum.qnetd-client-lost', data, qnetdHost);
-  const [someone] = Object.values(cluster.clients);
-  if (!someone) delete qnetd.clusters[clusterName];
+  const [firstClient] = Object.values(cluster.clients);
+  if (!firstClient) delete qnetd.clusters[clusterName];
   else if (cluster.algorithm === 'ffsplit') decideHalves(ctx, clusterName, cluster, undefined);
   else {
     for (const other of Object.values(cluster.clients))
@@ -163,14 +163,14 @@ export function dropClient(
 }
 
 /** Starts the timeout of a client that has become unreachable, or cancels it if the client is back. */
-export function watchSilence(
+export function updateClientTimeout(
   ctx: Context<QuorumWorld>,
   qnetd: string,
   cluster: string,
   client: QnetdClient,
-  isHeard: boolean,
+  isReachable: boolean,
 ): void {
-  if (isHeard) {
+  if (isReachable) {
     ctx.cancel(client.silenceTimer);
     delete client.silenceTimer;
   } else if (client.silenceTimer === undefined) {

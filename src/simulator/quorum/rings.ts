@@ -1,5 +1,5 @@
 /** Traces the token's path through a Totem ring, to check whether the ring is intact. */
-import { areConnected, type Running, runningProcesses } from './paths.ts';
+import { areConnected, type RunningCorosync, runningProcesses } from './paths.ts';
 import type { Ring } from './state.ts';
 import type { QuorumWorld } from './types.ts';
 
@@ -8,7 +8,7 @@ export function isSameRing(a: Ring, b: Ring): boolean {
 }
 
 /** Are these two members of one ring? */
-export function areTogether(a: Running, b: Running): boolean {
+export function areTogether(a: RunningCorosync, b: RunningCorosync): boolean {
   return isSameRing(a.process.ring, b.process.ring);
 }
 
@@ -17,11 +17,11 @@ export function areTogether(a: Running, b: Running): boolean {
  * neighbours need a connection, because other members retransmit missed messages.
  */
 export function walkRing(
-  first: Running,
+  first: RunningCorosync,
   members: readonly number[],
-  nodes: readonly Running[],
-  connected: (a: Running, b: Running) => boolean,
-): { readonly path: readonly Running[]; readonly isComplete: boolean } {
+  nodes: readonly RunningCorosync[],
+  connected: (a: RunningCorosync, b: RunningCorosync) => boolean,
+): { readonly path: readonly RunningCorosync[]; readonly isComplete: boolean } {
   const path = [first];
   let last = first;
   const at = members.indexOf(first.process.nodeId);
@@ -35,10 +35,10 @@ export function walkRing(
 }
 
 /** Whether the token can circulate in this node's ring. A node that is forming a new membership does not forward it. */
-export function isRingWhole(
-  own: Running,
-  nodes: readonly Running[],
-  connected: (a: Running, b: Running) => boolean,
+export function isRingIntact(
+  own: RunningCorosync,
+  nodes: readonly RunningCorosync[],
+  connected: (a: RunningCorosync, b: RunningCorosync) => boolean,
 ): boolean {
   if (own.process.phase !== 'operational') return false;
   const mates = nodes.filter((node) => node.process.phase === 'operational' && areTogether(node, own));
@@ -46,7 +46,7 @@ export function isRingWhole(
 }
 
 /** The other running members of a process's ring that receive its messages. */
-export function ringMates(world: QuorumWorld, own: Running): Running[] {
+export function ringPeers(world: QuorumWorld, own: RunningCorosync): RunningCorosync[] {
   const { ring, nodeId } = own.process;
   const mates = runningProcesses(world).filter(
     (other) =>
@@ -54,6 +54,6 @@ export function ringMates(world: QuorumWorld, own: Running): Running[] {
       areTogether(own, other) &&
       ring.members.includes(other.process.nodeId),
   );
-  const connected = (a: Running, b: Running) => areConnected(world, a, b);
-  return isRingWhole(own, mates, connected) ? mates : mates.filter((mate) => connected(own, mate));
+  const connected = (a: RunningCorosync, b: RunningCorosync) => areConnected(world, a, b);
+  return isRingIntact(own, mates, connected) ? mates : mates.filter((mate) => connected(own, mate));
 }

@@ -1,42 +1,42 @@
 /** Registers the timers and event listeners of the quorum subsystem: corosync, votequorum and the QDevice. */
 
-import type { Context, RoomFactory } from '../kernel/types.ts';
+import type { Context, SubsystemFactory } from '../kernel/types.ts';
 import { failUnit } from '../os/units.ts';
 import { reloadConfig } from './operations.ts';
 import { createQnetdStore } from './qnetd-store.ts';
 import './events.ts';
-import { settleLink } from './links.ts';
-import { lookForOthers, loseToken, merge, reachConsensus } from './membership.ts';
+import { applyLinkChange } from './links.ts';
+import { merge, onConsensusTimeout, onTokenTimeout, scheduleMerge } from './membership.ts';
 import { runningOn } from './paths.ts';
 import {
   becomeReady,
   crashCorosync,
-  endOutdated,
+  exitIfConfigOutdated,
   leaveCluster,
-  reconsider,
+  recheckConnectivity,
   startCorosync,
 } from './process.ts';
 import {
-  askAgain,
   connectDevice,
   disconnectDevice,
   endQdevice,
-  loseDevice,
+  onDeviceTimeout,
   receiveAnswer,
   registerDevice,
-  report,
+  reportAgainForLms,
   reportSoon,
+  reportToQnetd,
   startQdevice,
 } from './qdevice.ts';
-import { reconsiderDevices } from './qdevice-network.ts';
+import { recheckQdevices } from './qdevice-network.ts';
 import { dropClient, endQnetd, receiveQuorum, retryLastMan, startQnetd } from './qnetd.ts';
-import { endWindow } from './sync.ts';
-import { reconsiderRings } from './token.ts';
+import { endLastManWindow } from './sync.ts';
+import { recheckRings } from './token.ts';
 import type { QuorumWorld } from './types.ts';
 
-function reconsiderAll(ctx: Context<QuorumWorld>): void {
-  reconsider(ctx, 'network');
-  reconsiderDevices(ctx);
+function recheckAll(ctx: Context<QuorumWorld>): void {
+  recheckConnectivity(ctx, 'network');
+  recheckQdevices(ctx);
 }
 
 function startProcess(ctx: Context<QuorumWorld>, host: string, unit: string, pid: number): void {
@@ -44,7 +44,7 @@ function startProcess(ctx: Context<QuorumWorld>, host: string, unit: string, pid
   if (unit === 'corosync-qdevice') startQdevice(ctx, host, pid);
   if (unit !== 'corosync-qnetd') return;
   startQnetd(ctx, host, pid);
-  reconsiderDevices(ctx);
+  recheckQdevices(ctx);
 }
 
 /**
@@ -60,38 +60,38 @@ function endProcess(ctx: Context<QuorumWorld>, host: string, unit: string, isCle
   if (unit === 'corosync-qdevice') endQdevice(ctx, host, isClean);
   if (unit !== 'corosync-qnetd') return;
   endQnetd(ctx, host);
-  reconsiderDevices(ctx);
+  recheckQdevices(ctx);
 }
 
-export const quorumRoom: RoomFactory<QuorumWorld> = () => ({
+export const quorumSubsystem: SubsystemFactory<QuorumWorld> = () => ({
   name: 'quorum',
-  steady: ['quorum.token-late'],
+  keepsTopology: ['quorum.token-late'],
   timers: {
     'quorum.ready': (ctx, { host, pid }) => becomeReady(ctx, host, pid),
     'quorum.reload': (ctx, { host, pid }) => {
       if (runningOn(ctx.world, host)?.process.pid === pid) reloadConfig(ctx, host);
     },
     'quorum.link': (ctx, payload) => {
-      if (!settleLink(ctx, payload)) return;
-      reconsiderRings(ctx);
-      lookForOthers(ctx, payload.host);
+      if (!applyLinkChange(ctx, payload)) return;
+      recheckRings(ctx);
+      scheduleMerge(ctx, payload.host);
     },
     'quorum.token-late': (ctx, { host, pid, ms }) => {
       const own = runningOn(ctx.world, host);
       if (own?.process.pid === pid) ctx.emit('quorum.token-late', { pid, ms }, host);
     },
-    'quorum.token-lost': (ctx, { host, pid }) => loseToken(ctx, host, pid),
-    'quorum.consensus': (ctx, { host, pid }) => reachConsensus(ctx, host, pid),
+    'quorum.token-lost': (ctx, { host, pid }) => onTokenTimeout(ctx, host, pid),
+    'quorum.consensus': (ctx, { host, pid }) => onConsensusTimeout(ctx, host, pid),
     'quorum.merge': (ctx, { host, pid }) => merge(ctx, host, pid),
-    'quorum.outdated': (ctx, { host, pid }) => endOutdated(ctx, host, pid),
-    'quorum.last-man-standing': (ctx, { host, pid }) => endWindow(ctx, host, pid),
+    'quorum.outdated': (ctx, { host, pid }) => exitIfConfigOutdated(ctx, host, pid),
+    'quorum.last-man-standing': (ctx, { host, pid }) => endLastManWindow(ctx, host, pid),
     'quorum.device-start': (ctx, { host, pid }) => registerDevice(ctx, host, pid),
     'quorum.device-connect': (ctx, { host, pid }) => connectDevice(ctx, host, pid),
-    'quorum.device-report': (ctx, { host, pid }) => report(ctx, host, pid),
+    'quorum.device-report': (ctx, { host, pid }) => reportToQnetd(ctx, host, pid),
     'quorum.device-answer': (ctx, payload) => receiveAnswer(ctx, payload),
     'quorum.device-closed': (ctx, payload) => disconnectDevice(ctx, payload, 'closed'),
     'quorum.device-no-echo': (ctx, payload) => disconnectDevice(ctx, payload, 'no-echo'),
-    'quorum.device-silent': (ctx, { host, pid }) => loseDevice(ctx, host, pid),
+    'quorum.device-silent': (ctx, { host, pid }) => onDeviceTimeout(ctx, host, pid),
     'quorum.qnetd-silence': (ctx, { qnetd, cluster, nodeId }) =>
       dropClient(ctx, qnetd, cluster, nodeId, true),
     'quorum.qnetd-retry': (ctx, { qnetd, cluster, nodeId }) => retryLastMan(ctx, qnetd, cluster, nodeId),
@@ -107,21 +107,21 @@ export const quorumRoom: RoomFactory<QuorumWorld> = () => ({
       const host = event.host ?? '';
       for (const unit of ['corosync-qdevice', 'corosync-qnetd', 'corosync'])
         endProcess(ctx, host, unit, false);
-      reconsiderAll(ctx);
+      recheckAll(ctx);
     },
-    'hardware.power-on': reconsiderAll,
-    'hardware.cable': reconsiderAll,
-    'hardware.nic': reconsiderAll,
-    'hardware.address': reconsiderAll,
-    'hardware.switch': reconsiderAll,
-    'hardware.path': reconsiderAll,
-    'hardware.partition': reconsiderAll,
-    'hardware.heal': reconsiderAll,
-    'hardware.latency': reconsiderAll,
+    'hardware.power-on': recheckAll,
+    'hardware.cable': recheckAll,
+    'hardware.nic': recheckAll,
+    'hardware.address': recheckAll,
+    'hardware.switch': recheckAll,
+    'hardware.path': recheckAll,
+    'hardware.partition': recheckAll,
+    'hardware.heal': recheckAll,
+    'hardware.latency': recheckAll,
     'quorum.membership': (ctx, event) => reportSoon(ctx, event.host ?? ''),
     'quorum.synchronized': (ctx, event) => {
       receiveQuorum(ctx.world, event.host ?? '');
-      askAgain(ctx, event.host ?? '');
+      reportAgainForLms(ctx, event.host ?? '');
     },
     'quorum.gained': (ctx, event) => receiveQuorum(ctx.world, event.host ?? ''),
     'quorum.lost': (ctx, event) => receiveQuorum(ctx.world, event.host ?? ''),

@@ -3,13 +3,13 @@
  * is published.
  */
 import type { Context } from '../kernel/types.ts';
-import { type Running, runningOn } from './paths.ts';
-import { ringMates } from './rings.ts';
+import { type RunningCorosync, runningOn } from './paths.ts';
+import { ringPeers } from './rings.ts';
 import type { CorosyncProcess, Ring } from './state.ts';
 import { DEVICE_SYNC_TIMEOUT_MS, VERSION_CHECK_MS } from './timing.ts';
 import type { QuorumWorld } from './types.ts';
 import {
-  closeWindow,
+  applyLastManStanding,
   enterRing,
   type NodeInfo,
   nodeInfo,
@@ -25,7 +25,7 @@ interface VoteMessage {
   readonly deviceVotes: number;
 }
 
-function voteMessage({ process }: Running): VoteMessage {
+function voteMessage({ process }: RunningCorosync): VoteMessage {
   return { info: nodeInfo(process.votequorum), deviceVotes: process.votequorum.deviceVotes };
 }
 
@@ -35,35 +35,39 @@ function receive(process: CorosyncProcess, message: VoteMessage): void {
 }
 
 /** Emits `quorum.gained` or `quorum.lost` and returns the event's `seq`. */
-function tellQuorum(ctx: Context<QuorumWorld>, { host, process }: Running, isSyncing: boolean): number {
+function emitQuorumChange(
+  ctx: Context<QuorumWorld>,
+  { host, process }: RunningCorosync,
+  isSyncing: boolean,
+): number {
   const { pid, shown, votequorum: vq } = process;
   const data = { pid, members: shown.ring.members, isSyncing, votes: totalVotes(vq), quorum: vq.quorum };
   return ctx.emit(vq.isQuorate ? 'quorum.gained' : 'quorum.lost', data, host);
 }
 
 /** Publishes a change of quorum, unless a synchronisation is in progress. */
-export function publishQuorum(ctx: Context<QuorumWorld>, { host, process }: Running): void {
+export function publishQuorum(ctx: Context<QuorumWorld>, { host, process }: RunningCorosync): void {
   const { isQuorate } = process.votequorum;
   if (process.isSyncing || process.shown.isQuorate === isQuorate) return;
   process.shown.isQuorate = isQuorate;
-  tellQuorum(ctx, { host, process }, false);
+  emitQuorumChange(ctx, { host, process }, false);
 }
 
 /** The reachable members of this node's ring, including itself, sorted by node id. */
-export function circleOf(world: QuorumWorld, own: Running): Running[] {
-  return [own, ...ringMates(world, own)].sort((a, b) => a.process.nodeId - b.process.nodeId);
+export function reachableMembers(world: QuorumWorld, own: RunningCorosync): RunningCorosync[] {
+  return [own, ...ringPeers(world, own)].sort((a, b) => a.process.nodeId - b.process.nodeId);
 }
 
 /** Sends a node's voting status to all members of its ring. */
-export function announce(ctx: Context<QuorumWorld>, own: Running): void {
+export function broadcastVoteInfo(ctx: Context<QuorumWorld>, own: RunningCorosync): void {
   const message = voteMessage(own);
-  for (const member of circleOf(ctx.world, own)) {
+  for (const member of reachableMembers(ctx.world, own)) {
     receive(member.process, message);
     publishQuorum(ctx, member);
   }
 }
 
-function startWindow(ctx: Context<QuorumWorld>, { host, process }: Running): void {
+function startLastManWindow(ctx: Context<QuorumWorld>, { host, process }: RunningCorosync): void {
   ctx.cancel(process.lastManStandingTimer);
   const { lastManStandingWindowMs } = process.votequorum;
   const payload = { host, pid: process.pid };
@@ -71,18 +75,18 @@ function startWindow(ctx: Context<QuorumWorld>, { host, process }: Running): voi
 }
 
 /** Ends the last-man-standing window and recalculates the expected votes. */
-export function endWindow(ctx: Context<QuorumWorld>, host: string, pid: number): void {
+export function endLastManWindow(ctx: Context<QuorumWorld>, host: string, pid: number): void {
   const own = runningOn(ctx.world, host);
   if (own?.process.pid !== pid) return;
   delete own.process.lastManStandingTimer;
-  closeWindow(own.process.votequorum);
+  applyLastManStanding(own.process.votequorum);
   const { quorum } = own.process.votequorum;
   const { expectedVotes } = ownNode(own.process.votequorum);
   ctx.emit('quorum.expected-votes', { pid, expectedVotes, quorum }, host);
   publishQuorum(ctx, own);
 }
 
-function enter(ctx: Context<QuorumWorld>, own: Running, ring: Ring): void {
+function enter(ctx: Context<QuorumWorld>, own: RunningCorosync, ring: Ring): void {
   const { process, host } = own;
   const before = process.shown.ring.members;
   const previous = process.ring.members;
@@ -93,7 +97,7 @@ function enter(ctx: Context<QuorumWorld>, own: Running, ring: Ring): void {
   process.leaving = [];
   process.ring = ring;
   process.isSyncing = true;
-  if (enterRing(process.votequorum, ring.members)) startWindow(ctx, own);
+  if (enterRing(process.votequorum, ring.members)) startLastManWindow(ctx, own);
   const { isDeviceRegistered, isDeviceAlive } = ownNode(process.votequorum);
   process.isWaitingForDevice = isDeviceRegistered && isDeviceAlive;
   if (process.isWaitingForDevice) {
@@ -110,7 +114,7 @@ function enter(ctx: Context<QuorumWorld>, own: Running, ring: Ring): void {
 }
 
 /** Starts the synchronisation of a new ring. Its nodes exchange their votes and wait for their QDevices. */
-export function beginSync(ctx: Context<QuorumWorld>, group: readonly Running[], ring: Ring): void {
+export function beginSync(ctx: Context<QuorumWorld>, group: readonly RunningCorosync[], ring: Ring): void {
   for (const own of group) enter(ctx, own, ring);
   const newest = Math.max(...group.map(({ process }) => process.config.configVersion));
   for (const { host, process } of group) {
@@ -125,7 +129,7 @@ export function beginSync(ctx: Context<QuorumWorld>, group: readonly Running[], 
   if (first) finishSync(ctx, first);
 }
 
-function complete(ctx: Context<QuorumWorld>, own: Running): void {
+function complete(ctx: Context<QuorumWorld>, own: RunningCorosync): void {
   const { process, host } = own;
   const { votequorum: vq, pid, ring } = process;
   recalculate(vq, false);
@@ -135,10 +139,10 @@ function complete(ctx: Context<QuorumWorld>, own: Running): void {
   const { expectedVotes } = ownNode(vq);
   if (vq.isWaitingForAll)
     ctx.emit('quorum.waiting-for-all', { pid, votes: totalVotes(vq), expectedVotes }, host);
-  const toldSeq = wasQuorate === vq.isQuorate ? process.membershipSeq : tellQuorum(ctx, own, true);
+  const causeSeq = wasQuorate === vq.isQuorate ? process.membershipSeq : emitQuorumChange(ctx, own, true);
   const ringId = { lowestNodeId: ring.lowestNodeId, counter: ring.counter };
   const counted = { wasQuorate, isQuorate: vq.isQuorate, votes: totalVotes(vq), quorum: vq.quorum };
-  ctx.because(toldSeq, () =>
+  ctx.because(causeSeq, () =>
     ctx.emit('quorum.synchronized', { pid, ringId, members: ring.members, ...counted }, host),
   );
 }
@@ -147,12 +151,12 @@ function complete(ctx: Context<QuorumWorld>, own: Running): void {
  * Completes the synchronisation for all members once none of them is waiting. It is abandoned if a member is already
  * forming the next membership, which starts its own.
  */
-export function finishSync(ctx: Context<QuorumWorld>, own: Running): void {
-  const circle = circleOf(ctx.world, own);
-  if (circle.some(({ process }) => process.phase !== 'operational')) return;
-  if (circle.length > 1 && circle.some(({ process }) => process.versionCheck === 'outdated')) return;
-  if (circle.some(({ process }) => process.isWaitingForDevice)) return;
-  for (const member of circle) {
+export function finishSync(ctx: Context<QuorumWorld>, own: RunningCorosync): void {
+  const members = reachableMembers(ctx.world, own);
+  if (members.some(({ process }) => process.phase !== 'operational')) return;
+  if (members.length > 1 && members.some(({ process }) => process.versionCheck === 'outdated')) return;
+  if (members.some(({ process }) => process.isWaitingForDevice)) return;
+  for (const member of members) {
     if (member.process.isSyncing) ctx.because(member.process.membershipSeq, () => complete(ctx, member));
   }
 }

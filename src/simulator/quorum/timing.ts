@@ -6,16 +6,16 @@ import type { CorosyncConfig } from './types.ts';
 
 const TOKEN_DEFAULT_MS = 3000;
 const TOKEN_COEFFICIENT_DEFAULT_MS = 650;
-const MORE_THAN = 2;
+const BASE_NODE_COUNT = 2;
 
 /** A range in milliseconds from which a delay is drawn. */
-export type Spread = readonly [minMs: number, maxMs: number];
+export type DelayRange = readonly [minMs: number, maxMs: number];
 
 /** Milliseconds without a token after which a member counts as failed: grows with each node beyond two. */
 export function tokenMs(config: CorosyncConfig): number {
   const base = config.tokenMs ?? TOKEN_DEFAULT_MS;
   const perNode = config.tokenCoefficientMs ?? TOKEN_COEFFICIENT_DEFAULT_MS;
-  return base + Math.max(0, config.nodes.length - MORE_THAN) * perNode;
+  return base + Math.max(0, config.nodes.length - BASE_NODE_COUNT) * perNode;
 }
 
 /** The consensus timeout, after which a membership is formed without the unresponsive nodes. */
@@ -29,55 +29,55 @@ export function tokenWarningMs(config: CorosyncConfig): number {
 }
 
 /** The last token was seen this long before the failure. */
-export const TOKEN_AGE: Spread = [100, 300];
+export const TOKEN_AGE: DelayRange = [100, 300];
 
 /**
  * The time from process start until corosync is ready: reading the configuration, loading services and starting knet.
  */
-export const START_UP: Spread = [350, 480];
+export const START_UP: DelayRange = [350, 480];
 
 /** The time until knet marks the link to a crashed peer as down: the next ping gets "port unreachable". */
-export function linkCrashSpread(config: CorosyncConfig): Spread {
+export function linkCrashDelay(config: CorosyncConfig): DelayRange {
   return [Math.round(tokenMs(config) * 0.03), Math.round(tokenMs(config) * 0.3)];
 }
 
 /** The link-down delay in the gather phase, in which a join message gets "port unreachable" every 50 ms. */
-export const LINK_DOWN_WHILE_GATHERING: Spread = [20, 100];
+export const LINK_DOWN_WHILE_GATHERING: DelayRange = [20, 100];
 
 /** The link-down delay after the peer has shut down cleanly. */
-export const LINK_DOWN_AFTER_LEAVE: Spread = [810, 1700];
+export const LINK_DOWN_AFTER_LEAVE: DelayRange = [810, 1700];
 
 /** The link-down delay when packets are dropped. knet's ping interval depends on the token timeout. */
-export function linkCutSpread(config: CorosyncConfig): Spread {
+export function linkCutDelay(config: CorosyncConfig): DelayRange {
   return [Math.round(tokenMs(config) * 0.32), Math.round(tokenMs(config) * 0.5)];
 }
 
 /** The link-up delay for a newly started peer: knet needs two replies, and pings every quarter of the token timeout. */
-export function linkStartSpread(config: CorosyncConfig): Spread {
+export function linkStartDelay(config: CorosyncConfig): DelayRange {
   return [Math.round(tokenMs(config) * 0.54), Math.round(tokenMs(config) * 0.66)];
 }
 
 /** The link-up delay for a restored link. knet's ping interval depends on the token timeout. */
-export function linkUpSpread(config: CorosyncConfig): Spread {
+export function linkUpDelay(config: CorosyncConfig): DelayRange {
   return [Math.round(tokenMs(config) * 0.6), Math.round(tokenMs(config) * 0.82)];
 }
 
 /** The delay until the next token retransmission. A token is retransmitted four times before it counts as lost. */
-export function tokenRepeatSpread(config: CorosyncConfig): Spread {
+export function tokenRetransmitDelay(config: CorosyncConfig): DelayRange {
   return [1, Math.round(tokenMs(config) / 4.2)];
 }
 
 /** The time from the first packet between two rings until they have merged. */
-export const MERGE: Spread = [150, 450];
+export const MERGE: DelayRange = [150, 450];
 
 /** A node that looks for a membership repeats its join message every 50 ms. */
-export const JOIN_REPEAT: Spread = [1, 50];
+export const JOIN_REPEAT: DelayRange = [1, 50];
 
 /** The time until a node of another ring notices a new ring, which starts its state exchange at once. */
-export const STRANGER: Spread = [2, 4];
+export const FOREIGN_RING_DELAY: DelayRange = [2, 4];
 
 /** The time from a leave message to the new membership. */
-export const LEAVE: Spread = [10, 30];
+export const LEAVE: DelayRange = [10, 30];
 
 /** The time until members have compared their `config_version` and a node with an older one exits. */
 export const VERSION_CHECK_MS = 2;
@@ -88,13 +88,13 @@ export const MTU_DISCOVERY_MS = 1000;
 /** corosync waits for its device this long when a membership is new (`quorum.device.sync_timeout`). */
 export const DEVICE_SYNC_TIMEOUT_MS = 30_000;
 /** The time until votequorum notices a dead device, which polls every 5 s and counts as lost after 10 s. */
-export const DEVICE_LOST: Spread = [5_000, 10_000];
-export const DEVICE_CONNECT: Spread = [40, 140];
-export const DEVICE_REPORT: Spread = [5, 40];
-export const DEVICE_ANSWER: Spread = [10, 250];
+export const DEVICE_LOST: DelayRange = [5_000, 10_000];
+export const DEVICE_CONNECT: DelayRange = [40, 140];
+export const DEVICE_REPORT: DelayRange = [5, 40];
+export const DEVICE_ANSWER: DelayRange = [10, 250];
 export const DEVICE_CLOSED_MS = 8;
 /** The time from losing the connection to qnetd until the first reconnection attempt. */
-export const DEVICE_RETRY: Spread = [2_000, 2_500];
+export const DEVICE_RETRY: DelayRange = [2_000, 2_500];
 
 /** The timeout of a connection attempt, after which the next one starts. */
 const DEVICE_ATTEMPT_MS = 8_000;
@@ -115,6 +115,6 @@ const HEARTBEAT_MS = 8_000;
 /** lms reconsiders a waiting node after a quarter of the heartbeat interval (qnetd-client-algo-timer.c). */
 export const LMS_RETRY_MS = HEARTBEAT_MS / 4;
 /** The time until the QDevice disconnects because its heartbeat gets no reply. */
-export const DEVICE_NO_ECHO: Spread = [11_000, 12_000];
+export const DEVICE_NO_ECHO: DelayRange = [11_000, 12_000];
 /** The time until qnetd drops an unresponsive client. */
-export const QNETD_SILENCE: Spread = [9_100, 10_100];
+export const QNETD_SILENCE: DelayRange = [9_100, 10_100];

@@ -1,7 +1,7 @@
 /** The token timers of a ring. They run only while the ring is broken, so a healthy ring causes no events. */
 import type { Context } from '../kernel/types.ts';
-import { connectionsOf, type Running } from './paths.ts';
-import { isRingWhole } from './rings.ts';
+import { connectionsOf, type RunningCorosync } from './paths.ts';
+import { isRingIntact } from './rings.ts';
 import type { CorosyncProcess } from './state.ts';
 import { TOKEN_AGE, tokenMs, tokenWarningMs } from './timing.ts';
 import type { QuorumWorld } from './types.ts';
@@ -31,7 +31,11 @@ export function cancelProcessTimers(ctx: Context<QuorumWorld>, process: Corosync
 }
 
 /** Starts the token warning and timeout timers for a node that last saw the token `ageMs` ago. */
-export function awaitToken(ctx: Context<QuorumWorld>, { host, process }: Running, ageMs: number): void {
+export function awaitToken(
+  ctx: Context<QuorumWorld>,
+  { host, process }: RunningCorosync,
+  ageMs: number,
+): void {
   const { pid, config } = process;
   const warnMs = tokenWarningMs(config);
   if (warnMs > 0)
@@ -44,13 +48,13 @@ export function awaitToken(ctx: Context<QuorumWorld>, { host, process }: Running
 }
 
 /** Starts the token timers in broken rings and cancels them in intact ones. */
-export function reconsiderRings(ctx: Context<QuorumWorld>): void {
+export function recheckRings(ctx: Context<QuorumWorld>): void {
   const { all, connected } = connectionsOf(ctx.world);
   const ages = new Map<string, number>();
   for (const own of all) {
     const { process } = own;
     if (process.phase !== 'operational') continue;
-    if (isRingWhole(own, all, connected)) {
+    if (isRingIntact(own, all, connected)) {
       cancelTokenTimers(ctx, process);
     } else if (process.tokenTimer === undefined) {
       const ringName = `${process.ring.lowestNodeId}.${process.ring.counter}`;

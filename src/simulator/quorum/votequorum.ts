@@ -127,21 +127,21 @@ export function nodeInfo(vq: Votequorum): NodeInfo {
 export function receiveNodeInfo(vq: Votequorum, info: NodeInfo): void {
   const { nodeId, expectedVotes, ...rest } = info;
   const own = ownNode(vq);
-  const isBelieved = !vq.isQuorate && info.isQuorate;
+  const trustsSender = !vq.isQuorate && info.isQuorate;
   const node = vq.nodes[nodeId] ?? { ...rest, isMember: true, expectedVotes };
   Object.assign(node, rest, { isMember: true });
   vq.nodes[nodeId] = node;
-  if (isBelieved) own.expectedVotes = expectedVotes;
+  if (trustsSender) own.expectedVotes = expectedVotes;
   node.expectedVotes = info.isQuorate ? expectedVotes : own.expectedVotes;
   if (vq.lastManStanding && node.votes > 1) vq.lastManStanding = false;
-  recalculate(vq, isBelieved);
+  recalculate(vq, trustsSender);
   if (info.isQuorate && !info.isWaitingForAll) setWaiting(vq, false);
 }
 
 /** Handles a node's report of its device's configured votes. */
 export function receiveDeviceVotes(vq: Votequorum, senderId: number, votes: number): void {
-  const isBelieved = !vq.isQuorate && vq.nodes[senderId]?.isQuorate === true;
-  vq.deviceVotes = isBelieved ? votes : Math.max(vq.deviceVotes, votes);
+  const trustsSender = !vq.isQuorate && vq.nodes[senderId]?.isQuorate === true;
+  vq.deviceVotes = trustsSender ? votes : Math.max(vq.deviceVotes, votes);
   recalculate(vq, false);
 }
 
@@ -177,7 +177,7 @@ function lowestIsHere(vq: Votequorum): boolean {
  * Ends the last-man-standing window: a quorate partition lowers its expected votes to its remaining members and
  * device.
  */
-export function closeWindow(vq: Votequorum): void {
+export function applyLastManStanding(vq: Votequorum): void {
   if (!vq.isQuorate) return;
   recalculate(vq, true, members(vq).length + (vq.deviceVotes > 0 ? 1 : 0));
 }

@@ -1,9 +1,9 @@
 /** Finds the next occurrence of a calendar event. */
-import { remembering } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/remembering.ts';
 import { type CalendarEvent, type Field, LAST_YEAR, parseCalendarEvent } from './calendar-parser.ts';
 
 /** A memoised `parseCalendarEvent`. */
-export const readCalendarEvent = remembering(parseCalendarEvent);
+export const readCalendarEvent = memoize(parseCalendarEvent);
 
 /** The API's error message if the schedule is invalid. */
 export function scheduleProblem(text: string): string | undefined {

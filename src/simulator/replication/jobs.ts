@@ -1,6 +1,6 @@
 /** Replication jobs: `/etc/pve/replication.cfg`. */
 
-import { remembering } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/remembering.ts';
 import type { Context } from '../kernel/types.ts';
 import { runningPmxcfs } from '../pmxcfs/cluster-link.ts';
 import { entryAt } from '../pmxcfs/database.ts';
@@ -21,7 +21,7 @@ function optional<K extends string>(key: K, value: string | undefined): { readon
 }
 
 /** Parses the file into jobs, sorted by id. */
-const readJobs = remembering((text): readonly ReplicationJob[] =>
+const readJobs = memoize((text): readonly ReplicationJob[] =>
   readSections(text)
     .flatMap(({ type, id, properties }): ReplicationJob[] => {
       const [, guest] = JOB_ID.exec(id) ?? [];
@@ -92,7 +92,7 @@ export function writeJobs<W extends ReplicationWorld>(
  * Updates a guest's jobs after it has moved to `node`: all get it as their source, and the job that targeted it now
  * targets `formerNode` (`switch_replication_job_target`). Writes nothing if they are up to date.
  */
-export function turnJobs<W extends ReplicationWorld>(
+export function switchJobTargets<W extends ReplicationWorld>(
   ctx: Context<W>,
   host: string,
   guest: string,
@@ -100,9 +100,9 @@ export function turnJobs<W extends ReplicationWorld>(
   formerNode: string,
 ): void {
   const jobs = jobsOf(ctx.world, host);
-  const isTurned = (job: ReplicationJob) =>
+  const isUpToDate = (job: ReplicationJob) =>
     job.guest !== guest || (job.source === node && job.target !== node);
-  if (jobs.every(isTurned)) return;
+  if (jobs.every(isUpToDate)) return;
   writeJobs(
     ctx,
     host,

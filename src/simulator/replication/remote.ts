@@ -11,7 +11,7 @@ import { storageRefusalText } from '../storage/texts.ts';
 import { storageOf } from '../storage/volume-id.ts';
 import { volumesOf } from '../storage/volumes.ts';
 import { jobsOf, writeJobs } from './jobs.ts';
-import { changeRun, say } from './say.ts';
+import { changeRun, logRun } from './say.ts';
 import { saveState, stateOf } from './state.ts';
 import { noCommonBase, prepareFailure } from './texts.ts';
 import { networkFailure, replicationTraffic } from './traffic.ts';
@@ -56,7 +56,7 @@ function removeStale<W extends ReplicationWorld>(
       const stale = staleSnapshots(ctx.world, job.target, id, job, isAll ? '' : last);
       const hasLast = hasSnapshot(ctx.world, job.target, id, last);
       for (const name of isAll || hasLast ? stale : []) {
-        run = say(
+        run = logRun(
           ctx,
           run,
           `(remote_prepare_local_job) delete stale replication snapshot '${name}' on ${id}`,
@@ -64,7 +64,7 @@ function removeStale<W extends ReplicationWorld>(
         deleteVolumeSnapshot(ctx, job.target, id, name);
       }
       if (isWanted || (stale.length === 0 && !hasLast)) continue;
-      run = say(ctx, run, `(remote_prepare_local_job) ${job.id}: delete stale volume '${id}'`);
+      run = logRun(ctx, run, `(remote_prepare_local_job) ${job.id}: delete stale volume '${id}'`);
       freeVolume(ctx, job.target, id);
     }
   }
@@ -86,7 +86,11 @@ export function prepareTarget<W extends ReplicationWorld>(
     targetProblem(ctx, before, [...new Set(volumes.map(storageOf))]) ??
     networkFailure(ctx.world, host, traffic);
   if (problem !== undefined) {
-    const run = say(ctx, before, ...problem.split('\n').map((line) => `(remote_prepare_local_job) ${line}`));
+    const run = logRun(
+      ctx,
+      before,
+      ...problem.split('\n').map((line) => `(remote_prepare_local_job) ${line}`),
+    );
     return prepareFailure(ctx.world, run, state.storeid_list ?? [], state.last_sync);
   }
   removeStale(ctx, before, storages, false);
@@ -108,19 +112,19 @@ export function removeCopies<W extends ReplicationWorld>(
   before: ReplicationRun,
 ): string | undefined {
   const { job, host, volumes } = before;
-  let run = say(ctx, before, `start job removal - mode '${job.removal}'`);
+  let run = logRun(ctx, before, `start job removal - mode '${job.removal}'`);
   const state = stateOf(ctx.world, host, job);
   if (job.removal === 'full' && job.target !== host) {
     const problem = targetProblem(ctx, run, []);
     if (problem !== undefined) {
-      run = say(ctx, run, `(remote_prepare_local_job) ${problem}`);
+      run = logRun(ctx, run, `(remote_prepare_local_job) ${problem}`);
       return prepareFailure(ctx.world, changeRun(ctx, run, { volumes: [] }), state.storeid_list ?? [], 1);
     }
     run = removeStale(ctx, run, [...volumes.map(storageOf), ...(state.storeid_list ?? [])], true);
   }
   for (const volume of volumes) {
     for (const name of staleSnapshots(ctx.world, host, volume, job, '')) {
-      run = say(ctx, run, `delete stale replication snapshot '${name}' on ${volume}`);
+      run = logRun(ctx, run, `delete stale replication snapshot '${name}' on ${volume}`);
       deleteVolumeSnapshot(ctx, host, volume, name);
     }
   }
@@ -130,6 +134,6 @@ export function removeCopies<W extends ReplicationWorld>(
     host,
     jobsOf(ctx.world, host).filter(({ id }) => id !== job.id),
   );
-  say(ctx, run, 'job removed');
+  logRun(ctx, run, 'job removed');
   return undefined;
 }

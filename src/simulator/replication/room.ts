@@ -1,17 +1,17 @@
 /** Registers the timers and event listeners of the storage replication subsystem. */
-import type { Room } from '../kernel/types.ts';
+import type { Subsystem } from '../kernel/types.ts';
 import '../hardware/events.ts';
 import { guestOfPath } from '../pmxcfs/guests.ts';
 import { REPLICATION_CFG } from './jobs.ts';
-import { beginRound, goOn, planRound } from './scheduler.ts';
-import { step } from './steps.ts';
+import { beginRound, continueRound, planRound } from './scheduler.ts';
+import { runReplicationStep } from './steps.ts';
 import type { ReplicationWorld } from './types.ts';
 
 /** Creates the subsystem. All of its state is in the World. */
-export function replicationRoom<W extends ReplicationWorld>(): Room<W> {
+export function replicationSubsystem<W extends ReplicationWorld>(): Subsystem<W> {
   return {
     name: 'replication',
-    steady: [
+    keepsTopology: [
       'replication.round',
       'replication.round-failed',
       'replication.job-failed',
@@ -22,10 +22,10 @@ export function replicationRoom<W extends ReplicationWorld>(): Room<W> {
     ],
     timers: {
       'replication.round': (ctx, { host }) => beginRound(ctx, host),
-      'replication.step': step,
+      'replication.step': runReplicationStep,
     },
     listeners: {
-      'replication.ended': (ctx, { host = '' }) => goOn(ctx, host),
+      'replication.ended': (ctx, { host = '' }) => continueRound(ctx, host),
       'os.unit-ready': (ctx, { host = '', data }) => {
         if (data.unit === 'pvescheduler') planRound(ctx, host);
       },

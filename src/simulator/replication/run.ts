@@ -2,22 +2,22 @@
 
 import { findGuest, guestConfig } from '../guests/config.ts';
 import type { Context } from '../kernel/types.ts';
-import { takePid } from '../os/units.ts';
-import { secondsAt } from '../os/wall-clock.ts';
+import { allocatePid } from '../os/units.ts';
+import { epochSecondsOf } from '../os/wall-clock.ts';
 import { deleteVolumeSnapshot, hasSnapshot } from '../storage/snapshots.ts';
-import { changeRun, runOf, say } from './say.ts';
+import { changeRun, logRun, runOf } from './say.ts';
 import { saveState, stateOf } from './state.ts';
-import type { ReplicationJob, ReplicationRun, ReplicationWorld, Step } from './types.ts';
+import type { ReplicationJob, ReplicationRun, ReplicationStep, ReplicationWorld } from './types.ts';
 import { snapshotName } from './volumes.ts';
 
 /** `locked`: the run did not start, because the guest is being migrated or replicated. */
 export type StartOutcome = 'started' | 'locked';
 
 /** Schedules the next step after `delayMs`. */
-export function next<W extends ReplicationWorld>(
+export function scheduleStep<W extends ReplicationWorld>(
   ctx: Context<W>,
   { host, job, pid }: ReplicationRun,
-  step: Step,
+  step: ReplicationStep,
   delayMs: number,
 ): void {
   ctx.schedule(delayMs, 'replication.step', { host, job: job.id, pid, step });
@@ -54,8 +54,8 @@ export function startRun<W extends ReplicationWorld>(
   const { world } = ctx;
   const os = world.os[host];
   if (os === undefined || (!isForMigration && isLocked(world, host, job))) return 'locked';
-  const startedAtS = secondsAt(world, ctx.nowMs);
-  const pid = takePid(os);
+  const startedAtS = epochSecondsOf(world, ctx.nowMs);
+  const pid = allocatePid(os);
   world.replication[host] ??= { runs: {} };
   const state = stateOf(world, host, job);
   saveState(ctx, host, job, {
@@ -74,8 +74,8 @@ export function startRun<W extends ReplicationWorld>(
     {},
   );
   ctx.emit('replication.started', { job: job.id, guest: job.guest, target: job.target }, host);
-  say(ctx, run, 'start replication job');
-  next(ctx, run, 'prepare', 0);
+  logRun(ctx, run, 'start replication job');
+  scheduleStep(ctx, run, 'prepare', 0);
   return 'started';
 }
 
@@ -86,7 +86,11 @@ export function finish<W extends ReplicationWorld>(
   error?: string,
 ): void {
   const { job, host, startedAtS, startedAtMs } = before;
-  say(ctx, before, error === undefined ? 'end replication job' : `end replication job with error: ${error}`);
+  logRun(
+    ctx,
+    before,
+    error === undefined ? 'end replication job' : `end replication job with error: ${error}`,
+  );
   const { pid: _, ptime: __, error: ___, ...state } = stateOf(ctx.world, host, job);
   const jitterMicros = ctx.randomInt('replication', 0, 999_999);
   const duration = Math.round((ctx.nowMs - startedAtMs) * 1000 + jitterMicros / 1000) / 1_000_000;
@@ -99,10 +103,10 @@ export function finish<W extends ReplicationWorld>(
   }
   const run = runOf(ctx.world, host, job.id) ?? before;
   changeRun(ctx, run, { result: error === undefined ? 'ok' : { error }, transfer: undefined });
-  const told = { job: job.id, guest: job.guest, target: job.target };
+  const payload = { job: job.id, guest: job.guest, target: job.target };
   if (error !== undefined && run.isScheduled)
     ctx.emit('replication.job-failed', { job: job.id, pid: run.pid, error }, host);
-  ctx.emit('replication.ended', error === undefined ? told : { ...told, error }, host);
+  ctx.emit('replication.ended', error === undefined ? payload : { ...payload, error }, host);
 }
 
 /** Deletes the new snapshots of a failed run and ends it with `error`. */
@@ -115,7 +119,7 @@ export function abort<W extends ReplicationWorld>(
   const name = snapshotName(run.job, run.startedAtS);
   for (const volume of run.volumes) {
     if (!hasSnapshot(ctx.world, run.host, volume, name)) continue;
-    run = say(ctx, run, `delete previous replication snapshot '${name}' on ${volume}`);
+    run = logRun(ctx, run, `delete previous replication snapshot '${name}' on ${volume}`);
     deleteVolumeSnapshot(ctx, run.host, volume, name);
   }
   finish(ctx, run, error);

@@ -23,7 +23,7 @@ export function changeRun<W extends ReplicationWorld>(
 }
 
 /** Adds lines to the run and its log. */
-export function say<W extends ReplicationWorld>(
+export function logRun<W extends ReplicationWorld>(
   ctx: Context<W>,
   run: ReplicationRun,
   ...texts: readonly string[]

@@ -5,10 +5,10 @@
 
 import type { Context } from '../kernel/types.ts';
 import { isUnitActive, unitState } from '../os/units.ts';
-import { secondsAt } from '../os/wall-clock.ts';
+import { epochSecondsOf } from '../os/wall-clock.ts';
 import { isWritable } from '../pmxcfs/cluster-link.ts';
 import { type LocalJob, localJobs, nextJob } from './due.ts';
-import { jobsOf, turnJobs, writeJobs } from './jobs.ts';
+import { jobsOf, switchJobTargets, writeJobs } from './jobs.ts';
 import { isLocked, startRun } from './run.ts';
 import { keepStatesOf } from './state.ts';
 import type { ReplicationWorld } from './types.ts';
@@ -39,7 +39,7 @@ export function planRound<W extends ReplicationWorld>(ctx: Context<W>, host: str
     delete known.timer;
   }
   if (!isUnitActive(world, host, 'pvescheduler') || isRunning(world, host)) return;
-  const roundS = nextRoundS(localJobs(world, host), host, secondsAt(world, ctx.nowMs));
+  const roundS = nextRoundS(localJobs(world, host), host, epochSecondsOf(world, ctx.nowMs));
   if (roundS === undefined) return;
   const delayMs = roundS * 1000 - world.kernel.startEpochMs - ctx.nowMs;
   const state = known ?? { runs: {} };
@@ -51,7 +51,7 @@ export function planRound<W extends ReplicationWorld>(ctx: Context<W>, host: str
  * Reverses the jobs of guests that have come from another node, as after an HA recovery, and fills in a missing
  * `source`.
  */
-export function noticeStolenGuests<W extends ReplicationWorld>(ctx: Context<W>, host: string): void {
+export function updateJobSources<W extends ReplicationWorld>(ctx: Context<W>, host: string): void {
   for (const { job } of localJobs(ctx.world, host)) {
     if (job.source === undefined) {
       const jobs = jobsOf(ctx.world, host);
@@ -61,20 +61,20 @@ export function noticeStolenGuests<W extends ReplicationWorld>(ctx: Context<W>, 
         jobs.map((other) => (other.id === job.id ? { ...other, source: host } : other)),
       );
     } else if (job.source !== host) {
-      turnJobs(ctx, host, job.guest, host, job.source);
+      switchJobTargets(ctx, host, job.guest, host, job.source);
     }
   }
 }
 
 /** Starts the next job of the round, or schedules the next round if none is left. */
-export function goOn<W extends ReplicationWorld>(ctx: Context<W>, host: string): void {
+export function continueRound<W extends ReplicationWorld>(ctx: Context<W>, host: string): void {
   const state = ctx.world.replication[host];
   const iterationS = state?.iterationS;
   if (state === undefined || iterationS === undefined) {
     planRound(ctx, host);
     return;
   }
-  const nowS = secondsAt(ctx.world, ctx.nowMs);
+  const nowS = epochSecondsOf(ctx.world, ctx.nowMs);
   const free = localJobs(ctx.world, host).filter(({ job }) => !isLocked(ctx.world, host, job));
   const found = nextJob(free, iterationS, nowS);
   if (found !== undefined && startRun(ctx, host, found.job, { iterationS, isScheduled: true }) === 'started')
@@ -99,12 +99,12 @@ export function beginRound<W extends ReplicationWorld>(ctx: Context<W>, host: st
     planRound(ctx, host);
     return;
   }
-  noticeStolenGuests(ctx, host);
+  updateJobSources(ctx, host);
   keepStatesOf(
     ctx,
     host,
     localJobs(ctx.world, host).map(({ job }) => job),
   );
-  state.iterationS = secondsAt(ctx.world, ctx.nowMs);
-  goOn(ctx, host);
+  state.iterationS = epochSecondsOf(ctx.world, ctx.nowMs);
+  continueRound(ctx, host);
 }

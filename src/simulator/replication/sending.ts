@@ -2,11 +2,11 @@
 import type { Context } from '../kernel/types.ts';
 import { type ConnectionState, connectionState } from '../pmxcfs/connection.ts';
 import { copyVolume, type Export, estimateExport } from '../storage/copy-volume.ts';
-import { nextLook, paceLine, SSH_BYTES_PER_SECOND } from '../storage/pace.ts';
+import { nextTick, SSH_BYTES_PER_SECOND, sendProgressLine } from '../storage/pace.ts';
 import { storageRefusalText } from '../storage/texts.ts';
 import { datasetOf, findVolume } from '../storage/volumes.ts';
-import { abort, next } from './run.ts';
-import { changeRun, say } from './say.ts';
+import { abort, scheduleStep } from './run.ts';
+import { changeRun, logRun } from './say.ts';
 import { stateOf } from './state.ts';
 import { exportFailure, noCommonBase } from './texts.ts';
 import { connectVia, replicationTraffic } from './traffic.ts';
@@ -41,7 +41,7 @@ export function sendVolume<W extends ReplicationWorld>(
     wanted.base === undefined
       ? `full sync '${volume}' (${wanted.snapshot})`
       : `incremental sync '${volume}' (${wanted.base} => ${wanted.snapshot})`;
-  const run = say(ctx, started, what);
+  const run = logRun(ctx, started, what);
   const estimated = estimateExport(ctx.world, run.host, wanted);
   if (!estimated.ok) {
     abort(ctx, run, storageRefusalText(estimated.refusal));
@@ -57,9 +57,9 @@ export function sendVolume<W extends ReplicationWorld>(
     bytesPerSecond: Math.min(SSH_BYTES_PER_SECOND, limit),
     ...connectVia(ctx.world, run.job.target, replicationTraffic(ctx.world, run)),
   };
-  const sending = changeRun(ctx, say(ctx, run, ...lines), { transfer });
-  const look = nextLook(transfer, ctx.nowMs);
-  next(ctx, sending, look.step, look.ms);
+  const sending = changeRun(ctx, logRun(ctx, run, ...lines), { transfer });
+  const tick = nextTick(transfer, ctx.nowMs);
+  scheduleStep(ctx, sending, tick.step, tick.ms);
 }
 
 /** The state of the transfer's connection. Its timeout counts from the run's last log line. */
@@ -71,43 +71,43 @@ function connectionOf(
   return connectionState(world, host, transfer, lines.at(-1)?.atMs ?? 0);
 }
 
-function cutOff<W extends ReplicationWorld>(
+function abortOnDisconnect<W extends ReplicationWorld>(
   ctx: Context<W>,
   before: ReplicationRun,
   transfer: Transfer,
 ): void {
-  const run = say(ctx, before, 'client_loop: send disconnect: Broken pipe');
+  const run = logRun(ctx, before, 'client_loop: send disconnect: Broken pipe');
   abort(ctx, run, exportFailure(ctx.world, run, transfer));
 }
 
 /** Returns whether the connection is open. If it is silent, schedules another check; if it is lost, aborts the run. */
-function isHeard<W extends ReplicationWorld>(
+function checkConnection<W extends ReplicationWorld>(
   ctx: Context<W>,
   run: ReplicationRun,
   transfer: Transfer,
 ): boolean {
   const state = connectionOf(ctx.world, run, transfer);
-  if (state === 'lost') cutOff(ctx, run, transfer);
-  if (state === 'silent') next(ctx, run, 'progress', 1000);
+  if (state === 'lost') abortOnDisconnect(ctx, run, transfer);
+  if (state === 'silent') scheduleStep(ctx, run, 'progress', 1000);
   return state === 'open';
 }
 
 /** Logs the progress of the transfer, once per second. */
-export function progress<W extends ReplicationWorld>(
+export function logTransferProgress<W extends ReplicationWorld>(
   ctx: Context<W>,
   before: ReplicationRun,
   transfer: Transfer,
 ): void {
-  if (!isHeard(ctx, before, transfer)) return;
+  if (!checkConnection(ctx, before, transfer)) return;
   const { job, host, startedAtS } = before;
   const snapshot = `${datasetOf(ctx.world, host, transfer.volume)}@${snapshotName(job, startedAtS)}`;
-  const run = say(ctx, before, paceLine(ctx.world, host, snapshot, transfer));
-  const look = nextLook(transfer, ctx.nowMs);
-  next(ctx, run, look.step, look.ms);
+  const run = logRun(ctx, before, sendProgressLine(ctx.world, host, snapshot, transfer));
+  const tick = nextTick(transfer, ctx.nowMs);
+  scheduleStep(ctx, run, tick.step, tick.ms);
 }
 
 /** Imports the volume on the target. Returns an error message on failure. */
-function importProblem<W extends ReplicationWorld>(
+function importOnTarget<W extends ReplicationWorld>(
   ctx: Context<W>,
   { host, job, startedAtS }: ReplicationRun,
   { volume, base }: Transfer,
@@ -121,18 +121,18 @@ function importProblem<W extends ReplicationWorld>(
 }
 
 /** Completes the transfer. The target then has the volume as of the run's snapshot. */
-export function arrive<W extends ReplicationWorld>(
+export function finishTransfer<W extends ReplicationWorld>(
   ctx: Context<W>,
   before: ReplicationRun,
   transfer: Transfer,
 ): void {
-  if (!isHeard(ctx, before, transfer)) return;
-  const problem = importProblem(ctx, before, transfer);
+  if (!checkConnection(ctx, before, transfer)) return;
+  const problem = importOnTarget(ctx, before, transfer);
   if (problem !== undefined) {
-    const run = say(ctx, before, ...problem.split('\n'));
+    const run = logRun(ctx, before, ...problem.split('\n'));
     abort(ctx, run, exportFailure(ctx.world, run, transfer));
     return;
   }
-  const run = say(ctx, before, `successfully imported '${transfer.volume}'`);
-  next(ctx, changeRun(ctx, run, { transfer: undefined }), 'send', 0);
+  const run = logRun(ctx, before, `successfully imported '${transfer.volume}'`);
+  scheduleStep(ctx, changeRun(ctx, run, { transfer: undefined }), 'send', 0);
 }

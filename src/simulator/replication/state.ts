@@ -1,6 +1,6 @@
 /** Reads and writes `/var/lib/pve-manager/pve-replication-state.json`, a node's job states by guest and target. */
 import * as z from 'zod/mini';
-import { remembering } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/remembering.ts';
 import type { Context } from '../kernel/types.ts';
 import { putFile } from '../os/files/put-file.ts';
 import type { OsWorld } from '../os/types.ts';
@@ -27,7 +27,7 @@ export type GuestStates = Readonly<Record<string, JobState>>;
 type States = Readonly<Record<string, GuestStates>>;
 
 /** A malformed file is treated as empty. */
-const readStates = remembering((text): States => {
+const readStates = memoize((text): States => {
   try {
     const read = states.safeParse(JSON.parse(text));
     return read.success ? read.data : {};

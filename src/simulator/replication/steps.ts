@@ -8,18 +8,18 @@ import { canReachNode } from '../pmxcfs/host-address.ts';
 import { deleteVolumeSnapshot, snapshotVolume } from '../storage/snapshots.ts';
 import { storageRefusalText } from '../storage/texts.ts';
 import { prepareTarget, removeCopies } from './remote.ts';
-import { abort, finish, next } from './run.ts';
-import { changeRun, runOf, say } from './say.ts';
-import { arrive, CALL_MS, progress, sendVolume } from './sending.ts';
+import { abort, finish, scheduleStep } from './run.ts';
+import { changeRun, logRun, runOf } from './say.ts';
+import { CALL_MS, finishTransfer, logTransferProgress, sendVolume } from './sending.ts';
 import { replicationTraffic } from './traffic.ts';
-import type { ReplicationRun, ReplicationWorld, Step } from './types.ts';
+import type { ReplicationRun, ReplicationStep, ReplicationWorld } from './types.ts';
 import { replicatedVolumes, snapshotName, staleSnapshots } from './volumes.ts';
 
 /** The time until the kernel reports an unreachable address. */
 const NO_ROUTE_MS = 3100;
 
 /** The value logged as `running`: a VM's pid, 1 for a container, or 0 if the guest is stopped. */
-function processWord(world: ReplicationWorld, { host, job }: ReplicationRun): number {
+function runningValue(world: ReplicationWorld, { host, job }: ReplicationRun): number {
   const guest = runningGuest(world, host, job.guest);
   if (guest === undefined) return 0;
   return guest.type === 'qemu' ? guest.pid : 1;
@@ -39,13 +39,13 @@ function prepare<W extends ReplicationWorld>(ctx: Context<W>, before: Replicatio
     return;
   }
   const kind = file.type === 'qemu' ? 'VM' : 'CT';
-  const run = say(
+  const run = logRun(
     ctx,
     changeRun(ctx, before, { volumes, waiting: volumes }),
-    `guest => ${kind} ${job.guest}, running => ${processWord(ctx.world, before)}`,
+    `guest => ${kind} ${job.guest}, running => ${runningValue(ctx.world, before)}`,
     `volumes => ${volumes.join(',')}`,
   );
-  next(ctx, run, 'call', canReachNode(ctx.world, host, job.target) ? CALL_MS : NO_ROUTE_MS);
+  scheduleStep(ctx, run, 'call', canReachNode(ctx.world, host, job.target) ? CALL_MS : NO_ROUTE_MS);
 }
 
 /** Calls the target to prepare it or, for a deleted job, to remove the replicas. */
@@ -55,7 +55,7 @@ function call<W extends ReplicationWorld>(ctx: Context<W>, before: ReplicationRu
   const problem = isRemoval ? removeCopies(ctx, before) : prepareTarget(ctx, before);
   const run = runOf(ctx.world, host, job.id) ?? before;
   if (isRemoval || problem !== undefined) finish(ctx, run, problem);
-  else next(ctx, run, 'send', 0);
+  else scheduleStep(ctx, run, 'send', 0);
 }
 
 /**
@@ -75,19 +75,19 @@ function takeSnapshots<W extends ReplicationWorld>(
   let run = before;
   const name = snapshotName(run.job, run.startedAtS);
   const isFrozen = canFreeze(ctx.world, run);
-  if (isFrozen) run = say(ctx, run, 'freeze guest filesystem');
+  if (isFrozen) run = logRun(ctx, run, 'freeze guest filesystem');
   for (const volume of run.volumes) {
-    run = say(ctx, run, `create snapshot '${name}' on ${volume}`);
+    run = logRun(ctx, run, `create snapshot '${name}' on ${volume}`);
     const taken = snapshotVolume(ctx, run.host, volume, name);
     if (taken.ok) continue;
     abort(ctx, run, storageRefusalText(taken.refusal));
     return undefined;
   }
-  if (isFrozen) run = say(ctx, run, 'thaw guest filesystem');
+  if (isFrozen) run = logRun(ctx, run, 'thaw guest filesystem');
   const rate = run.job.rate === undefined ? 'none' : `${run.job.rate} MByte/s`;
   const { isInsecure, network } = replicationTraffic(ctx.world, run);
   const over = network !== undefined && isPveAtLeast(ctx.world.os[run.host], '9.1') ? ` over ${network}` : '';
-  return say(
+  return logRun(
     ctx,
     run,
     `using ${isInsecure ? 'insecure' : 'secure'} transmission${over}, rate limit: ${rate}`,
@@ -100,7 +100,7 @@ function send<W extends ReplicationWorld>(ctx: Context<W>, before: ReplicationRu
   const run = isFirst ? takeSnapshots(ctx, before) : before;
   if (run === undefined) return;
   const [volume, ...waiting] = run.waiting;
-  if (volume === undefined) next(ctx, run, 'end', CALL_MS);
+  if (volume === undefined) scheduleStep(ctx, run, 'end', CALL_MS);
   else sendVolume(ctx, changeRun(ctx, run, { waiting }), volume);
 }
 
@@ -111,13 +111,13 @@ function end<W extends ReplicationWorld>(ctx: Context<W>, before: ReplicationRun
   let run = before;
   for (const volume of volumes) {
     for (const stale of staleSnapshots(ctx.world, host, volume, job, name)) {
-      run = say(ctx, run, `delete previous replication snapshot '${stale}' on ${volume}`);
+      run = logRun(ctx, run, `delete previous replication snapshot '${stale}' on ${volume}`);
       deleteVolumeSnapshot(ctx, host, volume, stale);
     }
   }
   for (const volume of volumes) {
     for (const stale of staleSnapshots(ctx.world, job.target, volume, job, name)) {
-      run = say(
+      run = logRun(
         ctx,
         run,
         `(remote_finalize_local_job) delete stale replication snapshot '${stale}' on ${volume}`,
@@ -129,9 +129,9 @@ function end<W extends ReplicationWorld>(ctx: Context<W>, before: ReplicationRun
 }
 
 /** Runs a scheduled step. Does nothing if its run has ended or been replaced. */
-export function step<W extends ReplicationWorld>(
+export function runReplicationStep<W extends ReplicationWorld>(
   ctx: Context<W>,
-  of: { host: string; job: string; pid: number; step: Step },
+  of: { host: string; job: string; pid: number; step: ReplicationStep },
 ): void {
   const run = runOf(ctx.world, of.host, of.job);
   if (run === undefined || run.pid !== of.pid || run.result !== undefined) return;
@@ -140,5 +140,6 @@ export function step<W extends ReplicationWorld>(
   else if (of.step === 'call') call(ctx, run);
   else if (of.step === 'send') send(ctx, run);
   else if (of.step === 'end') end(ctx, run);
-  else if (transfer !== undefined) (of.step === 'progress' ? progress : arrive)(ctx, run, transfer);
+  else if (transfer !== undefined)
+    (of.step === 'progress' ? logTransferProgress : finishTransfer)(ctx, run, transfer);
 }

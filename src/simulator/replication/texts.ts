@@ -13,13 +13,13 @@ export function prepareFailure(
 ): string {
   const { host, job, volumes } = run;
   const address = job.removal === undefined ? replicationTraffic(world, run).address : undefined;
-  const words = [
+  const args = [
     `pvesr prepare-local-job ${job.id}`,
     ...(scanned.length > 0 ? [`--scan ${scanned.join(',')}`] : []),
     ...volumes,
     `--last_sync ${lastSyncS}`,
   ];
-  return `command '${sshCommand(world, host, job.target, address)} -- ${words.join(' ')}' failed: exit code 255`;
+  return `command '${sshCommand(world, host, job.target, address)} -- ${args.join(' ')}' failed: exit code 255`;
 }
 
 /** The error of a replication run's failed volume transfer. */

@@ -3,7 +3,7 @@
  * request overrides it.
  */
 
-import { readOptions } from '../guests/disks.ts';
+import { parseDeviceOptions } from '../guests/disks.ts';
 import { canReachAddress } from '../hardware/reachability.ts';
 import { isPveAtLeast } from '../os/version-order.ts';
 import { type Connection, connectTo } from '../pmxcfs/connection.ts';
@@ -56,7 +56,7 @@ export function trafficOf(
 ): Traffic {
   const config = datacenterConfig(world, host);
   const own = isPveAtLeast(world.os[host], '9') ? config[purpose] : undefined;
-  const options = readOptions(
+  const options = parseDeviceOptions(
     own ?? config.migration ?? (config.migration_unsecure === '1' ? 'insecure' : ''),
   );
   const wanted = network ?? options.network;

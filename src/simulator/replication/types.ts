@@ -1,7 +1,7 @@
 /** Types for storage replication, which copies guests' volumes to other nodes with ZFS snapshots. */
 import type { GuestsWorld, Vmid } from '../guests/types.ts';
 import type { Connection } from '../pmxcfs/connection.ts';
-import type { Pace } from '../storage/pace.ts';
+import type { StreamTransfer } from '../storage/pace.ts';
 
 /** A job in `/etc/pve/replication.cfg`. */
 export interface ReplicationJob {
@@ -38,10 +38,10 @@ export interface JobState {
 }
 
 /** The steps of a run. */
-export type Step = 'prepare' | 'call' | 'send' | 'progress' | 'arrive' | 'end';
+export type ReplicationStep = 'prepare' | 'call' | 'send' | 'progress' | 'arrive' | 'end';
 
 /** The running transfer of one volume. */
-export interface Transfer extends Connection, Pace {
+export interface Transfer extends Connection, StreamTransfer {
   readonly volume: string;
   /** The common snapshot for an incremental transfer; absent for a full one. */
   readonly base?: string;
@@ -97,6 +97,6 @@ declare module '../kernel/types.ts' {
   interface TimerMap {
     'replication.round': { host: string };
     /** The next step of a run is due. */
-    'replication.step': { host: string; job: string; pid: number; step: Step };
+    'replication.step': { host: string; job: string; pid: number; step: ReplicationStep };
   }
 }

@@ -1,6 +1,6 @@
 /** Determines the volumes that a job replicates, and the snapshots that source and target have in common. */
 
-import { guestText } from '../guests/config.ts';
+import { guestConfigFile } from '../guests/config.ts';
 import { guestVolumes, mountType } from '../guests/volumes.ts';
 import type { GuestFile } from '../pmxcfs/guests.ts';
 import { usableStorage } from '../storage/config.ts';
@@ -28,7 +28,7 @@ export function replicatedVolumes(
   { vmid, type }: Pick<GuestFile, 'vmid' | 'type'>,
   purpose: 'run' | 'scan' | 'removal' = 'run',
 ): readonly VolumeId[] | ReplicationProblem {
-  const text = guestText(world, host, type, vmid);
+  const text = guestConfigFile(world, host, type, vmid);
   const volumes: VolumeId[] = [];
   for (const { volume, isCdrom, isReplicated } of text ? guestVolumes(text) : []) {
     if (isCdrom || (!isReplicated && purpose !== 'removal')) continue;

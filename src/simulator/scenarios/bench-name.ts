@@ -7,60 +7,60 @@ import { OPENZFS_VERSIONS } from '../zfs/features.ts';
 import type { OpenZfsVersion } from '../zfs/types.ts';
 import { readRuns, writeRuns } from './runs-text.ts';
 
-export interface Bench {
+export interface ZfsSandbox {
   readonly version: OpenZfsVersion;
   /** The size in bytes of the disk in each slot (sda, sdb, …); 0 for an empty slot. */
   readonly disks: readonly number[];
 }
 
-export type BenchProblem = 'version' | 'disks';
+export type ZfsSandboxProblem = 'version' | 'disks';
 
-export type BenchReading =
-  | { readonly ok: true; readonly bench: Bench }
-  | { readonly ok: false; readonly problem: BenchProblem };
+export type ZfsSandboxResult =
+  | { readonly ok: true; readonly bench: ZfsSandbox }
+  | { readonly ok: false; readonly problem: ZfsSandboxProblem };
 
 /**
  * The number of slots and the range of disk sizes in bytes, from zpool's minimum (`SPA_MINDEVSIZE`) to far beyond any
  * real disk.
  */
-export const benchLimits = { disks: 100, minimum: 64 * 1024 * 1024, maximum: 1e15 } as const;
+export const zfsSandboxLimits = { disks: 100, minimum: 64 * 1024 * 1024, maximum: 1e15 } as const;
 
-const joint = '+';
+const SEPARATOR = '+';
 
 /** Encodes a sandbox as text. */
-export function writeBench({ version, disks }: Bench): string {
+export function writeZfsSandbox({ version, disks }: ZfsSandbox): string {
   return disks.length === 0 ? version : `${version}~${writeRuns(disks, String)}`;
 }
 
 /** Parses the output of `writeZfsSandbox`. */
-export function readBench(text: string): BenchReading {
+export function readZfsSandbox(text: string): ZfsSandboxResult {
   const [, word, runs] = /^([^~]*)(?:~(.+))?$/.exec(text) ?? [];
   const version = OPENZFS_VERSIONS.find((known) => known === word);
   if (!version) return { ok: false, problem: 'version' };
-  const disks = readRuns(runs ?? '', bytesOf, benchLimits.disks);
+  const disks = readRuns(runs ?? '', bytesOf, zfsSandboxLimits.disks);
   return disks ? { ok: true, bench: { version, disks } } : { ok: false, problem: 'disks' };
 }
 
 function bytesOf(word: string): number | undefined {
   const bytes = /^\d{1,16}$/.test(word) ? Number(word) : Number.NaN;
-  const { minimum, maximum } = benchLimits;
+  const { minimum, maximum } = zfsSandboxLimits;
   return bytes === 0 || (bytes >= minimum && bytes <= maximum) ? bytes : undefined;
 }
 
 /** The scenario name for a lab with this sandbox. */
-export function benchName(lab: string, bench: Bench): string {
-  return `${lab}${joint}${writeBench(bench)}`;
+export function zfsSandboxName(lab: string, bench: ZfsSandbox): string {
+  return `${lab}${SEPARATOR}${writeZfsSandbox(bench)}`;
 }
 
 /** Splits a scenario name into its lab and its encoded sandbox, if it has one. */
 export function splitName(scenario: string): { readonly lab: string; readonly bench: string | undefined } {
-  const at = scenario.indexOf(joint);
+  const at = scenario.indexOf(SEPARATOR);
   if (at < 0) return { lab: scenario, bench: undefined };
-  return { lab: scenario.slice(0, at), bench: scenario.slice(at + joint.length) };
+  return { lab: scenario.slice(0, at), bench: scenario.slice(at + SEPARATOR.length) };
 }
 
 /** Whether the scenario is this lab with a valid sandbox. */
-export function isBenchOf(lab: string, scenario: string): boolean {
+export function isZfsSandboxOf(lab: string, scenario: string): boolean {
   const { lab: other, bench } = splitName(scenario);
-  return other === lab && bench !== undefined && readBench(bench).ok;
+  return other === lab && bench !== undefined && readZfsSandbox(bench).ok;
 }

@@ -2,14 +2,14 @@
 import { diskName } from '../hardware/disk-name.ts';
 import type { Disk } from '../hardware/types.ts';
 import type { ClusterSpec } from '../scenario.ts';
-import { type Bench, benchName } from './bench-name.ts';
+import { type ZfsSandbox, zfsSandboxName } from './bench-name.ts';
 
 const sectorBytes = 512;
 
-function benchDisk(bytes: number, place: number): Disk {
-  const serial = `BENCH${String(place + 1).padStart(3, '0')}`;
+function sandboxDisk(bytes: number, slot: number): Disk {
+  const serial = `BENCH${String(slot + 1).padStart(3, '0')}`;
   return {
-    device: diskName(place),
+    device: diskName(slot),
     byId: `ata-BENCH-${serial}`,
     serial,
     model: 'BENCH DISK',
@@ -21,14 +21,14 @@ function benchDisk(bytes: number, place: number): Disk {
 }
 
 /** The lab with the sandbox's disks and OpenZFS version on its first Proxmox VE node. */
-export function benchSpec(lab: ClusterSpec, bench: Bench): ClusterSpec {
+export function zfsSandboxSpec(lab: ClusterSpec, sandbox: ZfsSandbox): ClusterSpec {
   const first = lab.hosts.find(({ role }) => role === 'pve');
-  const disks = bench.disks.flatMap((bytes, place) => (bytes > 0 ? [benchDisk(bytes, place)] : []));
+  const disks = sandbox.disks.flatMap((bytes, slot) => (bytes > 0 ? [sandboxDisk(bytes, slot)] : []));
   return {
     ...lab,
-    name: benchName(lab.name, bench),
+    name: zfsSandboxName(lab.name, sandbox),
     hosts: lab.hosts.map((host) =>
-      host === first ? { ...host, disks, zfs: { ...host.zfs, version: bench.version } } : host,
+      host === first ? { ...host, disks, zfs: { ...host.zfs, version: sandbox.version } } : host,
     ),
   };
 }

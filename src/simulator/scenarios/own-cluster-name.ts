@@ -6,10 +6,10 @@ export interface OwnCluster {
   /** One to five. */
   readonly nodes: number;
   /**
-   * The topology, not a network bond. `apart`: standalone nodes. `qdevice`: a cluster with a QDevice, for an even
+   * `apart`: standalone nodes. `qdevice`: a cluster with a QDevice, for an even
    * number of nodes only.
    */
-  readonly bond: 'apart' | 'cluster' | 'qdevice';
+  readonly topology: 'apart' | 'cluster' | 'qdevice';
   /** Needs a cluster of at least three nodes. `installed`: only the packages, without any configuration. */
   readonly ceph: 'none' | 'installed' | 'running';
 }
@@ -20,29 +20,29 @@ const CEPH_NODES_MIN = 3;
 
 const NAME = /^([1-5])-nodes(?:-(apart|qdevice))?(?:-ceph(-installed)?)?$/;
 
-export function canHaveCeph({ nodes, bond }: Omit<OwnCluster, 'ceph'>): boolean {
-  return nodes >= CEPH_NODES_MIN && bond === 'cluster';
+export function canHaveCeph({ nodes, topology }: Omit<OwnCluster, 'ceph'>): boolean {
+  return nodes >= CEPH_NODES_MIN && topology === 'cluster';
 }
 
 /** The topologies that are possible with this number of nodes. */
-export function bondsOf(nodes: number): readonly OwnCluster['bond'][] {
+export function topologiesOf(nodes: number): readonly OwnCluster['topology'][] {
   if (nodes === 1) return ['apart', 'cluster'];
   return nodes % 2 === 0 ? ['apart', 'cluster', 'qdevice'] : ['apart', 'cluster'];
 }
 
-export function ownClusterName({ nodes, bond, ceph }: OwnCluster): string {
+export function ownClusterName({ nodes, topology, ceph }: OwnCluster): string {
   const suffixes = { none: '', installed: '-ceph-installed', running: '-ceph' };
-  return `${nodes}-nodes${bond === 'cluster' ? '' : `-${bond}`}${suffixes[ceph]}`;
+  return `${nodes}-nodes${topology === 'cluster' ? '' : `-${topology}`}${suffixes[ceph]}`;
 }
 
 /** Parses the output of `ownClusterName`; undefined for other names and invalid combinations. */
 export function readOwnCluster(name: string): OwnCluster | undefined {
   const [, count, word, installed] = NAME.exec(name) ?? [];
   const nodes = Number(count);
-  const bond = bondsOf(nodes).find((one) => one === (word ?? 'cluster'));
-  if (count === undefined || bond === undefined) return undefined;
-  if (!name.includes('-ceph')) return { nodes, bond, ceph: 'none' };
-  return canHaveCeph({ nodes, bond })
-    ? { nodes, bond, ceph: installed === undefined ? 'running' : 'installed' }
+  const topology = topologiesOf(nodes).find((one) => one === (word ?? 'cluster'));
+  if (count === undefined || topology === undefined) return undefined;
+  if (!name.includes('-ceph')) return { nodes, topology, ceph: 'none' };
+  return canHaveCeph({ nodes, topology })
+    ? { nodes, topology, ceph: installed === undefined ? 'running' : 'installed' }
     : undefined;
 }

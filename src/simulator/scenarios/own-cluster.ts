@@ -1,4 +1,4 @@
-/** Builds the specification of a lab cluster from its node count, topology (`bond`) and Ceph option. */
+/** Builds the specification of a lab cluster from its node count, topology and Ceph option. */
 import type { ClusterSpec, HostSpec } from '../scenario.ts';
 import { CEPH_STORAGES, cephPackages, labCeph } from './lab-ceph.ts';
 import { LAB, labCluster, labNode, labWitness, QDEVICE_VERSION, WITNESS_ADDRESS } from './lab-world.ts';
@@ -20,9 +20,9 @@ scsihw: virtio-scsi-single
 `,
 };
 
-function nodeOf(n: number, { bond, ceph }: OwnCluster): HostSpec {
+function nodeOf(n: number, { topology, ceph }: OwnCluster): HostSpec {
   if (ceph !== 'none') return labNode(n, { packages: cephPackages('9.1') });
-  if (bond !== 'qdevice') return labNode(n);
+  if (topology !== 'qdevice') return labNode(n);
   return labNode(n, {
     packages: { 'corosync-qdevice': QDEVICE_VERSION },
     enabledUnits: ['corosync-qdevice'],
@@ -30,21 +30,23 @@ function nodeOf(n: number, { bond, ceph }: OwnCluster): HostSpec {
 }
 
 /** An even number of nodes gets a witness host, which can provide the tie-breaking vote. */
-function witnessOf({ nodes, bond }: OwnCluster): readonly HostSpec[] {
+function witnessOf({ nodes, topology }: OwnCluster): readonly HostSpec[] {
   if (nodes % 2 === 1) return [];
-  return [labWitness(bond === 'qdevice' ? { packages: { 'corosync-qnetd': QDEVICE_VERSION } } : {})];
+  return [labWitness(topology === 'qdevice' ? { packages: { 'corosync-qnetd': QDEVICE_VERSION } } : {})];
 }
 
 const DEVICE = { host: WITNESS_ADDRESS, algorithm: 'ffsplit', tls: 'on', votes: 1 } as const;
 
-export function ownCluster(made: OwnCluster): ClusterSpec {
-  const { nodes, bond, ceph } = made;
-  const hosts = Array.from({ length: nodes }, (_, at) => nodeOf(at + 1, made));
+export function ownCluster(options: OwnCluster): ClusterSpec {
+  const { nodes, topology, ceph } = options;
+  const hosts = Array.from({ length: nodes }, (_, at) => nodeOf(at + 1, options));
   return {
-    name: ownClusterName(made),
+    name: ownClusterName(options),
     ...LAB,
-    hosts: [...hosts, ...witnessOf(made)],
-    ...(bond === 'apart' ? {} : { cluster: labCluster(nodes, bond === 'qdevice' ? DEVICE : undefined) }),
+    hosts: [...hosts, ...witnessOf(options)],
+    ...(topology === 'apart'
+      ? {}
+      : { cluster: labCluster(nodes, topology === 'qdevice' ? DEVICE : undefined) }),
     ...(ceph === 'running' ? { ceph: labCeph(hosts, { 'vm-100-disk-0': 32 }), pveFiles: CEPH_FILES } : {}),
   };
 }

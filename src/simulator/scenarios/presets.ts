@@ -7,9 +7,9 @@ import { talkScreenshot } from './talk-screenshot.ts';
 
 function named(
   name: string,
-  { nodes, bond = 'cluster', ceph = 'none' }: Partial<OwnCluster> & { nodes: number },
+  { nodes, topology = 'cluster', ceph = 'none' }: Partial<OwnCluster> & { nodes: number },
 ) {
-  return { ...ownCluster({ nodes, bond, ceph }), name };
+  return { ...ownCluster({ nodes, topology, ceph }), name };
 }
 
 const pair = named('pair', { nodes: 2 });
@@ -26,13 +26,13 @@ function withZfsRoot(spec: ClusterSpec): ClusterSpec {
 
 export const presets = {
   /** Two standalone nodes and a plain Debian host. */
-  'empty-pair': named('empty-pair', { nodes: 2, bond: 'apart' }),
+  'empty-pair': named('empty-pair', { nodes: 2, topology: 'apart' }),
   /** Two nodes in one cluster. The witness is not set up as a QDevice yet. */
   pair,
   /** Two nodes and a QDevice on the witness: three votes. */
-  'pair-qdevice': named('pair-qdevice', { nodes: 2, bond: 'qdevice' }),
+  'pair-qdevice': named('pair-qdevice', { nodes: 2, topology: 'qdevice' }),
   /** Like `pair-qdevice`, with root on ZFS: `rpool` mirrors sda and sdb; sdc to sdf are blank. */
-  'pair-zfs-root': withZfsRoot(named('pair-zfs-root', { nodes: 2, bond: 'qdevice' })),
+  'pair-zfs-root': withZfsRoot(named('pair-zfs-root', { nodes: 2, topology: 'qdevice' })),
   /** Three nodes: the smallest cluster that survives the loss of one node by itself. */
   trio: named('trio', { nodes: 3 }),
   'trio-ceph': named('trio-ceph', { nodes: 3, ceph: 'running' }),

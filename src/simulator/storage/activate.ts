@@ -3,8 +3,8 @@
 import type { Context } from '../kernel/types.ts';
 import { usableStorage } from './config.ts';
 import { makePath } from './directory/files.ts';
-import { basePath, creates, DIRECTORIES } from './directory/volumes.ts';
-import type { Inactivity } from './plugin.ts';
+import { basePath, createsDirectories, DIRECTORIES } from './directory/volumes.ts';
+import type { ActivationError } from './plugin.ts';
 import { pluginOf } from './plugins.ts';
 import type { Storage, StorageRefusal, StorageResult, StorageWorld, Volume, VolumeId } from './types.ts';
 import { storageOf } from './volume-id.ts';
@@ -12,7 +12,11 @@ import { findGuestDisk, findVolume } from './volumes.ts';
 import { importStoragePools } from './zfspool/import.ts';
 
 /** The reason why a storage cannot be activated on this host, if there is one. */
-export function inactivity(world: StorageWorld, host: string, storage: Storage): Inactivity | undefined {
+export function activationErrorOf(
+  world: StorageWorld,
+  host: string,
+  storage: Storage,
+): ActivationError | undefined {
   const plugin = pluginOf(storage);
   if (!plugin) return { warnings: [], problem: `storage type '${storage.type}': not simulated yet` };
   return plugin.obstacle(world, host, storage);
@@ -23,13 +27,13 @@ export function activateStorage<W extends StorageWorld>(
   ctx: Context<W>,
   host: string,
   storage: Storage,
-): Inactivity | undefined {
+): ActivationError | undefined {
   if (storage.type === 'zfspool') importStoragePools(ctx, host);
-  const problem = inactivity(ctx.world, host, storage);
+  const problem = activationErrorOf(ctx.world, host, storage);
   if (problem || storage.type !== 'dir') return problem;
   const path = basePath(storage);
   makePath(ctx, host, path);
-  if (!creates(storage, 'subdirs')) return undefined;
+  if (!createsDirectories(storage, 'subdirs')) return undefined;
   for (const [content, directory] of Object.entries(DIRECTORIES)) {
     if (storage.content.includes(content)) makePath(ctx, host, `${path}/${directory}`);
   }
@@ -42,7 +46,8 @@ export function activateStorage<W extends StorageWorld>(
  */
 export function serverRefusal(world: StorageWorld, host: string, id: VolumeId): StorageRefusal | undefined {
   const storage = usableStorage(world, host, storageOf(id));
-  const obstacle = storage.ok && storage.value.type === 'nfs' && inactivity(world, host, storage.value);
+  const obstacle =
+    storage.ok && storage.value.type === 'nfs' && activationErrorOf(world, host, storage.value);
   return obstacle ? { rule: 'storage.inactive', ...obstacle } : undefined;
 }
 
@@ -56,7 +61,7 @@ export function activateVolume(world: StorageWorld, host: string, id: VolumeId):
   if (found.refusal.rule !== 'volume.missing') return found;
   const storage = usableStorage(world, host, storageOf(id));
   if (!storage.ok) return storage;
-  const obstacle = inactivity(world, host, storage.value);
+  const obstacle = activationErrorOf(world, host, storage.value);
   if (obstacle) return { ok: false, refusal: { rule: 'storage.inactive', ...obstacle } };
   const timeoutS = pluginOf(storage.value)?.disks?.deviceTimeoutS;
   if (timeoutS === undefined || !/:(?:base|vm)-\d+-/.test(id)) return found;

@@ -1,5 +1,5 @@
 /** `/etc/pve/storage.cfg`: one list for the whole cluster. */
-import { remembering } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/remembering.ts';
 import { runningPmxcfs } from '../pmxcfs/cluster-link.ts';
 import { entryAt } from '../pmxcfs/database.ts';
 import { isSet, readList, readSections, type Section } from '../pmxcfs/section-config.ts';
@@ -48,15 +48,15 @@ function withContent(section: Section): Section {
 export function storageSections(text: string): readonly Section[] {
   const sections = readSections(text).map(withContent);
   const local = sections.find(({ id }) => id === 'local');
-  const isSound = local?.type === 'dir' && (local.properties.path ?? LOCAL_PATH) === LOCAL_PATH;
-  if (!local || !isSound) return [LOCAL, ...sections.filter((section) => section !== local)];
+  const isValid = local?.type === 'dir' && (local.properties.path ?? LOCAL_PATH) === LOCAL_PATH;
+  if (!local || !isValid) return [LOCAL, ...sections.filter((section) => section !== local)];
   const { nodes: _, ...properties } = local.properties;
-  const kept = { ...local, properties: { path: LOCAL_PATH, ...properties } };
-  return sections.map((section) => (section === local ? kept : section));
+  const normalised = { ...local, properties: { path: LOCAL_PATH, ...properties } };
+  return sections.map((section) => (section === local ? normalised : section));
 }
 
 /** Parses `storage.cfg` into storages, sorted by name. */
-const readStorages = remembering((text): readonly Storage[] =>
+const readStorages = memoize((text): readonly Storage[] =>
   storageSections(text)
     .map(storageOf)
     .sort((a, b) => (a.id < b.id ? -1 : 1)),

@@ -9,7 +9,7 @@ import { progressHeading, sendRefusalLines, streamLine, totalLine } from '../zfs
 import type { Pool } from '../zfs/types.ts';
 import type { StorageResult, StorageWorld, VolumeId } from './types.ts';
 import { findVolume } from './volumes.ts';
-import { zfsPlaceOf } from './zfspool/place.ts';
+import { volumeDatasetOf } from './zfspool/place.ts';
 
 /** The data to send: everything up to `snapshot`, or only the changes since `base`. */
 export interface Export {
@@ -37,7 +37,7 @@ function jobsOf({ plan }: Planned): readonly { readonly job: SendJob; readonly s
 function planExport(world: StorageWorld, host: string, wanted: Export): StorageResult<Planned> {
   const found = findVolume(world, host, wanted.volume);
   if (!found.ok) return found;
-  const place = zfsPlaceOf(world, host, found.value);
+  const place = volumeDatasetOf(world, host, found.value);
   if (!place) return { ok: false, refusal: { rule: 'volume.missing', volume: wanted.volume } };
   const { pool, dataset } = place;
   const planned = planPackage(pool, {

@@ -64,7 +64,7 @@ export function storageOptions(type: string): TypeOptions | undefined {
 }
 
 /** The content types of a list that a storage of this type cannot hold. */
-export function strangeContent(type: string, content: string | undefined): readonly string[] {
+export function unsupportedContent(type: string, content: string | undefined): readonly string[] {
   return readList(content).filter((word) => !CONTENT[type]?.includes(word));
 }
 

@@ -1,7 +1,7 @@
 /** Starts and stops a guest's synthetic write load on a volume, and checks whether its storage is stalled. */
 
 import type { Context } from '../kernel/types.ts';
-import type { NewWriter } from '../os/steady-writer.ts';
+import type { WorkloadOptions } from '../os/steady-writer.ts';
 import { usableStorage } from './config.ts';
 import { pluginOf } from './plugins.ts';
 import type { StorageWorld, VolumeId } from './types.ts';
@@ -13,7 +13,7 @@ export function startGuestWrites<W extends StorageWorld>(
   ctx: Context<W>,
   host: string,
   id: VolumeId,
-  writer: NewWriter,
+  writer: WorkloadOptions,
 ): void {
   const found = findGuestDisk(ctx.world, host, id);
   if (found.ok) found.value.plugin.startWriting(ctx, host, found.value.volume, writer);
@@ -28,7 +28,7 @@ export function stopGuestWrites<W extends StorageWorld>(ctx: Context<W>, host: s
 /** The time of the guest's last heartbeat on the volume, in virtual milliseconds; undefined if there is none. */
 export function lastWriteMs(world: StorageWorld, host: string, id: VolumeId): number | undefined {
   const found = findGuestDisk(world, host, id);
-  return found.ok ? found.value.plugin.lastNoteMs(world, host, found.value.volume) : undefined;
+  return found.ok ? found.value.plugin.lastHeartbeatMs(world, host, found.value.volume) : undefined;
 }
 
 /** Whether I/O on this volume blocks because its storage is not responding. */

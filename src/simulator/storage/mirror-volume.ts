@@ -99,7 +99,7 @@ export function mirrorVolume<W extends StorageWorld>(
  * Whether the target can store the first `sentBytes` of a running mirror. If space is short, it tests this by writing
  * them.
  */
-export function hasRoomFor<W extends StorageWorld>(
+export function hasSpaceForMirror<W extends StorageWorld>(
   ctx: Context<W>,
   mirrored: MirroredVolume,
   sentBytes: number,

@@ -2,7 +2,7 @@
  * Looks up a guest's disk for actions that call the storage's own tool directly, and so fail with that tool's error
  * message.
  */
-import { inactivity } from './activate.ts';
+import { activationErrorOf } from './activate.ts';
 import { usableStorage } from './config.ts';
 import type { StorageWorld, VolumeId } from './types.ts';
 import { storageOf } from './volume-id.ts';
@@ -29,7 +29,7 @@ export function openDisk(
   }
   const storage = usableStorage(world, host, storageOf(id));
   if (!storage.ok) return found;
-  const obstacle = inactivity(world, host, storage.value);
+  const obstacle = activationErrorOf(world, host, storage.value);
   if (obstacle) return { ok: false, refusal: { rule: 'storage.inactive', ...obstacle } };
   const { type, properties } = storage.value;
   return type === 'zfspool' ? cannotOpen(`${properties.pool}/${id.replace(/^.*[:/]/, '')}`) : found;

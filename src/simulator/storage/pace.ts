@@ -10,15 +10,15 @@ export const SSH_BYTES_PER_SECOND = 400_000_000;
 const SECOND_MS = 1000;
 
 /** A transfer in progress. */
-export interface Pace {
+export interface StreamTransfer {
   readonly startedAtMs: number;
   readonly bytes: number;
   readonly bytesPerSecond: number;
 }
 
 /** The transfer's next step and its delay: `progress` every second, and `arrive` on completion. */
-export function nextLook(
-  { startedAtMs, bytes, bytesPerSecond }: Pace,
+export function nextTick(
+  { startedAtMs, bytes, bytesPerSecond }: StreamTransfer,
   nowMs: number,
 ): { readonly step: 'progress' | 'arrive'; readonly ms: number } {
   const lastsMs = PIPELINE_MS + Math.ceil((bytes / bytesPerSecond) * SECOND_MS);
@@ -27,13 +27,18 @@ export function nextLook(
 }
 
 /** The number of bytes sent by `nowMs`. */
-export function sentBytes({ startedAtMs, bytes, bytesPerSecond }: Pace, nowMs: number): number {
+export function sentBytes({ startedAtMs, bytes, bytesPerSecond }: StreamTransfer, nowMs: number): number {
   const sentMs = Math.max(0, nowMs - startedAtMs - PIPELINE_MS);
   return Math.min(bytes, Math.floor((sentMs / SECOND_MS) * bytesPerSecond));
 }
 
 /** A progress line of `zfs send -v`, with the time, the bytes sent and the snapshot. */
-export function paceLine(world: OsWorld, host: string, snapshot: string, pace: Pace): string {
+export function sendProgressLine(
+  world: OsWorld,
+  host: string,
+  snapshot: string,
+  transfer: StreamTransfer,
+): string {
   const { nowMs } = world.kernel;
-  return `${clockText(wallTime(world, host, nowMs))}   ${nicebytes(sentBytes(pace, nowMs)).padStart(5)}   ${snapshot}`;
+  return `${clockText(wallTime(world, host, nowMs))}   ${nicebytes(sentBytes(transfer, nowMs)).padStart(5)}   ${snapshot}`;
 }

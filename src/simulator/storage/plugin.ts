@@ -3,13 +3,13 @@
  * type-independent functions in this folder instead.
  */
 import type { Context } from '../kernel/types.ts';
-import type { NewWriter } from '../os/steady-writer.ts';
+import type { WorkloadOptions } from '../os/steady-writer.ts';
 import type { Storage, StorageResult, StorageWorld, Volume, VolumeId } from './types.ts';
 
 export type StorageContext = Context<StorageWorld>;
 
 /** The warnings and the final error of a storage that cannot be activated. */
-export interface Inactivity {
+export interface ActivationError {
   readonly warnings: readonly string[];
   readonly problem: string;
 }
@@ -32,7 +32,7 @@ export interface StoragePlugin {
   /** Storage replication can copy its volumes to other nodes (`volume_has_feature`). */
   readonly canReplicate: boolean;
   /** The reason why the storage cannot be activated on this host, if there is one. */
-  obstacle(world: StorageWorld, host: string, storage: Storage): Inactivity | undefined;
+  obstacle(world: StorageWorld, host: string, storage: Storage): ActivationError | undefined;
   /** Undefined if the underlying pool or dataset is missing. */
   space(world: StorageWorld, host: string, storage: Storage): StorageSpace | undefined;
   volumes(world: StorageWorld, host: string, storage: Storage): readonly Volume[];
@@ -80,7 +80,7 @@ export interface NewDisk {
 
 interface SnapshotPlugin {
   /** Whether a rollback is possible only to the latest snapshot. */
-  readonly keepsNewer: boolean;
+  readonly rollsBackToLatestOnly: boolean;
   /** Oldest first. */
   snapshots(world: StorageWorld, host: string, volume: Volume): readonly VolumeSnapshot[];
   takeSnapshot(ctx: StorageContext, host: string, volume: Volume, name: string): StorageResult<VolumeId>;
@@ -94,10 +94,10 @@ interface ContentPlugin {
   /** Returns false if there is not enough space. */
   write(ctx: StorageContext, host: string, volume: Volume, at: number, part: string): boolean;
   /** Starts a guest's synthetic write load. */
-  startWriting(ctx: StorageContext, host: string, volume: Volume, writer: NewWriter): void;
+  startWriting(ctx: StorageContext, host: string, volume: Volume, writer: WorkloadOptions): void;
   stopWriting(ctx: StorageContext, host: string, volume: Volume): void;
   /** Applies the outstanding writes of running guests. */
   catchUp(ctx: StorageContext, host: string, volume: Volume): void;
   /** The time of the guest's last heartbeat on the volume, in virtual milliseconds; undefined if there is none. */
-  lastNoteMs(world: StorageWorld, host: string, volume: Volume): number | undefined;
+  lastHeartbeatMs(world: StorageWorld, host: string, volume: Volume): number | undefined;
 }

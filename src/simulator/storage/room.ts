@@ -2,17 +2,17 @@
  * Registers the storage subsystem. It activates storages and reports stalled I/O of any storage type as `storage.io`.
  */
 
-import type { Context, Room, SimEvent } from '../kernel/types.ts';
+import type { Context, SimEvent, Subsystem } from '../kernel/types.ts';
 import { activateByDaemon, planActivation } from './zfspool/import.ts';
 import '../hardware/events.ts';
 import '../zfs/events.ts';
 import { storagesOf } from './config.ts';
-import { loseFileWriters } from './directory/disks.ts';
-import { loseNfsWriters } from './nfs/plugin.ts';
+import { stopFileWritesOfHost } from './directory/disks.ts';
+import { stopNfsWritesOfHost } from './nfs/plugin.ts';
 import { pluginOf } from './plugins.ts';
 import type { StorageWorld } from './types.ts';
 
-function tellWhatAnswers<W extends StorageWorld>(
+function emitStalledStorages<W extends StorageWorld>(
   ctx: Context<W>,
   { host = '' }: Pick<SimEvent, 'host'>,
 ): void {
@@ -24,13 +24,13 @@ function tellWhatAnswers<W extends StorageWorld>(
 }
 
 /** Reports stalled storages on every node, since the reachability of an NFS server may have changed. */
-function reviewServers<W extends StorageWorld>(ctx: Context<W>): void {
+function recheckNfsServers<W extends StorageWorld>(ctx: Context<W>): void {
   if (!Object.values(ctx.world.hardware.hosts).some(({ exports }) => exports)) return;
-  for (const host of Object.keys(ctx.world.zfs)) tellWhatAnswers(ctx, { host });
+  for (const host of Object.keys(ctx.world.zfs)) emitStalledStorages(ctx, { host });
 }
 
 /** Creates the subsystem. All of its state is in the World. */
-export function storageRoom<W extends StorageWorld>(): Room<W> {
+export function storageSubsystem<W extends StorageWorld>(): Subsystem<W> {
   return {
     name: 'storage',
     timers: { 'storage.activation-due': (ctx, { host }) => activateByDaemon(ctx, host) },
@@ -45,21 +45,21 @@ export function storageRoom<W extends StorageWorld>(): Room<W> {
           for (const host of Object.keys(ctx.world.zfs)) planActivation(ctx, host);
       },
       'hardware.power-off'(ctx, { host = '' }) {
-        loseFileWriters(ctx, host);
-        loseNfsWriters(ctx, host);
-        reviewServers(ctx);
+        stopFileWritesOfHost(ctx, host);
+        stopNfsWritesOfHost(ctx, host);
+        recheckNfsServers(ctx);
       },
-      'hardware.address': reviewServers,
-      'hardware.cable': reviewServers,
-      'hardware.heal': reviewServers,
-      'hardware.nic': reviewServers,
-      'hardware.partition': reviewServers,
-      'hardware.path': reviewServers,
-      'hardware.switch': reviewServers,
-      'os.booted': reviewServers,
-      'ceph.io': tellWhatAnswers,
-      'zfs.pool-suspended': tellWhatAnswers,
-      'zfs.pool-resumed': tellWhatAnswers,
+      'hardware.address': recheckNfsServers,
+      'hardware.cable': recheckNfsServers,
+      'hardware.heal': recheckNfsServers,
+      'hardware.nic': recheckNfsServers,
+      'hardware.partition': recheckNfsServers,
+      'hardware.path': recheckNfsServers,
+      'hardware.switch': recheckNfsServers,
+      'os.booted': recheckNfsServers,
+      'ceph.io': emitStalledStorages,
+      'zfs.pool-suspended': emitStalledStorages,
+      'zfs.pool-resumed': emitStalledStorages,
     },
   };
 }

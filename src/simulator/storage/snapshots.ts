@@ -46,5 +46,5 @@ export function newerSnapshots(
   if (at < 0) {
     return { ok: false, refusal: { rule: 'volume.no-such-snapshot', volume: id, snapshot: name } };
   }
-  return { ok: true, value: found.value.plugin.keepsNewer ? names.slice(at + 1) : [] };
+  return { ok: true, value: found.value.plugin.rollsBackToLatestOnly ? names.slice(at + 1) : [] };
 }

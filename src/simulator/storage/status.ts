@@ -1,5 +1,5 @@
 /** The status of a node's storages, for `pvesm status` and the icons of the web interface. */
-import { inactivity } from './activate.ts';
+import { activationErrorOf } from './activate.ts';
 import { isForNode, storagesOf } from './config.ts';
 import { pluginOf } from './plugins.ts';
 import type { Storage, StorageWorld } from './types.ts';
@@ -21,7 +21,7 @@ const NOTHING = { totalBytes: 0, usedBytes: 0, availableBytes: 0 } as const;
 export function storageStatus(world: StorageWorld, host: string, storage: Storage): StorageStatus {
   const none = { storage, problems: [], ...NOTHING };
   if (storage.isDisabled || !isForNode(storage, host)) return { ...none, state: 'disabled' };
-  const obstacle = inactivity(world, host, storage);
+  const obstacle = activationErrorOf(world, host, storage);
   if (obstacle) return { ...none, state: 'inactive', problems: [...obstacle.warnings, obstacle.problem] };
   const space = pluginOf(storage)?.space(world, host, storage);
   if (!space) {

@@ -3,11 +3,11 @@ import { ACTIVE_ROUND_MS } from '../ha/live/rounds.ts';
 import type { HaWait } from '../ha/live/types.ts';
 import { agentLock, LOCK_LIFETIME_S, MANAGER_LOCK, OFFLINE_DELAY_S } from '../ha/types.ts';
 import type { SimEvent } from '../kernel/types.ts';
-import type { Reading } from './step.ts';
+import type { StepDraft } from './step.ts';
 
 const WAIT_MS = { 'offline-delay': OFFLINE_DELAY_S * 1000, 'lock-lifetime': LOCK_LIFETIME_S * 1000 } as const;
 
-function waiting(waited: HaWait | undefined): Pick<Reading, 'waitedFor'> {
+function waiting(waited: HaWait | undefined): Pick<StepDraft, 'waitedFor'> {
   if (waited === undefined) return {};
   return { waitedFor: { what: waited.for, ms: WAIT_MS[waited.for], sinceMs: waited.sinceMs } };
 }
@@ -17,7 +17,7 @@ function vmidOf(sid: string): string {
   return sid.slice(sid.indexOf(':') + 1);
 }
 
-function lockTaken({ host = '', data }: SimEvent<'ha.report'>): Reading | undefined {
+function lockTaken({ host = '', data }: SimEvent<'ha.report'>): StepDraft | undefined {
   const { lock = '' } = data.report.facts;
   if (lock === MANAGER_LOCK) return { what: { kind: 'new-manager' }, about: [host], ...waiting(data.waited) };
   if (lock === agentLock(host))
@@ -26,7 +26,7 @@ function lockTaken({ host = '', data }: SimEvent<'ha.report'>): Reading | undefi
   return { what: { kind: 'lock-free' }, about: [node], ...waiting(data.waited) };
 }
 
-function nodeState({ data }: SimEvent<'ha.report'>): Reading | undefined {
+function nodeState({ data }: SimEvent<'ha.report'>): StepDraft | undefined {
   const { node = '', from, to } = data.report.facts;
   if (to === 'fence') return { what: { kind: 'fence' }, about: [node], ...waiting(data.waited) };
   if (to !== 'unknown' || from === 'fence') return undefined;
@@ -38,7 +38,7 @@ function nodeState({ data }: SimEvent<'ha.report'>): Reading | undefined {
 }
 
 /** The story step for a report; undefined if it has none. */
-export function readReport(event: SimEvent<'ha.report'>): Reading | undefined {
+export function stepOfHaReport(event: SimEvent<'ha.report'>): StepDraft | undefined {
   const { daemon, report } = event.data;
   const { sid = '', from = '', to = '' } = report.facts;
   switch (report.type) {

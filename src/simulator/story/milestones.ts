@@ -2,7 +2,7 @@
 import type { World } from '../cluster.ts';
 import { isAnswering } from '../guests/heartbeat.ts';
 import type { SimEvent } from '../kernel/types.ts';
-import { isOf, read } from './readings.ts';
+import { isOf, stepOfEvent } from './readings.ts';
 import type { StepKind } from './step.ts';
 
 /** Intermediate steps, each followed by one that shows the result. */
@@ -18,10 +18,13 @@ const INTERMEDIATE: ReadonlySet<StepKind> = new Set([
   'unit-back',
 ] satisfies StepKind[]);
 
-type Seen = Pick<World, 'events' | 'os' | 'guests'>;
+type MilestoneWorld = Pick<World, 'events' | 'os' | 'guests'>;
 
 /** A job's first result, or one that differs from the last. */
-function changesReplication({ seq, data }: SimEvent<'replication.ended'>, { events }: Seen): boolean {
+function changesReplication(
+  { seq, data }: SimEvent<'replication.ended'>,
+  { events }: MilestoneWorld,
+): boolean {
   const last = events.findLast(
     (other) => other.seq < seq && isOf(other, 'replication.ended') && other.data.job === data.job,
   );
@@ -29,7 +32,7 @@ function changesReplication({ seq, data }: SimEvent<'replication.ended'>, { even
 }
 
 /** Whether all hosts and guests are up. In that case, even a routine replication is a milestone. */
-function isCalm({ guests, os }: Seen): boolean {
+function isEverythingUp({ guests, os }: MilestoneWorld): boolean {
   return (
     Object.values(os).every(({ boot }) => boot === 'up') &&
     Object.keys(guests.answering).every((vmid) => isAnswering(guests, vmid))
@@ -37,20 +40,20 @@ function isCalm({ guests, os }: Seen): boolean {
 }
 
 /** `world` is the World right after the event. */
-export function isMilestone(event: SimEvent, world: Seen): boolean {
+export function isMilestone(event: SimEvent, world: MilestoneWorld): boolean {
   // Stories leave out Ceph's health, replication results and scrubs that repair nothing.
   if (event.type === 'ceph.health' || event.type === 'ceph.io' || event.type === 'zfs.scan-finished')
     return true;
-  if (isOf(event, 'replication.ended')) return isCalm(world) || changesReplication(event, world);
+  if (isOf(event, 'replication.ended')) return isEverythingUp(world) || changesReplication(event, world);
   const { events, os } = world;
   const causeOf = ({ cause }: SimEvent) =>
     cause === undefined ? undefined : events[cause - (events[0]?.seq ?? 0)];
   // The links of a node without power time out one by one; the new membership is the result.
   if (event.type === 'quorum.link-down' && causeOf(event)?.type === 'hardware.power-off') return false;
-  const reading = read(event, {
+  const step = stepOfEvent(event, {
     nameOf: String,
     causeOf,
     isUp: (host = '') => os[host]?.boot === 'up',
   });
-  return reading !== undefined && !INTERMEDIATE.has(reading.what.kind);
+  return step !== undefined && !INTERMEDIATE.has(step.what.kind);
 }

@@ -12,35 +12,35 @@ export interface NodeSpan {
   readonly untilAtMs?: number;
 }
 
-interface Signs {
+interface NodeFlags {
   readonly power: 'off' | 'boots' | 'up';
   readonly hasCorosync: boolean;
   readonly isQuorate: boolean;
 }
 
-const AT_FIRST: Signs = { power: 'off', hasCorosync: false, isQuorate: false };
+const INITIAL_FLAGS: NodeFlags = { power: 'off', hasCorosync: false, isQuorate: false };
 
-function after(signs: Signs, { type }: SimEvent): Signs {
+function applyEvent(flags: NodeFlags, { type }: SimEvent): NodeFlags {
   switch (type) {
     case 'hardware.power-off':
-      return { ...signs, power: 'off', isQuorate: false };
+      return { ...flags, power: 'off', isQuorate: false };
     case 'hardware.power-on':
-      return { ...signs, power: 'boots' };
+      return { ...flags, power: 'boots' };
     case 'os.booted':
-      return { ...signs, power: 'up' };
+      return { ...flags, power: 'up' };
     case 'quorum.corosync-ready':
-      return { ...signs, hasCorosync: true };
+      return { ...flags, hasCorosync: true };
     case 'quorum.corosync-ended':
     case 'quorum.lost':
-      return { ...signs, isQuorate: false };
+      return { ...flags, isQuorate: false };
     case 'quorum.gained':
-      return { ...signs, isQuorate: true };
+      return { ...flags, isQuorate: true };
     default:
-      return signs;
+      return flags;
   }
 }
 
-function stateOf({ power, hasCorosync, isQuorate }: Signs): NodeState {
+function stateOf({ power, hasCorosync, isQuorate }: NodeFlags): NodeState {
   if (power !== 'up') return power;
   if (isQuorate) return 'quorate';
   return hasCorosync ? 'blocked' : 'up';
@@ -55,7 +55,7 @@ function stateEvents(events: readonly SimEvent[]): readonly SimEvent[] {
   const hosts = new Set(scan.found.map(({ host }) => host));
   for (; scan.scanned < events.length; scan.scanned++) {
     const event = events[scan.scanned];
-    if (!event || (hosts.has(event.host) && after(AT_FIRST, event) === AT_FIRST)) continue;
+    if (!event || (hosts.has(event.host) && applyEvent(INITIAL_FLAGS, event) === INITIAL_FLAGS)) continue;
     hosts.add(event.host);
     scan.found.push(event);
   }
@@ -65,11 +65,11 @@ function stateEvents(events: readonly SimEvent[]): readonly SimEvent[] {
 /** The states of a host since the first event, oldest first and without gaps. */
 export function nodeSpans({ events }: Pick<World, 'events'>, host: string): readonly NodeSpan[] {
   const changes: { state: NodeState; sinceMs: number }[] = [];
-  let signs = AT_FIRST;
+  let flags = INITIAL_FLAGS;
   for (const event of stateEvents(events)) {
     if (event.host !== host) continue;
-    signs = after(signs, event);
-    const state = stateOf(signs);
+    flags = applyEvent(flags, event);
+    const state = stateOf(flags);
     const last = changes.at(-1);
     if (last?.state === state) continue;
     // Of two changes at the same instant, keep only the later.

@@ -2,7 +2,7 @@
 import type { Obstacle } from './outages.ts';
 import { votesDe, votesEn } from './sentences.ts';
 
-type Obstructed<K extends Obstacle['kind']> = (
+type ObstacleSentence<K extends Obstacle['kind']> = (
   obstacle: Obstacle & { readonly kind: K },
   clock: (atMs: number) => string,
 ) => string;
@@ -21,7 +21,7 @@ const expiryEn: Expiry = ({ hasExpired, untilAtMs }, clock) =>
 
 /** The sentence for each kind of obstacle. */
 export const obstacles: {
-  readonly [K in Obstacle['kind']]: { readonly de: Obstructed<K>; readonly en: Obstructed<K> };
+  readonly [K in Obstacle['kind']]: { readonly de: ObstacleSentence<K>; readonly en: ObstacleSentence<K> };
 } = {
   boots: {
     de: ({ node }) => `Der Gast bootet gerade auf ${node}.`,

@@ -26,7 +26,7 @@ export type OperationKind =
   | `osd-${'up' | 'down' | 'in' | 'out' | 'recovered'}`
   | `ceph-${'monitors' | 'healthy' | 'warns' | 'blocks' | 'resumes'}`;
 
-interface Reading {
+interface OperationDetails {
   readonly kind: OperationKind;
   /** The names of the affected objects. With `isGuest`, these are VMIDs. */
   readonly about: readonly string[];
@@ -38,7 +38,7 @@ interface Reading {
   readonly isMinor?: boolean;
 }
 
-export interface Operation extends Reading {
+export interface Operation extends OperationDetails {
   /** The operation's position in the event sequence. */
   readonly seq: number;
   readonly atMs: number;
@@ -46,7 +46,7 @@ export interface Operation extends Reading {
 }
 
 /** The state accumulated from earlier events. */
-class Memory {
+class ScanState {
   readonly off = new Set<string>();
   readonly migrating = new Set<string>();
   /** Hosts whose Ceph clients have to wait. */
@@ -62,75 +62,83 @@ class Memory {
   }
 }
 
-const reading = (kind: OperationKind, name: string, other?: string): Reading => ({
+const details = (kind: OperationKind, name: string, other?: string): OperationDetails => ({
   kind,
   about: [name],
   ...(other === undefined ? {} : { other }),
 });
 
-function replication({ data }: SimEvent<'replication.ended'>, memory: Memory): Reading | undefined {
+function replication(
+  { data }: SimEvent<'replication.ended'>,
+  scanState: ScanState,
+): OperationDetails | undefined {
   const { job, guest, target, error } = data;
-  const isChanged = memory.hasFailed.get(job) !== (error !== undefined);
-  const isRequested = memory.requested.delete(job);
-  memory.hasFailed.set(job, error !== undefined);
-  if (memory.migrating.has(guest)) return undefined;
+  const isChanged = scanState.hasFailed.get(job) !== (error !== undefined);
+  const isRequested = scanState.requested.delete(job);
+  scanState.hasFailed.set(job, error !== undefined);
+  if (scanState.migrating.has(guest)) return undefined;
   return {
-    ...reading(error === undefined ? 'replication-done' : 'replication-failed', guest, target),
+    ...details(error === undefined ? 'replication-done' : 'replication-failed', guest, target),
     ...(error === undefined ? {} : { error }),
     isGuest: true,
-    isMinor: !isRequested && (!isChanged || memory.off.has(target)),
+    isMinor: !isRequested && (!isChanged || scanState.off.has(target)),
   };
 }
 
-function cephIo({ host = '', data }: SimEvent<'ceph.io'>, { stalled }: Memory): Reading | undefined {
+function cephIo(
+  { host = '', data }: SimEvent<'ceph.io'>,
+  { stalled }: ScanState,
+): OperationDetails | undefined {
   const isBlocked = data.stalled.length > 0;
   if (isBlocked === stalled.has(host)) return undefined;
   if (isBlocked) stalled.add(host);
   else stalled.delete(host);
-  return reading(isBlocked ? 'ceph-blocks' : 'ceph-resumes', host);
+  return details(isBlocked ? 'ceph-blocks' : 'ceph-resumes', host);
 }
 
-type Readings = { readonly [K in EventType]?: (event: SimEvent<K>, memory: Memory) => Reading | undefined };
+type EventReaders = {
+  readonly [K in EventType]?: (event: SimEvent<K>, scanState: ScanState) => OperationDetails | undefined;
+};
 
-const readings: Readings = {
-  'quorum.gained': ({ host = '', data }, memory) =>
-    memory.isFirst(`quorate ${host}`)
-      ? reading(data.votes === 1 ? 'cluster-created' : 'cluster-joined', host)
+const eventReaders: EventReaders = {
+  'quorum.gained': ({ host = '', data }, scanState) =>
+    scanState.isFirst(`quorate ${host}`)
+      ? details(data.votes === 1 ? 'cluster-created' : 'cluster-joined', host)
       : undefined,
-  'quorum.device-vote': ({ host = '', data }, memory) =>
-    data.hasVote && memory.isFirst(`qdevice ${host}`) ? reading('qdevice-added', host) : undefined,
+  'quorum.device-vote': ({ host = '', data }, scanState) =>
+    data.hasVote && scanState.isFirst(`qdevice ${host}`) ? details('qdevice-added', host) : undefined,
   'os.package-installed': ({ data }) =>
-    data.package.startsWith('lib') ? undefined : reading('package-installed', data.package),
+    data.package.startsWith('lib') ? undefined : details('package-installed', data.package),
   'replication.ended': replication,
   'migration.started': ({ data: { vmid, target } }, { migrating }) => {
     migrating.add(vmid);
-    return { ...reading('migration-begins', vmid, target), isGuest: true };
+    return { ...details('migration-begins', vmid, target), isGuest: true };
   },
   'migration.ended': ({ data: { vmid, target, error } }, { migrating }) => {
     migrating.delete(vmid);
     if (error === undefined) return undefined;
-    return { ...reading('migration-failed', vmid, target), isGuest: true, error };
+    return { ...details('migration-failed', vmid, target), isGuest: true, error };
   },
-  'zfs.pool-created': ({ data }) => reading('pool-created', data.pool),
-  'zfs.pool-destroyed': ({ data }) => reading('pool-destroyed', data.pool),
-  'zfs.pool-exported': ({ data }) => ({ ...reading('pool-exported', data.pool), isMinor: true }),
-  'zfs.pool-imported': ({ data }) => ({ ...reading('pool-imported', data.pool), isMinor: true }),
-  'zfs.vdevs-added': ({ data }) => reading('pool-extended', data.pool),
+  'zfs.pool-created': ({ data }) => details('pool-created', data.pool),
+  'zfs.pool-destroyed': ({ data }) => details('pool-destroyed', data.pool),
+  'zfs.pool-exported': ({ data }) => ({ ...details('pool-exported', data.pool), isMinor: true }),
+  'zfs.pool-imported': ({ data }) => ({ ...details('pool-imported', data.pool), isMinor: true }),
+  'zfs.vdevs-added': ({ data }) => details('pool-extended', data.pool),
   'zfs.device-attached': ({ data }) =>
-    reading(data.as === 'raidz' ? 'expansion-begins' : 'device-attached', data.pool, data.device),
-  'zfs.device-detached': ({ data }) => reading('device-detached', data.pool, data.device),
-  'zfs.expansion-finished': ({ data }) => reading('expansion-ends', data.pool),
-  'zfs.removal-finished': ({ data }) => reading('removal-ends', data.pool),
-  'zfs.removal-canceled': ({ data }) => reading('removal-canceled', data.pool),
-  'zfs.checksum-errors': ({ data }) => reading('checksum-errors', data.pool),
+    details(data.as === 'raidz' ? 'expansion-begins' : 'device-attached', data.pool, data.device),
+  'zfs.device-detached': ({ data }) => details('device-detached', data.pool, data.device),
+  'zfs.expansion-finished': ({ data }) => details('expansion-ends', data.pool),
+  'zfs.removal-finished': ({ data }) => details('removal-ends', data.pool),
+  'zfs.removal-canceled': ({ data }) => details('removal-canceled', data.pool),
+  'zfs.checksum-errors': ({ data }) => details('checksum-errors', data.pool),
   'zfs.scan-started': ({ data }) =>
-    data.function === 'scrub' ? reading('scrub-begins', data.pool) : undefined,
-  'zfs.scan-canceled': ({ data }) => reading('scrub-canceled', data.pool),
+    data.function === 'scrub' ? details('scrub-begins', data.pool) : undefined,
+  'zfs.scan-canceled': ({ data }) => details('scrub-canceled', data.pool),
   // Resilvers and repairs are steps of a story.
   'zfs.scan-finished': ({ data }) =>
-    data.function === 'scrub' && data.repairedBytes === 0 ? reading('scrub-ends', data.pool) : undefined,
+    data.function === 'scrub' && data.repairedBytes === 0 ? details('scrub-ends', data.pool) : undefined,
   'ceph.osd': ({ data: { osd, state } }) => ({
-    ...reading(`osd-${state}`, `osd.${osd}`),
+    ...details(`osd-${state}`, `osd.${osd}`),
     isMinor: state === 'in' || state === 'recovered',
   }),
   'ceph.quorum': ({ data }) => ({ kind: 'ceph-monitors', about: data.monitors, isMinor: true }),
@@ -141,10 +149,10 @@ const readings: Readings = {
   'ceph.io': cephIo,
 };
 
-function read<K extends EventType>(event: SimEvent<K>, memory: Memory): Reading | undefined {
-  const reader: ((event: SimEvent<K>, memory: Memory) => Reading | undefined) | undefined =
-    readings[event.type];
-  return reader?.(event, memory);
+function read<K extends EventType>(event: SimEvent<K>, scanState: ScanState): OperationDetails | undefined {
+  const reader: ((event: SimEvent<K>, scanState: ScanState) => OperationDetails | undefined) | undefined =
+    eventReaders[event.type];
+  return reader?.(event, scanState);
 }
 
 /** Commands that change a configuration and emit no event of their own. */
@@ -179,17 +187,17 @@ function scanOperations(
   { firstRunSeq = 0 }: Pick<World, 'firstRunSeq'>,
   succeededLine: TypedLine,
 ): EventScan<Operation> {
-  const memory = new Memory();
+  const scanState = new ScanState();
   const operations: Operation[] = [];
   const readEvent = (event: SimEvent) => {
     const { seq, atMs, host = '' } = event;
-    if (isOf(event, 'hardware.power-off')) memory.off.add(host);
-    if (isOf(event, 'os.booted')) memory.off.delete(host);
+    if (isOf(event, 'hardware.power-off')) scanState.off.add(host);
+    if (isOf(event, 'os.booted')) scanState.off.delete(host);
     const line = succeededLine(event)?.trim();
     for (const [, job = ''] of line?.matchAll(/pvesr schedule-now (\S+?)(?=;|\s|$)/g) ?? [])
-      memory.requested.add(job);
+      scanState.requested.add(job);
     const command = line && CONFIGURES.exec(line)?.[0];
-    const found = command ? reading('configured', command, line) : read(event, memory);
+    const found = command ? details('configured', command, line) : read(event, scanState);
     if (found && atMs >= 0 && seq >= firstRunSeq) add(operations, { ...found, seq, atMs, host });
   };
   return { items: operations, read: readEvent };

@@ -3,7 +3,7 @@ import type { World } from '../cluster.ts';
 import { answeredSpans } from '../guests/client-reach.ts';
 import { findGuest, guestConfig, locateGuest } from '../guests/config.ts';
 import { type Downtime, downtimes } from '../guests/heartbeat.ts';
-import { kindOf, VM } from '../guests/kinds.ts';
+import { guestKindOf, VM } from '../guests/kinds.ts';
 import type { RunningGuest } from '../guests/types.ts';
 import { ClusterFileError } from '../ha/cluster-error.ts';
 import { readManagerStatus } from '../ha/live/files.ts';
@@ -14,7 +14,7 @@ import { type GuestFile, guestsOf } from '../pmxcfs/guests.ts';
 import { lockExpiryMs, lockedSinceMs } from '../pmxcfs/locks.ts';
 import { quorumView } from '../quorum/views.ts';
 import { tasksOf } from '../tasks/tasks.ts';
-import type { Step, StepKind } from './step.ts';
+import type { StepKind, StoryStep } from './step.ts';
 import type { Story } from './stories.ts';
 
 /** The reason why a guest is currently unavailable. `untilAtMs` is the earliest time at which the wait can end. */
@@ -99,7 +99,7 @@ function failedStart(world: World, node: string, vmid: string): Obstacle {
 }
 
 function serviceObstacle(world: World, host: string, { vmid, node, type }: GuestFile): Obstacle {
-  const sid = `${kindOf(type).service}:${vmid}`;
+  const sid = `${guestKindOf(type).service}:${vmid}`;
   const resource = resourcesOf(world, host).find((one) => one.sid === sid);
   if (resource === undefined)
     return world.os[node]?.boot === 'up' ? { kind: 'not-started' } : { kind: 'not-ha', node };
@@ -118,7 +118,7 @@ function serviceObstacle(world: World, host: string, { vmid, node, type }: Guest
 }
 
 /** The reason why a running guest does not respond. */
-function holdUpOf({
+function runningGuestObstacle({
   phase,
   isPaused,
   isHanging,
@@ -134,7 +134,7 @@ export function obstacleOf(world: World, vmid: string): Obstacle {
   const running = Object.entries(world.guests.running).find(([, guests]) => guests[vmid] !== undefined);
   if (running) {
     const [node, { [vmid]: guest }] = running;
-    return { kind: guest === undefined ? 'boots' : holdUpOf(guest), node };
+    return { kind: guest === undefined ? 'boots' : runningGuestObstacle(guest), node };
   }
   const host = Object.keys(world.pmxcfs.hosts).find((name) => isWritable(world, name));
   if (host === undefined) return withoutQuorum(world);
@@ -160,7 +160,7 @@ export function guestLabel(world: World, vmid: string): string {
   // With every node off, only the stored databases know the guest.
   const stored = () => Object.values(world.pmxcfs.hosts).flatMap(({ database }) => guestsOf(database));
   const type = (locateGuest(world, vmid) ?? stored().find((guest) => guest.vmid === vmid))?.type;
-  return `${(type === undefined ? VM : kindOf(type)).noun} ${vmid}`;
+  return `${(type === undefined ? VM : guestKindOf(type)).noun} ${vmid}`;
 }
 
 const ENDS: ReadonlySet<StepKind> = new Set([
@@ -206,7 +206,7 @@ const CUTS: ReadonlySet<StepKind> = new Set([
 const STEP_MS = 1000;
 
 /** The guest's downtimes that belong to a step, which either stopped the guest or cut off its clients. */
-function gapsAt(world: World, vmid: string, { atMs, what, about }: Step): readonly Downtime[] {
+function gapsAt(world: World, vmid: string, { atMs, what, about }: StoryStep): readonly Downtime[] {
   const isCut = CUTS.has(what.kind);
   if (!isCut && !(ENDS.has(what.kind) && about.includes(vmid))) return [];
   const all = downtimes(answeredSpans(world, vmid));
@@ -224,11 +224,11 @@ export function lastOutage(world: World, vmid: string): Outage | undefined {
 
 /** The outages a fault led to, in the order in which they began. */
 export function outagesOf(world: World, { faults, steps }: Story): readonly Outage[] {
-  const told = [...faults, ...steps];
+  const allSteps = [...faults, ...steps];
   return Object.keys(world.guests.answering)
     .flatMap((vmid) => {
       const gaps = new Map(
-        told.flatMap((step) => gapsAt(world, vmid, step)).map((gap) => [gap.sinceMs, gap]),
+        allSteps.flatMap((step) => gapsAt(world, vmid, step)).map((gap) => [gap.sinceMs, gap]),
       );
       return [...gaps.values()].map((gap) => outageOf(world, vmid, gap));
     })

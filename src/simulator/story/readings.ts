@@ -3,11 +3,11 @@
 import { ACTIVE_ROUND_MS } from '../ha/live/rounds.ts';
 import { CLIENT_TIMEOUT_MS, DEVICE_TIMEOUT_MS } from '../ha/live/watchdog.ts';
 import type { EventType, SimEvent } from '../kernel/types.ts';
-import { readReport } from './ha-readings.ts';
-import type { Reading, What } from './step.ts';
+import { stepOfHaReport } from './ha-readings.ts';
+import type { StepDetails, StepDraft } from './step.ts';
 
 /** The context needed to interpret a single event. */
-export interface Known {
+export interface EventContext {
   /** Name of the node with this id. */
   readonly nameOf: (nodeId: number) => string;
   /** The event that led to this one. */
@@ -16,8 +16,8 @@ export interface Known {
   readonly isUp: (host: string | undefined) => boolean;
 }
 
-type Readings = {
-  readonly [K in EventType]?: (event: SimEvent<K>, known: Known) => Reading | undefined;
+type Converters = {
+  readonly [K in EventType]?: (event: SimEvent<K>, context: EventContext) => StepDraft | undefined;
 };
 
 /** The services that a node needs to take part in the cluster. */
@@ -31,11 +31,11 @@ const CLUSTER_UNITS: ReadonlySet<string> = new Set([
   'corosync-qnetd',
 ]);
 
-const FEEDERS = { crm: 'CRM', lrm: 'LRM' } as const;
+const WATCHDOG_CLIENTS = { crm: 'CRM', lrm: 'LRM' } as const;
 const POWER_OFF = { loss: 'power-cut', reset: 'reset', shutdown: 'shut-down' } as const;
 const GUEST_END = { 'host-lost': 'guest-lost', stop: 'guest-stopped', shutdown: 'guest-shut-down' } as const;
 
-function about(what: What, ...names: readonly (string | undefined)[]): Reading {
+function draft(what: StepDetails, ...names: readonly (string | undefined)[]): StepDraft {
   return { what, about: names.filter((name) => name !== undefined) };
 }
 
@@ -48,144 +48,147 @@ type UnitEvent = 'os.unit-failed' | 'os.unit-stopped' | 'os.unit-ready';
 
 /** Converts a cluster service's event while its host is up. Starts and stops during boot and shutdown are omitted. */
 function unit(kind: 'unit-died' | 'unit-stopped' | 'unit-back') {
-  return ({ host, data: { unit } }: SimEvent<UnitEvent>, { isUp }: Known): Reading | undefined =>
-    CLUSTER_UNITS.has(unit) && isUp(host) ? about({ kind, unit }, host) : undefined;
+  return ({ host, data: { unit } }: SimEvent<UnitEvent>, { isUp }: EventContext): StepDraft | undefined =>
+    CLUSTER_UNITS.has(unit) && isUp(host) ? draft({ kind, unit }, host) : undefined;
 }
 
-function powerOff(event: SimEvent<'hardware.power-off'>, { causeOf }: Known): Reading {
+function powerOff(event: SimEvent<'hardware.power-off'>, { causeOf }: EventContext): StepDraft {
   const cause = causeOf(event);
   if (!isOf(cause, 'ha.watchdog-expired') && !isOf(cause, 'ha.watchdog-abandoned'))
-    return about({ kind: POWER_OFF[event.data.reason] }, event.host);
+    return draft({ kind: POWER_OFF[event.data.reason] }, event.host);
   return {
-    ...about({ kind: 'watchdog-reset' }, event.host),
+    ...draft({ kind: 'watchdog-reset' }, event.host),
     waitedFor: { what: 'watchdog-device', ms: DEVICE_TIMEOUT_MS },
   };
 }
 
-function membership(event: SimEvent<'quorum.membership'>, known: Known): Reading | undefined {
+function membership(event: SimEvent<'quorum.membership'>, context: EventContext): StepDraft | undefined {
   const { ring, left, failed, joined } = event.data;
-  const members = ring.members.map(known.nameOf);
-  const gone = left.map(known.nameOf);
+  const members = ring.members.map(context.nameOf);
+  const gone = left.map(context.nameOf);
   if (failed.length > 0) {
-    const cause = known.causeOf(event);
-    const reading = about({ kind: 'left-out', gone }, ...members);
+    const cause = context.causeOf(event);
+    const reading = draft({ kind: 'left-out', gone }, ...members);
     if (!isOf(cause, 'quorum.processor-failed')) return reading;
     return { ...reading, waitedFor: { what: 'consensus', ms: cause.data.consensusMs } };
   }
-  if (left.length > 0) return about({ kind: 'left', gone }, ...members);
-  return joined.length > 0 && members.length > 1 ? about({ kind: 'joined' }, ...members) : undefined;
+  if (left.length > 0) return draft({ kind: 'left', gone }, ...members);
+  return joined.length > 0 && members.length > 1 ? draft({ kind: 'joined' }, ...members) : undefined;
 }
 
-type Counted = SimEvent<'quorum.lost' | 'quorum.gained' | 'quorum.synchronized'>;
+type QuorumEvent = SimEvent<'quorum.lost' | 'quorum.gained' | 'quorum.synchronized'>;
 
 /** A quorum step with its vote count. After a new membership, it may have waited for the QDevice. */
-function counted(
+function quorumStep(
   kind: 'quorum-lost' | 'quorum-gained' | 'quorum-kept',
-  event: Counted,
-  { causeOf }: Known,
-): Reading {
+  event: QuorumEvent,
+  { causeOf }: EventContext,
+): StepDraft {
   const { votes, quorum } = event.data;
-  const reading = about({ kind, votes, quorum }, event.host);
+  const reading = draft({ kind, votes, quorum }, event.host);
   const cause = causeOf(event);
   const hasWaited = isOf(cause, 'quorum.membership') && cause.data.waitsForDevice;
   return hasWaited ? { ...reading, waitedFor: { what: 'device-vote' } } : reading;
 }
 
-function synchronized(event: SimEvent<'quorum.synchronized'>, known: Known): Reading | undefined {
-  const cause = known.causeOf(event);
+function synchronized(event: SimEvent<'quorum.synchronized'>, context: EventContext): StepDraft | undefined {
+  const cause = context.causeOf(event);
   const isSmaller = isOf(cause, 'quorum.membership') && cause.data.left.length > 0;
   const { isQuorate, wasQuorate } = event.data;
-  return isSmaller && isQuorate && wasQuorate ? counted('quorum-kept', event, known) : undefined;
+  return isSmaller && isQuorate && wasQuorate ? quorumStep('quorum-kept', event, context) : undefined;
 }
 
 /** Only the LRM waits for its round: a person or a migration starts a guest at once. */
-function starting(event: SimEvent<'guests.starting'>, { causeOf }: Known): Reading {
-  const reading = about({ kind: 'guest-starts' }, event.data.vmid);
+function starting(event: SimEvent<'guests.starting'>, { causeOf }: EventContext): StepDraft {
+  const reading = draft({ kind: 'guest-starts' }, event.data.vmid);
   if (!isOf(causeOf(event), 'ha.report')) return reading;
   return { ...reading, waitedFor: { what: 'lrm-round', maxMs: ACTIVE_ROUND_MS } };
 }
 
-const readings: Readings = {
+const converters: Converters = {
   'hardware.power-off': powerOff,
   'hardware.power-on': ({ host, data }) =>
-    data.reason === 'reset' ? undefined : about({ kind: 'powered-on' }, host),
+    data.reason === 'reset' ? undefined : draft({ kind: 'powered-on' }, host),
   'hardware.cable': ({ host, data }) =>
-    about({ kind: data.cable === 'plugged' ? 'cable-in' : 'cable-out', nic: data.nic }, host),
+    draft({ kind: data.cable === 'plugged' ? 'cable-in' : 'cable-out', nic: data.nic }, host),
   'hardware.nic': ({ host, data }) =>
-    about({ kind: data.isUp ? 'cable-in' : 'cable-out', nic: data.nic }, host),
-  'hardware.switch': ({ data }) => about({ kind: `switch-${data.power}` }, data.switch),
-  'hardware.feed': ({ data }) => about({ kind: `feed-${data.power}` }, data.feed),
+    draft({ kind: data.isUp ? 'cable-in' : 'cable-out', nic: data.nic }, host),
+  'hardware.switch': ({ data }) => draft({ kind: `switch-${data.power}` }, data.switch),
+  'hardware.feed': ({ data }) => draft({ kind: `feed-${data.power}` }, data.feed),
   'hardware.path': ({ data: { isCut, from, to, network } }) =>
-    about({ kind: isCut ? 'path-cut' : 'path-back', from, to }, network),
-  'hardware.partition': ({ data }) => about({ kind: 'partition', groups: data.groups }),
-  'hardware.heal': () => about({ kind: 'paths-healed' }),
-  'hardware.disk-pulled': ({ data }) => about({ kind: 'disk-out' }, data.disk),
-  'hardware.disk-plugged': ({ data }) => about({ kind: 'disk-in' }, data.disk),
+    draft({ kind: isCut ? 'path-cut' : 'path-back', from, to }, network),
+  'hardware.partition': ({ data }) => draft({ kind: 'partition', groups: data.groups }),
+  'hardware.heal': () => draft({ kind: 'paths-healed' }),
+  'hardware.disk-pulled': ({ data }) => draft({ kind: 'disk-out' }, data.disk),
+  'hardware.disk-plugged': ({ data }) => draft({ kind: 'disk-in' }, data.disk),
   'hardware.disk-errors': ({ data }) =>
-    about({ kind: data.readPercent + data.writePercent > 0 ? 'disk-errors' : 'disk-well' }, data.disk),
-  'os.booted': ({ host }) => about({ kind: 'booted' }, host),
+    draft({ kind: data.readPercent + data.writePercent > 0 ? 'disk-errors' : 'disk-well' }, data.disk),
+  'os.booted': ({ host }) => draft({ kind: 'booted' }, host),
   'os.unit-failed': unit('unit-died'),
   'os.unit-stopped': unit('unit-stopped'),
   'os.unit-ready': unit('unit-back'),
 
   // The timeout counts from the last token, which arrived just before the fault.
   'quorum.processor-failed': ({ host, atMs, data: { tokenMs } }) => ({
-    ...about({ kind: 'token-lost' }, host),
+    ...draft({ kind: 'token-lost' }, host),
     waitedFor: { what: 'token', ms: tokenMs, sinceMs: atMs - tokenMs },
   }),
   'quorum.membership': membership,
   'quorum.link-down': ({ data: { peerNodeId, linkNumber, bestLink } }, { nameOf }) =>
     bestLink === undefined
       ? undefined
-      : about({ kind: 'link-down', linkNumber, bestLink }, nameOf(peerNodeId)),
+      : draft({ kind: 'link-down', linkNumber, bestLink }, nameOf(peerNodeId)),
   'quorum.synchronized': synchronized,
-  'quorum.lost': (event, known) => counted('quorum-lost', event, known),
-  'quorum.gained': (event, known) => counted('quorum-gained', event, known),
+  'quorum.lost': (event, context) => quorumStep('quorum-lost', event, context),
+  'quorum.gained': (event, context) => quorumStep('quorum-gained', event, context),
   'quorum.expected-votes': ({ host, data: { expectedVotes: expected, quorum } }) =>
-    about({ kind: 'votes-expected', expected, quorum }, host),
+    draft({ kind: 'votes-expected', expected, quorum }, host),
   'quorum.device-vote': ({ host, data: { hasVote, votes, quorum } }) =>
-    about({ kind: hasVote ? 'device-vote-back' : 'device-vote-lost', votes, quorum }, host),
+    draft({ kind: hasVote ? 'device-vote-back' : 'device-vote-lost', votes, quorum }, host),
 
   'pmxcfs.logged': ({ host, data }, { isUp }) =>
-    data.entry.kind === 'disconnected' && isUp(host) ? about({ kind: 'corosync-missed' }, host) : undefined,
+    data.entry.kind === 'disconnected' && isUp(host) ? draft({ kind: 'corosync-missed' }, host) : undefined,
 
-  'ha.report': readReport,
-  'ha.watchdog-abandoned': ({ host }) => about({ kind: 'watchdog-orphaned', client: 'watchdog-mux' }, host),
+  'ha.report': stepOfHaReport,
+  'ha.watchdog-abandoned': ({ host }) => draft({ kind: 'watchdog-orphaned', client: 'watchdog-mux' }, host),
   'ha.watchdog-expired': ({ host, data: { client, cause, fedAtMs } }) =>
     cause === 'not-closed'
-      ? about({ kind: 'watchdog-orphaned', client: FEEDERS[client] }, host)
+      ? draft({ kind: 'watchdog-orphaned', client: WATCHDOG_CLIENTS[client] }, host)
       : {
-          ...about({ kind: 'watchdog-expired' }, host),
+          ...draft({ kind: 'watchdog-expired' }, host),
           waitedFor: { what: 'watchdog', ms: CLIENT_TIMEOUT_MS, sinceMs: fedAtMs },
         },
 
   'guests.ended': ({ data }) =>
-    data.reason === 'moved' ? undefined : about({ kind: GUEST_END[data.reason] }, data.vmid),
-  'guests.paused': ({ data }) => about({ kind: 'guest-paused' }, data.vmid),
-  'guests.resumed': ({ data }) => about({ kind: 'guest-resumed' }, data.vmid),
+    data.reason === 'moved' ? undefined : draft({ kind: GUEST_END[data.reason] }, data.vmid),
+  'guests.paused': ({ data }) => draft({ kind: 'guest-paused' }, data.vmid),
+  'guests.resumed': ({ data }) => draft({ kind: 'guest-resumed' }, data.vmid),
   'guests.starting': starting,
   'guests.booted': ({ data }) => ({
-    ...about({ kind: 'guest-answers' }, data.vmid),
+    ...draft({ kind: 'guest-answers' }, data.vmid),
     waitedFor: { what: 'boot' },
   }),
   'migration.moved': ({ data: { vmid, source, pauseMs } }) =>
-    about({ kind: 'guest-moved', from: source, pauseMs }, vmid),
+    draft({ kind: 'guest-moved', from: source, pauseMs }, vmid),
 
   'zfs.device-state': ({ data: { pool, device, state } }) =>
-    about({ kind: 'device-state', pool, state }, device),
-  'zfs.pool-suspended': ({ data }) => about({ kind: 'pool-suspended', pool: data.pool }, data.device),
-  'zfs.pool-resumed': ({ data }) => about({ kind: 'pool-resumed', pool: data.pool }),
+    draft({ kind: 'device-state', pool, state }, device),
+  'zfs.pool-suspended': ({ data }) => draft({ kind: 'pool-suspended', pool: data.pool }, data.device),
+  'zfs.pool-resumed': ({ data }) => draft({ kind: 'pool-resumed', pool: data.pool }),
   'zfs.scan-started': ({ data: { pool, function: name } }) =>
-    name === 'resilver' ? about({ kind: 'resilver-begins', pool }) : undefined,
+    name === 'resilver' ? draft({ kind: 'resilver-begins', pool }) : undefined,
   'zfs.scan-finished': ({ data: { pool, function: name, repairedBytes: bytes } }) => {
-    if (name === 'resilver') return about({ kind: 'resilver-ends', pool });
-    return bytes > 0 ? about({ kind: 'scrub-repaired', pool, bytes }) : undefined;
+    if (name === 'resilver') return draft({ kind: 'resilver-ends', pool });
+    return bytes > 0 ? draft({ kind: 'scrub-repaired', pool, bytes }) : undefined;
   },
 };
 
 /** The story step for an event; undefined if it has none. */
-export function read<K extends EventType>(event: SimEvent<K>, known: Known): Reading | undefined {
-  const reading: ((event: SimEvent<K>, known: Known) => Reading | undefined) | undefined =
-    readings[event.type];
-  return reading?.(event, known);
+export function stepOfEvent<K extends EventType>(
+  event: SimEvent<K>,
+  context: EventContext,
+): StepDraft | undefined {
+  const reading: ((event: SimEvent<K>, context: EventContext) => StepDraft | undefined) | undefined =
+    converters[event.type];
+  return reading?.(event, context);
 }

@@ -1,9 +1,9 @@
 /** German and English sentences for each step of a fault story and each kind of wait. */
-import type { StepKind, WaitReason, WhatOf } from './step.ts';
+import type { StepDetailsOf, StepKind, WaitReason } from './step.ts';
 
 /** The parameters of a sentence. */
-export interface Words<K extends StepKind> {
-  readonly what: WhatOf<K>;
+export interface SentenceParams<K extends StepKind> {
+  readonly what: StepDetailsOf<K>;
   /** The affected hosts or devices, as a formatted list. */
   readonly names: string;
   /** Whether the list needs a plural. */
@@ -18,8 +18,8 @@ export interface Words<K extends StepKind> {
 
 type Sentences = {
   readonly [K in StepKind]: {
-    readonly de: (words: Words<K>) => string;
-    readonly en: (words: Words<K>) => string;
+    readonly de: (params: SentenceParams<K>) => string;
+    readonly en: (params: SentenceParams<K>) => string;
   };
 };
 
@@ -326,10 +326,10 @@ export const sentences: Sentences = {
 };
 
 /** Formats a wait from its duration (`span`) and the clock time of its start (`since`). */
-type Waiting = (span: string, since: string) => string;
+type WaitPhrase = (span: string, since: string) => string;
 
 /** The phrase for each kind of wait between two steps. It follows "Waited:". */
-export const waits: { readonly [K in WaitReason]: { readonly de: Waiting; readonly en: Waiting } } = {
+export const waits: { readonly [K in WaitReason]: { readonly de: WaitPhrase; readonly en: WaitPhrase } } = {
   token: { de: (span) => `Token-Timeout von ${span}`, en: (span) => `token timeout of ${span}` },
   consensus: { de: (span) => `Consensus-Timeout von ${span}`, en: (span) => `consensus timeout of ${span}` },
   'device-vote': {

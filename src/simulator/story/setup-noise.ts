@@ -2,7 +2,7 @@
  * Hides the expected side effects of cluster setup from fault stories. Creating a cluster, joining it or adding a
  * QDevice restarts services and can briefly cost quorum.
  */
-import type { Step, StepKind } from './step.ts';
+import type { StepKind, StoryStep } from './step.ts';
 
 const SETS_UP = /\b(?:pvecm (?:create|add|qdevice (?:setup|remove))|pvesh create \/cluster\/config)\b/;
 /** An interruption that lasts longer than this is a fault after all. */
@@ -24,18 +24,18 @@ const ROUTINE: ReadonlySet<StepKind> = new Set([
   'device-vote-back',
 ] satisfies StepKind[]);
 
-const unitOf = ({ what }: Step) => ('unit' in what ? what.unit : undefined);
+const unitOf = ({ what }: StoryStep) => ('unit' in what ? what.unit : undefined);
 
 /**
  * Drops the routine steps of a setup command. `tree` is an externally triggered step, followed by all its
  * consequences.
  */
-export function withoutSetupNoise(tree: readonly Step[], nowMs: number): readonly Step[] {
+export function withoutSetupNoise(tree: readonly StoryStep[], nowMs: number): readonly StoryStep[] {
   const [root] = tree;
   if (root?.what.kind !== 'typed' || !SETS_UP.test(root.what.line)) return tree;
-  const isBrief = (step: Step) => {
+  const isBrief = (step: StoryStep) => {
     const kind = ENDED_BY[step.what.kind];
-    const ends = (other: Step) =>
+    const ends = (other: StoryStep) =>
       other.what.kind === kind &&
       other.seq > step.seq &&
       unitOf(other) === unitOf(step) &&

@@ -2,14 +2,14 @@
 import type { Lang } from '../../i18n/language.ts';
 
 /** Keeps a number and its unit on one line. */
-const BLANK = '\u00a0';
+const NO_BREAK_SPACE = '\u00a0';
 
 /** For example `3.8 s`, `60 s` or `2 min 43 s`, with the language's decimal separator. */
 export function spanText(ms: number, lang: Lang): string {
   const seconds = Math.round(ms / 1000);
   if (ms < 10_000 && ms % 1000 !== 0)
-    return `${(ms / 1000).toFixed(1).replace('.', lang === 'de' ? ',' : '.')}${BLANK}s`;
-  if (seconds <= 120) return `${seconds}${BLANK}s`;
+    return `${(ms / 1000).toFixed(1).replace('.', lang === 'de' ? ',' : '.')}${NO_BREAK_SPACE}s`;
+  if (seconds <= 120) return `${seconds}${NO_BREAK_SPACE}s`;
   const minutes = Math.floor(seconds / 60);
   const parts =
     minutes < 60
@@ -18,5 +18,5 @@ export function spanText(ms: number, lang: Lang): string {
   return parts
     .filter((part) => !part.startsWith('0 '))
     .join(' ')
-    .replaceAll(' ', BLANK);
+    .replaceAll(' ', NO_BREAK_SPACE);
 }

@@ -5,30 +5,30 @@
 
 import type { VdevState } from '../zfs/vdev/types.ts';
 
-type Nothing = Record<never, never>;
+type NoDetails = Record<never, never>;
 
 /** User actions on machines, and their effects. `about` is the host, network or disk. */
 interface MachineSteps {
-  'power-cut': Nothing;
-  reset: Nothing;
-  'watchdog-reset': Nothing;
-  'shut-down': Nothing;
-  'powered-on': Nothing;
-  booted: Nothing;
+  'power-cut': NoDetails;
+  reset: NoDetails;
+  'watchdog-reset': NoDetails;
+  'shut-down': NoDetails;
+  'powered-on': NoDetails;
+  booted: NoDetails;
   'cable-out': { readonly nic: string };
   'cable-in': { readonly nic: string };
-  'switch-off': Nothing;
-  'switch-on': Nothing;
-  'feed-off': Nothing;
-  'feed-on': Nothing;
+  'switch-off': NoDetails;
+  'switch-on': NoDetails;
+  'feed-off': NoDetails;
+  'feed-on': NoDetails;
   'path-cut': { readonly from: string; readonly to: string };
   'path-back': { readonly from: string; readonly to: string };
   partition: { readonly groups: readonly (readonly string[])[] };
-  'paths-healed': Nothing;
-  'disk-out': Nothing;
-  'disk-in': Nothing;
-  'disk-errors': Nothing;
-  'disk-well': Nothing;
+  'paths-healed': NoDetails;
+  'disk-out': NoDetails;
+  'disk-in': NoDetails;
+  'disk-errors': NoDetails;
+  'disk-well': NoDetails;
   'unit-died': { readonly unit: string };
   'unit-stopped': { readonly unit: string };
   'unit-back': { readonly unit: string };
@@ -37,13 +37,13 @@ interface MachineSteps {
 
 /** Steps of corosync and the QDevice. `about` lists the affected hosts. */
 interface QuorumSteps {
-  'token-lost': Nothing;
+  'token-lost': NoDetails;
   'link-down': { readonly linkNumber: number; readonly bestLink: number };
   /** A new membership was formed without the failed nodes in `gone`. */
   'left-out': { readonly gone: readonly string[] };
   /** A new membership was formed after the nodes in `gone` left cleanly. */
   left: { readonly gone: readonly string[] };
-  joined: Nothing;
+  joined: NoDetails;
   /** Quorum was kept although members were lost. */
   'quorum-kept': { readonly votes: number; readonly quorum: number };
   'quorum-lost': { readonly votes: number; readonly quorum: number };
@@ -52,34 +52,34 @@ interface QuorumSteps {
   'device-vote-lost': { readonly votes: number; readonly quorum: number };
   'device-vote-back': { readonly votes: number; readonly quorum: number };
   /** pmxcfs has lost its connection to corosync, so `/etc/pve` is read-only. */
-  'corosync-missed': Nothing;
+  'corosync-missed': NoDetails;
 }
 
 /** Steps of the HA manager and the local resource managers (LRMs). `about` is the affected node. */
 interface HaSteps {
-  'new-manager': Nothing;
-  'node-unknown': Nothing;
-  fence: Nothing;
-  'lock-free': Nothing;
-  'lock-lost': Nothing;
+  'new-manager': NoDetails;
+  'node-unknown': NoDetails;
+  fence: NoDetails;
+  'lock-free': NoDetails;
+  'lock-lost': NoDetails;
   /** An LRM has reacquired its own lock. */
-  'lock-regained': Nothing;
-  'watchdog-expired': Nothing;
+  'lock-regained': NoDetails;
+  'watchdog-expired': NoDetails;
   /** The program that must update the watchdog has exited. */
   'watchdog-orphaned': { readonly client: 'CRM' | 'LRM' | 'watchdog-mux' };
 }
 
 /** Steps of guests. `about` lists their VMIDs. */
 interface GuestSteps {
-  'guest-lost': Nothing;
-  'guest-stopped': Nothing;
-  'guest-shut-down': Nothing;
-  'guest-paused': Nothing;
-  'guest-resumed': Nothing;
+  'guest-lost': NoDetails;
+  'guest-stopped': NoDetails;
+  'guest-shut-down': NoDetails;
+  'guest-paused': NoDetails;
+  'guest-resumed': NoDetails;
   recovered: { readonly from: string; readonly to: string };
-  'no-place': Nothing;
-  'guest-starts': Nothing;
-  'guest-answers': Nothing;
+  'no-place': NoDetails;
+  'guest-starts': NoDetails;
+  'guest-answers': NoDetails;
   /** `pauseMs` is the downtime of a live migration; 0 if the guest was not running. */
   'guest-moved': { readonly from: string; readonly pauseMs: number };
 }
@@ -98,8 +98,8 @@ interface PoolSteps {
 interface StepMap extends MachineSteps, QuorumSteps, HaSteps, GuestSteps, PoolSteps {}
 export type StepKind = keyof StepMap;
 type StepTable = { readonly [K in StepKind]: { readonly kind: K } & StepMap[K] };
-export type WhatOf<K extends StepKind> = StepTable[K];
-export type What = StepTable[StepKind];
+export type StepDetailsOf<K extends StepKind> = StepTable[K];
+export type StepDetails = StepTable[StepKind];
 
 /** The reason for a delay between two steps. */
 export type WaitReason =
@@ -121,24 +121,24 @@ export interface Wait {
   readonly sinceMs?: number;
 }
 
-export interface Step {
+export interface StoryStep {
   /** The `seq` of the underlying event. */
   readonly seq: number;
   /** Virtual milliseconds. */
   readonly atMs: number;
   /** The host on which the step happened, or that performed it. */
   readonly host?: string;
-  readonly what: What;
+  readonly what: StepDetails;
   /** The affected hosts, guests or devices, depending on the kind of step. */
   readonly about: readonly string[];
   /** The step that caused this one; absent for an external action or fault. */
-  readonly because?: Step;
+  readonly because?: StoryStep;
   readonly waitedFor?: Wait;
 }
 
 /** A step as derived from one event, before its cause is linked. */
-export interface Reading {
-  readonly what: What;
+export interface StepDraft {
+  readonly what: StepDetails;
   readonly about: readonly string[];
   /**
    * `ms` defaults to the time since the previous step. A delay above `maxMs` must have had other causes too, and is

@@ -2,8 +2,8 @@
 import type { World } from '../cluster.ts';
 import type { SimEvent } from '../kernel/types.ts';
 import { type EventScan, incrementally } from './event-scan.ts';
-import { isOf, type Known, read } from './readings.ts';
-import type { Reading, Step, Wait } from './step.ts';
+import { type EventContext, isOf, stepOfEvent } from './readings.ts';
+import type { StepDraft, StoryStep, Wait } from './step.ts';
 
 /**
  * Returns the command line of a shell event; undefined for other events. The caller supplies it, since the simulator
@@ -12,7 +12,7 @@ import type { Reading, Step, Wait } from './step.ts';
 export type TypedLine = (event: SimEvent) => string | undefined;
 
 /** Tracks node names and running hosts while the events are scanned. */
-class Reader implements Known {
+class ContextTracker implements EventContext {
   readonly #events: readonly SimEvent[];
   readonly #names = new Map<number, string>();
   readonly #up = new Set<string>();
@@ -43,7 +43,7 @@ const NOTEWORTHY_MS = 1000;
 const LATE_MS = 20_000;
 
 /** The wait between a step and its cause; undefined if it is too short or does not explain the delay. */
-function waitOf({ waitedFor }: Reading, atMs: number, because: Step | undefined): Wait | undefined {
+function waitOf({ waitedFor }: StepDraft, atMs: number, because: StoryStep | undefined): Wait | undefined {
   if (waitedFor === undefined || because === undefined) return undefined;
   const { what, sinceMs, ms = atMs - because.atMs, maxMs = ms } = waitedFor;
   const endMs = (sinceMs ?? because.atMs) + ms;
@@ -55,13 +55,13 @@ function waitOf({ waitedFor }: Reading, atMs: number, because: Step | undefined)
 function scanSteps(
   { events, firstRunSeq = 0 }: Pick<World, 'events' | 'firstRunSeq'>,
   typedLine: TypedLine,
-): EventScan<Step> {
-  const reader = new Reader(events);
-  const steps: Step[] = [];
+): EventScan<StoryStep> {
+  const tracker = new ContextTracker(events);
+  const steps: StoryStep[] = [];
   /** Maps an event's `seq` to its own step, or else to the step that it follows from. */
-  const stepAt = new Array<Step | undefined>((events.at(-1)?.seq ?? 0) + 1);
+  const stepAt = new Array<StoryStep | undefined>((events.at(-1)?.seq ?? 0) + 1);
   const shutdowns = new Map<string | undefined, number>();
-  const alike = new Map<string, { readonly step: Step; readonly about: string[] }>();
+  const stepsByKey = new Map<string, { readonly step: StoryStep; readonly about: string[] }>();
   const readEvent = (event: SimEvent) => {
     const { seq, atMs, host } = event;
     if (event.type === 'os.shutdown-started') shutdowns.set(host, seq);
@@ -73,38 +73,38 @@ function scanSteps(
     // The setup is hidden, so unlink its later consequences to keep them visible.
     const because = earlier && earlier.seq < firstRunSeq && seq >= firstRunSeq ? undefined : earlier;
     const line = typedLine(event);
-    const reading: Reading | undefined =
-      line === undefined ? read(event, reader) : { what: { kind: 'typed', line }, about: [] };
-    reader.follow(event);
-    if (reading === undefined) {
+    const draft: StepDraft | undefined =
+      line === undefined ? stepOfEvent(event, tracker) : { what: { kind: 'typed', line }, about: [] };
+    tracker.follow(event);
+    if (draft === undefined) {
       stepAt[seq] = because;
       return;
     }
-    const doer = reading.about.includes(host ?? '') ? '' : host;
-    const key = `${Math.floor(atMs / 1000)} ${because?.seq} ${doer} ${JSON.stringify(reading.what)}`;
-    const same = alike.get(key);
+    const actor = draft.about.includes(host ?? '') ? '' : host;
+    const key = `${Math.floor(atMs / 1000)} ${because?.seq} ${actor} ${JSON.stringify(draft.what)}`;
+    const same = stepsByKey.get(key);
     if (same) {
-      same.about.push(...reading.about.filter((name) => !same.about.includes(name)));
+      same.about.push(...draft.about.filter((name) => !same.about.includes(name)));
       stepAt[seq] = same.step;
       return;
     }
-    const about = [...reading.about];
-    const waitedFor = waitOf(reading, atMs, because);
-    const step: Step = {
+    const about = [...draft.about];
+    const waitedFor = waitOf(draft, atMs, because);
+    const step: StoryStep = {
       seq,
       atMs,
-      what: reading.what,
+      what: draft.what,
       about,
       ...(host === undefined ? {} : { host }),
       ...(because === undefined ? {} : { because }),
       ...(waitedFor === undefined ? {} : { waitedFor }),
     };
-    alike.set(key, { step, about });
+    stepsByKey.set(key, { step, about });
     stepAt[seq] = step;
     steps.push(step);
   };
   const renamesNode = (event: SimEvent) =>
-    isOf(event, 'quorum.corosync-ready') && reader.nameOf(event.data.nodeId) !== event.host;
+    isOf(event, 'quorum.corosync-ready') && tracker.nameOf(event.data.nodeId) !== event.host;
   return { items: steps, read: readEvent, isOutdatedBy: renamesNode };
 }
 

@@ -1,17 +1,17 @@
 /** Groups the steps of a simulation into stories, each with one fault and its consequences. */
 import type { World } from '../cluster.ts';
 import { withoutSetupNoise } from './setup-noise.ts';
-import type { Step, StepKind, What } from './step.ts';
+import type { StepDetails, StepKind, StoryStep } from './step.ts';
 import { stepsOf, type TypedLine } from './steps.ts';
 
 /** One fault, with the earlier damage that contributed to it and all its consequences. */
 export interface Story {
   /** The external causes, all at the same instant. */
-  readonly faults: readonly Step[];
+  readonly faults: readonly StoryStep[];
   /** Earlier faults that were not repaired by then. */
-  readonly before: readonly Step[];
+  readonly before: readonly StoryStep[];
   /** The consequences, and any further actions until the next fault. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly StoryStep[];
 }
 
 /** Harmful steps. An action that leads to one of these counts as a fault. */
@@ -39,7 +39,10 @@ const HARM: ReadonlySet<StepKind> = new Set([
 ] satisfies StepKind[]);
 
 /** The keys of the components that a step breaks or repairs. */
-function partOf({ what, about: [name = ''], host = name }: Step): { broken?: string; repaired?: string[] } {
+function partOf({ what, about: [name = ''], host = name }: StoryStep): {
+  broken?: string;
+  repaired?: string[];
+} {
   switch (what.kind) {
     case 'power-cut':
     case 'shut-down':
@@ -84,23 +87,26 @@ function partOf({ what, about: [name = ''], host = name }: Step): { broken?: str
   }
 }
 
-const DISK_KINDS: ReadonlySet<What['kind']> = new Set(['disk-out', 'disk-errors'] satisfies StepKind[]);
+const DISK_KINDS: ReadonlySet<StepDetails['kind']> = new Set([
+  'disk-out',
+  'disk-errors',
+] satisfies StepKind[]);
 
 /**
  * Whether an earlier fault can contribute to a later one. Disk faults affect their host's pools, and all others the
  * cluster.
  */
-function concerns(earlier: Step, later: Step): boolean {
+function concerns(earlier: StoryStep, later: StoryStep): boolean {
   const isDisk = DISK_KINDS.has(later.what.kind);
   return DISK_KINDS.has(earlier.what.kind) === isDisk && (!isDisk || earlier.host === later.host);
 }
 
 /** Tracks the components that are currently broken. */
 class Damage {
-  readonly #broken = new Map<string, Step>();
+  readonly #broken = new Map<string, StoryStep>();
 
   /** Records a step. Returns false if it repairs something that was not broken. */
-  note(step: Step): boolean {
+  record(step: StoryStep): boolean {
     const { broken, repaired } = partOf(step);
     if (broken !== undefined) this.#broken.set(broken, step);
     if (repaired === undefined) return true;
@@ -111,7 +117,7 @@ class Damage {
     return parts.length > 0;
   }
 
-  concerning(fault: Step): Step[] {
+  concerning(fault: StoryStep): StoryStep[] {
     const { broken } = partOf(fault);
     return [...this.#broken]
       .filter(([part, step]) => part !== broken && concerns(step, fault))
@@ -123,7 +129,7 @@ class Damage {
 const GONE: ReadonlySet<StepKind> = new Set(['token-lost', 'left'] satisfies StepKind[]);
 
 /** Reports a lost link only if no node was lost with it, and only once although every node detects it. */
-function isWorthTelling({ what, seq }: Step, siblings: readonly Step[]): boolean {
+function shouldReport({ what, seq }: StoryStep, siblings: readonly StoryStep[]): boolean {
   if (what.kind !== 'link-down') return true;
   if (siblings.some((other) => GONE.has(other.what.kind))) return false;
   const first = siblings.find(
@@ -133,25 +139,25 @@ function isWorthTelling({ what, seq }: Step, siblings: readonly Step[]): boolean
 }
 
 /** Steps that mean redundancy has run out, which makes earlier damage relevant. */
-const NOT_ENOUGH_LEFT: ReadonlySet<StepKind> = new Set([
+const REDUNDANCY_EXHAUSTED: ReadonlySet<StepKind> = new Set([
   'token-lost',
   'quorum-lost',
   'pool-suspended',
 ] satisfies StepKind[]);
 
 function finish({ faults, before, steps }: Draft): Story {
-  const hasPart = steps.some(({ what }) => NOT_ENOUGH_LEFT.has(what.kind));
-  const told = steps.toSorted((a, b) => a.seq - b.seq).filter((step, _, all) => isWorthTelling(step, all));
-  return { faults, before: hasPart ? before : [], steps: told };
+  const isEarlierDamageRelevant = steps.some(({ what }) => REDUNDANCY_EXHAUSTED.has(what.kind));
+  const reported = steps.toSorted((a, b) => a.seq - b.seq).filter((step, _, all) => shouldReport(step, all));
+  return { faults, before: isEarlierDamageRelevant ? before : [], steps: reported };
 }
 
 interface Draft {
-  readonly faults: Step[];
-  readonly before: readonly Step[];
-  readonly steps: Step[];
+  readonly faults: StoryStep[];
+  readonly before: readonly StoryStep[];
+  readonly steps: StoryStep[];
 }
 
-function isSetup({ atMs, seq }: Step, { firstRunSeq = 0 }: Pick<World, 'firstRunSeq'>): boolean {
+function isSetup({ atMs, seq }: StoryStep, { firstRunSeq = 0 }: Pick<World, 'firstRunSeq'>): boolean {
   return atMs < 0 || seq < firstRunSeq;
 }
 
@@ -167,10 +173,10 @@ export function storiesOf(
 export function divideRun(
   world: Pick<World, 'events' | 'firstRunSeq'>,
   typedLine: TypedLine,
-): { readonly prelude: readonly Step[]; readonly stories: readonly Story[] } {
-  const prelude: Step[] = [];
-  const trees = new Map<Step, Step[]>();
-  const roots = new Map<Step, Step>();
+): { readonly prelude: readonly StoryStep[]; readonly stories: readonly Story[] } {
+  const prelude: StoryStep[] = [];
+  const trees = new Map<StoryStep, StoryStep[]>();
+  const roots = new Map<StoryStep, StoryStep>();
   const damage = new Damage();
   const drafts: Draft[] = [];
   for (const step of stepsOf(world, typedLine)) {
@@ -184,7 +190,7 @@ export function divideRun(
     const tree = withoutSetupNoise(whole, world.events.at(-1)?.atMs ?? 0);
     if (isSetup(root, world) || (root.what.kind === 'typed' && tree.length === 1)) continue;
     const before = damage.concerning(root);
-    const hasChanged = tree.map((step) => damage.note(step)).includes(true);
+    const hasChanged = tree.map((step) => damage.record(step)).includes(true);
     if (!hasChanged) continue;
     const last = drafts.at(-1);
     const isFault = tree.some(({ what }) => HARM.has(what.kind));
@@ -200,10 +206,11 @@ export function divideRun(
 
 /** Reduces a story to the steps about one guest and their causes; undefined if there are none. */
 export function storyOfGuest(story: Story, vmid: string): Story | undefined {
-  const chain = new Set<Step>();
+  const chain = new Set<StoryStep>();
   const own = [...story.faults, ...story.steps].filter(({ about }) => about.includes(vmid));
   for (const end of own) {
-    for (let step: Step | undefined = end; step && !chain.has(step); step = step.because) chain.add(step);
+    for (let step: StoryStep | undefined = end; step && !chain.has(step); step = step.because)
+      chain.add(step);
   }
   if (own.length === 0) return undefined;
   return { ...story, steps: story.steps.filter((step) => chain.has(step)) };

@@ -3,12 +3,12 @@
 import type { Lang } from '../../i18n/language.ts';
 import { obstacles } from './obstacle-sentences.ts';
 import type { Obstacle } from './outages.ts';
-import { sentences, type Words, waits } from './sentences.ts';
+import { type SentenceParams, sentences, waits } from './sentences.ts';
 import { spanText } from './span-text.ts';
-import type { Step, StepKind, Wait, WhatOf } from './step.ts';
+import type { StepDetailsOf, StepKind, StoryStep, Wait } from './step.ts';
 
 /** The language and the formatters for times and guests. */
-export interface Reader {
+export interface StoryFormatOptions {
   readonly lang: Lang;
   /** Formats a virtual time as wall-clock time. */
   readonly clock: (atMs: number) => string;
@@ -23,9 +23,13 @@ function listText(names: readonly string[], lang: Lang): string {
   return `${names.slice(0, -1).join(', ')} ${lang === 'de' ? 'und' : 'and'} ${last}`;
 }
 
-function sentenceFor<K extends StepKind>(what: WhatOf<K>, step: Step, { lang, guest }: Reader): string {
+function sentenceFor<K extends StepKind>(
+  what: StepDetailsOf<K>,
+  step: StoryStep,
+  { lang, guest }: StoryFormatOptions,
+): string {
   const { about, host = '' } = step;
-  const words: Words<K> = {
+  const params: SentenceParams<K> = {
     what,
     names: listText(about, lang),
     isMany: about.length > 1,
@@ -33,17 +37,17 @@ function sentenceFor<K extends StepKind>(what: WhatOf<K>, step: Step, { lang, gu
     host,
     list: (names) => listText(names, lang),
   };
-  const tell: (words: Words<K>) => string = sentences[what.kind][lang];
-  return tell(words);
+  const format: (params: SentenceParams<K>) => string = sentences[what.kind][lang];
+  return format(params);
 }
 
 /** A step as a sentence. */
-export function stepText(step: Step, reader: Reader): string {
-  return sentenceFor(step.what, step, reader);
+export function stepText(step: StoryStep, options: StoryFormatOptions): string {
+  return sentenceFor(step.what, step, options);
 }
 
 /** The wait before a step, as a sentence. */
-export function waitText({ what, ms, sinceMs }: Wait, { lang, clock }: Reader): string {
+export function waitText({ what, ms, sinceMs }: Wait, { lang, clock }: StoryFormatOptions): string {
   const phrase = waits[what][lang](spanText(ms, lang), sinceMs === undefined ? '' : clock(sinceMs));
   return `${lang === 'de' ? 'Gewartet' : 'Waited'}: ${phrase}.`;
 }
@@ -51,8 +55,8 @@ export function waitText({ what, ms, sinceMs }: Wait, { lang, clock }: Reader): 
 /** Explains in one or two sentences why a guest is still unavailable. */
 export function obstacleText<K extends Obstacle['kind']>(
   obstacle: Obstacle & { readonly kind: K },
-  { lang, clock }: Reader,
+  { lang, clock }: StoryFormatOptions,
 ): string {
-  const tell = obstacles[obstacle.kind][lang];
-  return tell(obstacle, clock);
+  const format = obstacles[obstacle.kind][lang];
+  return format(obstacle, clock);
 }

@@ -8,7 +8,7 @@ import type { TasksWorld } from './types.ts';
 import { parseUpid } from './upid.ts';
 
 /** Start messages of the task types that log one (API2/Qemu.pm, API2/LXC/Status.pm). */
-const WORDS: Readonly<Record<string, string>> = {
+const START_MESSAGES: Readonly<Record<string, string>> = {
   qmstart: 'start VM',
   qmstop: 'stop VM',
   qmshutdown: 'shutdown VM',
@@ -25,7 +25,7 @@ function line(program: string, upid: string, priority: number, text: string): Lo
 export const tasksLog: LogTable<TasksWorld> = {
   'tasks.started': ({ data: { upid, program } }) => {
     const { type = '', id } = parseUpid(upid) ?? {};
-    const words = WORDS[type];
+    const words = START_MESSAGES[type];
     return words === undefined ? [] : [line(program, upid, PRIORITY.info, `${words} ${id}: ${upid}`)];
   },
   'tasks.ended': ({ data: { upid, status, program } }) => {

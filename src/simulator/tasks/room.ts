@@ -2,17 +2,17 @@
  * The tasks subsystem: workers die when their host loses power, and pvestatd updates the task lists on its next
  * start.
  */
-import type { Room } from '../kernel/types.ts';
+import type { Subsystem } from '../kernel/types.ts';
 import '../hardware/events.ts';
 import '../os/events.ts';
 import { updateTaskLists } from './task-list.ts';
 import type { TasksWorld } from './types.ts';
 
 /** Creates the subsystem. All its state is in the World. */
-export function tasksRoom<W extends TasksWorld>(): Room<W> {
+export function tasksSubsystem<W extends TasksWorld>(): Subsystem<W> {
   return {
     name: 'tasks',
-    steady: ['tasks.started', 'tasks.ended'],
+    keepsTopology: ['tasks.started', 'tasks.ended'],
     listeners: {
       'hardware.power-off'(ctx, { host }) {
         if (host !== undefined) delete ctx.world.tasks[host];

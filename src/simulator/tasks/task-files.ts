@@ -1,6 +1,6 @@
 /** The task lists in `/var/log/pve/tasks`: `active` holds running and recent tasks, `index` all finished ones. */
 
-import { remembering } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/remembering.ts';
 import type { Context } from '../kernel/types.ts';
 import { localFileSystem } from '../os/files/filesystem.ts';
 import type { OsWorld } from '../os/types.ts';
@@ -22,7 +22,7 @@ const INDEX = '/var/log/pve/tasks/index';
 /** From this size on `index` becomes `index.1` (RESTEnvironment.pm). */
 const INDEX_MAX_BYTES = 50_000;
 
-function end(
+function parseEnd(
   seconds: string | undefined,
   status: string | undefined,
 ): Pick<TaskEntry, 'endedAtS' | 'status'> {
@@ -30,17 +30,17 @@ function end(
   return { endedAtS: parseInt(seconds, 16), ...(status === undefined ? {} : { status }) };
 }
 
-const readActive = remembering((text): readonly TaskEntry[] =>
+const readActive = memoize((text): readonly TaskEntry[] =>
   text.split('\n').flatMap((line) => {
     const [, upid, saved, seconds, status] = /^(\S+) ([01])(?: ([0-9A-F]{8})(?: (\S.*))?)?$/.exec(line) ?? [];
-    return upid === undefined ? [] : [{ upid, isSaved: saved === '1', ...end(seconds, status) }];
+    return upid === undefined ? [] : [{ upid, isSaved: saved === '1', ...parseEnd(seconds, status) }];
   }),
 );
 
-const readIndex = remembering((text): readonly TaskEntry[] =>
+const readIndex = memoize((text): readonly TaskEntry[] =>
   text.split('\n').flatMap((line) => {
     const [, upid, seconds, status] = /^(\S+) ([0-9A-F]{8})(?: (\S.*))?$/.exec(line) ?? [];
-    return upid === undefined ? [] : [{ upid, isSaved: true, ...end(seconds, status) }];
+    return upid === undefined ? [] : [{ upid, isSaved: true, ...parseEnd(seconds, status) }];
   }),
 );
 
@@ -58,7 +58,7 @@ export function archivedTasks(world: OsWorld, host: string): readonly TaskEntry[
   return [`${INDEX}.1`, INDEX].flatMap((path) => readIndex(textOf(world, host, path)));
 }
 
-function ending({ endedAtS, status }: TaskEntry): string {
+function formatEnd({ endedAtS, status }: TaskEntry): string {
   if (endedAtS === undefined) return '';
   const seconds = endedAtS.toString(16).toUpperCase().padStart(8, '0');
   return status === undefined ? ` ${seconds}` : ` ${seconds} ${status}`;
@@ -70,18 +70,18 @@ export function writeActive<W extends TasksWorld>(
   host: string,
   tasks: readonly TaskEntry[],
 ): void {
-  const lines = tasks.map((task) => `${task.upid} ${task.isSaved ? 1 : 0}${ending(task)}\n`);
+  const lines = tasks.map((task) => `${task.upid} ${task.isSaved ? 1 : 0}${formatEnd(task)}\n`);
   localFileSystem.write(ctx, host, ACTIVE, lines.join(''), false);
 }
 
 /** Adds tasks that ended to the index. */
-export function archive<W extends TasksWorld>(
+export function archiveTasks<W extends TasksWorld>(
   ctx: Context<W>,
   host: string,
   tasks: readonly TaskEntry[],
 ): void {
   if (tasks.length === 0) return;
-  const lines = tasks.map((task) => `${task.upid}${ending(task)}\n`);
+  const lines = tasks.map((task) => `${task.upid}${formatEnd(task)}\n`);
   localFileSystem.write(ctx, host, INDEX, lines.join(''), true);
   if (textOf(ctx.world, host, INDEX).length > INDEX_MAX_BYTES)
     localFileSystem.rename(ctx, host, INDEX, `${INDEX}.1`);

@@ -1,8 +1,8 @@
 /** Moves finished tasks to the index, with the status from the last line of their log. */
 
 import type { Context } from '../kernel/types.ts';
-import { secondsAt } from '../os/wall-clock.ts';
-import { activeTasks, archive, type TaskEntry, writeActive } from './task-files.ts';
+import { epochSecondsOf } from '../os/wall-clock.ts';
+import { activeTasks, archiveTasks, type TaskEntry, writeActive } from './task-files.ts';
 import type { TasksWorld, Upid } from './types.ts';
 import { parseUpid, taskLogPath } from './upid.ts';
 
@@ -35,12 +35,12 @@ export function updateTaskLists<W extends TasksWorld>(ctx: Context<W>, host: str
     .toSorted((a, b) => startedAt(b) - startedAt(a))
     .map((task) => {
       if (task.endedAtS !== undefined) return task;
-      const endedAtS = secondsAt(ctx.world, ctx.nowMs);
+      const endedAtS = epochSecondsOf(ctx.world, ctx.nowMs);
       return { ...task, endedAtS, status: loggedStatus(ctx.world, host, task.upid) };
     });
   const fresh = ended.filter(({ isSaved }) => !isSaved);
   if (started === undefined && fresh.length === 0) return;
-  archive(ctx, host, fresh);
+  archiveTasks(ctx, host, fresh);
   const running = all.filter(({ upid }) => workers.has(upid));
   const latest = ended.slice(0, Math.max(0, ACTIVE_MAX - running.length));
   writeActive(ctx, host, [...running, ...latest.map((task) => ({ ...task, isSaved: true }))]);

@@ -3,13 +3,13 @@
 import type { Context } from '../kernel/types.ts';
 import { localFileSystem } from '../os/files/filesystem.ts';
 import { placeFile } from '../os/files/local-space.ts';
-import { takePid, unitState } from '../os/units.ts';
-import { secondsAt } from '../os/wall-clock.ts';
+import { allocatePid, unitState } from '../os/units.ts';
+import { epochSecondsOf } from '../os/wall-clock.ts';
 import { writeClusterLog } from '../pmxcfs/cluster-log.ts';
 import { activeTasks, archivedTasks } from './task-files.ts';
 import { updateTaskLists } from './task-list.ts';
 import type { TaskProgram, TasksWorld, Upid, Worker } from './types.ts';
-import { formatUpid, parseUpid, type TaskName, taskLogPath } from './upid.ts';
+import { formatUpid, parseUpid, taskLogPath, type UpidFields } from './upid.ts';
 
 export interface TaskSpec {
   /** `qmstart`, `qmigrate`, `vzcreate`. */
@@ -24,7 +24,7 @@ export interface TaskSpec {
   readonly program?: TaskProgram;
 }
 
-export interface TaskView extends TaskName {
+export interface TaskView extends UpidFields {
   readonly upid: Upid;
   /** Seconds since 1970; absent while it runs. */
   readonly endedAtS?: number;
@@ -46,7 +46,7 @@ function workerOf(world: TasksWorld, host: string, upid: Upid): Worker | undefin
   return world.tasks[host]?.find((worker) => worker.upid === upid);
 }
 
-function tellCluster<W extends TasksWorld>(
+function logToCluster<W extends TasksWorld>(
   ctx: Context<W>,
   host: string,
   { upid, program: { name, pid } }: Worker,
@@ -70,16 +70,16 @@ function createLog<W extends TasksWorld>(ctx: Context<W>, host: string, upid: Up
 /** Starts a task: creates its log file, adds it to the active list and writes to the cluster log. */
 export function startTask<W extends TasksWorld>(ctx: Context<W>, host: string, spec: TaskSpec): Upid {
   const os = ctx.world.os[host];
-  const startedAtS = secondsAt(ctx.world, ctx.nowMs);
+  const startedAtS = epochSecondsOf(ctx.world, ctx.nowMs);
   const startTicks = Math.floor((ctx.nowMs - (os?.upSinceMs ?? 0)) / TICK_MS);
-  const pid = spec.pid ?? (os === undefined ? 0 : takePid(os));
+  const pid = spec.pid ?? (os === undefined ? 0 : allocatePid(os));
   const { type, id, user = ROOT } = spec;
   const upid = formatUpid({ node: host, pid, startTicks, startedAtS, type, id, user });
   const daemon = { name: 'pvedaemon', pid: unitState(ctx.world, host, 'pvedaemon')?.pid ?? 0 };
   const worker = { upid, program: spec.program ?? { ...daemon, isForeground: false } };
   ctx.world.tasks[host] = [...(ctx.world.tasks[host] ?? []), worker];
   createLog(ctx, host, upid);
-  tellCluster(ctx, host, worker, INFO, `starting task ${upid}`);
+  logToCluster(ctx, host, worker, INFO, `starting task ${upid}`);
   updateTaskLists(ctx, host, upid);
   ctx.emit('tasks.started', { upid, program: worker.program.name }, host);
   return upid;
@@ -121,7 +121,7 @@ export function endTask<W extends TasksWorld>(
   ctx.world.tasks[host] = (ctx.world.tasks[host] ?? []).filter((other) => other !== worker);
   updateTaskLists(ctx, host);
   ctx.emit('tasks.ended', { upid, status: line, program: worker.program.name }, host);
-  tellCluster(ctx, host, worker, isFailure(line) ? ERROR : INFO, `end task ${upid} ${line}`);
+  logToCluster(ctx, host, worker, isFailure(line) ? ERROR : INFO, `end task ${upid} ${line}`);
 }
 
 export function isTaskRunning(world: TasksWorld, host: string, upid: Upid): boolean {

@@ -2,7 +2,7 @@
 import type { Upid } from './types.ts';
 
 /** The fields encoded in a UPID. */
-export interface TaskName {
+export interface UpidFields {
   readonly node: string;
   readonly pid: number;
   /** Start of the worker since the host's boot, in hundredths of a second. */
@@ -25,12 +25,12 @@ function hex(value: number): string {
 }
 
 /** Formats a UPID, with numbers in hexadecimal. */
-export function formatUpid({ node, pid, startTicks, startedAtS, type, id, user }: TaskName): Upid {
+export function formatUpid({ node, pid, startTicks, startedAtS, type, id, user }: UpidFields): Upid {
   return `UPID:${node}:${hex(pid)}:${hex(startTicks)}:${hex(startedAtS)}:${type}:${id}:${user}:`;
 }
 
 /** Parses a UPID; undefined if the text is malformed. */
-export function parseUpid(text: string): TaskName | undefined {
+export function parseUpid(text: string): UpidFields | undefined {
   const [, node, pid = '', ticks = '', started = '', type, id = '', user] = UPID.exec(text) ?? [];
   if (node === undefined || type === undefined || user === undefined) return undefined;
   const numbers = {

@@ -5,7 +5,7 @@ import type { ArcLimits, OpenZfsVersion, ZfsHost, ZfsWorld } from './types.ts';
 
 const GIB = 2 ** 30;
 /** Smaller sizes are ignored. */
-const LEAST = { min: 32 * 2 ** 20, max: 64 * 2 ** 20 } as const;
+const LOWER_BOUNDS = { min: 32 * 2 ** 20, max: 64 * 2 ** 20 } as const;
 /** Versions whose default maximum is nearly all memory. Earlier ones use half. */
 const NEARLY_ALL_SINCE: readonly OpenZfsVersion[] = ['2.3', '2.4'];
 
@@ -23,7 +23,7 @@ export function hostMemory(world: ZfsWorld, host: string): number {
 
 /** The limits when no module parameter is set. */
 function standardLimits(version: OpenZfsVersion, memoryBytes: number): ArcLimits {
-  const minBytes = Math.max(Math.floor(memoryBytes / 32), LEAST.min);
+  const minBytes = Math.max(Math.floor(memoryBytes / 32), LOWER_BOUNDS.min);
   const isGreedy = NEARLY_ALL_SINCE.includes(version);
   const share = isGreedy ? Math.max((memoryBytes * 5) / 8, memoryBytes - GIB) : memoryBytes / 2;
   return { minBytes, maxBytes: Math.max(Math.floor(share), minBytes) };
@@ -42,8 +42,8 @@ export function retuneArc(ctx: ZfsContext, host: string): void {
   if (!zfs) return;
   const { zfs_arc_min: min = 0, zfs_arc_max: max = 0 } = zfs.parameters;
   const before = arcLimits(world, host);
-  const minBytes = min >= LEAST.min && min <= before.maxBytes ? min : before.minBytes;
-  const isMaxUsable = max >= LEAST.max && max < hostMemory(world, host) && max > minBytes;
+  const minBytes = min >= LOWER_BOUNDS.min && min <= before.maxBytes ? min : before.minBytes;
+  const isMaxUsable = max >= LOWER_BOUNDS.max && max < hostMemory(world, host) && max > minBytes;
   const maxBytes = isMaxUsable ? max : before.maxBytes;
   zfs.arcLimits = { minBytes, maxBytes };
   const ignored = (parameter: string, usedBytes: number) =>
@@ -53,12 +53,12 @@ export function retuneArc(ctx: ZfsContext, host: string): void {
 }
 
 /** Sets the limits when the module loads. At that point a configured maximum also lowers a conflicting minimum. */
-export function tuneFreshArc(ctx: ZfsContext, host: string, zfs: ZfsHost): void {
+export function initArcLimits(ctx: ZfsContext, host: string, zfs: ZfsHost): void {
   const { zfs_arc_max: max = 0 } = zfs.parameters;
   const memoryBytes = hostMemory(ctx.world, host);
   const { minBytes, maxBytes } = standardLimits(zfs.version, memoryBytes);
-  const isMaxUsable = max >= LEAST.max && max < memoryBytes;
-  const lowered = isMaxUsable && minBytes >= max ? Math.max(Math.floor(max / 2), LEAST.min) : minBytes;
+  const isMaxUsable = max >= LOWER_BOUNDS.max && max < memoryBytes;
+  const lowered = isMaxUsable && minBytes >= max ? Math.max(Math.floor(max / 2), LOWER_BOUNDS.min) : minBytes;
   zfs.arcLimits = { minBytes: lowered, maxBytes: isMaxUsable ? max : maxBytes };
   retuneArc(ctx, host);
 }

@@ -1,7 +1,7 @@
 /** Tracks reads per file or volume. `arc.ts` derives the size of the read cache (ARC) from these records. */
 import { byteLength } from '../os/files/content.ts';
 import { arcLimits } from './arc-limits.ts';
-import { type StoredObject, writtenTxg } from './blocks/types.ts';
+import { physicalBirthTxg, type StoredObject } from './blocks/types.ts';
 import type { Dataset } from './dataset-types.ts';
 import { zfsOf } from './pool-state.ts';
 import type { ArcAccesses, ObjectReads, Pool, PoolReads, ZfsWorld } from './types.ts';
@@ -16,7 +16,7 @@ export function readsOf(pool: Pool): PoolReads {
 }
 
 /** Returns the read record of a file or volume. */
-export function markOf(pool: Pool, { guid }: Pick<Dataset, 'guid'>, { id }: StoredObject) {
+export function objectReadsOf(pool: Pool, { guid }: Pick<Dataset, 'guid'>, { id }: StoredObject) {
   return readsOf(pool).objects[`${guid}/${id}`];
 }
 
@@ -26,12 +26,12 @@ export function accessesOf(world: ZfsWorld, host: string): ArcAccesses {
 
 /** Whether the object's first block was written since the import, or the object was read up to `to`. */
 function isInMemory(pool: Pool, mark: ObjectReads | undefined, { runs: [first] }: StoredObject, to: number) {
-  const isNew = first === undefined || writtenTxg(first) > readsOf(pool).sinceTxg;
+  const isNew = first === undefined || physicalBirthTxg(first) > readsOf(pool).sinceTxg;
   return isNew || to <= (mark?.upToBytes ?? 0);
 }
 
 /** Records a read of bytes [from, to) of a file or volume. The next read is a cache hit if the ARC is large enough. */
-export function noteRead(
+export function recordRead(
   world: ZfsWorld,
   host: string,
   pool: Pool,
@@ -42,7 +42,7 @@ export function noteRead(
 ): void {
   const zfs = zfsOf(world, host);
   if (!zfs || to <= from) return;
-  const mark = markOf(pool, dataset, object);
+  const mark = objectReadsOf(pool, dataset, object);
   const isHit = isInMemory(pool, mark, object, to) && to <= arcLimits(world, host).maxBytes;
   const found = !isHit ? 'misses' : mark?.isFrequent ? 'frequent' : 'recent';
   const before = accessesOf(world, host);
@@ -55,6 +55,6 @@ export function noteRead(
 }
 
 /** Marks all of the pool's data as uncached, after an import. */
-export function forgetReads(pool: Pool): void {
+export function resetReads(pool: Pool): void {
   pool.reads = { sinceTxg: pool.txg, objects: {} };
 }

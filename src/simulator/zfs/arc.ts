@@ -3,8 +3,8 @@
  * data written or read since the import, capped by the available memory.
  */
 import { arcLimits, hostMemory, reservedBytes } from './arc-limits.ts';
-import { accessesOf, markOf, readsOf } from './arc-reads.ts';
-import { type BlockRun, type StoredObject, writtenTxg } from './blocks/types.ts';
+import { accessesOf, objectReadsOf, readsOf } from './arc-reads.ts';
+import { type BlockRun, physicalBirthTxg, type StoredObject } from './blocks/types.ts';
 import type { Dataset } from './dataset-types.ts';
 import { importedPools, zfsOf } from './pool-state.ts';
 import type { ArcAccesses, ArcLimits, Pool, ZfsWorld } from './types.ts';
@@ -15,7 +15,7 @@ const BOOT_SHARE = 1 / 4;
 const HEADER_BYTES = 240;
 
 /** Bytes in the ARC by category, compressed as on disk. */
-interface Held {
+interface ArcContents {
   /** Read or written once. */
   recent: number;
   /** Read again while cached. */
@@ -32,7 +32,7 @@ export interface ArcView extends ArcLimits {
   readonly sizeBytes: number;
   /** The current target size (`arc_c`). */
   readonly targetBytes: number;
-  readonly held: Readonly<Held>;
+  readonly held: Readonly<ArcContents>;
   /** Uncompressed size of the contents. */
   readonly logicalBytes: number;
   readonly blocks: number;
@@ -51,9 +51,9 @@ function sizeOf(runs: readonly BlockRun[], as: 'physicalBytes' | 'logicalBytes' 
 /** Bytes of the blocks that were written since the import, or read. */
 function touchedBytes(pool: Pool, dataset: Dataset, object: StoredObject): number {
   const { sinceTxg } = readsOf(pool);
-  const readBlocks = Math.ceil((markOf(pool, dataset, object)?.upToBytes ?? 0) / object.blockBytes);
+  const readBlocks = Math.ceil((objectReadsOf(pool, dataset, object)?.upToBytes ?? 0) / object.blockBytes);
   const touched = object.runs.map((run) => {
-    const count = writtenTxg(run) > sinceTxg ? run.count : Math.min(run.count, readBlocks - run.first);
+    const count = physicalBirthTxg(run) > sinceTxg ? run.count : Math.min(run.count, readBlocks - run.first);
     return { ...run, count: Math.max(0, count) };
   });
   return sizeOf(touched);
@@ -62,9 +62,9 @@ function touchedBytes(pool: Pool, dataset: Dataset, object: StoredObject): numbe
 /**
  * Bytes that the host's pools would cache with unlimited memory. `logical` is the uncompressed size of the file data.
  */
-function wantedBytes(world: ZfsWorld, host: string): Held & { readonly logical: number } {
+function wantedBytes(world: ZfsWorld, host: string): ArcContents & { readonly logical: number } {
   let logical = 0;
-  const held: Held = { recent: 0, frequent: 0, metadata: 0, dirty: 0, headers: 0 };
+  const held: ArcContents = { recent: 0, frequent: 0, metadata: 0, dirty: 0, headers: 0 };
   const writers = zfsOf(world, host)?.writers ?? {};
   for (const pool of importedPools(world, host)) {
     held.dirty += pool.openBytes ?? 0;
@@ -74,7 +74,7 @@ function wantedBytes(world: ZfsWorld, host: string): Held & { readonly logical: 
       for (const object of Object.values(dataset.head.objects)) {
         const bootBytes = writers[name] ? Math.floor(BOOT_SHARE * sizeOf(object.runs)) : 0;
         const bytes = Math.max(touchedBytes(pool, dataset, object), bootBytes);
-        held[markOf(pool, dataset, object)?.isFrequent ? 'frequent' : 'recent'] += bytes;
+        held[objectReadsOf(pool, dataset, object)?.isFrequent ? 'frequent' : 'recent'] += bytes;
         if (bytes > 0) logical += (bytes / sizeOf(object.runs)) * sizeOf(object.runs, 'logicalBytes');
         held.headers += Math.ceil(bytes / object.blockBytes) * HEADER_BYTES;
       }

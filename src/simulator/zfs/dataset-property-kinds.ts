@@ -40,7 +40,7 @@ export const WITH_BOOKMARKS: readonly DatasetObjectType[] = [...ALL_OBJECTS, 'bo
 export const ON_OFF = { values: 'on | off', words: ['off', 'on'] } as const;
 
 /** The allowed values of an index (enumerated) property. */
-export interface Words {
+export interface IndexValues {
   readonly values: string;
   /** Accepted values; parsed from `values` when absent. */
   readonly words?: readonly string[];
@@ -88,7 +88,7 @@ export function indexed(
   header: string,
   attribute: PropertyAttribute,
   appliesTo: readonly DatasetObjectType[],
-  { values, words, synonyms }: Words,
+  { values, words, synonyms }: IndexValues,
   defaultValue?: string,
 ): DatasetProperty {
   return {

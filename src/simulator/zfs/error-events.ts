@@ -1,6 +1,6 @@
 /** Posts kernel events for checksum and data errors (`zfs_ereport_start_checksum()`). */
 
-import { leafRange, spreadOf } from './blocks/readable.ts';
+import { leafRange, stripeWidthOf } from './blocks/readable.ts';
 import type { BlockRun, Dva, ObjectTree } from './blocks/types.ts';
 import type { EventRequest } from './kernel-event-types.ts';
 import { postError, postEvent } from './kernel-events.ts';
@@ -32,7 +32,7 @@ function* bookmarksOf(tree: ObjectTree, objectSet: number): Generator<readonly [
 }
 
 /** Maps each run to the bookmark of its first block. Runs shared with snapshots are attributed to the head. */
-export function blockNames(pool: Pool): ReadonlyMap<BlockRun, Bookmark> {
+export function bookmarksByRun(pool: Pool): ReadonlyMap<BlockRun, Bookmark> {
   const found = new Map<BlockRun, Bookmark>();
   for (const dataset of Object.values((pool.onDisk ?? pool.content).datasets)) {
     const trees = [
@@ -47,14 +47,14 @@ export function blockNames(pool: Pool): ReadonlyMap<BlockRun, Bookmark> {
 }
 
 /** Describes the read request that returned the corrupt block. */
-export function requestFor(
+export function failedReadRequest(
   pool: Pool,
   names: ReadonlyMap<BlockRun, Bookmark>,
   { run, dva, block }: BadBlock,
   isScrub: boolean,
 ): EventRequest {
   const top = liveTopLevels(pool).find(({ id }) => id === dva.vdev);
-  const range = leafRange(top ? spreadOf(top.vdev) : 1, dva, { from: block, to: block + 1 });
+  const range = leafRange(top ? stripeWidthOf(top.vdev) : 1, dva, { from: block, to: block + 1 });
   const first = names.get(run) ?? TABLES;
   return {
     error: 'checksum',
@@ -77,11 +77,11 @@ export function postChecksumErrors(
   occasion: 'read' | 'scrub' | 'import',
 ): void {
   if (bad.size === 0) return;
-  const names = blockNames(pool);
+  const names = bookmarksByRun(pool);
   for (const leaf of liveTopLevels(pool).flatMap(({ vdev }) => leavesOf(vdev))) {
     for (const [index, block] of (bad.get(leaf.guid)?.blocks ?? []).entries()) {
       const errors = { ...leaf.errors, checksum: leaf.errors.checksum + index };
-      const request = requestFor(pool, names, block, occasion === 'scrub');
+      const request = failedReadRequest(pool, names, block, occasion === 'scrub');
       postError(ctx, host, pool, { ...leaf, errors }, request, occasion === 'import' ? 'import' : 'none');
     }
   }
@@ -97,6 +97,6 @@ export function postDataError(
   lost: BadBlock,
   isScrub: boolean,
 ): void {
-  const { place: _, ...request } = requestFor(pool, blockNames(pool), lost, isScrub);
+  const { place: _, ...request } = failedReadRequest(pool, bookmarksByRun(pool), lost, isScrub);
   postEvent(ctx, host, pool, 'ereport.fs.zfs.data', { request });
 }

@@ -33,19 +33,19 @@ export function isEnabled(features: FeatureStates, name: string): boolean {
 }
 
 /** Returns the states with these features moved from enabled to active. */
-export function activated(features: FeatureStates, ...names: string[]): FeatureStates {
+export function withActiveFeatures(features: FeatureStates, ...names: string[]): FeatureStates {
   const changed = names.filter((name) => features[name] === 'enabled');
   if (changed.length === 0) return features;
   return { ...features, ...Object.fromEntries(changed.map((name) => [name, 'active' as const])) };
 }
 
 /** Returns the states with this feature moved from active back to enabled. */
-export function deactivated(features: FeatureStates, name: string): FeatureStates {
+export function withInactiveFeature(features: FeatureStates, name: string): FeatureStates {
   return features[name] === 'active' ? { ...features, [name]: 'enabled' } : features;
 }
 
 /** Returns the states with these features enabled, or active if they become so at once. */
-export function enabled(features: FeatureStates, names: readonly string[]): FeatureStates {
+export function withEnabledFeatures(features: FeatureStates, names: readonly string[]): FeatureStates {
   const states = FEATURES.filter(({ name }) => names.includes(name) && !isEnabled(features, name)).map(
     ({ name, isActiveFromStart }) => [name, isActiveFromStart ? 'active' : 'enabled'] as const,
   );

@@ -4,11 +4,11 @@
  */
 import { propertyValue } from './dataset/effective.ts';
 import type { ZfsContext } from './pool-state.ts';
-import { loseOpenGroup, syncPool } from './txg.ts';
+import { discardOpenGroup, syncPool } from './txg.ts';
 import type { Pool, PoolContent } from './types.ts';
 
 /** Returns the datasets with `sync=always` that have uncommitted changes, with those changes applied. */
-function logged(pool: Pool, open: PoolContent): PoolContent['datasets'] {
+function loggedDatasets(pool: Pool, open: PoolContent): PoolContent['datasets'] {
   const found = Object.entries(open.datasets).flatMap(([name, { guid, head }]) => {
     const onDisk = pool.content.datasets[name];
     const isLogged = onDisk?.guid === guid && propertyValue(pool, name, 'sync') === 'always';
@@ -18,10 +18,10 @@ function logged(pool: Pool, open: PoolContent): PoolContent['datasets'] {
 }
 
 /** Discards the open transaction group, except for the writes in the intent log. */
-export function loseMemory(ctx: ZfsContext, pool: Pool): void {
+export function applyPowerLoss(ctx: ZfsContext, pool: Pool): void {
   const open = pool.content;
-  loseOpenGroup(ctx, pool);
-  const datasets = logged(pool, open);
+  discardOpenGroup(ctx, pool);
+  const datasets = loggedDatasets(pool, open);
   if (pool.isSuspended || Object.keys(datasets).length === 0) return;
   pool.onDisk = pool.content;
   pool.content = { ...pool.content, datasets: { ...pool.content.datasets, ...datasets } };

@@ -18,15 +18,15 @@ import { poolLeaves } from './vdev/tree.ts';
 import type { LeafVdev, Vdev, VdevState } from './vdev/types.ts';
 
 /** `zfs_zevent_len_max`: older events are dropped. */
-export const KEPT = 512;
+export const MAX_KERNEL_EVENTS = 512;
 /** Rate limit per device (`zfs_checksum_events_per_second`). */
-export const CHECKSUMS_TOLD = 20;
+export const CHECKSUM_EVENTS_PER_SECOND = 20;
 const SECOND_MS = 1000;
 /** `zfs_zevent_retain_expire_secs`: the same error is not posted twice within this time. */
 const RETAIN_MS = 900_000;
 
 /** The log takes this many error reports of one device in five seconds, like the kernel's default rate limit. */
-const LOGGED = { burst: 10, intervalMs: 5000 } as const;
+const LOG_RATE_LIMIT = { burst: 10, intervalMs: 5000 } as const;
 
 /** Events of a host that are still kept, the oldest first. */
 export function kernelEvents(world: ZfsWorld, host: string): readonly KernelEvent[] {
@@ -71,7 +71,7 @@ function describe(pool: Pool, vdev: Vdev): EventVdev {
   };
 }
 
-interface About {
+interface EventDetails {
   /** Absent = none. */
   readonly context?: LoadContext;
   readonly vdev?: Vdev;
@@ -81,10 +81,10 @@ interface About {
 
 function isFlooding(earlier: readonly KernelEvent[], event: KernelEvent): boolean {
   const isSimilar = (other: KernelEvent) =>
-    other.atMs > event.atMs - LOGGED.intervalMs &&
+    other.atMs > event.atMs - LOG_RATE_LIMIT.intervalMs &&
     other.class === event.class &&
     other.vdev?.guid === event.vdev?.guid;
-  return event.request !== undefined && earlier.filter(isSimilar).length >= LOGGED.burst;
+  return event.request !== undefined && earlier.filter(isSimilar).length >= LOG_RATE_LIMIT.burst;
 }
 
 function loggedEvent(world: ZfsWorld, host: string, { pool, vdev, request }: KernelEvent): LoggedEvent {
@@ -106,11 +106,11 @@ export function postEvent(
   host: string,
   pool: Pool,
   eventClass: EventClass,
-  about: About = {},
+  details: EventDetails = {},
 ): void {
   const zfs = ctx.world.zfs[host];
   if (!zfs) return;
-  const { context = 'none', vdev, lastState, request } = about;
+  const { context = 'none', vdev, lastState, request } = details;
   const event: KernelEvent = {
     id: zfs.nextKernelEventId++,
     atMs: ctx.nowMs,
@@ -128,7 +128,7 @@ export function postEvent(
     ...(request ? { request } : {}),
   };
   const log = isFlooding(zfs.kernelEvents, event) ? {} : { log: loggedEvent(ctx.world, host, event) };
-  zfs.kernelEvents = [...zfs.kernelEvents, event].slice(-KEPT);
+  zfs.kernelEvents = [...zfs.kernelEvents, event].slice(-MAX_KERNEL_EVENTS);
   ctx.emit('zfs.kernel-event', { id: event.id, class: eventClass, pool: pool.name, ...log }, host);
 }
 
@@ -158,7 +158,7 @@ function isLimited(events: readonly KernelEvent[], nowMs: number, leaf: LeafVdev
       event.class === 'ereport.fs.zfs.checksum' &&
       event.vdev?.guid === leaf.guid,
   );
-  return recent.length >= CHECKSUMS_TOLD;
+  return recent.length >= CHECKSUM_EVENTS_PER_SECOND;
 }
 
 /** Posts a failed request to a leaf, unless it is a duplicate or a rate-limited checksum error. */

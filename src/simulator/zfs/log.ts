@@ -9,12 +9,12 @@ import type { EventRequest } from './kernel-event-types.ts';
 import type { ZfsWorld } from './types.ts';
 import { requestCodes } from './views/event-pairs.ts';
 
-type Posted = SimEvent<'zfs.kernel-event'>;
+type PostedEvent = SimEvent<'zfs.kernel-event'>;
 
 /** The read of the first label with which ZFS probes a device. */
 const PROBE = { type: 1, offsetBytes: 270_336, sizeBytes: 8192, flags: 0xb02c1 } as const;
 
-function failedRequestLines({ host = '', data }: Posted, world: ZfsWorld): LogLine[] {
+function failedRequestLines({ host = '', data }: PostedEvent, world: ZfsWorld): LogLine[] {
   const { device, request } = data.log ?? {};
   const zio = ({ type, offsetBytes, sizeBytes, flags }: Record<keyof typeof PROBE, number>) => {
     const radix = isVersionAtLeast(world.zfs[host]?.version ?? '', '2.2') ? 10 : 16;
@@ -43,7 +43,7 @@ function requestFields(request: EventRequest): string[] {
 }
 
 /** The line of zed's `all-syslog.sh`, which runs as a new process for each event. */
-function daemonLines({ data: { id, class: eventClass, pool, log } }: Posted): LogLine[] {
+function daemonLines({ data: { id, class: eventClass, pool, log } }: PostedEvent): LogLine[] {
   if (log?.daemonPid === undefined) return [];
   const { device, request, poolState, daemonPid } = log;
   const fields = [

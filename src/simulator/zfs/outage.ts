@@ -3,7 +3,7 @@ import { contains, type Ranges } from './space/ranges.ts';
 import { isUsable, tolerance } from './vdev/state.ts';
 import type { TopLevel, Vdev } from './vdev/types.ts';
 
-const NEVER: Ranges = [{ from: 0, to: Number.MAX_SAFE_INTEGER }];
+const ALL_TXGS: Ranges = [{ from: 0, to: Number.MAX_SAFE_INTEGER }];
 
 /** Values contained in more than `most` of the sets. */
 function inMoreThan(sets: readonly Ranges[], most: number): Ranges {
@@ -19,8 +19,8 @@ function inMoreThan(sets: readonly Ranges[], most: number): Ranges {
 
 /** Transaction groups that are not complete on this vdev; `without`: as if the vdev with this guid were gone. */
 export function outage(vdev: Vdev, without?: string): Ranges {
-  if (vdev.guid === without) return NEVER;
-  if (vdev.type === 'leaf') return isUsable(vdev) ? vdev.missingTxgs : NEVER;
+  if (vdev.guid === without) return ALL_TXGS;
+  if (vdev.type === 'leaf') return isUsable(vdev) ? vdev.missingTxgs : ALL_TXGS;
   return inMoreThan(
     vdev.children.map((child) => outage(child, without)),
     tolerance(vdev),

@@ -1,5 +1,5 @@
 /** Parameters of the kernel module: `/etc/modprobe.d` sets them when it is loaded, and they can be set while it runs. */
-import { retuneArc, tuneFreshArc } from './arc-limits.ts';
+import { initArcLimits, retuneArc } from './arc-limits.ts';
 import { adjustTasks } from './pool/tasks.ts';
 import { applySlopShift, importedPools, type ZfsContext, zfsOf } from './pool-state.ts';
 import { SLOP_SHIFT } from './space/pool-space.ts';
@@ -64,5 +64,5 @@ export function loadModule(ctx: ZfsContext, host: string): void {
   if (!zfs) return;
   zfs.parameters = { ...(ctx.world.os[host]?.zfsRoot?.parameters ?? configuredParameters(ctx.world, host)) };
   delete zfs.arcAccesses;
-  tuneFreshArc(ctx, host, zfs);
+  initArcLimits(ctx, host, zfs);
 }

@@ -38,7 +38,7 @@ export const ASHIFT_LIMITS = { least: 9, most: 16 } as const;
 /** Legacy pool versions. `FEATURE_VERSION` marks a pool with feature flags (`SPA_VERSION_IS_SUPPORTED()`). */
 const NUMBERED_VERSIONS = { first: 1, last: 28 } as const;
 const FEATURE_VERSION = 5000;
-const MOST_COMMENT = 32;
+const MAX_COMMENT_LENGTH = 32;
 
 function refuse(problem: PoolValueProblem): StoredPoolValue {
   return { ok: false, problem };
@@ -57,7 +57,7 @@ function featureValue(name: string, text: string, { occasion }: PoolValueContext
 }
 
 /** Parses a value according to the property's type. */
-function parsed({ name, type, words, values }: PoolProperty, text: string): StoredPoolValue {
+function parseByType({ name, type, words, values }: PoolProperty, text: string): StoredPoolValue {
   if (type === 'index') {
     return words?.includes(text) === true
       ? { ok: true, name, value: text }
@@ -106,8 +106,8 @@ const CHECKS: Readonly<Record<string, Check>> = {
     isKnownCompatibility(value) ? undefined : { rule: 'pool-property.compatibility', value },
   comment: (value) => {
     if (!isPrintable(value)) return { rule: 'pool-property.comment-characters' };
-    return value.length > MOST_COMMENT
-      ? { rule: 'pool-property.comment-length', most: MOST_COMMENT }
+    return value.length > MAX_COMMENT_LENGTH
+      ? { rule: 'pool-property.comment-length', most: MAX_COMMENT_LENGTH }
       : undefined;
   },
   readonly: (_, { occasion }) =>
@@ -115,7 +115,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
 };
 
 /** Parses the assignment `typed=text`, where `typed` is the property name or alias as entered. */
-export function storedPoolValue(typed: string, text: string, context: PoolValueContext): StoredPoolValue {
+export function parsePoolProperty(typed: string, text: string, context: PoolValueContext): StoredPoolValue {
   const property = findPoolProperty(typed);
   if (!property) {
     if (typed.startsWith('feature@')) return featureValue(typed, text, context);
@@ -126,7 +126,7 @@ export function storedPoolValue(typed: string, text: string, context: PoolValueC
   if (property.isReadOnly && property.name !== 'readonly') {
     return refuse({ rule: 'pool-property.read-only', name: typed });
   }
-  const value = parsed(property, text);
+  const value = parseByType(property, text);
   if (!value.ok) return value;
   const check = Object.hasOwn(CHECKS, property.name) ? CHECKS[property.name] : undefined;
   const problem = check?.(value.value, context);

@@ -4,7 +4,7 @@ import type { Pool, ZfsHost, ZfsWorld } from './types.ts';
 
 export type ZfsContext = Context<ZfsWorld>;
 /** The part of the context that read-only queries need. */
-export type ZfsMoment = Pick<ZfsContext, 'world' | 'nowMs'>;
+export type ZfsReadContext = Pick<ZfsContext, 'world' | 'nowMs'>;
 
 /** The host's ZFS state; undefined if it has no OpenZFS. */
 export function zfsOf(world: ZfsWorld, host: string): ZfsHost | undefined {

@@ -25,7 +25,13 @@ function setRebuild(pool: Pool, rebuild: Rebuild): void {
 }
 
 /** Returns the rebuild with the new progress and reschedules its completion timer. */
-function running(ctx: ZfsContext, host: string, pool: Pool, rebuild: Rebuild, progress: Progress): Rebuild {
+function reschedule(
+  ctx: ZfsContext,
+  host: string,
+  pool: Pool,
+  rebuild: Rebuild,
+  progress: Progress,
+): Rebuild {
   const { timer: old, ...rest } = rebuild;
   ctx.cancel(old);
   const ms = leftMs(progress, ctx.nowMs);
@@ -51,11 +57,11 @@ export function beginRebuild(ctx: ZfsContext, host: string, pool: Pool, topLevel
     bytesPerSecond: speedNow(ctx, host, pool, top),
   };
   const begun = { topLevel, state: 'running', startedAtMs: ctx.nowMs, upToTxg: pool.txg } as const;
-  setRebuild(pool, running(ctx, host, pool, { ...begun, rebuiltBytes: 0, progress }, progress));
+  setRebuild(pool, reschedule(ctx, host, pool, { ...begun, rebuiltBytes: 0, progress }, progress));
   postEvent(ctx, host, pool, 'sysevent.fs.zfs.resilver_start', { vdev: top.vdev });
 }
 
-function halted(ctx: ZfsContext, { timer, ...rebuild }: Rebuild): Rebuild {
+function halt(ctx: ZfsContext, { timer, ...rebuild }: Rebuild): Rebuild {
   ctx.cancel(timer);
   return { ...rebuild, progress: atSpeed(rebuild.progress, ctx.nowMs, 0) };
 }
@@ -71,9 +77,9 @@ export function adjustRebuilds(ctx: ZfsContext, host: string, pool: Pool): void 
     if (rebuild.state !== 'running' || !top) continue;
     if (lacksData(top)) {
       const progress = atSpeed(rebuild.progress, ctx.nowMs, speedNow(ctx, host, pool, top));
-      setRebuild(pool, running(ctx, host, pool, rebuild, progress));
+      setRebuild(pool, reschedule(ctx, host, pool, rebuild, progress));
     } else {
-      setRebuild(pool, { ...halted(ctx, rebuild), state: 'canceled', endedAtMs: ctx.nowMs });
+      setRebuild(pool, { ...halt(ctx, rebuild), state: 'canceled', endedAtMs: ctx.nowMs });
       postEvent(ctx, host, pool, 'sysevent.fs.zfs.resilver_finish', { vdev: top.vdev });
     }
   }
@@ -82,7 +88,7 @@ export function adjustRebuilds(ctx: ZfsContext, host: string, pool: Pool): void 
 /** Pauses the rebuilds when the host stops using the pool. */
 export function pauseRebuilds(ctx: ZfsContext, pool: Pool): void {
   for (const rebuild of pool.rebuilds ?? []) {
-    if (rebuild.state === 'running') setRebuild(pool, halted(ctx, rebuild));
+    if (rebuild.state === 'running') setRebuild(pool, halt(ctx, rebuild));
   }
 }
 
@@ -93,7 +99,7 @@ export function endRebuild(ctx: ZfsContext, host: string, pool: Pool, topLevel: 
   if (rebuild?.state !== 'running' || !top) return;
   const rebuiltBytes = missingBytes(pool, topLevel);
   completeLeaves(pool, rebuild.upToTxg, new Set(leavesOf(top.vdev).map(({ guid }) => guid)));
-  setRebuild(pool, { ...halted(ctx, rebuild), state: 'finished', endedAtMs: ctx.nowMs, rebuiltBytes });
+  setRebuild(pool, { ...halt(ctx, rebuild), state: 'finished', endedAtMs: ctx.nowMs, rebuiltBytes });
   postEvent(ctx, host, pool, 'sysevent.fs.zfs.resilver_finish', { vdev: top.vdev });
   ctx.emit('zfs.rebuild-finished', { pool: pool.name, topLevel }, host);
   resilverIfNeeded(ctx, host, pool);

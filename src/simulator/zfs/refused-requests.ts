@@ -2,11 +2,11 @@
 import { findDisk } from '../hardware/disks.ts';
 import type { Disk } from '../hardware/types.ts';
 import { blockDevice } from '../os/disks/block-devices.ts';
-import { isReadable, spreadOf } from './blocks/readable.ts';
+import { isReadable, stripeWidthOf } from './blocks/readable.ts';
 import type { BlockRun, Dva } from './blocks/types.ts';
-import { blockNames, requestFor } from './error-events.ts';
+import { bookmarksByRun, failedReadRequest } from './error-events.ts';
 import type { EventRequest } from './kernel-event-types.ts';
-import { KEPT, postError } from './kernel-events.ts';
+import { MAX_KERNEL_EVENTS, postError } from './kernel-events.ts';
 import type { ZfsContext } from './pool-state.ts';
 import { contains } from './space/ranges.ts';
 import type { Pool, ZfsWorld } from './types.ts';
@@ -21,25 +21,25 @@ function percentOf(disk: Disk | undefined, type: RequestType): number {
 }
 
 /** Percentage of requests of this type that fail on the leaf's device. */
-function refusedPercent(world: ZfsWorld, host: string, { path }: LeafVdev, type: RequestType): number {
+function failurePercent(world: ZfsWorld, host: string, { path }: LeafVdev, type: RequestType): number {
   const device = blockDevice(world, host, path)?.disk;
   const disk = device === undefined ? undefined : findDisk(world, host, device);
   return percentOf(disk, type);
 }
 
 /** Whether any device of the pool fails requests of this type. */
-export function refusesAny(world: ZfsWorld, host: string, pool: Pool, type: RequestType): boolean {
+export function hasFailingDevice(world: ZfsWorld, host: string, pool: Pool, type: RequestType): boolean {
   const isFailing = world.hardware.hosts[host]?.disks.some((disk) => percentOf(disk, type) > 0);
-  return isFailing === true && poolLeaves(pool).some((leaf) => refusedPercent(world, host, leaf, type) > 0);
+  return isFailing === true && poolLeaves(pool).some((leaf) => failurePercent(world, host, leaf, type) > 0);
 }
 
 /** Returns a view of the pool in which devices that fail every read are unavailable. */
-export function asRead(world: ZfsWorld, host: string, pool: Pool): Pool {
-  if (!refusesAny(world, host, pool, 'read')) return pool;
+export function readablePool(world: ZfsWorld, host: string, pool: Pool): Pool {
+  if (!hasFailingDevice(world, host, pool, 'read')) return pool;
   const seen = (leaf: LeafVdev): LeafVdev =>
-    refusedPercent(world, host, leaf, 'read') === 100 ? { ...leaf, state: 'unavail' } : leaf;
-  const topLevels = pool.topLevels.map((place) =>
-    isTopLevel(place) ? { ...place, vdev: mapLeaves(place.vdev, seen) } : place,
+    failurePercent(world, host, leaf, 'read') === 100 ? { ...leaf, state: 'unavail' } : leaf;
+  const topLevels = pool.topLevels.map((slot) =>
+    isTopLevel(slot) ? { ...slot, vdev: mapLeaves(slot.vdev, seen) } : slot,
   );
   return { ...pool, topLevels };
 }
@@ -51,9 +51,9 @@ function losesWrites(vdev: Vdev, refuses: (leaf: LeafVdev) => boolean): boolean 
 }
 
 /** Returns the device that prevents a transaction group from being written, if any. */
-export function unwritable(world: ZfsWorld, host: string, pool: Pool): LeafVdev | undefined {
-  if (!refusesAny(world, host, pool, 'write')) return undefined;
-  const refuses = (leaf: LeafVdev) => refusedPercent(world, host, leaf, 'write') > 0;
+export function leafBlockingWrites(world: ZfsWorld, host: string, pool: Pool): LeafVdev | undefined {
+  if (!hasFailingDevice(world, host, pool, 'write')) return undefined;
+  const refuses = (leaf: LeafVdev) => failurePercent(world, host, leaf, 'write') > 0;
   const top = liveTopLevels(pool, 'normal', 'special', 'dedup').find(({ vdev }) =>
     losesWrites(vdev, refuses),
   );
@@ -74,7 +74,7 @@ function piecesOn(top: TopLevel, leaf: LeafVdev, runs: readonly BlockRun[]): rea
 }
 
 /** Number of requests that fail. The fractional part is rounded at random. */
-function refusedOf(ctx: ZfsContext, requests: number, percent: number): number {
+function failureCount(ctx: ZfsContext, requests: number, percent: number): number {
   const exact = (requests * percent) / 100;
   const rest = Math.round((exact % 1) * 100);
   return Math.floor(exact) + (rest > 0 && ctx.randomInt('zfs.refused', 1, 100) <= rest ? 1 : 0);
@@ -101,11 +101,11 @@ export interface RequestKind {
  * leaf.
  */
 function shareOf(top: TopLevel, { type, isScrub }: RequestKind): number {
-  const isSpread = type === 'read' && !isScrub && spreadOf(top.vdev) === 1;
+  const isSpread = type === 'read' && !isScrub && stripeWidthOf(top.vdev) === 1;
   return isSpread ? 1 / Math.max(1, leavesOf(top.vdev).filter(isReadable).length) : 1;
 }
 
-function refusedOn(
+function failuresOn(
   ctx: ZfsContext,
   host: string,
   pool: Pool,
@@ -114,25 +114,25 @@ function refusedOn(
   runs: readonly BlockRun[],
   kind: RequestKind,
 ): { readonly errors: number; readonly bytes: number } {
-  const percent = refusedPercent(ctx.world, host, leaf, kind.type);
+  const percent = failurePercent(ctx.world, host, leaf, kind.type);
   if (percent === 0 || !isReadable(leaf)) return { errors: 0, bytes: 0 };
   const pieces = piecesOn(top, leaf, runs);
   const all = pieces.reduce((sum, { run }) => sum + run.count, 0);
-  const refused = refusedOf(ctx, all * shareOf(top, kind), percent);
-  const told = Math.min(refused, KEPT);
-  const wanted = Array.from({ length: told }, (_, at) => Math.floor((at * all) / told));
-  const names = blockNames(pool);
-  let errors = refused - told;
+  const refused = failureCount(ctx, all * shareOf(top, kind), percent);
+  const posted = Math.min(refused, MAX_KERNEL_EVENTS);
+  const wanted = Array.from({ length: posted }, (_, at) => Math.floor((at * all) / posted));
+  const names = bookmarksByRun(pool);
+  let errors = refused - posted;
   for (const bad of blocksAt(pieces, wanted)) {
-    const request = { ...requestFor(pool, names, bad, kind.isScrub), ...kind, error: 'io' as const };
+    const request = { ...failedReadRequest(pool, names, bad, kind.isScrub), ...kind, error: 'io' as const };
     const current = { ...leaf, errors: { ...leaf.errors, [kind.type]: leaf.errors[kind.type] + errors } };
     if (postError(ctx, host, pool, current, request) !== 'duplicate') errors++;
   }
   const bytes = pieces.reduce((sum, { run, dva }) => sum + run.count * dva.allocatedBytes, 0);
-  return { errors, bytes: all === 0 ? 0 : (bytes * refused) / all / spreadOf(top.vdev) };
+  return { errors, bytes: all === 0 ? 0 : (bytes * refused) / all / stripeWidthOf(top.vdev) };
 }
 
-export interface Refused {
+export interface FailedRequests {
   /** GUIDs of the leaves with failed requests. */
   readonly leaves: ReadonlySet<string>;
   /** Total size of the failed requests. */
@@ -140,18 +140,18 @@ export interface Refused {
 }
 
 /** Issues requests for these blocks to their leaves, posts the failures and updates the error counters. */
-export function countRefused(
+export function recordFailedRequests(
   ctx: ZfsContext,
   host: string,
   pool: Pool,
   runs: readonly BlockRun[],
   kind: RequestKind,
-): Refused {
+): FailedRequests {
   const errors = new Map<string, number>();
   let bytes = 0;
   for (const top of liveTopLevels(pool)) {
     for (const leaf of leavesOf(top.vdev)) {
-      const found = refusedOn(ctx, host, pool, top, leaf, runs, kind);
+      const found = failuresOn(ctx, host, pool, top, leaf, runs, kind);
       if (found.bytes > 0) errors.set(leaf.guid, found.errors);
       bytes += found.bytes;
     }

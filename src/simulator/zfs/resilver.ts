@@ -1,7 +1,7 @@
 /** Completes a resilver: restores missing data on the leaves and logs unrecoverable blocks. */
-import { allReachableRuns, runOwners } from './blocks/owners.ts';
-import { isReadable, lostBlocks, spreadOf } from './blocks/readable.ts';
-import { type BlockRun, writtenTxg } from './blocks/types.ts';
+import { allReachableRuns, toErrorLogEntries } from './blocks/owners.ts';
+import { isReadable, lostBlocks, stripeWidthOf } from './blocks/readable.ts';
+import { type BlockRun, physicalBirthTxg } from './blocks/types.ts';
 import { logErrors } from './error-log.ts';
 import { contains, lengthOf, subtractRanges } from './space/ranges.ts';
 import type { Pool, Scan } from './types.ts';
@@ -9,7 +9,7 @@ import { changeLeaves, leavesOf, liveTopLevels } from './vdev/tree.ts';
 import type { LeafVdev } from './vdev/types.ts';
 
 function lacks(leaf: LeafVdev, run: BlockRun): boolean {
-  return isReadable(leaf) && !leaf.isDeferred && contains(leaf.missingTxgs, writtenTxg(run));
+  return isReadable(leaf) && !leaf.isDeferred && contains(leaf.missingTxgs, physicalBirthTxg(run));
 }
 
 /** Bytes that have to be written to leaves that lack them: of the whole pool, or of one top-level vdev. */
@@ -21,7 +21,7 @@ export function missingBytes(pool: Pool, topLevel?: number): number {
       const top = tops.get(vdev);
       if (!top || (topLevel !== undefined && topLevel !== vdev)) continue;
       const lacking = leavesOf(top.vdev).filter((leaf) => lacks(leaf, run)).length;
-      bytes += (lacking * run.count * allocatedBytes) / spreadOf(top.vdev);
+      bytes += (lacking * run.count * allocatedBytes) / stripeWidthOf(top.vdev);
     }
   }
   return Math.ceil(bytes);
@@ -42,7 +42,7 @@ export function finishResilver(pool: Pool, scan: Scan): void {
   const lost = [...allReachableRuns(pool)]
     .map((run) => ({ run, blocks: lostBlocks(pool, run) }))
     .filter(({ blocks }) => blocks.length > 0);
-  const owners = runOwners(pool, lost);
+  const owners = toErrorLogEntries(pool, lost);
   const repairedBytes = missingBytes(pool);
   logErrors(pool, owners.blocks);
   changeLeaves(pool, (leaf) => completed(leaf, scan.upToTxg));

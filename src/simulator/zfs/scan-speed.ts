@@ -1,6 +1,6 @@
 /** Scan speed: all vdevs are read in parallel, so the slowest determines the duration. */
 
-import { spreadOf } from './blocks/readable.ts';
+import { stripeWidthOf } from './blocks/readable.ts';
 import { lengthOf } from './space/ranges.ts';
 import { usedSpace } from './space/used-space.ts';
 import type { Pool } from './types.ts';
@@ -21,7 +21,7 @@ export function allocatedTotal(pool: Pool): number {
 /** Milliseconds to read `bytes` of raw space from a vdev, limited by its slowest member. */
 function readingMs({ vdev }: TopLevel, bytes: number, speedOf: LeafSpeed): number {
   const slowest = Math.min(...leavesOf(vdev).map(speedOf));
-  return (bytes * 1000) / (slowest * spreadOf(vdev));
+  return (bytes * 1000) / (slowest * stripeWidthOf(vdev));
 }
 
 function speedFor(bytes: number, durations: readonly number[]): number {

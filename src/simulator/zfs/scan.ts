@@ -1,5 +1,5 @@
 /** Scrub and resilver (`dsl_scan.c`). Only one runs at a time, and a resilver takes priority. */
-import { allReachableRuns, runOwners } from './blocks/owners.ts';
+import { allReachableRuns, toErrorLogEntries } from './blocks/owners.ts';
 import { isReadable } from './blocks/readable.ts';
 import { applyFindings, verifyRuns } from './blocks/verify.ts';
 import { postChecksumErrors } from './error-events.ts';
@@ -7,7 +7,7 @@ import { replaceErrors } from './error-log.ts';
 import { postEvent } from './kernel-events.ts';
 import type { ZfsContext } from './pool-state.ts';
 import { atSpeed, leftMs } from './progress.ts';
-import { asRead, countRefused, refusesAny } from './refused-requests.ts';
+import { hasFailingDevice, readablePool, recordFailedRequests } from './refused-requests.ts';
 import { finishResilver } from './resilver.ts';
 import { allocatedTotal, scanSpeed } from './scan-speed.ts';
 import type { Pool, Scan } from './types.ts';
@@ -143,13 +143,13 @@ export function adjustScan(ctx: ZfsContext, host: string, pool: Pool): void {
 
 function finishScrub(ctx: ZfsContext, host: string, pool: Pool, scan: Scan): void {
   const runs = allReachableRuns(pool);
-  const findings = verifyRuns(pool, runs, asRead(ctx.world, host, pool));
+  const findings = verifyRuns(pool, runs, readablePool(ctx.world, host, pool));
   postChecksumErrors(ctx, host, pool, findings.leaves, 'scrub');
   applyFindings(pool, findings);
-  const lost = runOwners(pool, findings.lost);
+  const lost = toErrorLogEntries(pool, findings.lost);
   replaceErrors(pool, lost.blocks);
-  const refused = refusesAny(ctx.world, host, pool, 'read')
-    ? countRefused(ctx, host, pool, [...runs], { type: 'read', isScrub: true }).bytes
+  const refused = hasFailingDevice(ctx.world, host, pool, 'read')
+    ? recordFailedRequests(ctx, host, pool, [...runs], { type: 'read', isScrub: true }).bytes
     : 0;
   pool.scan = { ...scan, repairedBytes: findings.repairedBytes + refused, errors: lost.count };
 }

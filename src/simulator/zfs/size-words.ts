@@ -5,7 +5,7 @@ export type SizeProblem =
   | { readonly rule: 'size.suffix'; readonly suffix: string }
   | { readonly rule: 'size.too-large' };
 
-export type SizeWord =
+export type ParsedSize =
   | { readonly ok: true; readonly value: bigint }
   | { readonly ok: false; readonly problem: SizeProblem };
 
@@ -21,12 +21,12 @@ function shiftOf(suffix: string): bigint | undefined {
   return BigInt(10 * place);
 }
 
-function refuse(problem: SizeProblem): SizeWord {
+function refuse(problem: SizeProblem): ParsedSize {
   return { ok: false, problem };
 }
 
 /** Parses a size in bytes. Suffixes are powers of 1024. */
-export function readSize(text: string): SizeWord {
+export function readSize(text: string): ParsedSize {
   const [, whole = '', fraction, suffix = ''] = /^(\d*)(\.\d*)?(.*)$/s.exec(text) ?? [];
   if (!/^[0-9.]/.test(text)) return refuse({ rule: 'size.not-a-number', text });
   if (BigInt(whole || '0') >= LIMIT) return refuse({ rule: 'size.too-large' });

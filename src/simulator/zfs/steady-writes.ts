@@ -6,17 +6,17 @@ import { byteLength, randomContent, sliceContent } from '../os/files/content.ts'
 import {
   DATA_BYTES,
   DATA_FILE,
-  type NewWriter,
-  NOTE_EVERY_MS,
-  NOTES_BYTES,
-  NOTES_FILE,
-  newWriter,
+  type GuestWorkload,
+  HEARTBEAT_BYTES,
+  HEARTBEAT_FILE,
+  HEARTBEAT_INTERVAL_MS,
+  heartbeatMs,
+  heartbeatsIn,
+  heartbeatsUntilNow,
+  newWorkload,
   nextData,
-  noteMs,
-  notesIn,
-  notesUntilNow,
-  type SteadyWriter,
   unwrittenSeconds,
+  type WorkloadOptions,
 } from '../os/steady-writer.ts';
 import type { ObjectTree, StoredObject } from './blocks/types.ts';
 import { sizeProperty } from './dataset/effective.ts';
@@ -24,9 +24,9 @@ import { overwrite } from './dataset/object-change.ts';
 import { bytesLeft } from './dataset/room-left.ts';
 import { newObject, withObject } from './dataset/tree-change.ts';
 import { writeVolume } from './dataset/volume-device.ts';
-import { loseMemory } from './intent-log.ts';
+import { applyPowerLoss } from './intent-log.ts';
 import { poolByName, poolNameOf, type ZfsContext, zfsOf } from './pool-state.ts';
-import { refusesAny } from './refused-requests.ts';
+import { hasFailingDevice } from './refused-requests.ts';
 import { changeContent, syncPool, TXG_TIMEOUT_MS } from './txg.ts';
 import type { Pool, ZfsWorld } from './types.ts';
 
@@ -35,11 +35,11 @@ function objectFor(tree: ObjectTree, path: string, nowMs: number): StoredObject 
 }
 
 /** The heartbeat lines stored on the guest's disk. */
-function notesOf({ objects }: ObjectTree, isVolume: boolean): readonly string[] {
+function heartbeatsOf({ objects }: ObjectTree, isVolume: boolean): readonly string[] {
   const content = isVolume
-    ? sliceContent(objects['']?.content ?? '', 0, NOTES_BYTES)
-    : (objects[NOTES_FILE]?.content ?? '');
-  return notesIn(content);
+    ? sliceContent(objects['']?.content ?? '', 0, HEARTBEAT_BYTES)
+    : (objects[HEARTBEAT_FILE]?.content ?? '');
+  return heartbeatsIn(content);
 }
 
 /** Returns the dataset's tree with the outstanding heartbeats and data written. */
@@ -47,7 +47,7 @@ function grownTree(
   ctx: ZfsContext,
   pool: Pool,
   name: string,
-  writer: SteadyWriter,
+  writer: GuestWorkload,
   bytes: number,
 ): ObjectTree {
   const dataset = pool.content.datasets[name];
@@ -57,12 +57,12 @@ function grownTree(
   const { nowMs } = ctx;
   const put = (tree: ObjectTree, path: string, at: number, part: string) =>
     withObject(tree, path, overwrite(objectFor(tree, path, nowMs), at, part, recordBytes, nowMs));
-  const notes = notesUntilNow(ctx.world, notesOf(dataset.head, isVolume), writer);
-  const noted = put(dataset.head, isVolume ? '' : NOTES_FILE, 0, notes);
-  const base = isVolume ? NOTES_BYTES : 0;
+  const heartbeats = heartbeatsUntilNow(ctx.world, heartbeatsOf(dataset.head, isVolume), writer);
+  const withHeartbeats = put(dataset.head, isVolume ? '' : HEARTBEAT_FILE, 0, heartbeats);
+  const base = isVolume ? HEARTBEAT_BYTES : 0;
   return nextData(writer, bytes).reduce(
     (tree, { at, part }) => put(tree, isVolume ? '' : DATA_FILE, base + at, part),
-    noted,
+    withHeartbeats,
   );
 }
 
@@ -79,9 +79,9 @@ function catchUpOne(
   ctx: ZfsContext,
   host: string,
   name: string,
-  writer: SteadyWriter,
+  writer: GuestWorkload,
   leastSeconds = 1,
-): SteadyWriter {
+): GuestWorkload {
   const pool = poolOf(ctx.world, host, name);
   const seconds = unwrittenSeconds(ctx.world, writer);
   if (!pool || seconds < leastSeconds || pool.isSuspended || pool.isReadOnly) return writer;
@@ -102,7 +102,7 @@ function catchUpOne(
 }
 
 /** Writes the backlog of all running guests on this host. */
-export function catchUp(ctx: ZfsContext, host: string): void {
+export function catchUpWorkloads(ctx: ZfsContext, host: string): void {
   const zfs = zfsOf(ctx.world, host);
   if (!zfs?.writers) return;
   const late = new Set<Pool>();
@@ -117,8 +117,8 @@ export function catchUp(ctx: ZfsContext, host: string): void {
 }
 
 /** Writes the guests' backlog and syncs their pools, which reveals failing disks. */
-export function syncNotes(ctx: ZfsContext, host: string): void {
-  catchUp(ctx, host);
+export function syncHeartbeats(ctx: ZfsContext, host: string): void {
+  catchUpWorkloads(ctx, host);
   const writers = Object.keys(zfsOf(ctx.world, host)?.writers ?? {});
   for (const pool of new Set(writers.map((name) => poolOf(ctx.world, host, name)))) {
     if (pool) syncPool(ctx, pool);
@@ -126,16 +126,16 @@ export function syncNotes(ctx: ZfsContext, host: string): void {
 }
 
 /** Schedules the next heartbeat sync after the state of a disk has changed. */
-export function expectNotes(ctx: ZfsContext, host: string): void {
-  if (zfsOf(ctx.world, host)?.writers) ctx.schedule(NOTE_EVERY_MS, 'zfs.notes-due', { host });
+export function scheduleHeartbeatSync(ctx: ZfsContext, host: string): void {
+  if (zfsOf(ctx.world, host)?.writers) ctx.schedule(HEARTBEAT_INTERVAL_MS, 'zfs.notes-due', { host });
 }
 
 /** Writes an operating system to an unused volume, truncated to fit. */
-function install(ctx: ZfsContext, host: string, name: string, { seed, systemBytes }: NewWriter): void {
+function install(ctx: ZfsContext, host: string, name: string, { seed, systemBytes }: WorkloadOptions): void {
   const pool = poolOf(ctx.world, host, name);
   const volume = pool?.content.datasets[name]?.head.objects[''];
   if (!pool || volume?.kind !== 'volume' || volume.runs.length + volume.dirty.length > 0) return;
-  const at = NOTES_BYTES + DATA_BYTES;
+  const at = HEARTBEAT_BYTES + DATA_BYTES;
   const bytes = Math.min(systemBytes, byteLength(volume.content) - at);
   if (bytes <= 0) return;
   const device = { pool, name, volume, sizeBytes: byteLength(volume.content) };
@@ -143,13 +143,13 @@ function install(ctx: ZfsContext, host: string, name: string, { seed, systemByte
 }
 
 /** Starts a guest's workload on this dataset. An empty VM disk gets an operating system first. */
-export function startWriting(ctx: ZfsContext, host: string, dataset: string, writer: NewWriter): void {
+export function startWriting(ctx: ZfsContext, host: string, dataset: string, writer: WorkloadOptions): void {
   const zfs = zfsOf(ctx.world, host);
   const pool = poolOf(ctx.world, host, dataset);
   if (!zfs || !pool) return;
   install(ctx, host, dataset, writer);
-  zfs.writers = { ...zfs.writers, [dataset]: newWriter(writer, ctx.nowMs) };
-  if (refusesAny(ctx.world, host, pool, 'write')) expectNotes(ctx, host);
+  zfs.writers = { ...zfs.writers, [dataset]: newWorkload(writer, ctx.nowMs) };
+  if (hasFailingDevice(ctx.world, host, pool, 'write')) scheduleHeartbeatSync(ctx, host);
 }
 
 /** Stops a guest's workload and commits everything written so far, because the guest syncs its heartbeats. */
@@ -169,19 +169,19 @@ export function stopWriting(ctx: ZfsContext, host: string, dataset: string, leas
  * Handles a power loss. Of the uncommitted writes, only the guests' heartbeats survive, because they were synced to
  * the intent log.
  */
-export function loseWriters(ctx: ZfsContext, host: string): void {
+export function crashWorkloads(ctx: ZfsContext, host: string): void {
   const zfs = zfsOf(ctx.world, host);
   for (const name of Object.keys(zfs?.writers ?? {})) {
     const pool = poolOf(ctx.world, host, name);
-    if (pool?.onDisk) loseMemory(ctx, pool);
+    if (pool?.onDisk) applyPowerLoss(ctx, pool);
   }
   // Rewrite any recent heartbeats that were just discarded with the open transaction group.
   for (const name of Object.keys(zfs?.writers ?? {})) stopWriting(ctx, host, name, 0);
 }
 
 /** Virtual time of the dataset's last heartbeat, in milliseconds; undefined if no guest has written to it. */
-export function lastNoteMs(world: ZfsWorld, host: string, dataset: string): number | undefined {
+export function lastHeartbeatMs(world: ZfsWorld, host: string, dataset: string): number | undefined {
   const found = poolOf(world, host, dataset)?.content.datasets[dataset];
-  const last = found && notesOf(found.head, found.type === 'volume').at(-1);
-  return last === undefined ? undefined : noteMs(world, last);
+  const last = found && heartbeatsOf(found.head, found.type === 'volume').at(-1);
+  return last === undefined ? undefined : heartbeatMs(world, last);
 }

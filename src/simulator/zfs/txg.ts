@@ -4,15 +4,15 @@ import { overwriteDamage } from './blocks/damage.ts';
 import { DedupTable } from './blocks/dedup-table.ts';
 import type { WriteSettings } from './blocks/object-blocks.ts';
 import { allReachableRuns } from './blocks/owners.ts';
-import { type ObjectTree, writtenTxg } from './blocks/types.ts';
+import { type ObjectTree, physicalBirthTxg } from './blocks/types.ts';
 import { propertyValue } from './dataset/effective.ts';
 import type { Dataset } from './dataset-types.ts';
-import { activated } from './features.ts';
+import { withActiveFeatures } from './features.ts';
 import { hostOf, poolByGuid, type ZfsContext } from './pool-state.ts';
-import { countRefused, refusesAny, unwritable } from './refused-requests.ts';
+import { hasFailingDevice, leafBlockingWrites, recordFailedRequests } from './refused-requests.ts';
 import { beginScan, isRebuilding, isResilverNeeded, isScanning } from './scan.ts';
 import { Allocator } from './space/allocator.ts';
-import { poolGrain } from './space/grain.ts';
+import { poolAllocationUnit } from './space/grain.ts';
 import { metaslabsInUse } from './space/metaslab-search.ts';
 import { uniteRanges } from './space/ranges.ts';
 import { treesOf, usedSpace } from './space/used-space.ts';
@@ -32,7 +32,7 @@ const DIRTY = { percentOfMemory: 10, mostBytes: 4 * 2 ** 30, syncPercent: 20 } a
  * The number of pool metadata blocks: for an empty pool, per top-level vdev (its metaslab list), per metaslab in use
  * (its space map), and per dataset and snapshot. Fitted to recorded pools.
  */
-const TABLES = {
+const POOL_METADATA = {
   own: 18.5,
   perVdev: 1.5,
   perMetaslab: 0.08,
@@ -47,13 +47,13 @@ export function writeSettings(pool: Pool, name: string): WriteSettings {
   return {
     compression: propertyValue(pool, name, 'compression'),
     copies: Number(propertyValue(pool, name, 'copies')),
-    grain: poolGrain(pool),
+    allocationUnit: poolAllocationUnit(pool),
     isEncrypted: pool.content.datasets[name]?.encryption !== undefined,
   };
 }
 
 /** Like `writeSettings`, plus the dedup table if deduplication is on. */
-function settingsNow(pool: Pool, name: string, table: DedupTable): WriteSettings {
+function settingsWithDedup(pool: Pool, name: string, table: DedupTable): WriteSettings {
   const settings = writeSettings(pool, name);
   if (propertyValue(pool, name, 'dedup') === 'off') return settings;
   const family = settings.isEncrypted ? (pool.content.datasets[name]?.guid ?? '') : '';
@@ -66,7 +66,7 @@ function headsOnDisk(content: PoolContent): ReadonlyMap<string, ObjectTree> {
 }
 
 /** Writes the partial data of an interrupted receive in the same way as a head. */
-function withArriving(allocator: Allocator, settings: WriteSettings, dataset: Dataset): Dataset {
+function writePartialReceive(allocator: Allocator, settings: WriteSettings, dataset: Dataset): Dataset {
   const { resume } = dataset;
   const isOpen = Object.values(resume?.tree?.objects ?? {}).some(({ dirty }) => dirty.length > 0);
   if (!resume?.tree || !isOpen) return dataset;
@@ -81,8 +81,8 @@ function writeDatasets(allocator: Allocator, pool: Pool, before: PoolContent): P
   const onDisk = treesOf(before);
   const objectsOnDisk = new Set([...onDisk].map(({ objects }) => objects));
   const written = Object.entries(pool.content.datasets).map(([name, old]): [string, Dataset] => {
-    const settings = settingsNow(pool, name, table);
-    const dataset = withArriving(allocator, settings, old);
+    const settings = settingsWithDedup(pool, name, table);
+    const dataset = writePartialReceive(allocator, settings, old);
     const { head, guid } = dataset;
     const isNew = head.metadata.length === 0;
     if (!isNew && (head === heads.get(guid) || onDisk.has(head))) return [name, dataset];
@@ -90,29 +90,31 @@ function writeDatasets(allocator: Allocator, pool: Pool, before: PoolContent): P
     const change: TableChange = isNew ? 'all' : isOther ? 'changing' : 'object-set';
     return [name, { ...dataset, head: writeTree(allocator, dataset, settings, change, heads.get(guid)) }];
   });
-  if (table.isUsed) pool.features = activated(pool.features, 'fast_dedup');
+  if (table.isUsed) pool.features = withActiveFeatures(pool.features, 'fast_dedup');
   return Object.fromEntries(written);
 }
 
-function tableCount(pool: Pool): number {
+function metadataBlockCount(pool: Pool): number {
   const all = Object.values(pool.content.datasets);
   const snapshots = all.reduce((sum, dataset) => sum + dataset.snapshots.length, 0);
   const tops = liveTopLevels(pool);
   const used = usedSpace(pool);
   const metaslabs = tops.reduce((sum, top) => sum + metaslabsInUse(top, used.get(top.id) ?? []).length, 0);
-  const own = Math.round(TABLES.own + TABLES.perVdev * tops.length + TABLES.perMetaslab * metaslabs);
-  const ofDatasets = Math.floor(TABLES.perDataset * Math.max(0, all.length - 1));
-  return own + ofDatasets + TABLES.perSnapshot * snapshots;
+  const own = Math.round(
+    POOL_METADATA.own + POOL_METADATA.perVdev * tops.length + POOL_METADATA.perMetaslab * metaslabs,
+  );
+  const ofDatasets = Math.floor(POOL_METADATA.perDataset * Math.max(0, all.length - 1));
+  return own + ofDatasets + POOL_METADATA.perSnapshot * snapshots;
 }
 
-function lacking(leaf: LeafVdev, txg: number): LeafVdev {
+function withMissingTxg(leaf: LeafVdev, txg: number): LeafVdev {
   return { ...leaf, missingTxgs: uniteRanges(leaf.missingTxgs, [{ from: txg, to: txg + 1 }]) };
 }
 
 /** Records this transaction group as missing on all unavailable leaves. */
 function recordMissing(pool: Pool, txg: number): void {
   changeLeaves(pool, (leaf) =>
-    leaf.state === 'online' || leaf.state === 'degraded' ? leaf : lacking(leaf, txg),
+    leaf.state === 'online' || leaf.state === 'degraded' ? leaf : withMissingTxg(leaf, txg),
   );
 }
 
@@ -121,17 +123,17 @@ function recordMissing(pool: Pool, txg: number): void {
  * and the group stays open.
  */
 function isRefused(ctx: ZfsContext, host: string, pool: Pool): boolean {
-  const leaf = unwritable(ctx.world, host, pool);
+  const leaf = leafBlockingWrites(ctx.world, host, pool);
   if (leaf) ctx.emit('zfs.write-refused', { pool: pool.name, leaf: leaf.guid }, host);
   return leaf !== undefined;
 }
 
 /** Records this transaction group as missing on leaves where some writes failed. */
 function recordRefused(ctx: ZfsContext, host: string, pool: Pool, txg: number): void {
-  if (!refusesAny(ctx.world, host, pool, 'write')) return;
+  if (!hasFailingDevice(ctx.world, host, pool, 'write')) return;
   const written = [...allReachableRuns(pool)].filter(({ birthTxg }) => birthTxg === txg);
-  const { leaves } = countRefused(ctx, host, pool, written, { type: 'write', isScrub: false });
-  changeLeaves(pool, (leaf) => (leaves.has(leaf.guid) ? lacking(leaf, txg) : leaf));
+  const { leaves } = recordFailedRequests(ctx, host, pool, written, { type: 'write', isScrub: false });
+  changeLeaves(pool, (leaf) => (leaves.has(leaf.guid) ? withMissingTxg(leaf, txg) : leaf));
 }
 
 /** Writes the open transaction group now. It stays open if the pool is suspended or read-only. */
@@ -144,8 +146,8 @@ export function syncPool(ctx: ZfsContext, pool: Pool): void {
   const txg = pool.txg + 1;
   const allocator = new Allocator(pool, txg);
   const datasets = writeDatasets(allocator, pool, pool.onDisk ?? pool.content);
-  const sizes = Array.from({ length: tableCount(pool) }, () => TABLES.blockBytes);
-  pool.content = { datasets, tables: writeMetadata(allocator, sizes, TABLES.copies) };
+  const sizes = Array.from({ length: metadataBlockCount(pool) }, () => POOL_METADATA.blockBytes);
+  pool.content = { datasets, tables: writeMetadata(allocator, sizes, POOL_METADATA.copies) };
   pool.allocation = allocator.position;
   pool.txg = txg;
   pool.writtenAtMs = ctx.nowMs;
@@ -156,7 +158,7 @@ export function syncPool(ctx: ZfsContext, pool: Pool): void {
   if (poolLeaves(pool).some(({ damaged }) => damaged.length > 0)) {
     overwriteDamage(
       pool,
-      [...allReachableRuns(pool)].filter((run) => writtenTxg(run) === txg),
+      [...allReachableRuns(pool)].filter((run) => physicalBirthTxg(run) === txg),
     );
   }
   if (host !== undefined) beginDueResilver(ctx, host, pool);
@@ -173,14 +175,14 @@ function beginDueResilver(ctx: ZfsContext, host: string, pool: Pool): void {
 export function requestResilver(ctx: ZfsContext, host: string, pool: Pool): void {
   if (!isResilverNeeded(pool) || isScanning(pool, 'resilver') || pool.isSuspended) return;
   pool.isResilverDue = true;
-  awaitGroup(ctx, host, pool);
+  scheduleSync(ctx, host, pool);
 }
 
-function awaitGroup(ctx: ZfsContext, host: string, pool: Pool): void {
+function scheduleSync(ctx: ZfsContext, host: string, pool: Pool): void {
   pool.syncTimer ??= ctx.schedule(TXG_TIMEOUT_MS, 'zfs.sync', { host, pool: pool.guid });
 }
 
-function mostOpenBytes({ world }: ZfsContext, host: string): number {
+function syncThresholdBytes({ world }: ZfsContext, host: string): number {
   const memoryBytes = world.hardware.hosts[host]?.memoryBytes ?? 0;
   const mostDirty = Math.min((memoryBytes * DIRTY.percentOfMemory) / 100, DIRTY.mostBytes);
   return (mostDirty * DIRTY.syncPercent) / 100;
@@ -200,8 +202,8 @@ export function changeContent(
   pool.onDisk ??= pool.content;
   pool.content = { ...pool.content, datasets: change(pool.content.datasets) };
   if (writtenBytes > 0) pool.openBytes = (pool.openBytes ?? 0) + writtenBytes;
-  if ((pool.openBytes ?? 0) >= mostOpenBytes(ctx, host)) syncPool(ctx, pool);
-  else awaitGroup(ctx, host, pool);
+  if ((pool.openBytes ?? 0) >= syncThresholdBytes(ctx, host)) syncPool(ctx, pool);
+  else scheduleSync(ctx, host, pool);
 }
 
 /** Like `changeContent`, but syncs immediately, as administrative changes do. */
@@ -222,7 +224,7 @@ export function syncOpenGroup(ctx: ZfsContext, host: string, guid: string): void
 }
 
 /** Discards all unsynced changes after a power loss. */
-export function loseOpenGroup(ctx: ZfsContext, pool: Pool): void {
+export function discardOpenGroup(ctx: ZfsContext, pool: Pool): void {
   ctx.cancel(pool.syncTimer);
   delete pool.syncTimer;
   if (pool.onDisk) pool.content = pool.onDisk;

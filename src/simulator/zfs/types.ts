@@ -1,5 +1,5 @@
 /** The OpenZFS state of each host: pools and device labels. Plain data, no logic. */
-import type { SteadyWriter } from '../os/steady-writer.ts';
+import type { GuestWorkload } from '../os/steady-writer.ts';
 import type { OsWorld } from '../os/types.ts';
 import type { BlockRun } from './blocks/types.ts';
 import type { Dataset } from './dataset-types.ts';
@@ -243,7 +243,7 @@ export interface ZfsHost {
   /** The event daemon's cases, by device GUID. */
   cases: Record<string, DiagnosisCase>;
   /** Guest workloads by dataset; absent if no guest writes here. */
-  writers?: Record<string, SteadyWriter>;
+  writers?: Record<string, GuestWorkload>;
 }
 
 export interface ZfsWorld extends OsWorld {

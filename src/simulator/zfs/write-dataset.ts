@@ -93,7 +93,7 @@ function writeIndirect(
   allocator: Allocator,
   object: StoredObject,
   changed: Ranges,
-  { grain }: WriteSettings,
+  { allocationUnit }: WriteSettings,
 ): readonly BlockRun[] {
   const blocks = indirectAbove(object);
   const all = normaliseRanges(
@@ -107,7 +107,7 @@ function writeIndirect(
   const keptIds = idsOf(kept);
   const written = blocks.flatMap((block) => {
     const from = metadataId(block.level, block.first);
-    const size = storedBytes(block, grain);
+    const size = storedBytes(block, allocationUnit);
     return subtractRanges([{ from, to: from + block.count }], keptIds).flatMap((range) => {
       const request = { first: range.from, count: range.to - range.from, copies: METADATA_COPIES };
       return (
@@ -142,7 +142,7 @@ function writeObject(allocator: Allocator, object: StoredObject, settings: Write
   return { ...rest, runs, metadata, dirty: normaliseRanges(left) };
 }
 
-function isOpen({ dirty, isCloned }: StoredObject): boolean {
+function needsWriting({ dirty, isCloned }: StoredObject): boolean {
   return dirty.length > 0 || isCloned === true;
 }
 
@@ -155,11 +155,12 @@ export type TableChange = 'all' | 'changing' | 'object-set';
 function writeTables(
   allocator: Allocator,
   { type, head }: Pick<Dataset, 'type' | 'head'>,
-  { grain, isEncrypted }: WriteSettings,
+  { allocationUnit, isEncrypted }: WriteSettings,
   change: TableChange,
 ): readonly BlockRun[] {
   const { changing, lasting } = datasetTables(type, isEncrypted);
-  const sizes = (blocks: readonly MetadataBlock[]) => blocks.map((block) => storedBytes(block, grain));
+  const sizes = (blocks: readonly MetadataBlock[]) =>
+    blocks.map((block) => storedBytes(block, allocationUnit));
   const isAll = change === 'all' || head.metadata.length === 0;
   const written = isAll ? [...changing, ...lasting] : change === 'changing' ? changing : changing.slice(0, 1);
   const kept = withoutBlocks(head.metadata, [{ from: 0, to: written.length }]);
@@ -171,11 +172,11 @@ function writeObjects(
   objects: ObjectTree['objects'],
   settings: WriteSettings,
 ): ObjectTree['objects'] {
-  if (!Object.values(objects).some(isOpen)) return objects;
+  if (!Object.values(objects).some(needsWriting)) return objects;
   return Object.fromEntries(
     Object.entries(objects).map(([path, object]) => [
       path,
-      isOpen(object) ? writeObject(allocator, object, settings) : object,
+      needsWriting(object) ? writeObject(allocator, object, settings) : object,
     ]),
   );
 }
@@ -185,19 +186,19 @@ function writeDirectories(
   allocator: Allocator,
   tree: ObjectTree,
   before: ObjectTree | undefined,
-  { grain, isEncrypted }: WriteSettings,
+  { allocationUnit, isEncrypted }: WriteSettings,
 ): ObjectTree['objects'] {
   const changed = changedDirectories(before, tree, isEncrypted);
   const objects = { ...tree.objects };
-  let isOther = false;
+  let hasChanged = false;
   for (const [path, table] of changed) {
     const directory = objects[path];
     if (!directory || (!table && directory.metadata.length === 0)) continue;
-    const metadata = table ? writeMetadata(allocator, [storedBytes(table, grain)]) : [];
+    const metadata = table ? writeMetadata(allocator, [storedBytes(table, allocationUnit)]) : [];
     objects[path] = { ...directory, metadata };
-    isOther = true;
+    hasChanged = true;
   }
-  return isOther ? objects : tree.objects;
+  return hasChanged ? objects : tree.objects;
 }
 
 /** Writes a dataset's head and returns the new on-disk tree. `before` is the previous one. */

@@ -28,14 +28,14 @@ const WEBINAR = 'presenter/webinar';
 const SLIDE = /^<Slide\b[\s\S]*?^<\/Slide>$/gm;
 const IMPORT = /^import\s.+$/gm;
 
-const part = (file: string) => fileURLToPath(new URL(`../presenter/${file}.astro`, import.meta.url));
+const componentPath = (file: string) => fileURLToPath(new URL(`../presenter/${file}.astro`, import.meta.url));
 const PICTURES = readdirSync(new URL('../presenter/pictures/', import.meta.url))
   .filter((file) => file.endsWith('.astro'))
   .map((file) => file.slice(0, -'.astro'.length));
 /** Paths of the components that slides may use without importing them, by name. */
-export const PARTS = new Map([
-  ...['Slide', 'Notes', 'Cue'].map((name) => [name, part(name)] as const),
-  ...PICTURES.map((name) => [name, part(`pictures/${name}`)] as const),
+export const SLIDE_COMPONENTS = new Map([
+  ...['Slide', 'Notes', 'Cue'].map((name) => [name, componentPath(name)] as const),
+  ...PICTURES.map((name) => [name, componentPath(`pictures/${name}`)] as const),
 ]);
 
 /** Removes the slides from a lesson's MDX. */
@@ -68,7 +68,7 @@ export function slidesIn(lesson: string, slug: string): string | undefined {
   return `${imports.join('\n')}\n\n${body}\n`;
 }
 
-interface Twin {
+interface SlideFile {
   readonly lang: Lang;
   readonly slug: string;
   /** Path of the source page. */
@@ -78,43 +78,45 @@ interface Twin {
 }
 
 /** A page's path without its extension. The bundler uses forward slashes on every platform. */
-const placeOf = (lang: Lang, slug: string) =>
+const pageBasePath = (lang: Lang, slug: string) =>
   fileURLToPath(new URL(`${languageFolder(lang)}${slug}`, DOCS)).replaceAll('\\', '/');
 
-function pageTwin(lang: Lang, slug: string): [string, Twin] {
-  const place = placeOf(lang, slug);
+function pageSlideFile(lang: Lang, slug: string): [string, SlideFile] {
+  const place = pageBasePath(lang, slug);
   return [`${place}.slides.mdx`, { lang, slug, lesson: `${place}.mdx` }];
 }
 
-function moduleTwins(lang: Lang, module: CourseModule): [string, Twin][] {
-  const place = placeOf(lang, `${module.slug}/index`);
+function moduleSlideFiles(lang: Lang, module: CourseModule): [string, SlideFile][] {
+  const place = pageBasePath(lang, `${module.slug}/index`);
   const overview = { lang, slug: module.slug, lesson: `${place}.mdx` };
   return [
     [`${place}.opening.slides.mdx`, { ...overview, generate: () => openingSlides(lang, module) }],
-    ...module.lessons.map((lesson) => pageTwin(lang, lessonSlug(module, lesson))),
+    ...module.lessons.map((lesson) => pageSlideFile(lang, lessonSlug(module, lesson))),
     [`${place}.closing.slides.mdx`, { ...overview, generate: () => closingSlides(lang, module) }],
   ];
 }
 
 /** All slide files by virtual path, in course order, followed by the webinar's. */
-const readTwins = (): ReadonlyMap<string, Twin> =>
+const readSlideFiles = (): ReadonlyMap<string, SlideFile> =>
   new Map(
     LANGUAGES.flatMap((lang) => [
-      ...readCourse().flatMap((module) => moduleTwins(lang, module)),
-      pageTwin(lang, WEBINAR),
+      ...readCourse().flatMap((module) => moduleSlideFiles(lang, module)),
+      pageSlideFile(lang, WEBINAR),
     ]),
   );
 
 /** A slide file's content as MDX; undefined when its lesson has no slides or is not written yet. */
-const slidesOf = ({ lesson, slug, generate }: Twin) =>
+const slidesOf = ({ lesson, slug, generate }: SlideFile) =>
   existsSync(lesson) ? (generate?.() ?? slidesIn(readFileSync(lesson, 'utf8'), slug)) : undefined;
 
-const twinTexts = (lang: Lang) =>
-  [...readTwins().values()].flatMap((twin) => (twin.lang === lang ? (slidesOf(twin) ?? []) : []));
+const slideFileTexts = (lang: Lang) =>
+  [...readSlideFiles().values()].flatMap((slideFile) =>
+    slideFile.lang === lang ? (slidesOf(slideFile) ?? []) : [],
+  );
 
 /** Every slide of one language as MDX. */
 export const slideSources = (lang: Lang): readonly string[] =>
-  twinTexts(lang).flatMap((text) => text.match(SLIDE) ?? []);
+  slideFileTexts(lang).flatMap((text) => text.match(SLIDE) ?? []);
 
 /** The slides of the webinar as MDX, in its order. */
 export function webinarSources(lang: Lang): readonly string[] {
@@ -133,30 +135,30 @@ export function deckLengths(): Readonly<Record<string, number>> {
   return Object.fromEntries(choices.map((choice) => [choice, totalSeconds(chosenSlides(slides, choice))]));
 }
 
-const wholeWebinar = (lang: Lang) => `${placeOf(lang, WEBINAR)}.whole.slides.mdx`;
+const wholeWebinar = (lang: Lang) => `${pageBasePath(lang, WEBINAR)}.whole.slides.mdx`;
 
 /** Whether any of the slides has an `n` attribute, its number in the talk. */
 const isOfTalk = (slides: string) => /^<Slide\b[^>]*\sn=/m.test(slides);
 
 /** The slide files of a list: all, those with a slide of the talk, or the whole webinar. */
-function twinsOf(list: string) {
+function slideFilesOf(list: string) {
   if (list === WEBINAR_LIST)
     return LANGUAGES.map((lang) => ({ file: wholeWebinar(lang), lang, isOfTalk: false }));
-  return [...readTwins()].flatMap(([file, twin]) => {
-    const slides = slidesOf(twin);
+  return [...readSlideFiles()].flatMap(([file, slideFile]) => {
+    const slides = slidesOf(slideFile);
     if (slides === undefined || (list === TALK_LIST && !isOfTalk(slides))) return [];
-    return { file, lang: twin.lang, isOfTalk: isOfTalk(slides) };
+    return { file, lang: slideFile.lang, isOfTalk: isOfTalk(slides) };
   });
 }
 
 /** The code of a virtual module: `slides` with one entry per slide file, or `lengths`. */
 function listModule(list: string): string {
   if (list === LENGTHS) return `export const lengths = ${JSON.stringify(deckLengths())};\n`;
-  const twins = twinsOf(list);
-  const imports = twins.map(
+  const slideFiles = slideFilesOf(list);
+  const imports = slideFiles.map(
     ({ file }, index) => `import { Content as S${index} } from ${JSON.stringify(file)};`,
   );
-  const entries = twins.map(
+  const entries = slideFiles.map(
     ({ lang, isOfTalk }, index) => `{ lang: '${lang}', isOfTalk: ${isOfTalk}, Content: S${index} }`,
   );
   return `${imports.join('\n')}\nexport const slides = [${entries.join(',\n')}];\n`;
@@ -177,21 +179,21 @@ export function slidesPlugin() {
         const webinarLang = LANGUAGES.find((lang) => wholeWebinar(lang) === id);
         if (webinarLang || id.startsWith(`\0${LIST}`)) {
           this.addWatchFile(resolve(COURSE_FILE));
-          for (const { lesson } of readTwins().values()) this.addWatchFile(lesson);
+          for (const { lesson } of readSlideFiles().values()) this.addWatchFile(lesson);
           const code = webinarLang
-            ? withImports(webinarSources(webinarLang).join('\n\n'), PARTS)
+            ? withImports(webinarSources(webinarLang).join('\n\n'), SLIDE_COMPONENTS)
             : listModule(id.slice(1));
           return { code, map: null };
         }
-        const twin = readTwins().get(id);
-        if (!twin) throw new Error(`${id} belongs to no lesson of the course.`);
-        this.addWatchFile(twin.lesson);
-        if (twin.generate) {
+        const slideFile = readSlideFiles().get(id);
+        if (!slideFile) throw new Error(`${id} belongs to no lesson of the course.`);
+        this.addWatchFile(slideFile.lesson);
+        if (slideFile.generate) {
           this.addWatchFile(resolve(COURSE_FILE));
-          for (const { slug, lesson } of readTwins().values())
-            if (slug.startsWith(`${twin.slug}/`)) this.addWatchFile(lesson);
+          for (const { slug, lesson } of readSlideFiles().values())
+            if (slug.startsWith(`${slideFile.slug}/`)) this.addWatchFile(lesson);
         }
-        return { code: withImports(slidesOf(twin) ?? '', PARTS), map: null };
+        return { code: withImports(slidesOf(slideFile) ?? '', SLIDE_COMPONENTS), map: null };
       },
     },
     transform: {

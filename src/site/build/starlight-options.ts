@@ -1,7 +1,7 @@
 /** Starlight's settings: languages, sidebar, component overrides and styles. */
 
 import type { StarlightUserConfig } from '@astrojs/starlight/types';
-import { keepEarlyLines } from '../client/early-lines.ts';
+import { bufferEarlyLines } from '../client/early-lines.ts';
 import { guardStorage } from '../client/storage-guard.ts';
 import { ROUTE_LOCALES, siteTexts } from '../lang.ts';
 
@@ -30,7 +30,7 @@ export function starlightOptions(): StarlightUserConfig {
       PageFrame: './src/site/page/PageFrame.astro',
     },
     head: [
-      { tag: 'script', content: `(${guardStorage})();(${keepEarlyLines})()` },
+      { tag: 'script', content: `(${guardStorage})();(${bufferEarlyLines})()` },
       {
         tag: 'meta',
         attrs: { name: 'theme-color', content: '#fbfaf6', media: '(prefers-color-scheme: light)' },

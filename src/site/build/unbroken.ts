@@ -2,49 +2,49 @@
 import { defineHastPlugin } from 'satteri';
 
 /** Longer words of code have to break on a phone. */
-const LONGEST = 24;
+const MAX_WORD_LENGTH = 24;
 const NUMBERED =
   /\b(VE|PVE|OpenZFS|ZFS|Corosync|Debian|Lektion|lesson|Folie|slide|Modul|module|Port|port) (?=\d)/gu;
 
 /** Whether the code is a single word that is short enough to stay on one line on every screen. */
-export function isHeldTogether(code: string): boolean {
-  return code.length <= LONGEST && !/\s/.test(code);
+export function isShortCodeWord(code: string): boolean {
+  return code.length <= MAX_WORD_LENGTH && !/\s/.test(code);
 }
 
 /** The text with a no-break space between a name and its number. */
-export function heldTogether(text: string): string {
+export function withNoBreakSpaces(text: string): string {
   return text.replace(NUMBERED, '$1\u00a0');
 }
 
 /** Splits a command into nodes, with each option in a span that does not wrap. */
-function wordsOf(code: string) {
+function commandNodes(code: string) {
   return code.split(/( +)/).map((piece) => {
     const text = { type: 'text' as const, value: piece };
-    if (!piece.startsWith('-') || !isHeldTogether(piece)) return text;
+    if (!piece.startsWith('-') || !isShortCodeWord(piece)) return text;
     const properties = { className: ['unbroken'] };
     return { type: 'element' as const, tagName: 'span', properties, children: [text] };
   });
 }
 
-export const unbrokenPlugin = defineHastPlugin({
+export const noWrapPlugin = defineHastPlugin({
   name: 'unbroken',
   element: {
     filter: ['code'],
     visit(node, context) {
       const code = context.textContent(node);
-      if (isHeldTogether(code)) context.setProperty(node, 'className', ['unbroken']);
+      if (isShortCodeWord(code)) context.setProperty(node, 'className', ['unbroken']);
       // A line may end between the words of a command, but an option must not lose its dashes.
       else if (node.children.length === 1 && / -/.test(code))
         context.replaceNode(node, {
           type: 'element',
           tagName: 'code',
           properties: {},
-          children: wordsOf(code),
+          children: commandNodes(code),
         });
     },
   },
   text(node, context) {
-    const held = heldTogether(node.value);
+    const held = withNoBreakSpaces(node.value);
     if (held !== node.value) context.replaceNode(node, { type: 'text', value: held });
   },
 });

@@ -1,9 +1,9 @@
 /** Records input and clicks in a widget that has not hydrated yet, and replays them once it has. */
 
 /** Matches a server-rendered widget that has no event listeners yet. */
-const ASLEEP = 'astro-island[ssr]';
+const UNHYDRATED = 'astro-island[ssr]';
 
-const isAsleep = (element: Element) => element.closest(ASLEEP) !== null;
+const isUnhydrated = (element: Element) => element.closest(UNHYDRATED) !== null;
 
 type Field = HTMLInputElement | HTMLSelectElement;
 
@@ -14,7 +14,7 @@ const isField = (target: unknown): target is Field =>
  * Returns a function that re-enters the field's current value, because hydration resets it to the server-rendered
  * one.
  */
-function entryOf(field: Field): () => void {
+function captureField(field: Field): () => void {
   const { value } = field;
   const { checked: isChecked, selectionEnd: cursor } =
     field instanceof HTMLInputElement ? field : { checked: false, selectionEnd: null };
@@ -29,7 +29,7 @@ function entryOf(field: Field): () => void {
 }
 
 /** Installs the listeners that record and replay early input. */
-export function keepEarlyEntries(): void {
+export function bufferEarlyInput(): void {
   const entries = new Map<Element, () => void>();
   const keep = (element: Element, entry: () => void) => {
     // Only an element's latest input counts, and it moves to the end of the queue.
@@ -37,11 +37,11 @@ export function keepEarlyEntries(): void {
     entries.set(element, entry);
   };
   const onEntry = ({ target }: Event) => {
-    if (isField(target) && isAsleep(target)) keep(target, entryOf(target));
+    if (isField(target) && isUnhydrated(target)) keep(target, captureField(target));
   };
   const onClick = (event: Event) => {
     const button = event.target instanceof Element && event.target.closest('button');
-    if (!button || !isAsleep(button)) return;
+    if (!button || !isUnhydrated(button)) return;
     // Submitting a form without a handler would navigate away.
     event.preventDefault();
     keep(button, () => button.click());
@@ -50,14 +50,14 @@ export function keepEarlyEntries(): void {
   addEventListener('change', onEntry, { capture: true });
   addEventListener('click', onClick, { capture: true });
 
-  const onWake = async ({ target }: Event) => {
+  const onHydrate = async ({ target }: Event) => {
     for (const [element, enter] of entries) {
-      if (!(target instanceof Element && target.contains(element)) || isAsleep(element)) continue;
+      if (!(target instanceof Element && target.contains(element)) || isUnhydrated(element)) continue;
       entries.delete(element);
       enter();
       // Let the widget update before replaying the next input.
       await undefined;
     }
   };
-  addEventListener('astro:hydrate', onWake, { capture: true });
+  addEventListener('astro:hydrate', onHydrate, { capture: true });
 }

@@ -2,7 +2,7 @@
  * Collects the lines that are entered in a terminal before its script has arrived; the terminal runs them when it starts.
  * It is inlined as source text and must not refer to anything outside itself.
  */
-export function keepEarlyLines(): void {
+export function bufferEarlyLines(): void {
   addEventListener('keydown', ({ key, target, isComposing }) => {
     if (key !== 'Enter' || isComposing || !(target instanceof HTMLInputElement)) return;
     if (!target.matches('astro-island[ssr] .term-entry input')) return;

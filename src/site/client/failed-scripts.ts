@@ -2,11 +2,11 @@
  * Handles failed downloads of islands, page scripts and style sheets with the same message and retry as dynamic
  * imports.
  */
-import { download, isDownloadError } from '../../widgets/ui/frame/download.ts';
+import { importWithRetry, isDownloadError } from '../../widgets/ui/frame/download.ts';
 import { RETRY_EVENT } from '../../widgets/ui/frame/download-notice.ts';
 
 const downloadScript = (url: string) =>
-  download(() => import(/* @vite-ignore */ new URL(url, location.href).href));
+  importWithRetry(() => import(/* @vite-ignore */ new URL(url, location.href).href));
 
 async function restartIsland(island: Element): Promise<void> {
   const urls = ['component-url', 'renderer-url'].flatMap((name) => island.getAttribute(name) ?? []);

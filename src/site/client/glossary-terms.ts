@@ -6,7 +6,7 @@
 const MARGIN = 8;
 
 /** Shifts the tooltip horizontally so that it fits in the viewport. */
-function place(term: HTMLElement): void {
+function positionTooltip(term: HTMLElement): void {
   const tip = term.querySelector<HTMLElement>('.gloss-tip');
   if (!tip) return;
   tip.style.setProperty('--shift', '0px');
@@ -16,14 +16,14 @@ function place(term: HTMLElement): void {
   tip.style.setProperty('--shift', `${excess > 0 ? shift : 0}px`);
 }
 
-function follow(term: HTMLElement): void {
+function addTermListeners(term: HTMLElement): void {
   const word = term.querySelector('a');
   let isFirstTap = false;
   const reopen = () => term.removeAttribute('data-closed');
-  term.addEventListener('pointerenter', () => place(term));
+  term.addEventListener('pointerenter', () => positionTooltip(term));
   term.addEventListener('focusin', () => {
     reopen();
-    place(term);
+    positionTooltip(term);
   });
   term.addEventListener('pointerleave', reopen);
   term.addEventListener('focusout', reopen);
@@ -40,9 +40,9 @@ function follow(term: HTMLElement): void {
 }
 
 /** Adds the listeners to every glossary term on the page. */
-export function followTerms(): void {
+export function initGlossaryTooltips(): void {
   const terms = document.querySelectorAll<HTMLElement>('.gloss');
-  for (const term of terms) follow(term);
+  for (const term of terms) addTermListeners(term);
   if (terms.length === 0) return;
   document.addEventListener('keydown', ({ key }) => {
     if (key !== 'Escape') return;

@@ -16,9 +16,9 @@ function fieldsIn(selector: string): [string, Field][] {
 
 export function keepFieldsAcrossReload(): void {
   const read = () => Object.fromEntries(fieldsIn('[ssr]').map(([key, field]) => [key, stateOf(field)]));
-  const kept = new Map(keepAcrossReload('fields', read));
-  for (const [key, field] of kept.size > 0 ? fieldsIn('*') : []) {
-    const state = kept.get(key);
+  const saved = new Map(keepAcrossReload('fields', read));
+  for (const [key, field] of saved.size > 0 ? fieldsIn('*') : []) {
+    const state = saved.get(key);
     if (state === undefined || state === stateOf(field)) continue;
     if (isToggle(field)) field.click();
     else {

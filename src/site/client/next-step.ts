@@ -1,16 +1,16 @@
 /** Keeps the link of `NextLink.astro` in step with the learner record. */
-import type { Path } from '../../course/record/next-step.ts';
+import type { LearningPath } from '../../course/record/next-step.ts';
 import type { Lang } from '../../i18n/texts.ts';
 import { nextLink } from '../../widgets/study/progress/next-link.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';
 
 interface LinkData {
   readonly lang: Lang;
-  readonly path: Path;
+  readonly path: LearningPath;
   readonly page?: string;
 }
 
-export function followNextStep(): void {
+export function initNextStepLinks(): void {
   for (const link of document.querySelectorAll<HTMLAnchorElement>('a[data-next-step]')) {
     const { lang, path, page }: LinkData = JSON.parse(link.dataset.nextStep ?? '');
     let shown: string | undefined;

@@ -11,7 +11,7 @@ function showPercent(parent: HTMLElement, percent: number): void {
   parent.style.setProperty('--completion', `${percent}%`);
 }
 
-export function followCompletion(): void {
+export function initCompletionDisplay(): void {
   const link = document.querySelector<HTMLElement>('.site-progress');
   if (!link) return;
   const modules: readonly ModuleOutline[] = JSON.parse(link.dataset.modules ?? '');

@@ -2,7 +2,7 @@
  * The notice, shown on any page, that progress cannot be saved or read. Offers an export, and warns before unsaved
  * work is lost.
  */
-import { rememberByTab, rememberedByTab } from '../../widgets/ui/browser/browser-memory.ts';
+import { readSessionStorage, writeSessionStorage } from '../../widgets/ui/browser/browser-memory.ts';
 import { saveJsonFile } from '../../widgets/ui/browser/save-file.ts';
 import {
   exportRefusedWork,
@@ -54,7 +54,7 @@ export function reportRecordProblems(): void {
   if (!notice || !message || !exportButton || !dismissButton) return;
   // Pages with a workbench clip the title block that the notice is rendered in.
   document.body.append(notice);
-  let dismissed = rememberedByTab(DISMISSED_KEY) ?? undefined;
+  let dismissed = readSessionStorage(DISMISSED_KEY) ?? undefined;
   let hasHadWork = false;
   const draw = () => {
     // Show a dismissed notice again as soon as this page has unsaved data.
@@ -76,7 +76,7 @@ export function reportRecordProblems(): void {
   exportButton.addEventListener('click', exportWork);
   dismissButton.addEventListener('click', () => {
     dismissed = currentProblem();
-    rememberByTab(DISMISSED_KEY, dismissed);
+    writeSessionStorage(DISMISSED_KEY, dismissed);
     draw();
     exportButton.focus();
   });

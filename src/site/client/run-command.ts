@@ -1,9 +1,9 @@
 /** Run buttons. A transcript's step runs on that transcript's own cluster, a single command in the page's terminal. */
 import type { Transcript } from '../../course/run/transcript.ts';
-import { download } from '../../widgets/ui/frame/download.ts';
+import { importWithRetry } from '../../widgets/ui/frame/download.ts';
 import { sendToTerminal } from '../../widgets/workbench/inbox.ts';
 
-const loadDock = () => download(() => import('../../widgets/activities/transcript/mount.tsx'));
+const loadDock = () => importWithRetry(() => import('../../widgets/activities/transcript/mount.tsx'));
 const parsed = new WeakMap<HTMLElement, Transcript>();
 
 function transcriptOf(holder: HTMLElement): Transcript {

@@ -3,10 +3,10 @@ import { createSearch, type Hit } from '../search/engine.ts';
 import type { PageKind, SearchIndex } from '../search/index-file.ts';
 
 /** The list is capped, because refining the query works better than scrolling. */
-const MOST_HITS = 12;
+const MAX_HITS = 12;
 
 /** Keeps a screen reader from announcing a count for every letter. */
-const PAUSE_MS = 200;
+const DEBOUNCE_MS = 200;
 
 type KindLabels = Readonly<Partial<Record<PageKind, string>>>;
 
@@ -47,7 +47,7 @@ export function answerQueries(host: HTMLElement, field: HTMLInputElement): void 
   let timer: number | undefined;
 
   function show(hits: readonly Hit[], sentence: string): void {
-    const items = hits.slice(0, MOST_HITS).map((hit) => hitElement(hit, indexUrl, labels));
+    const items = hits.slice(0, MAX_HITS).map((hit) => hitElement(hit, indexUrl, labels));
     host.querySelector('.search-results')?.replaceChildren(...items);
     host.querySelector('.search-status')?.replaceChildren(sentence);
   }
@@ -66,7 +66,7 @@ export function answerQueries(host: HTMLElement, field: HTMLInputElement): void 
 
   field.addEventListener('input', () => {
     clearTimeout(timer);
-    timer = window.setTimeout(answer, PAUSE_MS);
+    timer = window.setTimeout(answer, DEBOUNCE_MS);
   });
   void answer();
 }

@@ -1,11 +1,12 @@
 /** Loads the search module when the user types the first letter. */
-import { download } from '../../widgets/ui/frame/download.ts';
+import { importWithRetry } from '../../widgets/ui/frame/download.ts';
 
-export function awaitSearch(): void {
+export function loadSearchOnInput(): void {
   const host = document.querySelector<HTMLElement>('quorate-search');
   const field = host?.querySelector('input');
   if (!host || !field) return;
-  const start = async () => (await download(() => import('./search-results.ts'))).answerQueries(host, field);
+  const start = async () =>
+    (await importWithRetry(() => import('./search-results.ts'))).answerQueries(host, field);
   if (field.value === '') field.addEventListener('input', start, { once: true });
   else void start();
 }

@@ -1,16 +1,21 @@
 /** The steps of the course with their pages and names. */
 
 import { PLACEMENT_QUIZ } from '../../course/advice/placement.ts';
-import type { Path, Step } from '../../course/record/next-step.ts';
+import type { LearningPath, LearningStep } from '../../course/record/next-step.ts';
 import type { Lang } from '../../i18n/texts.ts';
 import { pathTexts } from '../../widgets/study/progress/path-texts.ts';
 import { FIRST_HOUR_ID } from '../exercises/catalog.ts';
 import { COURSE, lessonSlug, quizSlug } from './course-map.ts';
 
 /** @param hasPage Leaves out lessons and quizzes that are only planned. */
-export function coursePath(lang: Lang, hasPage: (slug: string) => boolean): Path {
+export function coursePath(lang: Lang, hasPage: (slug: string) => boolean): LearningPath {
   const text = pathTexts(lang);
-  const step = (kind: Step['kind'], id: string, slug: string, values: Record<string, string> = {}): Step => ({
+  const step = (
+    kind: LearningStep['kind'],
+    id: string,
+    slug: string,
+    values: Record<string, string> = {},
+  ): LearningStep => ({
     kind,
     id,
     slug,

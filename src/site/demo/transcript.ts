@@ -7,7 +7,7 @@ import { screenOf } from '../../widgets/workbench/terminal/screen.ts';
 import { typedDemoAt } from '../worlds/demo-steps.ts';
 
 /** Returns the lines that the terminal highlights in each step. */
-export async function decidingLines(
+export async function highlightedLines(
   { steps }: Exercise,
   lang: Lang,
 ): Promise<readonly (readonly string[])[]> {

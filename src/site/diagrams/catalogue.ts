@@ -1,6 +1,6 @@
 /** Gives the build the diagrams in `content/diagrams` with their committed SVGs, so that it needs no browser. */
 import type { Lang } from '../../i18n/texts.ts';
-import { type DiagramSource, drawingOf, readDiagram, rendererOf } from './source.ts';
+import { type DiagramSource, readDiagram, rendererOf, svgFileNameOf } from './source.ts';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -42,7 +42,7 @@ export function allDiagrams(): readonly DiagramSource[] {
 
 /** Returns the file names of SVGs that match no current source. */
 export function staleDrawings(): readonly string[] {
-  const wanted = new Set(allDiagrams().map((source) => drawingOf(source, renderer)));
+  const wanted = new Set(allDiagrams().map((source) => svgFileNameOf(source, renderer)));
   return [...drawings.keys()].filter((file) => !wanted.has(file));
 }
 
@@ -56,7 +56,7 @@ export function diagramFor(name: string, lang: Lang): DiagramSource & { readonly
   if (text === undefined)
     throw new Error(`content/diagrams/${file} does not exist, but a page shows "${name}".`);
   const source = readDiagram(file, text);
-  const svg = drawings.get(drawingOf(source, renderer));
+  const svg = drawings.get(svgFileNameOf(source, renderer));
   if (svg === undefined) {
     const isStale = [...drawings.keys()].some((one) => one.startsWith(`${name}.${lang}.`));
     throw new Error(

@@ -54,7 +54,7 @@ export function readDiagram(file: string, text: string): DiagramSource {
 }
 
 /** Returns the SVG's file name, which includes a hash of the source and the renderer. */
-export function drawingOf({ name, lang, text }: DiagramSource, renderer: string): string {
+export function svgFileNameOf({ name, lang, text }: DiagramSource, renderer: string): string {
   const hash = createHash('sha256').update(renderer).update('\0').update(text).digest('hex');
   return `${name}.${lang}.${hash.slice(0, 12)}.svg`;
 }

@@ -30,7 +30,7 @@ const withoutPresentation = (part: object): object =>
   Object.fromEntries(Object.entries(part).filter(([field]) => !PRESENTATION.includes(field)));
 
 /** A fingerprint of everything that affects grading. Answers store the positions of options, so their order counts. */
-function rulesOf(file: ExerciseFile): string {
+function rulesFingerprint(file: ExerciseFile): string {
   const rules = {
     ...withoutPresentation(file),
     revision: revisionOf(file),
@@ -63,7 +63,7 @@ export function revisionsOf(
   const files = released.map(({ file }) => file).filter(({ id }) => id === source.file.id);
   const newest = Math.max(0, ...files.map(revisionOf));
   const isUnchanged = files.some(
-    (file) => revisionOf(file) === newest && rulesOf(file) === rulesOf(source.file),
+    (file) => revisionOf(file) === newest && rulesFingerprint(file) === rulesFingerprint(source.file),
   );
   const revision = isUnchanged ? newest : Math.max(revisionOf(source.file), newest + 1);
   const current = revision === revisionOf(source.file) ? source.file : { ...source.file, revision };

@@ -15,7 +15,7 @@ export interface LoadedTicket extends Ticket {
   readonly path: string;
 }
 
-function loaded(ticket: Ticket, position: number | undefined, path: string): LoadedTicket {
+function toLoadedTicket(ticket: Ticket, position: number | undefined, path: string): LoadedTicket {
   const { id, variants = [], texts } = ticket.compiled;
   if (position === undefined || variants.length === 0)
     throw new Error(`${path} needs 'position', 'layout' and 'variants' to be listed as a ticket.`);
@@ -43,13 +43,13 @@ export async function collectTickets(
   for (const { id, folder, source } of catalog) {
     if (!source || !folder.startsWith('drills/')) continue;
     const ticket = { compiled: compileSource(source, lang), code: await codeOf(source) };
-    tickets.set(id, loaded(ticket, source.file.position, `${LABS_FOLDER}/${folder}`));
+    tickets.set(id, toLoadedTicket(ticket, source.file.position, `${LABS_FOLDER}/${folder}`));
   }
   for (const [id, module] of modules) {
     const last = Math.max(0, ...[...tickets.values()].map(({ summary }) => summary.position));
     const position = module.position ?? tickets.get(id)?.summary.position ?? last + 1;
     const ticket = adaptTicket(module, headingOf(id, catalog, lang), lang);
-    tickets.set(id, loaded(ticket, position, `${LABS_FOLDER}/drills/${id}.ts`));
+    tickets.set(id, toLoadedTicket(ticket, position, `${LABS_FOLDER}/drills/${id}.ts`));
   }
   const sorted = [...tickets.values()].sort((one, other) => one.summary.position - other.summary.position);
   for (const [index, { path, summary }] of sorted.entries()) {

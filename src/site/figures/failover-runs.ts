@@ -6,7 +6,7 @@ import { presets } from '../../simulator/scenarios/presets.ts';
 const RUNS = 50;
 
 /** Times in whole seconds since the power cut. */
-interface Moments {
+interface Milestones {
   /** The HA manager starts fencing the node. */
   readonly fenceS: number;
   /** The HA manager has acquired the node's lock. */
@@ -15,7 +15,7 @@ interface Moments {
   readonly answeredS: number;
 }
 
-interface Run extends Moments {
+interface Run extends Milestones {
   readonly victim: Victim;
 }
 
@@ -34,10 +34,10 @@ export const failoverRuns: readonly Run[] = Array.from({ length: RUNS }, (_, ind
 });
 
 /** Returns the median time until a milestone, in seconds. */
-export function medianS(victim: Victim, moment: keyof Moments): number {
+export function medianS(victim: Victim, milestone: keyof Milestones): number {
   const times = failoverRuns
     .filter((run) => run.victim === victim)
-    .map((run) => run[moment])
+    .map((run) => run[milestone])
     .sort((a, b) => a - b);
   return times[Math.floor(times.length / 2)] ?? Number.NaN;
 }

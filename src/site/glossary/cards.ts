@@ -7,7 +7,7 @@ import { pagePath, siteTexts } from '../lang.ts';
 import type { GlossaryEntry } from './entry.ts';
 
 /** Whether the definition contains the term in either language, since both languages have the same cards. */
-function namesItself({ de, en }: GlossaryEntry): boolean {
+function definitionContainsTerm({ de, en }: GlossaryEntry): boolean {
   return [de, en].some(({ forms, definition }) => forms.some((form) => definition.includes(form)));
 }
 
@@ -26,7 +26,7 @@ export function glossaryCards(entries: readonly GlossaryEntry[], lang: Lang): re
           term: entry[lang].term,
           full: entry[lang].full ?? '',
           meaning: entry[lang].definition,
-          isTwoWay: !namesItself(entry),
+          isTwoWay: !definitionContainsTerm(entry),
           lesson: { name, href: pagePath(lang, slug) },
         }));
     }),

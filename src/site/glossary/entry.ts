@@ -6,16 +6,16 @@ import { languageFolder } from '../../i18n/language.ts';
 import type { Lang } from '../../i18n/texts.ts';
 import { findLesson, readCourse } from '../course/course-map.ts';
 
-const word = (what: string) => z.string(`${what} is missing`).min(1, `${what} must not be empty`);
+const requiredText = (what: string) => z.string(`${what} is missing`).min(1, `${what} must not be empty`);
 
-const half = z.strictObject({
+const translation = z.strictObject({
   /** The headword in the glossary. */
-  term: word('The term'),
+  term: requiredText('The term'),
   /** An abbreviation spelt out, or the field the term belongs to. */
-  full: word('The full form').optional(),
+  full: requiredText('The full form').optional(),
   /** Every spelling that a text may use, inflections included. */
-  forms: z.array(word('A form'), 'A term lists its forms').min(1, 'A term has at least one form'),
-  definition: word('The definition').min(30, 'A definition is a whole sentence'),
+  forms: z.array(requiredText('A form'), 'A term lists its forms').min(1, 'A term has at least one form'),
+  definition: requiredText('The definition').min(30, 'A definition is a whole sentence'),
 });
 
 const entry = z.strictObject({
@@ -30,14 +30,14 @@ const entry = z.strictObject({
   notIn: z
     .array(z.string().refine((slug) => readCourse().some((module) => module.slug === slug), 'No such module'))
     .optional(),
-  de: half,
-  en: half,
+  de: translation,
+  en: translation,
 });
 
 export type GlossaryEntry = z.infer<typeof entry>;
 
 /** Describes the first id or spelling that two terms share; undefined if there is none. */
-function twice(entries: readonly GlossaryEntry[]): string | undefined {
+function findDuplicate(entries: readonly GlossaryEntry[]): string | undefined {
   const seen = new Map<string, string>();
   for (const { id, de, en } of entries) {
     const keys = [`the id "${id}"`, ...de.forms.map((form) => `"${form}" in German`)];
@@ -66,7 +66,7 @@ export function parseGlossary(yaml: string): readonly GlossaryEntry[] {
     });
     throw new Error(`content/glossary.yaml:\n${lines.join('\n')}`);
   }
-  const clash = twice(result.data);
+  const clash = findDuplicate(result.data);
   if (clash) throw new Error(`content/glossary.yaml: ${clash}`);
   return result.data;
 }

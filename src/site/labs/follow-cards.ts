@@ -3,7 +3,7 @@
 import { moveLessonWork, resumeAddress } from '../../widgets/activities/lab/kept-work.ts';
 import { formatFragment, parseFragment } from '../../widgets/ui/frame/fragment.ts';
 
-function follow(link: HTMLAnchorElement): void {
+function redirectToLab(link: HTMLAnchorElement): void {
   const { lab: name = '', continueLabel = '' } = link.dataset;
   const { anchor, parts } = parseFragment(location.hash);
   const part = parts.get(name);
@@ -18,13 +18,13 @@ function follow(link: HTMLAnchorElement): void {
   } else if (anchor === name || (wasMoved && parts.size === 0)) location.replace(link.href);
 }
 
-export function followCards(): void {
-  const followAll = () => {
-    for (const link of document.querySelectorAll<HTMLAnchorElement>('a[data-lab]')) follow(link);
+export function installLabRedirects(): void {
+  const redirectAll = () => {
+    for (const link of document.querySelectorAll<HTMLAnchorElement>('a[data-lab]')) redirectToLab(link);
   };
-  followAll();
-  addEventListener('hashchange', followAll);
+  redirectAll();
+  addEventListener('hashchange', redirectAll);
   addEventListener('pageshow', ({ persisted }) => {
-    if (persisted) followAll();
+    if (persisted) redirectAll();
   });
 }

@@ -1,5 +1,5 @@
 /** Puts a lab's page and what it preloads into the browser's cache when the reader has come to its card. */
-import { savesData } from '../../widgets/ui/browser/saves-data.ts';
+import { isDataSaverOn } from '../../widgets/ui/browser/saves-data.ts';
 
 const FILES = 'link[rel=modulepreload], link[rel=stylesheet]';
 
@@ -15,7 +15,7 @@ async function prefetch(address: string): Promise<void> {
 }
 
 export function prefetchLabs(): void {
-  if (savesData()) return;
+  if (isDataSaverOn()) return;
   const observer = new IntersectionObserver((entries) => {
     for (const { target, isIntersecting } of entries) {
       if (!isIntersecting || !(target instanceof HTMLAnchorElement)) continue;

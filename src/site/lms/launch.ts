@@ -42,7 +42,7 @@ const store = new RecordStore(localBackend);
 store.update((stored) => withSummary(stored, suspendData));
 let { record } = store;
 /** The last record that was saved to browser storage or to an exported file. */
-let kept = record;
+let savedRecord = record;
 let isInLms = false;
 const dismissed = new Set<string>();
 
@@ -66,7 +66,7 @@ storage.onWrite = () => {
   const before = summarize(record);
   const stored = parseRecord(localBackend().load() ?? '');
   if (stored.kind === 'found') record = stored.record;
-  if (!storage.hasUnsaved('quorate.record ')) kept = record;
+  if (!storage.hasUnsaved('quorate.record ')) savedRecord = record;
   // A commit blocks the page, so a refused one is not repeated with each write.
   if (summarize(record) === before) drawNotices();
   else report();
@@ -89,7 +89,7 @@ for (const notice of document.querySelectorAll('.notice')) {
   notice.querySelector('[name=export]')?.addEventListener('click', () => {
     saveNow();
     downloadRecord(record);
-    kept = record;
+    savedRecord = record;
   });
   notice.querySelector('[name=dismiss]')?.addEventListener('click', () => {
     dismissed.add(notice.id);
@@ -101,7 +101,7 @@ for (const notice of document.querySelectorAll('.notice')) {
 addEventListener('beforeunload', (event) => {
   saveNow();
   const isSafe = (section: string) => isInLms && session?.hasCredit && isInSummary(section);
-  if (sectionsWithNewWork(record, kept).every(isSafe)) return;
+  if (sectionsWithNewWork(record, savedRecord).every(isSafe)) return;
   event.preventDefault();
   dismissed.delete('notKept');
   drawNotices();

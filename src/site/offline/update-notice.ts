@@ -1,5 +1,5 @@
 import { outdatedLanguages, siteCopies } from '../../widgets/study/offline/manage.ts';
-import { rememberByTab, rememberedByTab } from '../../widgets/ui/browser/browser-memory.ts';
+import { readSessionStorage, writeSessionStorage } from '../../widgets/ui/browser/browser-memory.ts';
 
 const DISMISSED = 'quorate-update-dismissed';
 
@@ -9,7 +9,7 @@ const QUIET_PAGE =
 
 export async function announceUpdate(): Promise<void> {
   const notice = document.querySelector<HTMLElement>('[data-update-notice]');
-  if (!notice || QUIET_PAGE.test(location.pathname) || rememberedByTab(DISMISSED)) return;
+  if (!notice || QUIET_PAGE.test(location.pathname) || readSessionStorage(DISMISSED)) return;
   // In a SCORM package, the service worker belongs to the LMS.
   if ('quorateRoot' in window) return;
   const copies = siteCopies();
@@ -17,6 +17,6 @@ export async function announceUpdate(): Promise<void> {
   notice.hidden = false;
   notice.querySelector('button')?.addEventListener('click', () => {
     notice.hidden = true;
-    rememberByTab(DISMISSED, 'yes');
+    writeSessionStorage(DISMISSED, 'yes');
   });
 }

@@ -16,7 +16,7 @@ const LESSONS = new Map(
  * Adds `place` to a question: the slug of its lesson and the title of the section.
  * @throws Error with a message for the author when the lesson has no such heading
  */
-export async function withPlace(question: LocalQuestion, lang: Lang): Promise<LocalQuestion> {
+export async function withLessonSection(question: LocalQuestion, lang: Lang): Promise<LocalQuestion> {
   const { id, anchor } = question;
   const found = LESSONS.get(question.lesson);
   const entry = found && (await getEntry('docs', languageFolder(lang) + found.slug));

@@ -5,16 +5,16 @@ import { z } from 'astro/zod';
 import { type CheckedBank, checkBank, type QuizFile } from '../../course/quiz/bank.ts';
 import { COURSE, LESSONS } from '../course/course-map.ts';
 
-const ENDING = '.yaml';
+const EXTENSION = '.yaml';
 
 /** Reads and validates every quiz file in the folder, in course order. */
 export function checkQuizFiles(folder: string): CheckedBank {
-  const names = readdirSync(folder).filter((name) => name.endsWith(ENDING));
-  const modules = names.map((name) => name.slice(0, -ENDING.length));
+  const names = readdirSync(folder).filter((name) => name.endsWith(EXTENSION));
+  const modules = names.map((name) => name.slice(0, -EXTENSION.length));
   const known = COURSE.map(({ slug }) => slug).filter((slug) => modules.includes(slug));
   const strays = modules.filter((slug) => !known.includes(slug));
   const read = [...known, ...strays].map((module) =>
-    readQuiz(module, readFileSync(`${folder}/${module}${ENDING}`, 'utf8'), folder),
+    readQuiz(module, readFileSync(`${folder}/${module}${EXTENSION}`, 'utf8'), folder),
   );
   const files = read.flatMap((one) => ('data' in one ? [one] : []));
   const broken = read.flatMap((one) => ('problem' in one ? [one.problem] : []));
@@ -33,7 +33,7 @@ export function readQuiz(
   text: string,
   folder = 'content/quizzes',
 ): QuizFile | { readonly problem: string } {
-  const path = `${folder}/${module}${ENDING}`;
+  const path = `${folder}/${module}${EXTENSION}`;
   try {
     return { module, path, data: parseFrontmatter(`---\n${text}\n---\n`).frontmatter };
   } catch (error) {

@@ -3,7 +3,7 @@ import type { APIRoute } from 'astro';
 import { COURSE } from '../course/course-map.ts';
 import { ROUTE_LOCALES, toLang } from '../lang.ts';
 import { localBank, retiredBank } from '../quizzes/bank.ts';
-import { withPlace } from '../quizzes/places.ts';
+import { withLessonSection } from '../quizzes/places.ts';
 
 export function getStaticPaths() {
   const files = [...COURSE.map(({ id }) => id), 'retired'];
@@ -15,7 +15,7 @@ export const GET: APIRoute = async ({ params: { locale = '', file } }) => {
   const questions = (file === 'retired' ? retiredBank(lang) : localBank(lang, file)).map(
     async (question) => ({
       ...question,
-      variants: await Promise.all(question.variants.map((variant) => withPlace(variant, lang))),
+      variants: await Promise.all(question.variants.map((variant) => withLessonSection(variant, lang))),
     }),
   );
   return Response.json(await Promise.all(questions));

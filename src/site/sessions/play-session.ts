@@ -45,10 +45,10 @@ export function playSession(spec: SessionSpec, lang: Lang = 'en'): readonly Show
   openSessions(simulation, lang);
   const [firstHost = ''] = Object.keys(simulation.world.hardware.hosts);
   const view = { session: lastSetupHost(spec) ?? firstHost };
-  const given = new Set<string>();
-  const newOnes = (path: readonly ClickLine[]) => {
-    const fresh = path.filter((one) => !given.has(JSON.stringify(one)));
-    for (const one of fresh) given.add(JSON.stringify(one));
+  const shownPaths = new Set<string>();
+  const takeUnshown = (path: readonly ClickLine[]) => {
+    const fresh = path.filter((one) => !shownPaths.has(JSON.stringify(one)));
+    for (const one of fresh) shownPaths.add(JSON.stringify(one));
     return fresh;
   };
   const play = (text: string): ShownStep[] => {
@@ -60,7 +60,7 @@ export function playSession(spec: SessionSpec, lang: Lang = 'en'): readonly Show
     const output = stripVTControlCharacters(playLine(simulation, line, view));
     const inputs = inputsSince(simulation.journal, position, nowMs);
     const { mode, lastExit } = simulation.world.shell.sessions[view.session] ?? {};
-    const path = mode === 'prompt' && lastExit !== 0 ? [] : newOnes(clicks);
+    const path = mode === 'prompt' && lastExit !== 0 ? [] : takeUnshown(clicks);
     return line.kind === 'node' ? [] : [{ line, host: view.session, output, isSecret, inputs, path }];
   };
   const steps = spec.lines.flatMap(play);

@@ -5,7 +5,7 @@
 import { DemoPlayer } from '../../course/demo/player.ts';
 import { measurePowerCut, type PowerCut } from '../../course/exercise/facts/power-cut.ts';
 import { DEMO_ID } from '../../course/exercise/play.ts';
-import { simulationStage } from '../../course/script/stage.ts';
+import { simulationTarget } from '../../course/script/stage.ts';
 import { simulationOf } from '../../course/start/simulation.ts';
 import { architectures } from '../../course/worlds/architectures.ts';
 import type { Lang } from '../../i18n/texts.ts';
@@ -17,7 +17,7 @@ import { betAnswer } from './fault-runs.ts';
 async function playDemo(): Promise<PowerCut> {
   const { start, steps } = await loadExercise(DEMO_ID);
   if (!start) throw new Error('The live demo has no cluster.');
-  const stage = simulationStage(simulationOf(start));
+  const stage = simulationTarget(simulationOf(start));
   const player = new DemoPlayer(steps, stage);
   for (const step of steps.slice(0, steps.findIndex(({ showsOutage }) => showsOutage) + 1)) {
     if (player.completeStep()) throw new Error(`The live demo stops at the step '${step.id}'.`);

@@ -5,11 +5,11 @@ import { DemoPlayer } from '../../course/demo/player.ts';
 import { type PreparedStep, packStep, unpackStep } from '../../course/demo/prepared-step.ts';
 import type { Exercise } from '../../course/exercise/exercise.ts';
 import { DEMO_ID } from '../../course/exercise/play.ts';
-import { simulationStage } from '../../course/script/stage.ts';
+import { simulationTarget } from '../../course/script/stage.ts';
 import { packWorld } from '../../course/start/packed-world.ts';
 import { simulationOf } from '../../course/start/simulation.ts';
 import { NEW_BROWSER } from '../../course/web-interface/browser.ts';
-import type { ClickStage } from '../../course/web-interface/make-gesture.ts';
+import type { ClickTarget } from '../../course/web-interface/make-gesture.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { START_FILE, stepFileName } from '../../widgets/activities/demo/step-files.ts';
 import type { InputMode } from '../../widgets/workbench/input-mode.ts';
@@ -29,8 +29,8 @@ function* packSteps({ start, steps }: Exercise, lang: Lang, form: InputMode): Ge
   const simulation = simulationOf(start);
   if (form === 'type') yield [START_FILE, packWorld(simulation.world)];
   openSessions(simulation, lang);
-  const player = new DemoPlayer(steps, simulationStage(simulation));
-  const clickStage: ClickStage = Object.assign(simulationStage(simulation), {
+  const player = new DemoPlayer(steps, simulationTarget(simulation));
+  const clickStage: ClickTarget = Object.assign(simulationTarget(simulation), {
     browser: NEW_BROWSER,
     text: clusterViewTexts(lang),
   });

@@ -8,14 +8,18 @@ import { presetRun } from '../../course/worlds/preset-runs.ts';
 import type { FaultPreset } from '../../course/worlds/timeline.ts';
 import type { Lang } from '../../i18n/texts.ts';
 import {
-  type ArenaResult,
-  tellRun,
-  type WorldResult,
+  type ArchitectureResult,
+  type ComparisonResult,
+  summariseRun,
 } from '../../widgets/explorables/availability/three-worlds/result.ts';
 
 /** The effect of a fault on one architecture. */
-export function faultResult(preset: FaultPreset, architecture: Architecture, lang: Lang): WorldResult | null {
-  return tellRun(presetRun(preset, architecture), lang);
+export function faultResult(
+  preset: FaultPreset,
+  architecture: Architecture,
+  lang: Lang,
+): ArchitectureResult | null {
+  return summariseRun(presetRun(preset, architecture), lang);
 }
 
 /** The result that settles the bet. Fault F4 is the demo's case: the node that loses power is the HA master. */
@@ -33,7 +37,7 @@ export function betAnswer(architecture: Architecture, lang: Lang) {
 }
 
 /** The effect of a fault on each of the three architectures. */
-export function faultResults(preset: FaultPreset, lang: Lang): ArenaResult {
+export function faultResults(preset: FaultPreset, lang: Lang): ComparisonResult {
   const result = (architecture: Architecture) => faultResult(preset, architecture, lang);
   return { 'single-node': result('single-node'), 'dual-node': result('dual-node'), ceph: result('ceph') };
 }

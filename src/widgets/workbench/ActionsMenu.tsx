@@ -8,13 +8,13 @@ import { useModule } from '../ui/frame/useModule.ts';
 import { resetTabs } from './browser.ts';
 import type { WorkbenchProps } from './props.ts';
 import { ReleaseChoice } from './scene/ReleaseChoice.tsx';
-import type { Desk } from './terminal/desk.ts';
+import type { TerminalController } from './terminal/desk.ts';
 import { TerminalActions } from './terminal/TerminalActions.tsx';
 import type { ScreenChoice } from './terminal/useScreenChoice.ts';
 import { workbenchTexts } from './texts.ts';
 
 interface Props extends WorkbenchProps {
-  readonly desk: Desk;
+  readonly terminals: TerminalController;
   readonly host: string;
   readonly screen: ScreenChoice;
 }
@@ -34,14 +34,15 @@ function LanguageLinks() {
 }
 
 export function ActionsMenu(props: Props) {
-  const { lang, scene, desk, host, screen, link, onReset, confirmReset, canBeOlder, menu, isFinal } = props;
+  const { lang, scene, terminals, host, screen, link, onReset, confirmReset, canBeOlder, menu, isFinal } =
+    props;
   const text = workbenchTexts(lang);
   const [isAsking, setAsking] = useState(false);
   const Confirm = useModule(() => import('../ui/controls/Confirm.tsx'), isAsking)?.Confirm;
   const reset = () => {
     if (onReset) onReset();
     else void scene.reset();
-    desk.clear();
+    terminals.clear();
     resetTabs(scene);
   };
   const chooseReset = (close: () => void): void => {

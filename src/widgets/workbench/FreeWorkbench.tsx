@@ -3,16 +3,16 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { isSameStart, type Start } from '../../course/start/start.ts';
-import { guarded } from '../ui/frame/ErrorBoundary.tsx';
-import { firstPart } from '../ui/frame/kept-part.ts';
+import { withErrorBoundary } from '../ui/frame/ErrorBoundary.tsx';
+import { initialPart } from '../ui/frame/kept-part.ts';
 import { showTab } from './browser.ts';
 import { closeDock, docked, focusTerminal, openDock } from './dock.ts';
 import { type RunRequest, takeRequests } from './inbox.ts';
 import type { WorkbenchProps } from './props.ts';
 import { openScene } from './scene/page-scenes.ts';
-import { followRelease } from './scene/release.ts';
-import { deskOf } from './terminal/desk.ts';
-import { UseRun } from './UseRun.tsx';
+import { applyChosenRelease } from './scene/release.ts';
+import { terminalControllerOf } from './terminal/desk.ts';
+import { ReuseRunButtons } from './UseRun.tsx';
 import { useExercise } from './useExercise.ts';
 import { Workbench } from './Workbench.tsx';
 
@@ -41,8 +41,8 @@ function FreeWorkbench({ scene: name, scenario, layout, isFree, pace, children, 
   const cluster = scene.runs.value > 0 && !isSameStart(scene.start, scene.pageStart) ? 'other' : 'page';
 
   useEffect(() => {
-    const isFresh = canBeOlder && firstPart(name).kind === 'absent';
-    const ready = scene.wake().then(() => (isFresh ? followRelease(scene) : undefined));
+    const isFresh = canBeOlder && initialPart(name).kind === 'absent';
+    const ready = scene.wake().then(() => (isFresh ? applyChosenRelease(scene) : undefined));
     return takeRequests(name, async ({ host, line, source, takesFocus }: RunRequest) => {
       if (layout === 'embedded') openDock(name, source);
       showTab(scene, undefined);
@@ -50,7 +50,7 @@ function FreeWorkbench({ scene: name, scenario, layout, isFree, pace, children, 
       await ready;
       // A cluster from a link or from the form may not have the host that the text names.
       const present = Object.keys(scene.world?.hardware.hosts ?? {});
-      deskOf(scene, hosts).run(present.includes(host) ? host : (present[0] ?? host), line);
+      terminalControllerOf(scene, hosts).run(present.includes(host) ? host : (present[0] ?? host), line);
       if (takesFocus) focusTerminal(name);
     });
   }, [scene]);
@@ -70,11 +70,11 @@ function FreeWorkbench({ scene: name, scenario, layout, isFree, pace, children, 
         pane={isFree && requests === 0 ? 'cluster' : 'terminal'}
         paneKey={requests}
         offersInputMode={isFree}
-        menu={isFree ? <UseRun lang={lang} scene={scene} /> : undefined}
+        menu={isFree ? <ReuseRunButtons lang={lang} scene={scene} /> : undefined}
         onClose={isDocked ? () => closeDock() : undefined}
       />
     </div>
   );
 }
 
-export default guarded(FreeWorkbench);
+export default withErrorBoundary(FreeWorkbench);

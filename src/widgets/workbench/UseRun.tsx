@@ -6,7 +6,7 @@ import { pagePath } from '../ui/frame/page-path.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 import { workbenchTexts } from './texts.ts';
 
-export function UseRun({ lang, scene }: { readonly lang: Lang; readonly scene: ClusterScene }) {
+export function ReuseRunButtons({ lang, scene }: { readonly lang: Lang; readonly scene: ClusterScene }) {
   const text = workbenchTexts(lang);
   const open = (page: string, part: string) => () =>
     location.assign(pagePath(lang, page) + fragmentTo(part, { run: scene.save() ?? '' }));

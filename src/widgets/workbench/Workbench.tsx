@@ -15,11 +15,11 @@ import { pauseWhenIdle } from './idle-pause.ts';
 import { PANES, type PictureView, type WorkbenchProps } from './props.ts';
 import { Splitter } from './Splitter.tsx';
 import { Switcher } from './Switcher.tsx';
-import { Anew } from './scene/Anew.tsx';
+import { Remount } from './scene/Anew.tsx';
 import { ownerships } from './scene/owner.ts';
 import { SceneNotice } from './scene/SceneNotice.tsx';
 import { Toolbar } from './Toolbar.tsx';
-import { deskOf } from './terminal/desk.ts';
+import { terminalControllerOf } from './terminal/desk.ts';
 import { SessionWindow } from './terminal/SessionWindow.tsx';
 import { useHosts } from './terminal/useHosts.ts';
 import { useScreenChoice } from './terminal/useScreenChoice.ts';
@@ -51,8 +51,8 @@ function ActiveWorkbench(props: WorkbenchProps) {
   const { lang, name, scene, layout, guide, isGuided, conceal = false, canFault = true } = props;
   const text = workbenchTexts(lang);
   const hosts = useHosts(scene, props.hosts);
-  const desk = useMemo(() => deskOf(scene, hosts), [scene]);
-  const host = hosts.find((one) => one === desk.active.value) ?? hosts[0] ?? '';
+  const terminals = useMemo(() => terminalControllerOf(scene, hosts), [scene]);
+  const host = hosts.find((one) => one === terminals.active.value) ?? hosts[0] ?? '';
   const screen = useScreenChoice(scene);
   const nodes = useNodes(scene, props.hosts);
   const front = useFrontTab(props, nodes);
@@ -83,7 +83,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
   const terminal = (tabs: readonly string[], shown: string) => (
     <div class="term" data-pane="terminal">
       <SessionWindow
-        {...{ lang, scene, desk, screen }}
+        {...{ lang, scene, terminals, screen }}
         hosts={tabs}
         host={shown}
         panelId={`${name}-panel`}
@@ -148,15 +148,15 @@ function ActiveWorkbench(props: WorkbenchProps) {
       <Toolbar {...props}>
         {props.offersInputMode ? <InputModeChoice {...{ lang, scene, node }} /> : null}
         {props.choices}
-        <Anew scene={scene}>
+        <Remount scene={scene}>
           <ClockControls
             {...{ lang, scene }}
             isScripted={props.isScripted}
             hasUndo={!props.isFinal && !props.isScripted}
             isFolded={isGuided || Boolean(props.player)}
           />
-        </Anew>
-        <ActionsMenu {...props} {...{ desk, host, screen }} />
+        </Remount>
+        <ActionsMenu {...props} {...{ terminals, host, screen }} />
       </Toolbar>
       <SceneNotice lang={lang} scene={scene} canCancel={!props.isFinal} />
       <p class="paper-only">{text('onPaper')}</p>
@@ -173,7 +173,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
             panes
           ) : browser ? (
             <browser.BrowserPane
-              {...{ lang, scene, front, desk, terminal }}
+              {...{ lang, scene, front, terminals, terminal }}
               highlight={props.webHighlight}
               outputFrom={props.outputFrom}
             />

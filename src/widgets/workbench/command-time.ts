@@ -51,7 +51,7 @@ function untilSettled(scene: ClusterScene, { line }: Request): () => boolean {
 }
 
 /** Returns a function that reports whether the input still needs time, or undefined if it needs none. */
-function needOf(scene: ClusterScene, input: Input): (() => boolean) | undefined {
+function busyCheckFor(scene: ClusterScene, input: Input): (() => boolean) | undefined {
   if (input.kind === 'shell.request') return untilSettled(scene, input);
   if (input.kind !== 'shell.line' || isEndless(input.text)) return undefined;
   const isBusy = () => scene.world?.shell.sessions[input.session]?.mode === 'busy';
@@ -60,27 +60,27 @@ function needOf(scene: ClusterScene, input: Input): (() => boolean) | undefined 
 
 /** Runs a paused clock until the commands have ended or ask for input. Returns a function that stops watching. */
 export function runClockForCommands(scene: ClusterScene): () => void {
-  let needs: readonly (() => boolean)[] = [];
+  let busyChecks: readonly (() => boolean)[] = [];
   let position = 0;
   const pauseWhenDone = () => {
-    if (needs.length === 0) return;
+    if (busyChecks.length === 0) return;
     const isUndone = scene.mark().position < position;
-    needs = isUndone ? [] : needs.filter((needsTime) => needsTime());
-    if (needs.length === 0) scene.setPace('paused');
+    busyChecks = isUndone ? [] : busyChecks.filter((needsTime) => needsTime());
+    if (busyChecks.length === 0) scene.setPace('paused');
   };
   const stops = [
     onLearnerInput(scene, (input) => {
       const isPaused = scene.pace.peek() === 'paused';
-      const need = isPaused || needs.length > 0 ? needOf(scene, input) : undefined;
-      if (!need) return;
+      const busyCheck = isPaused || busyChecks.length > 0 ? busyCheckFor(scene, input) : undefined;
+      if (!busyCheck) return;
       if (isPaused) scene.setPace('10');
-      needs = [...needs, need];
+      busyChecks = [...busyChecks, busyCheck];
       position = scene.mark().position;
     }),
     scene.version.subscribe(pauseWhenDone),
     scene.nowMs.subscribe(pauseWhenDone),
     scene.pace.subscribe((pace) => {
-      if (pace === 'paused') needs = [];
+      if (pace === 'paused') busyChecks = [];
     }),
   ];
   return () => {

@@ -8,7 +8,7 @@ import { pickRevision } from '../../course/exercise/revision.ts';
 import type { ScriptLine } from '../../course/script/script.ts';
 import type { StepsReference } from '../../course/start/start.ts';
 import type { Lang } from '../../i18n/language.ts';
-import { download } from '../ui/frame/download.ts';
+import { importWithRetry } from '../ui/frame/download.ts';
 
 export type ExerciseModule =
   | { readonly compiled: CompiledExercise; readonly code: ExerciseCode }
@@ -31,7 +31,7 @@ export async function loadExerciseModule(id: string, lang: Lang, revision?: numb
   if (revisions.length === 0) throw new RangeError(`There is no cluster lab '${id}'.`);
   const load = pickRevision(revisions, revision)?.load[lang];
   if (!load) throw new RangeError(`The lab '${id}' has no revision ${revision}.`);
-  return (await download(load)).default as ExerciseModule;
+  return (await importWithRetry(load)).default as ExerciseModule;
 }
 
 export async function loadExercise(

@@ -1,6 +1,6 @@
 /** Whether the learner works by clicking or by typing. The browser remembers it for all exercises. */
 import { type Signal, signal } from '@preact/signals';
-import { remember, remembered } from '../ui/browser/browser-memory.ts';
+import { readStorage, writeStorage } from '../ui/browser/browser-memory.ts';
 
 export const INPUT_MODES = ['click', 'type'] as const;
 export type InputMode = (typeof INPUT_MODES)[number];
@@ -8,14 +8,14 @@ export type InputMode = (typeof INPUT_MODES)[number];
 const KEY = 'quorate-input-mode';
 
 /** Read it only after hydration: the build always renders `type`. */
-export const inputMode: Signal<InputMode> = signal(remembered(KEY) === 'click' ? 'click' : 'type');
+export const inputMode: Signal<InputMode> = signal(readStorage(KEY) === 'click' ? 'click' : 'type');
 
 /** Becomes the preference, unless the learner has one. */
 export function suggestInputMode(mode: InputMode): void {
-  if (!remembered(KEY)) chooseInputMode(mode);
+  if (!readStorage(KEY)) chooseInputMode(mode);
 }
 
 export function chooseInputMode(mode: InputMode): void {
   inputMode.value = mode;
-  remember(KEY, mode);
+  writeStorage(KEY, mode);
 }

@@ -4,7 +4,7 @@ import type { Step } from '../../course/exercise/exercise.ts';
 import { commandsOf } from '../../course/script/script.ts';
 import { catalog } from '../../shell/programs/catalog.ts';
 import { registry, wordsIn } from '../../shell/programs/registry.ts';
-import { savesData } from '../ui/browser/saves-data.ts';
+import { isDataSaverOn } from '../ui/browser/saves-data.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 import { FULL_TERMINAL_MEDIA } from './terminal/useScreenChoice.ts';
 
@@ -28,7 +28,7 @@ const wordsOf = (steps: readonly Step[]): readonly string[] =>
 
 /** One part at a time, so that no task is long. Until the first input, only the programs of the first step load. */
 export async function loadWhenIdle(steps: readonly Step[], scene: ClusterScene): Promise<void> {
-  if (savesData()) return;
+  if (isDataSaverOn()) return;
   const families = Object.values(catalog).map(({ names }) => wordsIn(names));
   const familiesOfLab = wordsOf(steps).flatMap((word) => families.filter((names) => names.includes(word)));
   const parts = [

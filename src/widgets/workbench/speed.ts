@@ -1,14 +1,14 @@
 import { type Signal, signal } from '@preact/signals';
-import type { Pace } from './scene/pace.ts';
+import type { ClockSpeed } from './scene/pace.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 
-type Speed = Exclude<Pace, 'paused' | 'event'>;
+type RunningSpeed = Exclude<ClockSpeed, 'paused' | 'event'>;
 
-const speeds = new WeakMap<ClusterScene, Signal<Speed>>();
+const speeds = new WeakMap<ClusterScene, Signal<RunningSpeed>>();
 
 /** The speed selected in a scene's toolbar. Unlike the scene's pace, it keeps its value while the clock is paused. */
-export function speedOf(scene: ClusterScene): Signal<Speed> {
-  const speed = speeds.get(scene) ?? signal<Speed>('10');
+export function speedOf(scene: ClusterScene): Signal<RunningSpeed> {
+  const speed = speeds.get(scene) ?? signal<RunningSpeed>('10');
   speeds.set(scene, speed);
   return speed;
 }

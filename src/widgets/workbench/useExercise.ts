@@ -4,16 +4,16 @@ import type { HelpKind } from '../../course/record/help.ts';
 import { isSameStart } from '../../course/start/start.ts';
 import { linkWith, onAddressChange, partInAddress } from '../ui/frame/address.ts';
 import type { Fields } from '../ui/frame/fragment.ts';
-import { keepPart, pageWork } from '../ui/frame/kept-part.ts';
+import { pageWork, savePart } from '../ui/frame/kept-part.ts';
 import { Ownership, type SavedWork } from '../ui/record/ownership.ts';
 import { Autosave, type SaveReason } from './scene/autosave.ts';
 import {
-  follow,
-  type LinkedPlace,
   linkedFields,
-  newParts,
+  loadSceneFromLink,
+  openLinkedRun,
   RUN_FIELD,
-  wakeLinked,
+  type SceneLinkOptions,
+  whenPartChanges,
 } from './scene/linked-run.ts';
 import { ownerships } from './scene/owner.ts';
 import { quickSave } from './scene/quick-save.ts';
@@ -27,7 +27,7 @@ export interface AttemptStore extends SavedWork {
   readonly isBegunElsewhere?: boolean;
 }
 
-export interface ExerciseOptions extends LinkedPlace {
+export interface ExerciseOptions extends SceneLinkOptions {
   /**
    * Without a store, the run opens from the address and is not saved. `page` also keeps it for the next visit.
    * `own` does the same, and work that continues from a link replaces the learner's own.
@@ -48,10 +48,10 @@ export interface ExerciseSession {
   link(): string;
 }
 
-function open({ store, ...place }: ExerciseOptions): Promise<void> {
-  if (typeof store !== 'object') return wakeLinked(place);
+function open({ store, ...link }: ExerciseOptions): Promise<void> {
+  if (typeof store !== 'object') return loadSceneFromLink(link);
   const run = store.read()?.[RUN_FIELD];
-  return place.scene.wake(run === undefined ? undefined : () => place.scene.open(run, place.isFree));
+  return link.scene.wake(run === undefined ? undefined : () => link.scene.open(run, link.isFree));
 }
 
 function write(
@@ -73,10 +73,10 @@ function write(
   }
   // When the page is left there is time for the compressed form.
   const run = isTouched ? (reason === 'leaving' ? scene.save() : quickSave(scene)) : undefined;
-  const kept = run === undefined ? undefined : { [RUN_FIELD]: run, ...more };
+  const saved = run === undefined ? undefined : { [RUN_FIELD]: run, ...more };
   const isAction = reason === 'action';
   // If the tab's storage cannot hold work from a link, save it in the learner record, which reports and exports it.
-  if (!keepPart(name, kept, isAction && store === 'own') && kept && isAction) keepPart(name, kept, true);
+  if (!savePart(name, saved, isAction && store === 'own') && saved && isAction) savePart(name, saved, true);
 }
 
 /** Begins during the first render, which is when a store reads the attempt that it resumes. */
@@ -106,7 +106,7 @@ export function useExercise(options: ExerciseOptions): ExerciseSession {
   );
   useEffect(() => {
     initial.current = JSON.stringify(latest.current.fields?.() ?? {});
-    const take = newParts(partInAddress(name), (part) => follow(latest.current, part));
+    const take = whenPartChanges(partInAddress(name), (part) => openLinkedRun(latest.current, part));
     void open(latest.current);
     const stops = [
       scene.onTakeBack((kind) => latest.current.onHelp?.(kind)),

@@ -1,7 +1,7 @@
 /** Tracks which of a workbench's browser tabs is in front. */
 import { computed } from '@preact/signals';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
-import { rememberByTab, rememberedByTab } from '../ui/browser/browser-memory.ts';
+import { readSessionStorage, writeSessionStorage } from '../ui/browser/browser-memory.ts';
 import { browserOf, showTab } from './browser.ts';
 import { inputMode } from './input-mode.ts';
 import type { WorkbenchProps } from './props.ts';
@@ -24,9 +24,9 @@ export function useFrontTab(
     if (!offersInputMode) return undefined;
     // After a reload the learner finds the tab they left, unless they have chosen the other mode since.
     const key = () => `quorate-tab ${inputMode.peek()} ${location.pathname} ${name}`;
-    const kept = rememberedByTab(key()) ?? (inputMode.peek() === 'click' ? nodes[0] : undefined);
-    if (kept !== undefined && kept !== NO_NODE) showTab(scene, chosen.peek() ?? kept);
-    return chosen.subscribe((front) => rememberByTab(key(), front ?? NO_NODE));
+    const saved = readSessionStorage(key()) ?? (inputMode.peek() === 'click' ? nodes[0] : undefined);
+    if (saved !== undefined && saved !== NO_NODE) showTab(scene, chosen.peek() ?? saved);
+    return chosen.subscribe((front) => writeSessionStorage(key(), front ?? NO_NODE));
   }, [scene]);
   const front = chosen.value;
   // Another run may have other nodes.

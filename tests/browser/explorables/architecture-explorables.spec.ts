@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { expectNoViolations } from '../support/accessibility.ts';
-import { awakeWidget, expectStageFits, openWidget } from '../support/widgets.ts';
+import { expectStageFits, openWidget, waitForWidget } from '../support/widgets.ts';
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
 
@@ -12,7 +12,7 @@ async function expectResult(page: Page, widget: Locator, sentence: string) {
   await expectNoViolations(page, { within: `#${id}` });
   await page.setViewportSize({ width: 320, height: 640 });
   await page.reload();
-  await awakeWidget(page, id);
+  await waitForWidget(page, id);
   await expect(widget).toContainText(sentence);
   await expectStageFits(widget);
 }

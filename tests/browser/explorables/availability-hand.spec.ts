@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { openWidget, showMore, unfold } from '../support/widgets.ts';
+import { expandSection, openWidget, showMore } from '../support/widgets.ts';
 
 test("the calculator accepts numbers in either language's notation", async ({ page }) => {
   for (const [root, wide] of [
@@ -7,7 +7,7 @@ test("the calculator accepts numbers in either language's notation", async ({ pa
     ['/en/', 'exceed 2.62'],
   ] as const) {
     const widget = await openWidget(page, `${root}availability/formula/`, 'calculator');
-    await unfold(widget, /^(Andere Ziele|Other targets)/);
+    await expandSection(widget, /^(Andere Ziele|Other targets)/);
     await widget.getByRole('radio', { name: /MTTR (für|for)/ }).check();
     const goal = widget.getByRole('textbox', { name: /Zielverfügbarkeit|target/ });
     for (const typed of ['99,99', '99.99', '99,99 %', '0.9999', '0,9999']) {

@@ -1,11 +1,11 @@
 import { expect, test } from '@playwright/test';
-import { awakeWidget, openWidget, showMore, tabTo, typeOver, unfold } from '../support/widgets.ts';
+import { expandSection, openWidget, showMore, tabTo, typeOver, waitForWidget } from '../support/widgets.ts';
 
 test('calculator: a target availability entered by keyboard gives the required MTTR @main', async ({
   page,
 }) => {
   const widget = await openWidget(page, '/availability/formula/', 'calculator');
-  await unfold(widget, /^Andere Ziele/);
+  await expandSection(widget, /^Andere Ziele/);
   await tabTo(page, widget.getByRole('radio', { name: 'Verfügbarkeit' }));
   await page.keyboard.press('ArrowDown');
   await expect(widget.getByRole('radio', { name: 'MTTR für ein Ziel' })).toBeChecked();
@@ -16,7 +16,7 @@ test('calculator: a target availability entered by keyboard gives the required M
   );
   await expect(page).toHaveURL(/goal:0\.9995/);
   await page.reload();
-  await awakeWidget(page, 'calculator');
+  await waitForWidget(page, 'calculator');
   await expect(widget.getByRole('radio', { name: 'MTTR für ein Ziel' })).toBeVisible();
   await tabTo(page, widget.getByRole('button', { name: 'Zurücksetzen' }));
   await page.keyboard.press('Enter');

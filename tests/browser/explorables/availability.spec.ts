@@ -1,6 +1,6 @@
 import { expect, type Locator, test } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
-import { expectStageFits, openWidget, showMore, unfold } from '../support/widgets.ts';
+import { expandSection, expectStageFits, openWidget, showMore } from '../support/widgets.ts';
 
 type Lang = (typeof LANGUAGES)[number]['lang'];
 
@@ -39,7 +39,7 @@ const WIDGETS: readonly WidgetCase[] = [
       {
         name: 'mttr',
         reach: async (widget) => {
-          await unfold(widget, /^(Andere Ziele|Other targets)/);
+          await expandSection(widget, /^(Andere Ziele|Other targets)/);
           await choose(/MTTR (für|for)/)(widget);
         },
         says: { de: /höchstens 2,62.Stunden/, en: /not exceed 2\.62.hours/ },
@@ -47,7 +47,7 @@ const WIDGETS: readonly WidgetCase[] = [
       {
         name: 'mtbf',
         reach: async (widget) => {
-          await unfold(widget, /^(Andere Ziele|Other targets)/);
+          await expandSection(widget, /^(Andere Ziele|Other targets)/);
           await choose(/MTBF (für|for)/)(widget);
         },
         says: { de: /mindestens 9,14.Jahre/, en: /at least 9\.14.years/ },
@@ -60,7 +60,7 @@ const WIDGETS: readonly WidgetCase[] = [
       {
         name: 'impossible',
         reach: async (widget) => {
-          await unfold(widget, /^(Andere Ziele|Other targets)/);
+          await expandSection(widget, /^(Andere Ziele|Other targets)/);
           await choose(/von Ausfall zu Ausfall|failure to failure/)(widget);
           await write(/MTTR/, '4 a')(widget);
         },

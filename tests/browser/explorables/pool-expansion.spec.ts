@@ -4,7 +4,7 @@ import { initialPool, LEVELS } from '../../../src/course/models/expansion/levels
 import { formatMove } from '../../../src/course/models/expansion/move.ts';
 import { solve } from '../../../src/course/models/expansion/solver.ts';
 import { vdevName } from '../../../src/simulator/zfs/planner/words.ts';
-import { awakeWidget, openWidget } from '../support/widgets.ts';
+import { openWidget, waitForWidget } from '../support/widgets.ts';
 
 const TOOL = '/en/tools/vdev-expansion/';
 const ID = 'expansion-game';
@@ -29,7 +29,7 @@ test('preview a move, compare versions, force a mistake and undo it @main', asyn
   await button(page, 'Run').click();
   await expect(page).toHaveURL(/add\.-f/);
   await page.reload();
-  await awakeWidget(page, ID);
+  await waitForWidget(page, ID);
   await button(page, 'Test a failure').click();
   await expect(feedback).toContainText('sdd fails, and the whole pool is lost');
   for (const name of ['sdd', 'sda']) await button(page, name).click();

@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test';
 import { expectNoViolations } from '../support/accessibility.ts';
-import { awakeWidget, expectStageFits, openWidget } from '../support/widgets.ts';
+import { expectStageFits, openWidget, waitForWidget } from '../support/widgets.ts';
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
 
@@ -21,7 +21,7 @@ test('a reader splits a cluster, breaks the tie and reads on in depth @main', as
 
   await page.setViewportSize({ width: 320, height: 640 });
   await page.reload();
-  await awakeWidget(page, 'votes-majority');
+  await waitForWidget(page, 'votes-majority');
   await expect(result).toBeVisible();
   await expectStageFits(widget);
   await expectNoViolations(page, { within: '#votes-majority' });

@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { expectNoViolations } from '../support/accessibility.ts';
-import { awakeWidget, expectStageFits, openWidget } from '../support/widgets.ts';
+import { expectStageFits, openWidget, waitForWidget } from '../support/widgets.ts';
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
 
@@ -15,7 +15,7 @@ async function expectResult(page: Page, id: string, sentence: string) {
   expect((result?.y ?? 0) + (result?.height ?? 0) - (top?.y ?? 0)).toBeLessThanOrEqual(700);
   await page.setViewportSize({ width: 320, height: 640 });
   await page.reload();
-  await awakeWidget(page, id);
+  await waitForWidget(page, id);
   await expect(widget).toContainText(sentence);
   await expectStageFits(widget);
   await expectNoViolations(page, { within: `#${id}` });
@@ -43,7 +43,7 @@ test('a lesson lets the reader guess and cause the damage; print, embed and link
   await expect(widget).toContainText('Not quite. Answer: A wrong balance');
 
   await page.reload();
-  await expect(await awakeWidget(page, id)).toContainText(result);
+  await expect(await waitForWidget(page, id)).toContainText(result);
   await expect(widget.getByRole('button', { name: 'Attempted repair' })).toBeVisible();
   await expect(await openWidget(page, `/en/embed/${id}/`, id)).toContainText(result);
 });

@@ -1,7 +1,7 @@
 import { expect, type Locator, test } from '@playwright/test';
-import { type Wager, writeWager } from '../../../src/widgets/study/bet/model.ts';
+import { type Bet, writeBet } from '../../../src/widgets/study/bet/model.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
-import { complaintsOf } from '../support/complaints.ts';
+import { collectPageErrors } from '../support/complaints.ts';
 import { expectStageFits, openWidget, showMore, tabTo, typeOver } from '../support/widgets.ts';
 
 const TEXT = {
@@ -28,7 +28,7 @@ const TEXT = {
 } as const;
 
 const guess = { downtime: { value: 5, unit: 'min' }, lostData: { value: 0, unit: 's' } } as const;
-const wager: Wager = { 'single-node': guess, 'dual-node': guess, ceph: guess };
+const wager: Bet = { 'single-node': guess, 'dual-node': guess, ceph: guess };
 
 const rowOf = (widget: Locator, name: string) =>
   widget
@@ -42,9 +42,9 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
   test(`a preset fault runs on all three architectures, with the bet shown beside it (${lang})`, async ({
     page,
   }) => {
-    const complaints = complaintsOf(page);
+    const complaints = collectPageErrors(page);
     await page.emulateMedia({ colorScheme });
-    await page.addInitScript((stored) => localStorage.setItem('quorate.wager', stored), writeWager(wager));
+    await page.addInitScript((stored) => localStorage.setItem('quorate.wager', stored), writeBet(wager));
     const arena = await openWidget(page, `${root}stages/same-faults/`, 'arena');
     const dual = rowOf(arena, text.dual);
     await arena.getByRole('button', { name: /Strom abschalten|Cut the power/ }).click();
@@ -64,7 +64,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
   test(`a simulation of random years can be cancelled, and a shorter one runs to the end (${lang})`, async ({
     page,
   }) => {
-    const complaints = complaintsOf(page);
+    const complaints = collectPageErrors(page);
     await page.emulateMedia({ colorScheme });
     const years = await openWidget(page, `${root}stages/same-faults/`, 'years');
     const happened = years.locator('.widget-happened');

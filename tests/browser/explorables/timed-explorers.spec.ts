@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { expectNoViolations } from '../support/accessibility.ts';
-import { awakeWidget, expectStageFits, openWidget } from '../support/widgets.ts';
+import { expectStageFits, openWidget, waitForWidget } from '../support/widgets.ts';
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
 
@@ -10,7 +10,7 @@ async function expectResult(page: Page, widget: Locator, id: string, sentence: R
   await expect(widget.getByRole('slider').first()).toBeInViewport({ ratio: 1 });
   await page.setViewportSize({ width: 320, height: 640 });
   await page.reload();
-  await awakeWidget(page, id);
+  await waitForWidget(page, id);
   await expect(widget.getByText(sentence)).toBeVisible();
   await expectStageFits(widget);
   await expectNoViolations(page, { within: `#${id}` });
@@ -45,7 +45,7 @@ test('the downtime of a failover goes into the calculator', async ({ page }) => 
   const widget = await openWidget(page, '/en/availability/mttr/#failover-mttr', 'failover-mttr');
   await widget.getByRole('checkbox', { name: 'PMX1 is the master' }).check();
   await widget.getByRole('link', { name: /Use 230\ss in the calculator/ }).click();
-  const calculator = await awakeWidget(page, 'calculator');
+  const calculator = await waitForWidget(page, 'calculator');
   await expect(calculator.getByRole('textbox', { name: /MTTR/ })).toHaveValue(/^230/);
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { awakeWidget, openWidget } from '../support/widgets.ts';
+import { openWidget, waitForWidget } from '../support/widgets.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
@@ -20,7 +20,7 @@ test('each tool is linked from the sidebar or a tab and fits one screen', async 
 test('the pool tools pass the pool on, or say why they cannot', async ({ page }) => {
   const openTab = async (name: string, id: string): Promise<void> => {
     await page.getByRole('navigation').getByRole('link', { name }).click();
-    await awakeWidget(page, id);
+    await waitForWidget(page, id);
   };
   const game = await openWidget(page, '/en/tools/vdev-expansion/', 'expansion-game');
   await game.getByRole('button', { name: 'Run' }).click();
@@ -35,7 +35,7 @@ test('the pool tools pass the pool on, or say why they cannot', async ({ page })
   await openTab('Remove a vdev', 'remove-check');
   await page.getByRole('slider', { name: 'Usage' }).press('End');
   await page.reload();
-  await awakeWidget(page, 'remove-check');
+  await waitForWidget(page, 'remove-check');
   await openTab('Expand a pool', 'expansion-game');
   await expect(page.getByRole('button', { name: /^sdc 10.TB/ })).toBeVisible();
   await openTab('Calculate capacity', 'vdev-builder');

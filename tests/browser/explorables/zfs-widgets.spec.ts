@@ -1,6 +1,13 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
-import { expectStageFits, openWidget, revealWidget, tabTo, typeOver, unfold } from '../support/widgets.ts';
+import {
+  expandSection,
+  expectStageFits,
+  openWidget,
+  revealWidget,
+  tabTo,
+  typeOver,
+} from '../support/widgets.ts';
 
 interface State {
   readonly name: string;
@@ -209,7 +216,7 @@ for (const { id, slug } of WIDGETS.filter((widget) => widget.id !== 'expansion-g
 test('vdev builder: a pool is typed, corrected and changed by keyboard alone @main', async ({ page }) => {
   const widget = await openWidget(page, '/zfs-limits/usable-capacity/', 'vdev-builder');
   await showMore(widget);
-  await unfold(widget, /^Befehl/);
+  await expandSection(widget, /^Befehl/);
   const line = widget.getByRole('textbox', { name: 'Befehl, der diesen Pool anlegt' });
   await tabTo(page, line);
   await typeOver(page, 'zpool create tank mirror sda sdz');
@@ -235,7 +242,7 @@ test('vdev builder: disks are moved and the vdev type is changed by keyboard', a
   await page.keyboard.press('Enter');
   await expect(widget).toContainText('mirror-1');
   await expect(widget).toContainText('raidz and mirror vdevs with different redundancy, 2 vs. 1 (2-way)');
-  await unfold(widget, /^Options/);
+  await expandSection(widget, /^Options/);
   await tabTo(page, widget.getByRole('checkbox', { name: 'Force (-f)' }));
   await page.keyboard.press('Space');
   await expect(widget).toContainText('Creating it needs -f');
@@ -258,7 +265,7 @@ test('vdev builder: a disk is dragged into a vdev', async ({ page }) => {
 test('vdev builder: an invalid disk count shows an error and leaves the rack unchanged', async ({ page }) => {
   const widget = await openWidget(page, '/zfs-limits/usable-capacity/', 'vdev-builder');
   await showMore(widget);
-  await unfold(widget, /^Disks hinzufügen/);
+  await expandSection(widget, /^Disks hinzufügen/);
   const count = widget.getByRole('textbox', { name: 'Anzahl' });
   for (const [typed, told] of [
     ['1000000', 'Der größte mögliche Wert ist 92'],
@@ -291,7 +298,7 @@ test('fill level: the pool is filled and data is deleted by keyboard', async ({ 
   await tabTo(page, widget.getByRole('checkbox'));
   await page.keyboard.press('Space');
   await expect(widget).toContainText('der Snapshot hält sie fest');
-  await unfold(widget, /^Ein Metaslab/);
+  await expandSection(widget, /^Ein Metaslab/);
   const number = widget.getByRole('textbox', { name: 'Nummer des Metaslabs' });
   await number.fill('198');
   await expect(widget).toContainText('Der größte mögliche Wert ist 197');
@@ -308,7 +315,7 @@ test('from A to B: a task is set and its plan read by keyboard', async ({ page }
   await tabTo(page, widget.getByRole('button', { name: 'Disk neben RAIDZ1' }), 'Shift+Tab');
   await page.keyboard.press('Enter');
   await expect(widget).toContainText('lässt sich nicht entfernen');
-  await unfold(widget, /^Pool und Ziel/);
+  await expandSection(widget, /^Pool und Ziel/);
   await tabTo(page, widget.getByRole('button', { name: 'Ziel: Zeile 1 entfernen' }));
   await page.keyboard.press('Enter');
   await expect(widget).toContainText('Beide Pools brauchen gültige vdevs');

@@ -15,7 +15,7 @@ const COLOUR_RULES = ['color-contrast', 'link-in-text-block'];
 
 type Theme = 'light' | 'dark';
 
-interface Scan {
+interface ScanOptions {
   /** A selector that limits the scan. Defaults to the whole page. */
   readonly within?: string;
   /** A name for the page's state, used in the failure message. */
@@ -49,7 +49,7 @@ async function violationsOf(page: Page, runOnly: RunOptions['runOnly'], within?:
  */
 export async function expectNoViolations(
   page: Page,
-  { within, state = 'page', bothThemes = true }: Scan = {},
+  { within, state = 'page', bothThemes = true }: ScanOptions = {},
 ): Promise<void> {
   const theme = await page.evaluate(() => document.documentElement.dataset.theme);
   const other: Theme = theme === 'dark' ? 'light' : 'dark';

@@ -4,23 +4,23 @@
  */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { expectNoViolations } from './accessibility.ts';
-import { fill, type Hands } from './hands.ts';
+import { fill, type InputDevice } from './hands.ts';
 
 type Name = string | RegExp;
 type Role = Parameters<Page['getByRole']>[0];
 
-const WHOLE = { ratio: 0.99 };
+const FULLY_VISIBLE = { ratio: 0.99 };
 /** Some tasks take minutes of the cluster's time. */
 export const PATIENT = { timeout: 90_000 };
 
 export class Admin {
   readonly page: Page;
-  readonly hands: Hands;
+  readonly input: InputDevice;
   readonly #runsAxe: boolean;
 
-  constructor(page: Page, hands: Hands, { runsAxe }: { readonly runsAxe: boolean }) {
+  constructor(page: Page, hands: InputDevice, { runsAxe }: { readonly runsAxe: boolean }) {
     this.page = page;
-    this.hands = hands;
+    this.input = hands;
     this.#runsAxe = runsAxe;
   }
 
@@ -50,46 +50,46 @@ export class Admin {
 
   async openTab(name: Name): Promise<void> {
     const tabs = this.page.getByRole('group', { name: 'Browser tabs' });
-    await this.hands.press(tabs.getByRole('button', { name }));
+    await this.input.press(tabs.getByRole('button', { name }));
   }
 
   /** Selects an entry of the tree, and a page of its menu. */
   async open(resource: RegExp, name: string): Promise<void> {
-    await this.hands.press(this.tree.getByRole('treeitem', { name: resource }));
-    await this.hands.press(this.page.getByRole('tab', { name, exact: true }));
+    await this.input.press(this.tree.getByRole('treeitem', { name: resource }));
+    await this.input.press(this.page.getByRole('tab', { name, exact: true }));
     await expect(this.page.getByRole('tabpanel', { name, exact: true })).toBeVisible();
     await this.expectLayout();
     await this.scan(name);
   }
 
   async expectLayout(): Promise<void> {
-    await expect(this.tree).toBeInViewport(WHOLE);
-    await expect(this.tasks.getByRole('columnheader', { name: 'Description' })).toBeInViewport(WHOLE);
+    await expect(this.tree).toBeInViewport(FULLY_VISIBLE);
+    await expect(this.tasks.getByRole('columnheader', { name: 'Description' })).toBeInViewport(FULLY_VISIBLE);
   }
 
   async press(toolbar: string, name: string): Promise<void> {
     const tools = this.page.getByRole('toolbar', { name: toolbar, exact: true });
-    await this.hands.press(tools.getByRole('button', { name, exact: true }));
+    await this.input.press(tools.getByRole('button', { name, exact: true }));
   }
 
   async fill(name: Name, text: string): Promise<void> {
-    await fill(this.hands, this.dialog.getByLabel(name, { exact: true }), text);
+    await fill(this.input, this.dialog.getByLabel(name, { exact: true }), text);
   }
 
   async choose(name: Name, label: string): Promise<void> {
-    await this.hands.choose(this.field('combobox', name), label);
+    await this.input.choose(this.field('combobox', name), label);
   }
 
   async tick(name: Name): Promise<void> {
-    await this.hands.press(this.field('checkbox', name));
+    await this.input.press(this.field('checkbox', name));
   }
 
   /** Presses a button of the dialog, which must be in view without scrolling. */
   async submit(name: string): Promise<void> {
     const button = this.field('button', name);
-    await expect(button).toBeInViewport(WHOLE);
+    await expect(button).toBeInViewport(FULLY_VISIBLE);
     await this.scan(`dialog with ${name}`, '[role="dialog"]');
-    await this.hands.press(button);
+    await this.input.press(button);
   }
 
   async expectCommand(line: string): Promise<void> {
@@ -107,7 +107,7 @@ export class Admin {
   /** Types a line into a host's terminal, and answers its questions in order. */
   async type(host: string, line: string, answers: readonly (readonly [RegExp, string])[]): Promise<void> {
     const prompt = this.page.locator('.term-prompt [aria-hidden]');
-    await this.hands.enter(this.page.getByLabel(`Command line on ${host}`));
+    await this.input.enter(this.page.getByLabel(`Command line on ${host}`));
     for (const [question, answer] of [[/# *$/, line] as const, ...answers]) {
       await expect(prompt).toHaveText(question, PATIENT);
       await this.page.keyboard.insertText(answer);

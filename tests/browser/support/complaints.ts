@@ -4,16 +4,16 @@ import type { Page } from '@playwright/test';
 const OWN_HOSTS = ['localhost', '127.0.0.1', 'intranet.test'];
 
 /** Returns a live list of the page's uncaught errors, console errors and requests to other hosts. */
-export function complaintsOf(page: Page): string[] {
-  const complaints: string[] = [];
-  page.on('pageerror', (error) => complaints.push(error.message));
+export function collectPageErrors(page: Page): string[] {
+  const errors: string[] = [];
+  page.on('pageerror', (error) => errors.push(error.message));
   page.on('console', (message) => {
-    if (message.type() === 'error') complaints.push(message.text());
+    if (message.type() === 'error') errors.push(message.text());
   });
   page.on('request', (request) => {
     const { protocol, hostname } = new URL(request.url());
     const isOurs = !protocol.startsWith('http') || OWN_HOSTS.includes(hostname);
-    if (!isOurs) complaints.push(`request to ${request.url()}`);
+    if (!isOurs) errors.push(`request to ${request.url()}`);
   });
-  return complaints;
+  return errors;
 }

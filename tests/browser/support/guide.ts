@@ -4,7 +4,7 @@ import { expect, type Page } from '@playwright/test';
 const PATIENT = { timeout: 60_000 };
 
 /** Waits for the step's result and continues to the next step. */
-export async function goOn(page: Page): Promise<void> {
+export async function goToNextStep(page: Page): Promise<void> {
   await page.locator('.lab-next').press('Enter', PATIENT);
   await expect(page.locator('.guide h2')).toBeFocused();
 }

@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { typeOver } from './widgets.ts';
 
-export interface Hands {
+export interface InputDevice {
   /** Presses a button, ticks a box, or selects a tab, a row or an entry of a tree. */
   press(control: Locator): Promise<void>;
   /** Puts the cursor in a field. */
@@ -10,12 +10,12 @@ export interface Hands {
   choose(select: Locator, label: string): Promise<void>;
 }
 
-export async function fill(hands: Hands, field: Locator, text: string): Promise<void> {
-  await hands.enter(field);
+export async function fill(device: InputDevice, field: Locator, text: string): Promise<void> {
+  await device.enter(field);
   await typeOver(field.page(), text);
 }
 
-export function mouse(): Hands {
+export function mouse(): InputDevice {
   return {
     press: (control) => control.click(),
     enter: (field) => field.click(),
@@ -42,7 +42,7 @@ function keysTowards(target: Element): string[] {
   return [isAhead ? 'ArrowDown' : 'ArrowUp'];
 }
 
-export function keyboard(page: Page): Hands {
+export function keyboard(page: Page): InputDevice {
   async function reach(target: Locator): Promise<void> {
     await expect(target).toBeVisible();
     for (let presses = 0; presses < PRESSES_MAX; presses++) {

@@ -24,7 +24,7 @@ function oneOf(texts: readonly string[]): RegExp {
   return new RegExp(texts.map((text) => text.replace(/[[\]]/g, '\\$&')).join('|'));
 }
 
-export class LabHands {
+export class LabDriver {
   readonly #page: Page;
   readonly #lab: Exercise;
   readonly #frame: Locator;

@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test';
 
-export interface Letters {
+export interface TextSize {
   /** The rendered font size in screen pixels, after scaling. */
   readonly px: number;
   readonly isTerminal: boolean;
@@ -9,7 +9,7 @@ export interface Letters {
 }
 
 /** Runs in the page: measures every visible text node below `root`. */
-function measure(root: Element): Letters[] {
+function measure(root: Element): TextSize[] {
   const isHidden = (element: Element) =>
     element.closest('.katex-mathml, .sr-only') !== null ||
     !element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) ||
@@ -23,7 +23,7 @@ function measure(root: Element): Letters[] {
     const own = element.getBBox();
     return Math.hypot(drawn.width, drawn.height) / Math.hypot(own.width, own.height);
   };
-  const found: Letters[] = [];
+  const found: TextSize[] = [];
   const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
   while (walker.nextNode()) {
     // KaTeX uses zero-width spaces for its layout.
@@ -42,6 +42,6 @@ function measure(root: Element): Letters[] {
 }
 
 /** Returns every visible text in an element with its font size, smallest first. */
-export async function lettersIn(element: Locator): Promise<readonly Letters[]> {
+export async function textSizesIn(element: Locator): Promise<readonly TextSize[]> {
   return (await element.evaluate(measure)).sort((one, other) => one.px - other.px);
 }

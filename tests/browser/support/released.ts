@@ -5,7 +5,7 @@ import { withSummary } from '../../../src/course/record/summary.ts';
 import { listedHosts, type Sample } from '../../released/samples.ts';
 import { typeCommand } from './maker.ts';
 import { dropFiles } from './results.ts';
-import { awakeWidget } from './widgets.ts';
+import { waitForWidget } from './widgets.ts';
 import { expectPictureReady } from './workbench.ts';
 
 const IMPORT_PAGES = {
@@ -77,7 +77,7 @@ export async function expectRun(page: Page, sample: Sample) {
   const { id = '', expected } = sample;
   const { typed = {}, hosts, step } = expected.kept;
   const bench = page.locator(`[data-workbench][id^="${id}"]`);
-  await awakeWidget(page, (await bench.getAttribute('id')) ?? id);
+  await waitForWidget(page, (await bench.getAttribute('id')) ?? id);
   for (const [host, lines] of Object.entries(typed)) {
     await bench.getByRole('tab', { name: host, exact: true }).click();
     for (const line of lines) await expect(bench.locator('[data-pane="terminal"]')).toContainText(line);

@@ -3,7 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 /** Opens a page and waits until the widget has hydrated. */
 export async function openWidget(page: Page, address: string, id: string): Promise<Locator> {
   await page.goto(address);
-  return awakeWidget(page, id);
+  return waitForWidget(page, id);
 }
 
 /** Opens the “In depth” section that the widget is in, if there is one. */
@@ -13,7 +13,7 @@ export async function revealWidget(page: Page, id: string): Promise<void> {
 }
 
 /** Scrolls to a widget and waits until it has hydrated. */
-export async function awakeWidget(page: Page, id: string): Promise<Locator> {
+export async function waitForWidget(page: Page, id: string): Promise<Locator> {
   const widget = page.locator(`#${id}`);
   await revealWidget(page, id);
   await widget.scrollIntoViewIfNeeded();
@@ -46,7 +46,7 @@ export async function expectStageFits(widget: Locator): Promise<void> {
 }
 
 /** Expands the collapsed section with this title, by keyboard. */
-export async function unfold(widget: Locator, title: RegExp): Promise<void> {
+export async function expandSection(widget: Locator, title: RegExp): Promise<void> {
   await widget.locator('details:not([open]) > summary').filter({ hasText: title }).press('Enter');
 }
 

@@ -3,7 +3,7 @@
 import { type Browser, expect, type Page, test } from '@playwright/test';
 import { PATIENT } from '../support/admin.ts';
 import { answerQuiz, compose, handIn, quizOf, share, tasksOf } from '../support/assignment.ts';
-import { goOn } from '../support/guide.ts';
+import { goToNextStep } from '../support/guide.ts';
 import { DRILL, recordDrill, typeCommand } from '../support/maker.ts';
 import { dropFiles, readTable, waitForGrading } from '../support/results.ts';
 
@@ -43,14 +43,14 @@ test('a recorded drill, a lab and a quiz are assigned, handed in and graded', as
   await startTask(ada, 0);
   await expect(ada.getByText('This exercise is not part of the course.')).toBeVisible(PATIENT);
   await typeOn(ada, DRILL.host, DRILL.solution);
-  await goOn(ada);
+  await goToNextStep(ada);
   await leaveTask(ada, 'Continue with');
   await startTask(ada, 1);
   await ada.getByRole('button', { name: /^Help: hint/ }).click(PATIENT);
   await typeOn(ada, 'PMX2', CREATE_POOL);
-  await goOn(ada);
+  await goToNextStep(ada);
   await typeOn(ada, 'PMX2', ADD_STORAGE);
-  await goOn(ada);
+  await goToNextStep(ada);
   await leaveTask(ada, 'Continue with');
   await startTask(ada, 2);
   await answerQuiz(ada, questions);
@@ -63,7 +63,7 @@ test('a recorded drill, a lab and a quiz are assigned, handed in and graded', as
   await leaveTask(ben, 'Back to');
   await startTask(ben, 1);
   await typeOn(ben, 'PMX2', CREATE_POOL);
-  await goOn(ben);
+  await goToNextStep(ben);
   await leaveTask(ben, 'Back to');
   await startTask(ben, 2);
   await answerQuiz(ben, questions, questions.length - 1);

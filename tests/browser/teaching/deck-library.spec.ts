@@ -1,9 +1,9 @@
 /** A trainer keeps several decks, writes slides in Markdown and sets an exercise. */
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
-import { PASSED_DRILL } from '../../unit/course/exercise/passed-files.ts';
+import { SHARED_DRILL } from '../../unit/course/exercise/passed-files.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
-import { complaintsOf } from '../support/complaints.ts';
+import { collectPageErrors } from '../support/complaints.ts';
 import { expectStep } from '../support/demo.ts';
 
 const PICTURE =
@@ -97,7 +97,7 @@ test('custom slides show a title, Markdown and an exercise, and load nothing fro
   await page.addInitScript((file) => {
     localStorage.setItem('quorate.presenter.exercises', '["dark-node"]');
     localStorage.setItem('quorate.presenter.exercises dark-node', file);
-  }, PASSED_DRILL);
+  }, SHARED_DRILL);
   await openBuilder(page);
   await button(page, 'New title slide').click();
   await page.keyboard.type('Our cluster');
@@ -126,7 +126,7 @@ test('custom slides show a title, Markdown and an exercise, and load nothing fro
   await expectNoSidewaysScroll(page);
 
   const talk = await present(page);
-  const complaints = complaintsOf(talk);
+  const complaints = collectPageErrors(talk);
   await expect(current(talk).getByRole('heading')).toHaveText('Our cluster');
   await talk.keyboard.press('PageDown');
   await expect(current(talk).locator('li code')).toHaveText('pvecm status');

@@ -12,7 +12,7 @@ const SOLUTION = '.check-solution, .lab-answer';
 const SCREEN_ONLY = '.button, select, .wb-panes';
 
 /** Runs in the page: lists the elements that overflow the paper's right edge or clip their own content. */
-function cutPieces(): string[] {
+function clippedElements(): string[] {
   return [...document.querySelectorAll('body *')].flatMap((piece) => {
     const { right, width } = piece.getBoundingClientRect();
     if (width === 0 || piece.closest('svg, .katex-mathml, .sr-only, thead, .slide-sheet')) return [];
@@ -39,7 +39,7 @@ for (const lang of ['de', 'en'] as const) {
   }) => {
     await page.emulateMedia({ media: 'print' });
     await showDocument(page, courseDocument(lang), { solutions: 'Solutions' });
-    expect(await page.evaluate(cutPieces)).toEqual([]);
+    expect(await page.evaluate(clippedElements)).toEqual([]);
     expect(await page.evaluate(deadLinks)).toEqual([]);
     await expect(page.locator('article').last().locator('h1')).toHaveText('Solutions');
     await expect(page.locator('article:not(:last-of-type)').locator(SOLUTION)).toHaveCount(0);
@@ -59,7 +59,7 @@ for (const lang of ['de', 'en'] as const) {
   test(`the printed talk has every slide with its notes (${lang})`, async ({ page }) => {
     await page.emulateMedia({ media: 'print' });
     await showDocument(page, deckDocument(lang), {});
-    expect(await page.evaluate(cutPieces)).toEqual([]);
+    expect(await page.evaluate(clippedElements)).toEqual([]);
     const notes = await page.locator('.slide .slide-notes').allInnerTexts();
     expect(notes.length).toBeGreaterThanOrEqual(38);
     expect(notes.filter((said) => said.length < 200)).toEqual([]);

@@ -4,17 +4,17 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
 import { PATIENT } from '../support/admin.ts';
-import { complaintsOf } from '../support/complaints.ts';
-import { goOn } from '../support/guide.ts';
+import { collectPageErrors } from '../support/complaints.ts';
+import { goToNextStep } from '../support/guide.ts';
 import { DRILL, guideOf, recordDrill, typeCommand } from '../support/maker.ts';
-import { awakeWidget } from '../support/widgets.ts';
+import { waitForWidget } from '../support/widgets.ts';
 import { chooseInMenu, expectPictureReady } from '../support/workbench.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
 test('a recorded drill is saved, imported again and solved', async ({ page }) => {
   test.slow();
-  const complaints = complaintsOf(page);
+  const complaints = collectPageErrors(page);
   const link = await recordDrill(page);
   await expectNoViolations(page, { state: 'shared' });
   const download = page.waitForEvent('download');
@@ -62,7 +62,7 @@ test('a recorded drill is saved, imported again and solved', async ({ page }) =>
   await page.goto(link);
   await expect(page.locator('.guide-task > p')).toContainText(DRILL.task, PATIENT);
   await typeCommand(page, DRILL.solution);
-  await goOn(page);
+  await goToNextStep(page);
   await expect(page.locator('.played-harms')).toBeVisible(PATIENT);
   expect(complaints).toEqual([]);
 });
@@ -79,7 +79,7 @@ test('a run from the sandbox becomes a draft that survives a reload and a langua
   };
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/en/sandbox/');
-  await awakeWidget(page, 'sandbox');
+  await waitForWidget(page, 'sandbox');
   await expectPictureReady(page);
   await typeCommand(page, DRILL.fault);
   await typeCommand(page, DRILL.solution);

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { CHROMIUM_FLAGS, findChromium } from '../../../tools/browser/chromium.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
-import { complaintsOf } from '../support/complaints.ts';
+import { collectPageErrors } from '../support/complaints.ts';
 import { expectStep, finishStep } from '../support/demo.ts';
 import { chooseInMenu, expectPictureReady } from '../support/workbench.ts';
 
@@ -109,7 +109,7 @@ test('a custom deck is built, exported, imported and presented with a clicker on
   };
   const speaker = await open('Open the speaker view');
   const audience = await open('Open the audience view');
-  const complaints = complaintsOf(audience);
+  const complaints = collectPageErrors(audience);
   expect(await audience.evaluate(() => isSecureContext)).toBe(false);
 
   await expect(current(audience).getByText(MARKUP)).toBeHidden();

@@ -1,7 +1,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
-import { complaintsOf } from '../support/complaints.ts';
+import { collectPageErrors } from '../support/complaints.ts';
 import { expectResultOnScreen, expectStep, finishStep } from '../support/demo.ts';
 
 const PATIENT = { timeout: 30_000 };
@@ -41,7 +41,7 @@ async function playDemo(speaker: Page, audience: Page) {
 }
 
 /** Runs in the page: lists a slide's widgets, pictures and tables that are invisible or overlap its footer. */
-function cutPieces(slide: Element): string[] {
+function clippedElements(slide: Element): string[] {
   // The demo fills the slide and has no footer.
   const foot = slide.querySelector('.slide-foot')?.getClientRects()[0]?.top ?? innerHeight;
   return [...slide.querySelectorAll('.slide-body :is(.widget, .wb, figure, table, li)')].flatMap((piece) => {
@@ -62,7 +62,7 @@ test('the talk is given with a clicker in two windows, to the end of the demo an
   page: speaker,
 }) => {
   test.setTimeout(240_000);
-  const complaints = complaintsOf(speaker);
+  const complaints = collectPageErrors(speaker);
   await openDeck(speaker, '/', 'speaker');
   const audience = await context.newPage();
   await openDeck(audience, '/', 'audience');
@@ -113,7 +113,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
         await expect(currentSlide(page).locator('.slide-sheet')).toBeInViewport({ ratio: 0.999 });
         for (let slide = 0; slide < slides; slide++) {
           await expect(currentSlide(page)).toHaveAttribute('data-module', `M${module}`);
-          expect(await currentSlide(page).evaluate(cutPieces)).toEqual([]);
+          expect(await currentSlide(page).evaluate(clippedElements)).toEqual([]);
           await page.keyboard.press('Shift+ArrowRight');
         }
       }

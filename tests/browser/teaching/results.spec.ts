@@ -3,9 +3,9 @@ import { expect, type Page } from '@playwright/test';
 import { type Assignment, assignmentId, writeAssignment } from '../../../src/course/assignment/assignment.ts';
 import { type TaskWork, writeHandIn } from '../../../src/course/assignment/hand-in.ts';
 import { handInOf } from '../../unit/course/assignment/class-results.ts';
-import { PASSED_DRILL } from '../../unit/course/exercise/passed-files.ts';
+import { SHARED_DRILL } from '../../unit/course/exercise/passed-files.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
-import { complaintsOf } from '../support/complaints.ts';
+import { collectPageErrors } from '../support/complaints.ts';
 import { test } from '../support/network.ts';
 import {
   dropFiles,
@@ -25,7 +25,7 @@ const ASSIGNMENT: Assignment = {
   createdAt: 1,
   tasks: [
     { id: 't1', kind: 'lesson', title: 'Quorum', lesson: 'L1.1' },
-    { id: 't2', kind: 'exercise', title: MARKUP, file: PASSED_DRILL },
+    { id: 't2', kind: 'exercise', title: MARKUP, file: SHARED_DRILL },
   ],
 };
 
@@ -47,7 +47,7 @@ const stored = (page: Page) => page.evaluate(() => ({ ...localStorage }));
 
 test('hand-ins are graded, opened and exported, and nothing is stored', async ({ page }) => {
   test.slow();
-  const complaints = complaintsOf(page);
+  const complaints = collectPageErrors(page);
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/en/trainer/results/');
   const solved = handIn('solved', 'Jürgen', { t1: { isRead: true }, t2: SOLVED });

@@ -2,17 +2,17 @@
 
 import { expect, test } from '@playwright/test';
 import { packFile } from '../../../src/course/files/packed.ts';
-import { PASSED_DRILL, PASSED_PAPER } from '../../unit/course/exercise/passed-files.ts';
+import { SHARED_DRILL, SHARED_PAPER_LAB } from '../../unit/course/exercise/passed-files.ts';
 import { expectNoViolations } from '../support/accessibility.ts';
-import { complaintsOf } from '../support/complaints.ts';
-import { goOn } from '../support/guide.ts';
+import { collectPageErrors } from '../support/complaints.ts';
+import { goToNextStep } from '../support/guide.ts';
 import { changeLanguage } from '../support/workbench.ts';
 
 const PATIENT = { timeout: 60_000 };
 
 test('a shared drill is opened, solved by keyboard and saved', async ({ page }) => {
   test.slow();
-  const complaints = complaintsOf(page);
+  const complaints = collectPageErrors(page);
   const press = (name: string) => page.getByRole('button', { name, exact: true }).press('Enter');
   const choose = (text: string) =>
     page
@@ -20,11 +20,11 @@ test('a shared drill is opened, solved by keyboard and saved', async ({ page }) 
       .setInputFiles({ name: 'a.yaml', mimeType: 'text/yaml', buffer: Buffer.from(text) });
   await page.goto('/exercise/');
   await expect(page.getByRole('button', { name: 'Übungsdatei öffnen' })).toBeEnabled();
-  await choose(PASSED_DRILL.replace('version: 1', 'version: 2'));
+  await choose(SHARED_DRILL.replace('version: 1', 'version: 2'));
   await expect(page.locator('.played-problem')).toContainText('neueren Version');
   await expectNoViolations(page, { state: 'refused' });
 
-  await choose(PASSED_DRILL);
+  await choose(SHARED_DRILL);
   const task = page.locator('.guide-task > p');
   await expect(task).toContainText('<img src=', PATIENT);
   await expect(task).toHaveAttribute('lang', 'en');
@@ -34,17 +34,17 @@ test('a shared drill is opened, solved by keyboard and saved', async ({ page }) 
   await expectNoViolations(page, { state: 'drill' });
   await page.locator('.room li', { hasText: 'PMX2' }).getByRole('button').first().press('Enter');
   await press('Einschalten');
-  await goOn(page);
+  await goToNextStep(page);
   await expect(page.locator('.played-harms')).toContainText('Bestanden', PATIENT);
   await expect(page.locator('.guide h2')).not.toHaveAttribute('lang');
 
   await changeLanguage(page, 'English');
   await expect(page.getByRole('link', { name: 'Open another exercise' })).toBeVisible(PATIENT);
 
-  await page.goto(`/en/exercise/#?exercise=file:${packFile(PASSED_PAPER)}`);
+  await page.goto(`/en/exercise/#?exercise=file:${packFile(SHARED_PAPER_LAB)}`);
   await page.locator('.lab-paper').getByRole('textbox').fill('3');
   await page.keyboard.press('Enter');
-  await goOn(page);
+  await goToNextStep(page);
   await expect(page.getByRole('link', { name: 'Open another exercise' })).toBeVisible();
   await expectNoViolations(page, { state: 'paper' });
   expect(complaints).toEqual([]);

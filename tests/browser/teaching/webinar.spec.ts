@@ -2,7 +2,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { WEBINAR_SLIDES } from '../../../src/presenter/slides.ts';
 import { slideLayout } from '../../release/support/slide-layout.ts';
 import { expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
-import { complaintsOf } from '../support/complaints.ts';
+import { collectPageErrors } from '../support/complaints.ts';
 
 const PATIENT = { timeout: 30_000 };
 
@@ -20,7 +20,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
 
     test(`shows every slide and reveal unclipped and accessible in ${format}`, async ({ page }) => {
       test.slow();
-      const complaints = complaintsOf(page);
+      const complaints = collectPageErrors(page);
       await open(page, `${root}presenter/webinar/?format=${format}`);
       for (const id of WEBINAR_SLIDES) {
         await expect(current(page)).toHaveId(id);

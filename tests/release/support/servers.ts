@@ -13,10 +13,10 @@ import { findNginx } from '../../../tools/browser/programs.ts';
 export const portOf = (slot: number) =>
   Number(process.env.QUORATE_PORT ?? 4420) + 4 * Number(process.env.TEST_PARALLEL_INDEX ?? 0) + slot;
 
-export const archive = (kind: string) =>
+export const readArchive = (kind: string) =>
   new Map(unzipSite(readFileSync(`build/quorate-${manifest.version}-${kind}.zip`)));
 
-export const answers = (url: string) =>
+export const waitForServer = (url: string) =>
   expect
     .poll(() =>
       fetch(url).then(
@@ -98,7 +98,7 @@ export const test = base.extend<
       const closed = once(nginx, 'close');
       const root = `http://127.0.0.1:${portOf(0)}/kurs/`;
       try {
-        await answers(root);
+        await waitForServer(root);
         await use(root);
       } finally {
         nginx.kill();

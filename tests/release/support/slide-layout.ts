@@ -16,16 +16,17 @@ export function slideLayout(place: string): SlideLayout {
   const slack = bounds.width / 640;
   const problems: string[] = [];
 
-  const common = (a: DOMRect, b: DOMRect) => {
+  const intersection = (a: DOMRect, b: DOMRect) => {
     const [left, top] = [Math.max(a.left, b.left), Math.max(a.top, b.top)];
     const [right, bottom] = [Math.min(a.right, b.right), Math.min(a.bottom, b.bottom)];
     return new DOMRect(left, top, Math.max(0, right - left), Math.max(0, bottom - top));
   };
   const isInside = (inner: DOMRect, outer: DOMRect) => {
-    const { width, height } = common(inner, outer);
+    const { width, height } = intersection(inner, outer);
     return inner.width - width <= slack && inner.height - height <= slack;
   };
-  const overlaps = (a: DOMRect, b: DOMRect) => common(a, b).width > slack && common(a, b).height > slack;
+  const overlaps = (a: DOMRect, b: DOMRect) =>
+    intersection(a, b).width > slack && intersection(a, b).height > slack;
 
   if (!isInside(bounds, new DOMRect(0, 0, innerWidth, innerHeight)))
     problems.push('The sheet leaves the window.');
@@ -36,7 +37,7 @@ export function slideLayout(place: string): SlideLayout {
     if (!element || element === sheet) return rect;
     const { overflow, clipPath, visibility, opacity } = getComputedStyle(element);
     if (clipPath === 'inset(50%)' || visibility === 'hidden' || opacity === '0') return new DOMRect();
-    const visible = overflow === 'visible' ? rect : common(rect, element.getBoundingClientRect());
+    const visible = overflow === 'visible' ? rect : intersection(rect, element.getBoundingClientRect());
     return clipped(visible, element.parentElement);
   };
   const lines: { text: string; node: Node; rect: DOMRect }[] = [];

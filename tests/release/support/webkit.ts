@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
 import { findWebKit } from '../../../tools/browser/programs.ts';
-import { answers, test as base } from './servers.ts';
+import { test as base, waitForServer } from './servers.ts';
 
 /** WebDriver's code for the key. */
 export const PAGE_DOWN = '\ue00f';
@@ -124,7 +124,7 @@ export const test = base.extend<{ webkit: WebKit }>({
     });
     cleanup.defer(() => stop(driver));
     const origin = `http://127.0.0.1:${port}`;
-    await answers(`${origin}/status`);
+    await waitForServer(`${origin}/status`);
     const capabilities = { alwaysMatch: { timeouts: { script: 120_000 } } };
     const { sessionId } = await send(`${origin}/session`, 'POST', { capabilities });
 

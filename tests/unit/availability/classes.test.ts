@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { nineness, ninesOf, slideClasses, slideClassOf } from '../../../src/availability/classes.ts';
+import { fractionalNines, ninesOf, slideClasses, slideClassOf } from '../../../src/availability/classes.ts';
 import { fromAvailability } from '../../../src/availability/step.ts';
 
 const unavailabilityOf = (availability: number) => fromAvailability(availability).unavailability;
@@ -50,8 +50,8 @@ describe('class of nines', () => {
   });
 
   it('computes fractional nines, and infinitely many for no downtime', () => {
-    expect(nineness(0.0005)).toBeCloseTo(3.3, 2);
-    expect(nineness(1)).toBeCloseTo(0, 8);
+    expect(fractionalNines(0.0005)).toBeCloseTo(3.3, 2);
+    expect(fractionalNines(1)).toBeCloseTo(0, 8);
     expect(ninesOf(0)).toBe(Number.POSITIVE_INFINITY);
   });
 });

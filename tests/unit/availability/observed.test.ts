@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { normaliseOutages, observe } from '../../../src/availability/observed.ts';
+import { normaliseOutages, observedAvailability } from '../../../src/availability/observed.ts';
 import { availabilityFromRepair } from '../../../src/availability/repair.ts';
 
 const outages = fc.array(
@@ -13,7 +13,7 @@ const outages = fc.array(
 
 describe('an observed timeline', () => {
   it('two outages of 5 h in 110 h', () => {
-    const result = observe(
+    const result = observedAvailability(
       [
         { startHours: 20, lengthHours: 5 },
         { startHours: 60, lengthHours: 5 },
@@ -25,7 +25,11 @@ describe('an observed timeline', () => {
   });
 
   it('without an outage there is no mean time', () => {
-    expect(observe([], 100)).toMatchObject({ availability: 1, failures: 0, mttfHours: undefined });
+    expect(observedAvailability([], 100)).toMatchObject({
+      availability: 1,
+      failures: 0,
+      mttfHours: undefined,
+    });
   });
 
   it('merges overlapping and adjacent outages and clips them to the observed period', () => {
@@ -48,7 +52,7 @@ describe('an observed timeline', () => {
         const isDown = Array.from({ length: 100 }, (_, hour) =>
           drawn.some((o) => o.startHours <= hour && hour < o.startHours + o.lengthHours),
         );
-        const { downtimeHours, uptimeHours, failures } = observe(drawn, 100);
+        const { downtimeHours, uptimeHours, failures } = observedAvailability(drawn, 100);
         expect(downtimeHours).toBe(isDown.filter(Boolean).length);
         expect(uptimeHours + downtimeHours).toBe(100);
         expect(failures).toBe(isDown.filter((down, hour) => down && !isDown[hour - 1]).length);
@@ -59,7 +63,7 @@ describe('an observed timeline', () => {
   it('both MTBF conventions reproduce the observed availability', () => {
     fc.assert(
       fc.property(outages, (drawn) => {
-        const { availability, mttfHours, mttrHours, cycleHours } = observe(drawn, 100);
+        const { availability, mttfHours, mttrHours, cycleHours } = observedAvailability(drawn, 100);
         if (!mttfHours || !mttrHours || !cycleHours) return;
         for (const [convention, mtbfHours] of [
           ['uptime', mttfHours],

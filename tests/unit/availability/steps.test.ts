@@ -4,10 +4,10 @@ import { failureWithin, interruptionsInBudget, withInterruptions } from '../../.
 import { mttfConfidence, ruleOfThree } from '../../../src/availability/confidence.ts';
 import { downtimes } from '../../../src/availability/downtime.ts';
 import { evaluateExpression } from '../../../src/availability/expression.ts';
-import { observe } from '../../../src/availability/observed.ts';
+import { observedAvailability } from '../../../src/availability/observed.ts';
 import { availabilityFromRepair } from '../../../src/availability/repair.ts';
 import { requiredMtbf, requiredMttr } from '../../../src/availability/required.ts';
-import type { Step } from '../../../src/availability/step.ts';
+import type { CalculationStep } from '../../../src/availability/step.ts';
 
 const hours = fc.double({ min: 0.01, max: 1e6, noNaN: true });
 const ratio = fc.double({ min: 0.001, max: 0.999_999, noNaN: true });
@@ -16,7 +16,7 @@ it('every step shows the arithmetic that gives its value', () => {
   fc.assert(
     fc.property(hours, hours, ratio, fc.nat(20), (a, b, goal, n) => {
       const longer = a + b;
-      const steps: Step[] = [
+      const steps: CalculationStep[] = [
         ...availabilityFromRepair({ convention: 'uptime', mtbfHours: a, mttrHours: b }).steps,
         ...availabilityFromRepair({ convention: 'cycle', mtbfHours: longer, mttrHours: b }).steps,
         ...requiredMtbf('uptime', goal, b).steps,
@@ -29,7 +29,7 @@ it('every step shows the arithmetic that gives its value', () => {
         failureWithin(a, b).step,
         ...mttfConfidence({ failures: n, observedHours: a }).steps,
         ruleOfThree(a),
-        ...observe([{ startHours: 0, lengthHours: b }], longer).steps,
+        ...observedAvailability([{ startHours: 0, lengthHours: b }], longer).steps,
       ];
       for (const step of steps)
         expect(evaluateExpression(step.expression) / step.value, step.formula).toBeCloseTo(1, 6);

@@ -7,11 +7,11 @@ import { adaptLab } from '../../../src/compat/labs/adapter.ts';
 import { findTypeScriptLabs } from '../../../src/compat/labs/find.ts';
 import { Attempt } from '../../../src/course/exercise/attempt.ts';
 import { referencedSetup } from '../../../src/course/exercise/play.ts';
-import { simulationStage } from '../../../src/course/script/stage.ts';
+import { simulationTarget } from '../../../src/course/script/stage.ts';
 import { loadSimulation } from '../../../src/course/start/simulation.ts';
 import imports from '../../released/lab-imports.json' with { type: 'json' };
 import checkImports from '../../released/lab-imports-17908dc5.json' with { type: 'json' };
-import { expectSoundQuestion } from '../labs/sound-question.ts';
+import { expectValidQuestion } from '../labs/sound-question.ts';
 
 const SAMPLES = 'tests/released/labs';
 const root = mkdtempSync(join(tmpdir(), 'released-labs-'));
@@ -38,14 +38,14 @@ it.each(found)('$folder is solved', async ({ folder }) => {
   const exercise = adaptLab((await import(join(labs, folder, 'lab.ts'))).lab, 'de');
   const start = exercise.start ?? { cluster: 'pair' };
   const simulation = await loadSimulation(start, async (reference) => referencedSetup(exercise, reference));
-  const attempt = new Attempt(exercise, simulationStage(simulation));
+  const attempt = new Attempt(exercise, simulationTarget(simulation));
   attempt.begin();
   for (const _ of exercise.steps) {
     expect(attempt.advance()).toBe(false);
     expect(attempt.solve()).toBeUndefined();
-    for (const question of attempt.look().questions) {
-      expectSoundQuestion(question, 'de');
-      attempt.settle(question.id);
+    for (const question of attempt.evaluate().questions) {
+      expectValidQuestion(question, 'de');
+      attempt.markAnswered(question.id);
     }
     expect(attempt.advance()).toBe(true);
   }

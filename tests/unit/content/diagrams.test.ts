@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { allDiagrams, diagramFor, staleDrawings } from '../../../src/site/diagrams/catalogue.ts';
-import { drawingOf, readDiagram } from '../../../src/site/diagrams/source.ts';
+import { readDiagram, svgFileNameOf } from '../../../src/site/diagrams/source.ts';
 import { FRAME_WORDS } from '../../../tools/diagrams/drawing/frame-words.ts';
 
 const sources = allDiagrams();
@@ -8,7 +8,7 @@ const names = [...new Set(sources.map(({ name }) => name))].sort();
 const both = sources.map(({ name, lang }) => [name, lang] as const);
 
 /** Counts an SVG's shapes by tag. Text is ignored, because labels wrap differently in each language. */
-function parts(svg: string): Readonly<Record<string, number>> {
+function shapeCounts(svg: string): Readonly<Record<string, number>> {
   const tags = [...svg.matchAll(/<(rect|path|circle|ellipse|line|polygon|polyline|marker)\b/g)];
   const counts: Record<string, number> = {};
   for (const [, tag = ''] of tags) counts[tag] = (counts[tag] ?? 0) + 1;
@@ -26,7 +26,7 @@ describe('diagrams', () => {
   });
 
   it.each(names)('%s has the same shapes in both languages', (name) => {
-    expect(parts(diagramFor(name, 'en').svg)).toEqual(parts(diagramFor(name, 'de').svg));
+    expect(shapeCounts(diagramFor(name, 'en').svg)).toEqual(shapeCounts(diagramFor(name, 'de').svg));
     const statements = (lang: 'de' | 'en') => diagramFor(name, lang).drawable.match(/^.*\S.*$/gm)?.length;
     expect(statements('en')).toBe(statements('de'));
     expect(diagramFor(name, 'en').isReconstruction).toBe(diagramFor(name, 'de').isReconstruction);
@@ -106,9 +106,9 @@ describe('a diagram’s source', () => {
   it('maps to a different SVG file when its text or the renderer changes', () => {
     const one = readDiagram('box.de.mmd', text);
     const other = readDiagram('box.de.mmd', `${text}\n  b --> c`);
-    expect(drawingOf(one, 'r')).toMatch(/^box\.de\.[0-9a-f]{12}\.svg$/);
-    expect(drawingOf(other, 'r')).not.toBe(drawingOf(one, 'r'));
-    expect(drawingOf(one, 's')).not.toBe(drawingOf(one, 'r'));
+    expect(svgFileNameOf(one, 'r')).toMatch(/^box\.de\.[0-9a-f]{12}\.svg$/);
+    expect(svgFileNameOf(other, 'r')).not.toBe(svgFileNameOf(one, 'r'));
+    expect(svgFileNameOf(one, 's')).not.toBe(svgFileNameOf(one, 'r'));
   });
 
   it('throws if it does not exist', () => {

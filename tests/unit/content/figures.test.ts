@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import de from '../../../content/i18n/figures.de.json' with { type: 'json' };
 import en from '../../../content/i18n/figures.en.json' with { type: 'json' };
-import { fillPlaces } from '../../../src/i18n/texts.ts';
+import { fillPlaceholders } from '../../../src/i18n/texts.ts';
 
 const drawings = [
   ...globSync('src/site/figures/*.astro').filter(
@@ -40,7 +40,7 @@ describe('figures', () => {
   });
 
   it('fill in the placeholders of a description', () => {
-    expect(fillPlaces(de['chain.desc'], { ups: '99,99', whole: '99,79' })).toContain(
+    expect(fillPlaceholders(de['chain.desc'], { ups: '99,99', whole: '99,79' })).toContain(
       'USV 99,99, Switch {switch}',
     );
   });

@@ -14,16 +14,30 @@ import {
  * Attributes that determine a component's content. List attributes are compared by their string literals, ignoring
  * line breaks.
  */
-const SHOWN = ['of', 'on', 'line', 'preset', 'scenario', 'name', 'id', 'n', 'since', 'start', 'open'];
+const CONTENT_ATTRIBUTES = [
+  'of',
+  'on',
+  'line',
+  'preset',
+  'scenario',
+  'name',
+  'id',
+  'n',
+  'since',
+  'start',
+  'open',
+];
 const LISTS = ['lines', 'before'];
 
-function whatIsShown({ tree }: Page): readonly string[] {
+function componentSignatures({ tree }: Page): readonly string[] {
   // Old anchors follow the headings of each language.
   const shown = elementsOf(tree).filter(({ name }) => name !== 'OldAnchor');
   return shown.map(({ name, attributes }) =>
     [
       name,
-      ...SHOWN.flatMap((one) => (attributes[one] === undefined ? [] : `${one}=${attributes[one]}`)),
+      ...CONTENT_ATTRIBUTES.flatMap((one) =>
+        attributes[one] === undefined ? [] : `${one}=${attributes[one]}`,
+      ),
       ...LISTS.flatMap((one) => [one, ...literalsIn(attributes[one] ?? '')]),
     ].join(' '),
   );
@@ -39,7 +53,7 @@ function skeleton(page: Page) {
   const rows = nodesOf(tree, ['table']).map((node) => nodesOf(node, ['tableRow']).length);
   const formulas = nodesOf(tree, ['math', 'inlineMath']).length;
   const links = nodesOf(tree, ['link']).length;
-  return { headings, components: [...whatIsShown(page)].sort(), rows, formulas, links };
+  return { headings, components: [...componentSignatures(page)].sort(), rows, formulas, links };
 }
 
 describe('both languages', () => {

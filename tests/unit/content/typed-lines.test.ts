@@ -22,7 +22,7 @@ const REFUSED: Readonly<Record<string, string>> = {
   'zpool remove m2 mirror-0': 'the rest of the pool has no room for it',
 };
 
-interface Sitting {
+interface CommandSequence {
   readonly start: string;
   readonly lines: readonly string[];
   /** Answers to interactive prompts. Transcripts have theirs among their lines. */
@@ -40,7 +40,7 @@ const PAGES = (['de', 'en'] as const).flatMap((lang) =>
 );
 
 /** A page's command sequences: its transcripts, then the commands for its own terminal, in reading order. */
-function sittingsOf({ elements }: (typeof PAGES)[number]): readonly Sitting[] {
+function sequencesOf({ elements }: (typeof PAGES)[number]): readonly CommandSequence[] {
   const sessions = elements
     .filter(({ name }) => name === 'Session')
     .map(({ attributes: { start = '', stage = '', before = '', lines = '' } }) => {
@@ -59,7 +59,7 @@ function sittingsOf({ elements }: (typeof PAGES)[number]): readonly Sitting[] {
 }
 
 /** Returns the lines that failed or never finished. */
-function failuresOf({ start, lines, answers }: Sitting): readonly string[] {
+function failuresOf({ start, lines, answers }: CommandSequence): readonly string[] {
   const simulation = simulationOf(start === 'dual-node' ? DUAL_NODE : { cluster: start });
   const [session = ''] = Object.keys(simulation.world.hardware.hosts);
   const view = { session };
@@ -79,11 +79,13 @@ function failuresOf({ start, lines, answers }: Sitting): readonly string[] {
   });
 }
 
-const sittings = new Map(PAGES.flatMap((page) => sittingsOf(page).map((one) => [JSON.stringify(one), one])));
+const sequences = new Map(
+  PAGES.flatMap((page) => sequencesOf(page).map((one) => [JSON.stringify(one), one])),
+);
 
 describe('commands in lessons', () => {
   it('succeed unless they are listed as expected failures', { timeout: 120_000 }, () => {
-    const refused = new Set([...sittings.values()].flatMap(failuresOf));
+    const refused = new Set([...sequences.values()].flatMap(failuresOf));
     expect([...refused].sort()).toEqual(Object.keys(REFUSED).sort());
   });
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parsePage, readPage, slugsOf } from '../../../tools/content/lesson-page.ts';
-import { suspiciousNumbers, typedNumbers } from '../../../tools/content/typed-numbers.ts';
+import { hardCodedNumbers, suspiciousNumbers } from '../../../tools/content/typed-numbers.ts';
 import { typedNumbersAllowed } from '../../../tools/content/typed-numbers-table.ts';
 
 const found = (source: string) => suspiciousNumbers(parsePage('de', 'probe/probe', source));
@@ -8,7 +8,7 @@ const found = (source: string) => suspiciousNumbers(parsePage('de', 'probe/probe
 describe('results of formulas are computed, not hard-coded', () => {
   for (const lang of ['de', 'en'] as const)
     for (const slug of slugsOf(lang))
-      it(`${lang} ${slug}`, () => expect(typedNumbers(readPage(lang, slug))).toEqual([]));
+      it(`${lang} ${slug}`, () => expect(hardCodedNumbers(readPage(lang, slug))).toEqual([]));
 
   it('the allow list has no stale entries', () => {
     const stale = typedNumbersAllowed.filter(

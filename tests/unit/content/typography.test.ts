@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { dataTexts, stringsOfLanguage } from '../../../tools/content/data-texts.ts';
 import { readPage, slugsOf, wordsOnPage } from '../../../tools/content/lesson-page.ts';
-import { fillerIn, typographySlips } from '../../../tools/content/typography.ts';
+import { fillerIn, typographyErrors } from '../../../tools/content/typography.ts';
 
 describe('typography of the lessons', () => {
   for (const lang of ['de', 'en'] as const)
     for (const slug of slugsOf(lang))
       it(`${lang} ${slug}`, () => {
         const words = wordsOnPage(readPage(lang, slug));
-        expect(typographySlips(lang, words)).toEqual([]);
+        expect(typographyErrors(lang, words)).toEqual([]);
         expect(fillerIn(words)).toEqual([]);
       });
 });
 
 describe('typography of interface texts, questions and glossary', () => {
   it.each(dataTexts())('$lang $file', ({ lang, words }) => {
-    expect(typographySlips(lang, words)).toEqual([]);
+    expect(typographyErrors(lang, words)).toEqual([]);
   });
 
   it('separates the languages of a bilingual file', () => {
@@ -46,7 +46,7 @@ describe('the rules themselves', () => {
     ['abbreviation without blank', 'Nehmen Sie d.h. einen Switch.'],
     ['no thousands separator', 'Das sind 26280\u00a0h.'],
   ])('German: %s is found', (_, text) => {
-    expect(typographySlips('de', text)).not.toEqual([]);
+    expect(typographyErrors('de', text)).not.toEqual([]);
   });
 
   it.each([
@@ -58,15 +58,15 @@ describe('the rules themselves', () => {
     ['a quote without an end', 'He says “yes and leaves.'],
     ['no thousands separator', 'That is 26280\u00a0h.'],
   ])('English: %s is found', (_, text) => {
-    expect(typographySlips('en', text)).not.toEqual([]);
+    expect(typographyErrors('en', text)).not.toEqual([]);
   });
 
   it('lets good text pass', () => {
     const german =
       'Seit Proxmox VE 9.2 sind 8.760\u00a0h und „99,99\u202f%“ üblich – sagt Lektion 2.4 (ab 9.0).';
-    expect(typographySlips('de', german.replace('ab ', ''))).toEqual([]);
-    expect(typographySlips('de', 'Etwa ‚so‘, z.\u00a0B. auf Port 5405 mit 26.280\u00a0h.')).toEqual([]);
-    expect(typographySlips('en', 'It’s 8,760\u00a0h at “99.99\u202f%”.')).toEqual([]);
+    expect(typographyErrors('de', german.replace('ab ', ''))).toEqual([]);
+    expect(typographyErrors('de', 'Etwa ‚so‘, z.\u00a0B. auf Port 5405 mit 26.280\u00a0h.')).toEqual([]);
+    expect(typographyErrors('en', 'It’s 8,760\u00a0h at “99.99\u202f%”.')).toEqual([]);
   });
 
   it('finds filler phrases', () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { chosenIndexes, planOfDeck, stepsToPlay } from '../../../src/course/demo/plan.ts';
 import { DemoPlayer } from '../../../src/course/demo/player.ts';
 import { measurePowerCut } from '../../../src/course/exercise/facts/power-cut.ts';
-import { simulationStage } from '../../../src/course/script/stage.ts';
+import { simulationTarget } from '../../../src/course/script/stage.ts';
 import { DEFAULT_SEED } from '../../../src/course/start/start.ts';
 import { chosenSlides, totalSeconds, WEBINAR_SLIDES } from '../../../src/presenter/slides.ts';
 import { startSimulation } from '../../../src/shell/simulation.ts';
@@ -89,7 +89,7 @@ describe.each(['de', 'en'] as const)('the webinar (%s)', (lang) => {
 it('the bet is settled with the figures that the webinar’s demo measures', async () => {
   const simulation = startSimulation('empty-pair', DEFAULT_SEED);
   openSessions(simulation, 'en');
-  const player = new DemoPlayer(stepsToPlay(steps, chosen), simulationStage(simulation));
+  const player = new DemoPlayer(stepsToPlay(steps, chosen), simulationTarget(simulation));
   player.play();
   while (player.state.kind === 'playing') {
     if (player.next().kind === 'wait') simulation.apply({ kind: 'advance', ms: 250 });

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { fillPlaces, tableFor, textsFor } from '../../../src/i18n/texts.ts';
+import { fillPlaceholders, tableFor, textsFor } from '../../../src/i18n/texts.ts';
 
 const FOLDER = new URL('../../../content/i18n/', import.meta.url);
 const areas = readdirSync(FOLDER)
@@ -11,11 +11,12 @@ function table(area: string, lang: string): ReadonlyMap<string, string> {
   return new Map(Object.entries(JSON.parse(readFileSync(new URL(`${area}.${lang}.json`, FOLDER), 'utf8'))));
 }
 
-const placesOf = (text = '') => [...text.matchAll(/\{(\w+)\}/g)].map(([, place]) => place).sort();
+const placeholdersOf = (text = '') =>
+  [...text.matchAll(/\{(\w+)\}/g)].map(([, placeholder]) => placeholder).sort();
 
 describe('interface texts', () => {
   it('fill their placeholders and leave those without a value visible', () => {
-    expect(fillPlaces('{done} of {all}', { done: 2 })).toBe('2 of {all}');
+    expect(fillPlaceholders('{done} of {all}', { done: 2 })).toBe('2 of {all}');
   });
 
   it('are looked up in the chosen language', () => {
@@ -43,7 +44,7 @@ describe.each(areas)('the texts of %s', (area) => {
 
   it('have the same placeholders in both languages', () => {
     for (const [key, text] of german)
-      expect([key, placesOf(english.get(key))]).toEqual([key, placesOf(text)]);
+      expect([key, placeholdersOf(english.get(key))]).toEqual([key, placeholdersOf(text)]);
   });
 
   it('are never empty', () => {

@@ -3,27 +3,30 @@ import { describe, expect, it } from 'vitest';
 import { openClickLab } from './click-learner.ts';
 import { clusterLabs } from './learner.ts';
 
-const WAYS = [
+const HELP_KINDS = [
   ['Show me where', (learner) => learner.follow(), 'hints', 'click'],
   ['Do it for me', (learner) => learner.doIt(false), 'solutions', 'click'],
   ['Do it for me, typed', (learner) => learner.doIt(false), 'solutions', 'type'],
 ] as const;
 
 describe.each(clusterLabs.map((lab) => [lab.id, lab] as const))('%s', (_, lab) => {
-  it.each(WAYS)('is finished with “%s”, which leaves the questions open', async (_, take, kind, mode) => {
-    const learner = await openClickLab(lab, { mode });
-    for (const [index, step] of lab.steps.entries()) {
-      if (step.prediction) learner.guide.predict('');
-      take(learner);
-      // The next step may ask its questions at once.
-      if (step.questions.length > 0) {
-        expect(learner.view().questions, `${step.id}: ${learner.sentence()}`).toHaveLength(
-          step.questions.length,
-        );
-        learner.answer();
+  it.each(HELP_KINDS)(
+    'is finished with “%s”, which leaves the questions open',
+    async (_, take, kind, mode) => {
+      const learner = await openClickLab(lab, { mode });
+      for (const [index, step] of lab.steps.entries()) {
+        if (step.prediction) learner.guide.predict('');
+        take(learner);
+        // The next step may ask its questions at once.
+        if (step.questions.length > 0) {
+          expect(learner.view().questions, `${step.id}: ${learner.sentence()}`).toHaveLength(
+            step.questions.length,
+          );
+          learner.answer();
+        }
+        expect(learner.view().stepIndex, `${step.id}: ${learner.sentence()}`).toBe(index + 1);
       }
-      expect(learner.view().stepIndex, `${step.id}: ${learner.sentence()}`).toBe(index + 1);
-    }
-    expect(learner.help()).toEqual(lab.steps.map(() => kind));
-  });
+      expect(learner.help()).toEqual(lab.steps.map(() => kind));
+    },
+  );
 });

@@ -6,12 +6,12 @@ import type { Click } from '../../../src/course/web-interface/action.ts';
 import { controlOf, type Gesture } from '../../../src/course/web-interface/browser.ts';
 import { makeGesture } from '../../../src/course/web-interface/make-gesture.ts';
 import { nextGesture } from '../../../src/course/web-interface/next-gesture.ts';
-import { withAnswers } from '../../../src/course/web-interface/press.ts';
+import { withResponses } from '../../../src/course/web-interface/press.ts';
 import { ClickGuide } from '../../../src/widgets/activities/lab/click/click-guide.ts';
 import { faultControl, WAIT_CONTROL } from '../../../src/widgets/activities/lab/controls.ts';
 import { browserOf } from '../../../src/widgets/workbench/browser.ts';
 import { TICK_MS } from '../../../src/widgets/workbench/scene/page-clock.ts';
-import { clickStageOf } from '../../../src/widgets/workbench/web-interface/click-stage.ts';
+import { clickTargetOf } from '../../../src/widgets/workbench/web-interface/click-stage.ts';
 import { openLab } from './learner.ts';
 
 const TICKS_MAX = 20_000;
@@ -27,12 +27,12 @@ export async function openClickLab(source: Exercise | string, { mode = 'click', 
     (event) => events.push(event),
     goesOn,
   );
-  const { guide, scene, desk, view, untilPaused } = learner;
-  const stage = clickStageOf(scene, 'en');
+  const { guide, scene, terminals, view, untilPaused } = learner;
+  const stage = clickTargetOf(scene, 'en');
   afterTick = () => {
-    stage.browser = withAnswers(stage.browser, stage.world, stage.text);
+    stage.browser = withResponses(stage.browser, stage.world, stage.text);
   };
-  const clicks = new ClickGuide(guide, scene, desk, mode);
+  const clicks = new ClickGuide(guide, scene, terminals, mode);
   const leave = clicks.begin(() => () => {});
   const { marker } = browserOf(scene);
   const sentence = () => clicks.instruction.value?.sentence ?? '';
@@ -51,8 +51,8 @@ export async function openClickLab(source: Exercise | string, { mode = 'click', 
     expect(marker.value?.control).toBe(control);
     if (terminal !== undefined) {
       clicks.bringToFront({ host: terminal, isTerminal: true });
-      if (sentence().includes('Ctrl-C')) desk.press(terminal, { name: 'c', ctrl: true, alt: false });
-      else desk.run(terminal, line ?? '');
+      if (sentence().includes('Ctrl-C')) terminals.press(terminal, { name: 'c', ctrl: true, alt: false });
+      else terminals.run(terminal, line ?? '');
       untilPaused();
     } else if (button) {
       guide.inject(button.fault);
@@ -68,12 +68,12 @@ export async function openClickLab(source: Exercise | string, { mode = 'click', 
     }
   }
 
-  function tickUntil(isThere: () => boolean): void {
-    for (let ticks = 0; !isThere() && ticks < TICKS_MAX; ticks++) {
+  function tickUntil(isDone: () => boolean): void {
+    for (let ticks = 0; !isDone() && ticks < TICKS_MAX; ticks++) {
       clicks.tick(TICK_MS);
       scene.tick(TICK_MS);
     }
-    expect(isThere()).toBe(true);
+    expect(isDone()).toBe(true);
   }
 
   return {
@@ -98,14 +98,14 @@ export async function openClickLab(source: Exercise | string, { mode = 'click', 
     },
     /** Follows "Show me where" until the step is done or asks its questions. Returns the instructions shown. */
     follow(): string[] {
-      const said: string[] = [];
+      const instructions: string[] = [];
       clicks.showWhere();
       while (clicks.activity.value && (clicks.next || !view().isReached)) {
-        expect(said.length, said.slice(-4).join(' | ')).toBeLessThan(INSTRUCTIONS_MAX);
-        said.push(sentence());
+        expect(instructions.length, instructions.slice(-4).join(' | ')).toBeLessThan(INSTRUCTIONS_MAX);
+        instructions.push(sentence());
         obey();
       }
-      return said;
+      return instructions;
     },
     doIt(isAtOnce = true): void {
       clicks.doIt(isAtOnce);

@@ -24,8 +24,8 @@ async function openAt(id: string, stepId: string) {
 describe('the active tab', () => {
   it('is the web interface of the step’s node, or the terminal if the step has only Shell moves', async () => {
     expect((await openClickLab('L1.4')).browser().front).toBe('PMX2');
-    const { browser, desk } = await openClickLab('LAB-08');
-    expect([browser().front, desk.active.value]).toEqual([undefined, 'zeuge']);
+    const { browser, terminals } = await openClickLab('LAB-08');
+    expect([browser().front, terminals.active.value]).toEqual([undefined, 'zeuge']);
   });
 
   it('changes after a prediction, when the learner is in the guide', async () => {
@@ -119,7 +119,7 @@ describe('Show me where', () => {
     learner.type('PMX2', 'apt install -y corosync-qdevice');
     learner.make({ kind: 'tab', host: 'PMX2' });
     learner.clicks.showWhere();
-    expect([learner.browser().front, learner.desk.active.value]).toEqual([undefined, 'PMX1']);
+    expect([learner.browser().front, learner.terminals.active.value]).toEqual([undefined, 'PMX1']);
     expect(learner.follow().filter((sentence) => sentence.includes('PMX2'))).toEqual([]);
     expect(learner.view().stepIndex).toBe(2);
   });
@@ -159,9 +159,9 @@ describe('Do it for me', () => {
   it('stops when the learner types, and leaves no half line behind', async () => {
     const learner = await openClickLab('LAB-08');
     learner.clicks.doIt(false);
-    learner.tickUntil(() => learner.desk.shown.text !== '');
-    learner.desk.insert('zeuge', 'l');
-    expect([learner.clicks.activity.value, learner.desk.shown.text]).toEqual([undefined, 'l']);
+    learner.tickUntil(() => learner.terminals.shown.text !== '');
+    learner.terminals.insert('zeuge', 'l');
+    expect([learner.clicks.activity.value, learner.terminals.shown.text]).toEqual([undefined, 'l']);
   });
 
   it('skips what is done', async () => {

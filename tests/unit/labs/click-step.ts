@@ -7,9 +7,9 @@ import { contextOf, isAtLeast } from '../../../src/course/web-interface/action.t
 import { findAction } from '../../../src/course/web-interface/actions/index.ts';
 import { type Gesture, NEW_BROWSER, tabOf } from '../../../src/course/web-interface/browser.ts';
 import { isEditable } from '../../../src/course/web-interface/form.ts';
-import type { ClickStage } from '../../../src/course/web-interface/make-gesture.ts';
+import type { ClickTarget } from '../../../src/course/web-interface/make-gesture.ts';
 import { kindOf, MENUS } from '../../../src/course/web-interface/menus.ts';
-import type { Move } from '../../../src/course/web-interface/path.ts';
+import type { ClickPathMove } from '../../../src/course/web-interface/path.ts';
 import { readDialog } from '../../../src/course/web-interface/press.ts';
 import { runClicks } from '../../../src/course/web-interface/run.ts';
 import { latestRequest, requestError } from '../../../src/shell/requests.ts';
@@ -23,7 +23,7 @@ import { clusterViewTexts } from '../../../src/widgets/workbench/web-interface/t
 const text = clusterViewTexts('en');
 
 /** Returns the pages, rows and buttons of the active tab. */
-function inView({ browser, world }: ClickStage) {
+function inView({ browser, world }: ClickTarget) {
   const host = browser.front;
   const tab = tabOf(browser, host);
   const kind = kindOf(tab.resource);
@@ -43,7 +43,7 @@ function inView({ browser, world }: ClickStage) {
   };
 }
 
-function expectControl(stage: ClickStage, gesture: Gesture): void {
+function expectControl(stage: ClickTarget, gesture: Gesture): void {
   if (gesture.kind === 'page') expect(inView(stage).pages).toContain(gesture.page);
   if (gesture.kind === 'row') expect(inView(stage).rows).toContain(gesture.row);
   if (gesture.kind !== 'button') return;
@@ -53,14 +53,14 @@ function expectControl(stage: ClickStage, gesture: Gesture): void {
 }
 
 /** The path, written before the step began, must name each field as the open dialog does. */
-function expectDescribed({ browser, world }: ClickStage, gesture: Gesture, labels: readonly string[]): void {
+function expectDescribed({ browser, world }: ClickTarget, gesture: Gesture, labels: readonly string[]): void {
   if (gesture.kind !== 'field') return;
   const host = browser.front;
   const { fields } = readDialog({ world, host, text }, tabOf(browser, host).dialog).filled.form;
   expect(labels).toContain(fields.find((field) => field.name === gesture.name && isEditable(field)).label);
 }
 
-function labelsOf(moves: readonly Move[], world: ShellWorld): string[] {
+function labelsOf(moves: readonly ClickPathMove[], world: ShellWorld): string[] {
   const groups = moves.flatMap((move) => describeMove(move, world, 'en')?.groups ?? []);
   return groups.flatMap(({ fields }) => fields.map(({ label }) => label));
 }
@@ -68,7 +68,7 @@ function labelsOf(moves: readonly Move[], world: ShellWorld): string[] {
 /** Returns the errors of the requests that failed. */
 export function clickStep(step: Step, simulation: Simulation<ShellWorld>): string[] {
   const { id, goals, guards, timeoutMs } = step;
-  const stage: ClickStage = {
+  const stage: ClickTarget = {
     browser: NEW_BROWSER,
     text,
     apply: (input) => simulation.apply(input),

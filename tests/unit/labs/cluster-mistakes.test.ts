@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { Attempt } from '../../../src/course/exercise/attempt.ts';
 import { runAtOnce } from '../../../src/course/script/run.ts';
 import { parseSolution } from '../../../src/course/script/script.ts';
-import { simulationStage } from '../../../src/course/script/stage.ts';
+import { simulationTarget } from '../../../src/course/script/stage.ts';
 import { loadSimulation } from '../../../src/course/start/simulation.ts';
 import type { Start } from '../../../src/course/start/start.ts';
 import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
@@ -12,16 +12,16 @@ import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
 async function openAt(id: string, stepId?: string, start?: Start) {
   const lab = await loadExercise(id);
   const simulation = await loadSimulation(start ?? (lab.start as Start), loadSetup);
-  const attempt = new Attempt(lab, simulationStage(simulation));
+  const attempt = new Attempt(lab, simulationTarget(simulation));
   attempt.begin();
   while (attempt.step && attempt.step.id !== stepId) {
     expect(attempt.solve()).toBeUndefined();
-    for (const question of attempt.look().questions) attempt.settle(question.id);
+    for (const question of attempt.evaluate().questions) attempt.markAnswered(question.id);
     expect(attempt.advance()).toBe(true);
   }
   function play(...lines: string[]) {
     expect(runAtOnce(parseSolution(lines.join('\n')), simulation)).toBeUndefined();
-    const { goals, warnings, isReached } = attempt.look();
+    const { goals, warnings, isReached } = attempt.evaluate();
     return {
       isReached,
       ticked: goals.filter(({ isMet }) => isMet).map((goal) => goal.id),

@@ -21,7 +21,7 @@ const typed = (host: string, line: string) => (learner: Learner) => learner.type
 /** With a wrong link the command never ends, so the advice must come while it runs. */
 const join = (options: string) => (learner: Learner) => {
   for (const line of [`pvecm add 192.0.2.11 ${options}`, 'proxmox', 'yes']) {
-    learner.desk.run('PMX2', line);
+    learner.terminals.run('PMX2', line);
     learner.scene.advance(10_000);
   }
 };

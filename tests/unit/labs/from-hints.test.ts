@@ -6,12 +6,12 @@ import { isLrmActive } from '../../../src/course/exercise/facts/cluster.ts';
 import { type Command, commandsOf } from '../../../src/course/script/script.ts';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { allLabs, type Learner, clusterLabs as labs, openLab } from './learner.ts';
-import { expectSoundQuestion } from './sound-question.ts';
+import { expectValidQuestion } from './sound-question.ts';
 
 const splitCommands = (line: string) => (/^(for|while) /.test(line) ? [line] : line.split('; '));
 
 /** The commands in a hint, as patterns. A word in capitals stands for arguments, but never for an option. */
-function skeletons(hint: string): readonly RegExp[] {
+function commandPatterns(hint: string): readonly RegExp[] {
   return [...hint.matchAll(/`([a-z][^`]*)`/g)]
     .flatMap(([, code = '']) => splitCommands(code))
     .map((code) => code.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&').replace(/\b[A-Z]{3,}\b/g, '(?!-)(?:(?! -).)+'))
@@ -20,7 +20,7 @@ function skeletons(hint: string): readonly RegExp[] {
 
 /** The parts of the step's solution that its last hint spells out. */
 function hintedCommands({ solution, hints }: Step): readonly Command[] {
-  const patterns = skeletons(hints.at(-1) ?? '');
+  const patterns = commandPatterns(hints.at(-1) ?? '');
   return commandsOf(solution)
     .flatMap((command) => splitCommands(command.text).map((text) => ({ ...command, text })))
     .filter(({ text }) => patterns.some((pattern) => pattern.test(text.replace('man -P cat', 'man'))));
@@ -66,7 +66,7 @@ describe.each(labs.map((lab) => [lab.id, lab] as const))('%s', (_, lab) => {
     for (const [index, step] of lab.steps.entries()) {
       expect(learner.warnings(), step.id).toEqual([]);
       followHint(learner, step, (await loadExercise(lab.id, 'de')).steps[index]);
-      for (const question of learner.view().questions) expectSoundQuestion(question, 'en');
+      for (const question of learner.view().questions) expectValidQuestion(question, 'en');
       // The next step may ask its questions at once.
       if (step.questions.length > 0) learner.answer();
       expect(learner.view().stepIndex, step.id).toBe(index + 1);

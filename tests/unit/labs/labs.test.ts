@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { checkExercise } from '../../../src/cli/exercise/check.ts';
 import { LANGUAGES } from '../../../src/i18n/language.ts';
 import { CATALOG } from '../../../src/site/exercises/index.ts';
-import { typographySlips } from '../../../tools/content/typography.ts';
+import { typographyErrors } from '../../../tools/content/typography.ts';
 
 const written = CATALOG.filter(({ source }) => source);
 
@@ -30,7 +30,7 @@ describe.each(written)('$id', ({ kind, folder, source }) => {
   it('follows the typography of the course', () => {
     const prose = (text) => text.replace(/`[^`]*`/g, '');
     expect(
-      texts.flatMap(([lang, found]) => found.flatMap(([, text]) => typographySlips(lang, prose(text)))),
+      texts.flatMap(([lang, found]) => found.flatMap(([, text]) => typographyErrors(lang, prose(text)))),
     ).toEqual([]);
   });
 });

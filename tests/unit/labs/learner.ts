@@ -3,14 +3,14 @@
 import type { LabEvent } from '../../../src/course/exercise/credit.ts';
 import type { Exercise } from '../../../src/course/exercise/exercise.ts';
 import type { Command } from '../../../src/course/script/script.ts';
-import { tidySession } from '../../../src/course/script/tidy.ts';
+import { resetSession } from '../../../src/course/script/tidy.ts';
 import type { Fault } from '../../../src/simulator/hardware/types.ts';
 import { labIds, loadExercise } from '../../../src/site/exercises/index.ts';
 import { Guide } from '../../../src/widgets/activities/lab/guide.ts';
 import type { Fields } from '../../../src/widgets/ui/frame/fragment.ts';
 import { TICK_MS } from '../../../src/widgets/workbench/scene/page-clock.ts';
-import { stageOf } from '../../../src/widgets/workbench/scene/scene-stage.ts';
-import { Desk } from '../../../src/widgets/workbench/terminal/desk.ts';
+import { scriptTargetOf } from '../../../src/widgets/workbench/scene/scene-stage.ts';
+import { TerminalController } from '../../../src/widgets/workbench/terminal/desk.ts';
 import { openScene } from '../widgets/workbench/scene/open-scene.ts';
 
 export const allLabs = await Promise.all(labIds.map((id) => loadExercise(id)));
@@ -26,9 +26,9 @@ export async function openLab(
   const lab = typeof source === 'string' ? await loadExercise(source) : source;
   const scene = openScene(lab.id, { scenario: lab.start, lang: 'en', pace: 'paused' });
   await (link?.run ? scene.open(link.run) : scene.wake());
-  const stage = stageOf(scene);
-  const desk = new Desk(scene, Object.keys(stage.world.hardware.hosts));
-  const guide = new Guide(lab, scene, desk, report);
+  const stage = scriptTargetOf(scene);
+  const terminals = new TerminalController(scene, Object.keys(stage.world.hardware.hosts));
+  const guide = new Guide(lab, scene, terminals, report);
   scene.onTakeBack((kind) => guide.countHelp(kind));
   guide.begin(() => (scene.source ? link : undefined));
   await new Promise((resolve) => guide.view.subscribe(({ isReady }) => isReady && resolve(isReady)));
@@ -47,21 +47,21 @@ export async function openLab(
   }
 
   function enter(session: string, text: string): void {
-    desk.run(session, text);
+    terminals.run(session, text);
     untilPaused();
   }
 
   const learner = {
     scene,
     stage,
-    desk,
+    terminals,
     guide,
     untilPaused,
     goOn,
     view: () => guide.view.value,
     link: (): Fields => ({ run: scene.save() ?? '', ...guide.fields }),
     type(on: string, line: string, answers: Command['answers'] = []): void {
-      tidySession(stage, on);
+      resetSession(stage, on);
       enter(on, line);
       for (const _ of answers) {
         const answer = answers.find(({ to }) => stage.world.shell.sessions[on]?.promptText.includes(to));

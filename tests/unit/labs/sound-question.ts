@@ -6,7 +6,10 @@ import type { LocalQuestion } from '../../../src/course/quiz/local-question.ts';
 import { rightAnswer } from '../../../src/course/quiz/right-answer.ts';
 
 /** Returns the wrong answers that the question anticipates, each with its feedback. */
-function slipsOf(question: LocalQuestion, lang: 'de' | 'en'): readonly { answer: Answer; why: string }[] {
+function anticipatedMistakes(
+  question: LocalQuestion,
+  lang: 'de' | 'en',
+): readonly { answer: Answer; why: string }[] {
   if (question.type === 'numeric')
     return question.typical.map(({ value, why }) => ({
       answer: { kind: 'number', typed: formatNumber(value, lang, exact) },
@@ -19,7 +22,7 @@ function slipsOf(question: LocalQuestion, lang: 'de' | 'en'): readonly { answer:
 }
 
 /** Asserts that the right answer is accepted and each anticipated mistake is rejected with its feedback. */
-export function expectSoundQuestion(question: LocalQuestion, lang: 'de' | 'en'): void {
+export function expectValidQuestion(question: LocalQuestion, lang: 'de' | 'en'): void {
   const answer = rightAnswer(question, lang);
   const where = `${question.id}: ${JSON.stringify(answer)}`;
   if (question.type === 'numeric') expect(Number.isFinite(question.value), where).toBe(true);
@@ -35,8 +38,8 @@ export function expectSoundQuestion(question: LocalQuestion, lang: 'de' | 'en'):
   }
   // After a wrong yes or no, a statement could be read as agreement.
   if ('options' in question && /^(Ja,Nein|Yes,No)$/.test(question.options.map(({ text }) => text).join()))
-    expect(slipsOf(question, lang)[0]?.why, where).toMatch(/^(Prüfen Sie, ob|Check whether) /);
+    expect(anticipatedMistakes(question, lang)[0]?.why, where).toMatch(/^(Prüfen Sie, ob|Check whether) /);
   expect(grade(question, answer, lang), where).toMatchObject({ verdict: 'right' });
-  for (const { answer: slip, why } of slipsOf(question, lang))
-    expect(grade(question, slip, lang), `${where} ${why}`).toMatchObject({ verdict: 'wrong', why });
+  for (const { answer: mistake, why } of anticipatedMistakes(question, lang))
+    expect(grade(question, mistake, lang), `${where} ${why}`).toMatchObject({ verdict: 'wrong', why });
 }

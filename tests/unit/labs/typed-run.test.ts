@@ -12,7 +12,7 @@ import type { ShellWorld } from '../../../src/shell/types.ts';
 import { Simulation } from '../../../src/simulator/kernel/simulation.ts';
 import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
 import { allLabs } from './learner.ts';
-import { expectSoundQuestion } from './sound-question.ts';
+import { expectValidQuestion } from './sound-question.ts';
 
 /** Serialises values, key order and shared objects without using the code under test. */
 function describeGraph(world: unknown): string {
@@ -52,14 +52,14 @@ async function playBothWays(
 describe.each(allLabs)('$id', async ({ id, start, steps }) => {
   const translations = await Promise.all(LANGUAGES.map((lang) => loadExercise(id, lang)));
 
-  function expectSoundQuestions(index: number, world?: ShellWorld): void {
+  function expectValidQuestions(index: number, world?: ShellWorld): void {
     for (const { lang, steps } of translations)
-      for (const { ask } of steps[index].questions) expectSoundQuestion(ask(world), lang);
+      for (const { ask } of steps[index].questions) expectValidQuestion(ask(world), lang);
   }
 
   if (!start) {
     test('grades right and wrong answers', () => {
-      for (const index of steps.keys()) expectSoundQuestions(index);
+      for (const index of steps.keys()) expectValidQuestions(index);
     });
     return;
   }
@@ -71,7 +71,7 @@ describe.each(allLabs)('$id', async ({ id, start, steps }) => {
   });
 
   test('grades right and wrong answers, and runs identically from its prepared World', () =>
-    playBothWays(start, steps, expectSoundQuestions));
+    playBothWays(start, steps, expectValidQuestions));
 });
 
 test.each([

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { Attempt } from '../../../src/course/exercise/attempt.ts';
 import { runAtOnce } from '../../../src/course/script/run.ts';
 import { parseSolution } from '../../../src/course/script/script.ts';
-import { simulationStage } from '../../../src/course/script/stage.ts';
+import { simulationTarget } from '../../../src/course/script/stage.ts';
 import { loadSimulation } from '../../../src/course/start/simulation.ts';
 import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
 import { openLab } from './learner.ts';
@@ -11,10 +11,10 @@ import { openLab } from './learner.ts';
 /** Opens a lab at the beginning of a step. */
 async function open(id: string, stepId?: string) {
   const lab = await loadExercise(id, 'en');
-  const stage = simulationStage(await loadSimulation(lab.start, loadSetup));
+  const stage = simulationTarget(await loadSimulation(lab.start, loadSetup));
   const attempt = new Attempt(lab, stage);
   const answer = () => {
-    for (const question of attempt.look().questions) attempt.settle(question.id);
+    for (const question of attempt.evaluate().questions) attempt.markAnswered(question.id);
     expect(attempt.advance()).toBe(true);
   };
   attempt.begin();
@@ -26,7 +26,7 @@ async function open(id: string, stepId?: string) {
   const play = (...lines: readonly string[]) => {
     const script = lines.map((line) => (/^(@|PMX2#)/.test(line) ? line : `PMX1# ${line}`));
     expect(runAtOnce(parseSolution([...script, '@ advance 10s'].join('\n')), stage)).toBeUndefined();
-    return attempt.look();
+    return attempt.evaluate();
   };
   const printedSince = (from: number) =>
     stage.world.output
@@ -200,7 +200,7 @@ it.each([
   ['LAB-07', 'move', 'There is not enough space.', /cannot remove raidz1-0: out of space/],
 ])('%s, %s: the prediction "%s" agrees with the output', async (id, step, right, output) => {
   const { stage, attempt, answer, printedSince } = await open(id, step);
-  expect(attempt.look().outcome).toBeUndefined();
+  expect(attempt.evaluate().outcome).toBeUndefined();
   const from = stage.world.output.length;
   attempt.solve();
   answer();

@@ -5,7 +5,7 @@
 import fc from 'fast-check';
 import { poolStateOf } from '../../../src/course/exercise/facts/pools.ts';
 import type { GuestSpec, Start } from '../../../src/course/start/start.ts';
-import { enliven, typeLine } from '../../../src/course/worlds/start.ts';
+import { createShellEngine, typeLine } from '../../../src/course/worlds/start.ts';
 import { COLLECT_COMMAND } from '../../../src/my-cluster/collect-command.ts';
 import type { Failure } from '../../../src/my-cluster/report/types.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
@@ -17,13 +17,13 @@ import type { ClusterSpec, HostSpec } from '../../../src/simulator/scenario.ts';
 import { ownCluster } from '../../../src/simulator/scenarios/own-cluster.ts';
 
 export const SHAPES = {
-  pair: { nodes: 2, bond: 'cluster', ceph: 'none' },
-  dualNode: { nodes: 2, bond: 'qdevice', ceph: 'none' },
-  trio: { nodes: 3, bond: 'cluster', ceph: 'none' },
-  fourWithQdevice: { nodes: 4, bond: 'qdevice', ceph: 'none' },
-  ceph: { nodes: 3, bond: 'cluster', ceph: 'running' },
-  cephOnLan: { nodes: 3, bond: 'cluster', ceph: 'running' },
-  nas: { nodes: 3, bond: 'cluster', ceph: 'none' },
+  pair: { nodes: 2, topology: 'cluster', ceph: 'none' },
+  dualNode: { nodes: 2, topology: 'qdevice', ceph: 'none' },
+  trio: { nodes: 3, topology: 'cluster', ceph: 'none' },
+  fourWithQdevice: { nodes: 4, topology: 'qdevice', ceph: 'none' },
+  ceph: { nodes: 3, topology: 'cluster', ceph: 'running' },
+  cephOnLan: { nodes: 3, topology: 'cluster', ceph: 'running' },
+  nas: { nodes: 3, topology: 'cluster', ceph: 'none' },
 } as const;
 
 const FIRST = 101;
@@ -164,7 +164,7 @@ export function startOf({ shape, vdevs, extras, faults, seed }: Design): Start {
 }
 
 export function collect(base: ShellWorld): string {
-  const engine = enliven(cloneWorld(base, ['events', 'output']));
+  const engine = createShellEngine(cloneWorld(base, ['events', 'output']));
   typeLine(engine, 'PMX1', COLLECT_COMMAND);
   engine.runUntil(engine.world.kernel.nowMs + 90_000);
   return engine.world.output
@@ -197,7 +197,7 @@ export function faultOf(
 
 /** Injects the fault and returns its effect on quorum, the pool and each guest that was responding. */
 export function play(base: ShellWorld, fault: Fault) {
-  const engine = enliven(cloneWorld(base, ['events', 'output']));
+  const engine = createShellEngine(cloneWorld(base, ['events', 'output']));
   const sinceMs = base.kernel.nowMs;
   engine.apply({ kind: 'hardware.fault', fault });
   engine.runUntil(sinceMs + (fault.kind === 'pull-disk' ? 90_000 : 360_000));

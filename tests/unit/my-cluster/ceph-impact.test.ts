@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { buildStart } from '../../../src/course/start/build.ts';
 import { startSchema } from '../../../src/course/start/schema.ts';
-import { enliven, typeLine } from '../../../src/course/worlds/start.ts';
+import { createShellEngine, typeLine } from '../../../src/course/worlds/start.ts';
 import { anonymise } from '../../../src/my-cluster/anonymise.ts';
 import type { Cluster } from '../../../src/my-cluster/inventory.ts';
 import { type CephLoss, cephImpact } from '../../../src/my-cluster/report/ceph.ts';
@@ -114,7 +114,7 @@ function build(cluster: Cluster): ShellWorld {
 /** The I/O state that a client on another node sees during the first three minutes. */
 function simulatedState(base: ShellWorld, cluster: Cluster, id: string): string {
   const failure = failuresOf(cluster).find((each) => each.id === id);
-  const engine = enliven(cloneWorld(base, ['events', 'output']));
+  const engine = createShellEngine(cloneWorld(base, ['events', 'output']));
   const { world } = engine;
   for (const fault of failure ? faultsOf(cluster, failure) : [])
     engine.apply({ kind: 'hardware.fault', fault });
@@ -166,7 +166,7 @@ describe('the simulated copy', () => {
       size: 2,
     };
     const cluster = clusterOf(cephPaste(design).replace(/ 3( .*osd\.)3/, ' 7$17'));
-    const engine = enliven(build(cluster));
+    const engine = createShellEngine(build(cluster));
     const commands = ['ceph -s', 'ceph osd df tree', 'pveceph pool ls | cat', 'cat /etc/network/interfaces'];
     const printed = commands.map((command) => {
       const before = engine.world.output.length;

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { DUAL_NODE } from '../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
-import { buildWorld, enliven, typeLine } from '../../../src/course/worlds/start.ts';
+import { buildWorld, createShellEngine, typeLine } from '../../../src/course/worlds/start.ts';
 import { COLLECT_COMMAND } from '../../../src/my-cluster/collect-command.ts';
 import type { Inventory } from '../../../src/my-cluster/inventory.ts';
 import { CLUSTER_TOPICS, NODE_TOPICS } from '../../../src/my-cluster/topics.ts';
@@ -12,7 +12,7 @@ import { imported } from './support.ts';
 
 /** Everything that the terminal shows, including the prompt and the command itself. */
 function collect(base: ShellWorld, lines: readonly string[] = [COLLECT_COMMAND]): string {
-  const engine = enliven(cloneWorld(base, ['events', 'output']));
+  const engine = createShellEngine(cloneWorld(base, ['events', 'output']));
   for (const line of lines) typeLine(engine, 'PMX1', line);
   engine.runUntil(base.kernel.nowMs + 30_000);
   return engine.world.output

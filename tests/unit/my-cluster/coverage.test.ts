@@ -1,7 +1,7 @@
 /** Tests which topics of a paste count as completely read, and which input problems are reported. */
 import { describe, expect, it } from 'vitest';
 import { inventorySchema } from '../../../src/my-cluster/inventory.ts';
-import { conforming } from '../../../src/my-cluster/resolve/conform.ts';
+import { conformToSchema } from '../../../src/my-cluster/resolve/conform.ts';
 import { corosyncConf, imported } from './support.ts';
 
 const PAIR = corosyncConf(['elm', 'oak']);
@@ -146,7 +146,7 @@ it.each([
 it('drops values that do not fit the schema, and reports that', () => {
   const whole = inventory(POOL);
   const pools = whole.pools.map((pool) => ({ ...pool, name: 'a b' }));
-  const result = conforming({ ...whole, tokenMs: 1, pools });
+  const result = conformToSchema({ ...whole, tokenMs: 1, pools });
   expect(inventorySchema.safeParse(result).success).toBe(true);
   expect([result.tokenMs, result.pools, result.flaws?.length]).toEqual([undefined, [], 1]);
 });

@@ -19,7 +19,7 @@ export function copyAfter(cluster: Cluster, failure: Failure): Readonly<ShellWor
 }
 
 /** The node on which clients reach the guest. */
-export function placeOf(world: Readonly<ShellWorld>, id: number): string | undefined {
+export function servingNodeOf(world: Readonly<ShellWorld>, id: number): string | undefined {
   if (lastOutage(world, String(id))?.obstacle) return undefined;
   return Object.keys(world.guests.running).find((node) => answersOn(world, node, String(id)));
 }
@@ -31,7 +31,7 @@ export function disagreements(cluster: Cluster, row: Row) {
     const outcome = row.guests.find((guest) => guest.id === id)?.outcome;
     if (outcome?.kind === 'unknown') return [];
     const expected = outcome?.kind === 'down' ? undefined : outcome?.kind === 'back' ? outcome.node : node;
-    const found = placeOf(world, id);
+    const found = servingNodeOf(world, id);
     return found === expected ? [] : [{ id, failure: row.failure.id, outcome, found }];
   });
 }

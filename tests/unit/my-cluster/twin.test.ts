@@ -13,7 +13,7 @@ import { simulatedGuests } from '../../../src/my-cluster/twin/guests.ts';
 import { twinStart } from '../../../src/my-cluster/twin/start.ts';
 import { play } from '../shell/damage/play.ts';
 import { rowsOf } from './support.ts';
-import { copyAfter, disagreements, placeOf } from './twin-support.ts';
+import { copyAfter, disagreements, servingNodeOf } from './twin-support.ts';
 
 const NAMES = ['a', 'b', 'c'];
 const NODES: Inventory['nodes'] = NAMES.map((name, at) => ({
@@ -111,8 +111,8 @@ describe('the simulated copy of a pasted cluster', () => {
   ])('agrees with the report on a node failure with %s', (_, inventory, target) => {
     const cluster = clusterWith(inventory);
     const row = rowOf(cluster, 'node:a');
-    expect(placeOf(simulationOf(twinStart(cluster)).world, 100)).toBe('a');
-    expect(placeOf(copyAfter(cluster, row.failure), 100)).toBe(target);
+    expect(servingNodeOf(simulationOf(twinStart(cluster)).world, 100)).toBe('a');
+    expect(servingNodeOf(copyAfter(cluster, row.failure), 100)).toBe(target);
     expect(disagreements(cluster, row)).toEqual([]);
   });
 

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { Lead } from '../../../src/presenter/sync/lead.ts';
+import { LeaderElection } from '../../../src/presenter/sync/lead.ts';
 
 /** Stubs `BroadcastChannel` so that messages between windows arrive only when the returned function is called. */
 function slowWindows(ids) {
@@ -33,10 +33,10 @@ it.each([
   [2, 1],
 ])('a busy window that reloads does not replace the window in use as the leader (%i, %i)', (...ids) => {
   const deliver = slowWindows(ids);
-  const speaker = new Lead('talk');
+  const speaker = new LeaderElection('talk');
   vi.advanceTimersByTime(1000);
   speaker.claim();
-  const audience = new Lead('talk');
+  const audience = new LeaderElection('talk');
   vi.advanceTimersByTime(1000);
   expect(audience.isLeading.value).toBe(true);
   deliver();

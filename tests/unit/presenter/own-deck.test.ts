@@ -11,7 +11,7 @@ import { readSeconds } from '../../../src/presenter/builder/fields.tsx';
 import { runInLink } from '../../../src/presenter/builder/Recorder.tsx';
 import { DECK_FILE, parseDeck, serializeDeck } from '../../../src/presenter/own/deck.ts';
 import { deckProblemText } from '../../../src/presenter/own/problem-text.ts';
-import { Show } from '../../../src/presenter/show.ts';
+import { SlideShow } from '../../../src/presenter/show.ts';
 import { parsePublicAddress, toPublic } from '../../../src/widgets/ui/frame/public-address.ts';
 
 const input = { kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX1' } };
@@ -181,7 +181,7 @@ it('moves the audience’s link to the public address', () => {
 });
 
 it('reveals a slide step by step, and returns to its end', () => {
-  const show = new Show(
+  const show = new SlideShow(
     [
       { id: 'a', reveals: 2 },
       { id: 'b', reveals: 0 },

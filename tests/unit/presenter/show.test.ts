@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Show } from '../../../src/presenter/show.ts';
+import { SlideShow } from '../../../src/presenter/show.ts';
 import { chosenSlides, type SlideInfo, toChoice } from '../../../src/presenter/slides.ts';
 import { timingOf } from '../../../src/presenter/timing.ts';
 
@@ -53,7 +53,7 @@ describe('the slides of a talk', () => {
 
 describe('a slide show', () => {
   it('stays on its first and last slide', () => {
-    const show = new Show(TALK, '16:9', () => 0);
+    const show = new SlideShow(TALK, '16:9', () => 0);
     show.move(-1);
     expect(show.state.value.slide).toBe('one');
     show.goTo(99);
@@ -63,7 +63,7 @@ describe('a slide show', () => {
 
   it('starts its clock with the first move and times each slide separately', () => {
     let nowMs = 1000;
-    const show = new Show(TALK, '16:9', () => nowMs);
+    const show = new SlideShow(TALK, '16:9', () => nowMs);
     expect(show.state.value.startedAtMs).toBeUndefined();
     show.move(1);
     nowMs = 61_000;
@@ -72,7 +72,7 @@ describe('a slide show', () => {
   });
 
   it('ends the black screen on the next move', () => {
-    const show = new Show(TALK, '16:9', () => 0);
+    const show = new SlideShow(TALK, '16:9', () => 0);
     show.toggleDark();
     expect(show.state.value.isDark).toBe(true);
     show.move(1);
@@ -80,7 +80,7 @@ describe('a slide show', () => {
   });
 
   it('zooms in on a point and out again', () => {
-    const show = new Show(TALK, '16:9', () => 0);
+    const show = new SlideShow(TALK, '16:9', () => 0);
     show.toggleZoom({ x: 0.2, y: 0.8 });
     expect(show.state.value.zoomedTo).toEqual({ x: 0.2, y: 0.8 });
     show.toggleZoom({ x: 0.9, y: 0.9 });

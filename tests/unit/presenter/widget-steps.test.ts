@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Show } from '../../../src/presenter/show.ts';
+import { SlideShow } from '../../../src/presenter/show.ts';
 
 /** Three slides. The second has `reveals` and a widget with three steps, which shows step `at` (-1: other settings). */
 function deck(at: number, reveals = 0) {
@@ -13,7 +13,7 @@ function deck(at: number, reveals = 0) {
     isOfTalk: true,
     reveals: id === 'b' ? reveals : 0,
   }));
-  const show = new Show(
+  const show = new SlideShow(
     slides,
     '16:9',
     () => 0,

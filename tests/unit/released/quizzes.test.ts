@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { parseLearned } from '../../../src/course/cards/saved-cards.ts';
+import { parseCardHistory } from '../../../src/course/cards/saved-cards.ts';
 import { byKey } from '../../../src/course/quiz/local-bank.ts';
-import { presentId, wrongIds } from '../../../src/course/quiz/round.ts';
+import { currentQuestionId, wrongIds } from '../../../src/course/quiz/round.ts';
 import { parseRound, withKnownQuestions } from '../../../src/course/quiz/saved-round.ts';
 import { migrate } from '../../../src/course/record/migrate.ts';
 import { readSection } from '../../../src/course/record/record.ts';
@@ -21,7 +21,7 @@ test.each(samplesOf('quiz'))(
     expect(withKnownQuestions(round, questions)).toBe(round);
     expect(wrongIds(round, questions)).toEqual(round.missed);
 
-    const asked = questions.get(presentId(round));
+    const asked = questions.get(currentQuestionId(round));
     expect(plain(asked?.question)).toBe(plain(expected.shown.asked));
     const chosen = round.given[asked?.id]?.chosen ?? [];
     for (const at of chosen)
@@ -32,7 +32,7 @@ test.each(samplesOf('quiz'))(
 test.each(samplesOf('cards'))('$name keeps every card', ({ local }) => {
   const cards = [...readSection(migrate(local).record, 'cards')].map(([id, card]) => [
     id,
-    parseLearned(card),
+    parseCardHistory(card),
   ]);
   expect(Object.fromEntries(cards)).toEqual(JSON.parse(local['quorate.cards']).cards);
 });

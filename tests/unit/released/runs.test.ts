@@ -5,7 +5,10 @@ import { simulationOf } from '../../../src/course/start/simulation.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import { isOf } from '../../../src/simulator/story/readings.ts';
 import { loadTickets } from '../../../src/site/exercises/tickets.ts';
-import { decodeBenchStart, startWithBench } from '../../../src/widgets/workbench/scene/bench-link.ts';
+import {
+  decodeZfsSandboxStart,
+  startWithZfsSandbox,
+} from '../../../src/widgets/workbench/scene/bench-link.ts';
 import {
   fieldsOf,
   LINKS,
@@ -20,9 +23,9 @@ import { openRun } from '../course/run/open-run.ts';
 async function worldOf(sample: Sample): Promise<ShellWorld> {
   const fields = fieldsOf(sample);
   if (fields.run) return (await openRun(fields.run)).world;
-  const bench = decodeBenchStart(fields);
+  const bench = decodeZfsSandboxStart(fields);
   if (!bench.ok) throw new Error(bench.problem);
-  return simulationOf(startWithBench({ cluster: 'pair-qdevice' }, 'PMX1', bench.start)).world;
+  return simulationOf(startWithZfsSandbox({ cluster: 'pair-qdevice' }, 'PMX1', bench.start)).world;
 }
 
 function brokenParts({ hardware }: ShellWorld): string[] {

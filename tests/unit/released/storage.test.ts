@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { migrate } from '../../../src/course/record/migrate.ts';
 import { readEntry, readSection } from '../../../src/course/record/record.ts';
 import { findLesson } from '../../../src/site/course/course-map.ts';
-import { readWager, writeWager } from '../../../src/widgets/study/bet/model.ts';
+import { readBet, writeBet } from '../../../src/widgets/study/bet/model.ts';
 import { samplesOf } from '../../released/samples.ts';
 
 const lessonAt = (path: string) => findLesson(path.slice(1, -1))?.lesson.id;
@@ -15,6 +15,6 @@ test.each(samplesOf('progress'))('$name names the same lessons', ({ local, expec
 
 test.each(samplesOf('durations'))('$name keeps its values', ({ local }) => {
   const text = local?.['quorate.wager'] ?? '';
-  const stored = readWager(text);
-  expect(stored.kind === 'placed' && writeWager(stored.wager)).toBe(text);
+  const stored = readBet(text);
+  expect(stored.kind === 'placed' && writeBet(stored.wager)).toBe(text);
 });

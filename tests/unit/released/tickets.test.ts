@@ -9,7 +9,7 @@ import { CATALOG } from '../../../src/site/exercises/index.ts';
 import { collectTickets } from '../../../src/site/exercises/tickets.ts';
 import * as space from '../../released/ticket-space.ts';
 import * as thirdVote from '../../released/ticket-third-vote.ts';
-import { begin, incidentFor, TICKETS } from '../labs/drills/play.ts';
+import { beginIncident, incidentFor, TICKETS } from '../labs/drills/play.ts';
 
 const modules = new Map([
   ['space', space],
@@ -37,7 +37,7 @@ describe.each(adapted)('$path', (ticket) => {
       expect(incident.start).toEqual(builtIn.start);
       expect(incident.step.goals[1]?.text).toMatch(/^Alle VMs/);
 
-      const run = begin(incident);
+      const run = beginIncident(incident);
       for (const { script } of incident.clues) run.play(script);
       expect(run.debrief()).toMatchObject({
         isRestored: false,
@@ -47,7 +47,7 @@ describe.each(adapted)('$path', (ticket) => {
       run.play('@ advance 3m');
       expect(run.debrief()).toMatchObject({ isRestored: true, harms: [] });
 
-      const trapped = begin(incident);
+      const trapped = beginIncident(incident);
       trapped.play(incident.trap.script);
       trapped.play('@ advance 3m');
       expect(trapped.debrief().harms.map(({ id }) => id)).toContain(incident.trap.harm);
@@ -58,7 +58,7 @@ describe.each(adapted)('$path', (ticket) => {
 
 it('lets a ticket call the released goals and harms itself', () => {
   const incident = incidentFor('space-1');
-  const { simulation, play } = begin(incident);
+  const { simulation, play } = beginIncident(incident);
   const holding = () => {
     const { world } = simulation;
     const evidence = { ...incident, world, startMs: takeoverMs(world), events: eventsSinceStart(world) };

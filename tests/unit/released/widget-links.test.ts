@@ -12,7 +12,7 @@ import {
 import { rulerCodec } from '../../../src/widgets/explorables/availability/nines-ruler/settings.ts';
 import { yearsCodec } from '../../../src/widgets/explorables/availability/thousand-years/settings.ts';
 import {
-  arenaCodec,
+  comparisonCodec,
   presetSettings,
 } from '../../../src/widgets/explorables/availability/three-worlds/settings.ts';
 import {
@@ -25,7 +25,7 @@ import { codecFor as votesCodec } from '../../../src/widgets/explorables/cluster
 import { codec as replicationCodec } from '../../../src/widgets/explorables/cluster/replication/settings.ts';
 import { gameCodec } from '../../../src/widgets/explorables/zfs/expansion-game/settings.ts';
 import { fillCodec } from '../../../src/widgets/explorables/zfs/fill-level/settings.ts';
-import { journeyCodec } from '../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
+import { planRequestCodec } from '../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
 import { codec as rebuildCodec } from '../../../src/widgets/explorables/zfs/rebuild-risk/settings.ts';
 import { removeCodec } from '../../../src/widgets/explorables/zfs/remove-check/settings.ts';
 import { builderCodec } from '../../../src/widgets/explorables/zfs/vdev-builder/settings.ts';
@@ -34,11 +34,11 @@ import type { SettingsCodec } from '../../../src/widgets/ui/frame/useLinkedSetti
 import { fieldsOf, LINKS, linkKind, samplesOf } from '../../released/samples.ts';
 
 const CODECS: readonly SettingsCodec<unknown>[] = [
-  arenaCodec('arena', presetSettings('F3')),
+  comparisonCodec('arena', presetSettings('F3')),
   blockCodec('block-builder', presetDiagrams(String).chain),
   calculatorCodec('calculator', calculatorPresets.server),
   fillCodec('fill-level'),
-  ...Object.values(puzzles).map((puzzle) => journeyCodec('from-a-to-b', puzzle)),
+  ...Object.values(puzzles).map((puzzle) => planRequestCodec('from-a-to-b', puzzle)),
   rulerCodec('nines-ruler', 'year'),
   ...Object.values(presets).map((preset) => removeCodec('remove-check', preset)),
   timelineCodec('timeline-scale', timelinePresets.tight),

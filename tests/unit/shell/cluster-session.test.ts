@@ -1,10 +1,10 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { shellDefinition } from '../../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
-import type { Definition } from '../../../src/simulator/kernel/simulation.ts';
+import type { SimulationDefinition } from '../../../src/simulator/kernel/simulation.ts';
 import { Simulation } from '../../../src/simulator/kernel/simulation.ts';
 
-let definition: Definition<ShellWorld>;
+let definition: SimulationDefinition<ShellWorld>;
 beforeAll(() => {
   definition = shellDefinition('pair', 1);
 });

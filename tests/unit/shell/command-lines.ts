@@ -305,7 +305,7 @@ const noise = fc.oneof(
 );
 
 /** One terminal input: about two thirds plausible command lines, one third noise, and occasionally a control key. */
-export const keystroke = fc.oneof(
+export const terminalInput = fc.oneof(
   { weight: 60, arbitrary: redirected.map((text) => ({ kind: 'line' as const, text })) },
   { weight: 30, arbitrary: noise.map((text) => ({ kind: 'line' as const, text: text.replace(/\n/g, ' ') })) },
   {

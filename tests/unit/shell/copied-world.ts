@@ -3,22 +3,25 @@
  */
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import { createEngine, type Engine } from '../../../src/simulator/kernel/engine.ts';
-import type { Definition } from '../../../src/simulator/kernel/simulation.ts';
+import type { SimulationDefinition } from '../../../src/simulator/kernel/simulation.ts';
 import type { Input } from '../../../src/simulator/kernel/types.ts';
 
 /** An input, including `advance`, which lets time pass. */
-export type Step = Input;
+export type InputStep = Input;
 
-function enliven(definition: Definition<ShellWorld>, world: ShellWorld): Engine<ShellWorld> {
+function engineFor(definition: SimulationDefinition<ShellWorld>, world: ShellWorld): Engine<ShellWorld> {
   return createEngine(
     world,
-    definition.rooms.map((make) => make()),
+    definition.subsystems.map((make) => make()),
   );
 }
 
 /** Applies all steps in one uninterrupted run. */
-export function inOneGo(definition: Definition<ShellWorld>, steps: readonly Step[]): ShellWorld {
-  const engine = enliven(definition, definition.start());
+export function runUninterrupted(
+  definition: SimulationDefinition<ShellWorld>,
+  steps: readonly InputStep[],
+): ShellWorld {
+  const engine = engineFor(definition, definition.start());
   for (const step of steps) {
     if (step.kind === 'advance') engine.runUntil(engine.world.kernel.nowMs + step.ms);
     else engine.apply(step);
@@ -34,20 +37,20 @@ function throughJson(world: ShellWorld): ShellWorld {
  * Applies the steps, resuming from a copy of the World after each input and every `pieceMs` of simulated time.
  * `chances` counts these moments, `copies` those at which the World could be copied.
  */
-export function copiedAtEachStep(
-  definition: Definition<ShellWorld>,
-  steps: readonly Step[],
+export function runWithCopies(
+  definition: SimulationDefinition<ShellWorld>,
+  steps: readonly InputStep[],
   pieceMs: number,
   copyOf = throughJson,
 ): { readonly world: ShellWorld; readonly copies: number; readonly chances: number } {
-  let engine = enliven(definition, definition.start());
+  let engine = engineFor(definition, definition.start());
   let copies = 0;
   let chances = 0;
   const copy = () => {
     chances++;
     if (!engine.isRestorable()) return;
     copies++;
-    engine = enliven(definition, copyOf(engine.world));
+    engine = engineFor(definition, copyOf(engine.world));
   };
   for (const step of steps) {
     if (step.kind !== 'advance') engine.apply(step);

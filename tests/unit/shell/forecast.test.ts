@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { type Forecast, forecast } from '../../../src/shell/forecast.ts';
 import { Console } from './programs/system/console.ts';
 
-function foretold(terminal: Console, ...vmids: readonly string[]): Forecast {
+function runForecast(terminal: Console, ...vmids: readonly string[]): Forecast {
   const steps = forecast(terminal.world, vmids);
   for (;;) {
     const { done, value } = steps.next();
@@ -14,7 +14,7 @@ function foretold(terminal: Console, ...vmids: readonly string[]): Forecast {
 function clusterWithGuest(): Console {
   const terminal = new Console('trio');
   terminal.run('PMX1', ['qm create 100 --name web', 'ha-manager add vm:100']);
-  terminal.pass(120_000);
+  terminal.advance(120_000);
   return terminal;
 }
 
@@ -22,15 +22,15 @@ describe('the forecast', () => {
   it('predicts the millisecond and the node at which a failed guest responds again', () => {
     const terminal = clusterWithGuest();
     terminal.fault({ kind: 'power-off', host: 'PMX1' });
-    terminal.pass(12_345);
+    terminal.advance(12_345);
     const before = structuredClone(terminal.world.kernel);
-    const back = foretold(terminal, '100').get('100');
+    const back = runForecast(terminal, '100').get('100');
     expect(terminal.world.kernel).toEqual(before);
     if (!back) throw new Error('It never comes back.');
     const answers = () => Object.values(terminal.world.guests.answering['100'] ?? []).at(-1);
-    terminal.pass(back.atMs - terminal.world.kernel.nowMs - 1);
+    terminal.advance(back.atMs - terminal.world.kernel.nowMs - 1);
     expect(answers()?.untilAtMs).toBeDefined();
-    terminal.pass(1);
+    terminal.advance(1);
     expect(answers()).toEqual({ host: back.host, sinceMs: back.atMs });
     expect(back.host).not.toBe('PMX1');
   });
@@ -38,6 +38,6 @@ describe('the forecast', () => {
   it('omits a guest that is never restarted', () => {
     const terminal = clusterWithGuest();
     for (const host of ['PMX1', 'PMX2']) terminal.fault({ kind: 'power-off', host });
-    expect(foretold(terminal, '100').size).toBe(0);
+    expect(runForecast(terminal, '100').size).toBe(0);
   });
 });

@@ -1,7 +1,7 @@
 /** Generators of random input for several terminals, with long-running foreground programs. */
 import fc from 'fast-check';
 import type { Input } from '../../../src/simulator/kernel/types.ts';
-import { keystroke } from './command-lines.ts';
+import { terminalInput } from './command-lines.ts';
 
 const program = fc.constantFrom(
   ...['ping PMX2', 'ping -i 0.4 PMX1', 'ping -c 4 zeuge', 'ping -O -w 20 10.10.10.12', 'sleep 7', 'sleep 40'],
@@ -85,7 +85,7 @@ const session = fc.constantFrom('PMX1', 'PMX1', 'PMX2', 'second');
 const host = fc.constantFrom('PMX2', 'PMX2', 'zeuge', 'PMX1');
 
 /** One random input: a command line, a key, a login, a power change or a time advance. */
-export const work: fc.Arbitrary<Input> = fc.oneof(
+export const randomInput: fc.Arbitrary<Input> = fc.oneof(
   {
     weight: 6,
     arbitrary: fc.record({ kind: fc.constant('shell.line' as const), session, text: foreground }),
@@ -93,7 +93,7 @@ export const work: fc.Arbitrary<Input> = fc.oneof(
   {
     weight: 3,
     arbitrary: fc
-      .tuple(session, keystroke)
+      .tuple(session, terminalInput)
       .map(
         ([id, stroke]): Input =>
           stroke.kind === 'line'

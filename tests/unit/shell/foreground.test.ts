@@ -3,16 +3,20 @@ import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { shellDefinition } from '../../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
-import { type Definition, type Journal, Simulation } from '../../../src/simulator/kernel/simulation.ts';
+import {
+  type Journal,
+  Simulation,
+  type SimulationDefinition,
+} from '../../../src/simulator/kernel/simulation.ts';
 import type { Input } from '../../../src/simulator/kernel/types.ts';
-import { copiedAtEachStep, inOneGo } from './copied-world.ts';
-import { logins, work } from './foreground-lines.ts';
+import { runUninterrupted, runWithCopies } from './copied-world.ts';
+import { logins, randomInput } from './foreground-lines.ts';
 
-const PIECE_MS = 2_700;
+const COPY_INTERVAL_MS = 2_700;
 const SEED = 20261127;
 const STEPS = { minLength: 20, maxLength: 40 };
 
-let definition: Definition<ShellWorld>;
+let definition: SimulationDefinition<ShellWorld>;
 beforeAll(() => {
   definition = shellDefinition('pair-qdevice', 5);
 });
@@ -24,7 +28,7 @@ function played(inputs: readonly Input[]): Simulation<ShellWorld> {
 }
 
 /** Replays a journal in a new simulation that has never been rewound. */
-function fresh({ entries, endMs }: Journal): Simulation<ShellWorld> {
+function freshReplay({ entries, endMs }: Journal): Simulation<ShellWorld> {
   const simulation = new Simulation(definition);
   for (const { atMs, input } of entries) {
     simulation.apply({ kind: 'advance', ms: atMs - simulation.nowMs });
@@ -39,9 +43,9 @@ describe('a random run with foreground programs', () => {
     let copies = 0;
     let chances = 0;
     fc.assert(
-      fc.property(fc.array(work, STEPS), (inputs) => {
-        const copied = copiedAtEachStep(definition, [...logins, ...inputs], PIECE_MS);
-        const expected = inOneGo(definition, [...logins, ...inputs]);
+      fc.property(fc.array(randomInput, STEPS), (inputs) => {
+        const copied = runWithCopies(definition, [...logins, ...inputs], COPY_INTERVAL_MS);
+        const expected = runUninterrupted(definition, [...logins, ...inputs]);
         expect(JSON.stringify(copied.world)).toBe(JSON.stringify(expected));
         copies += copied.copies;
         chances += copied.chances;
@@ -53,17 +57,17 @@ describe('a random run with foreground programs', () => {
 
   it('equals a fresh replay byte for byte after a rewind to any position or time, and continues identically', () => {
     fc.assert(
-      fc.property(fc.array(work, STEPS), fc.nat(40), fc.nat(1_000), (inputs, position, perMille) => {
+      fc.property(fc.array(randomInput, STEPS), fc.nat(40), fc.nat(1_000), (inputs, position, perMille) => {
         const simulation = played(inputs);
         const { entries, endMs } = simulation.journal;
         const kept = entries.slice(0, Math.min(position, entries.length));
         simulation.rewindToPosition(kept.length);
-        const there = fresh({ entries: kept, endMs: kept.at(-1)?.atMs ?? 0 });
+        const there = freshReplay({ entries: kept, endMs: kept.at(-1)?.atMs ?? 0 });
         expect(JSON.stringify(simulation.world)).toBe(JSON.stringify(there.world));
 
         const atMs = Math.round((endMs * perMille) / 1_000);
         simulation.rewindToTime(atMs);
-        const then = fresh({ entries: entries.filter((entry) => entry.atMs <= atMs), endMs: atMs });
+        const then = freshReplay({ entries: entries.filter((entry) => entry.atMs <= atMs), endMs: atMs });
         expect(JSON.stringify(simulation.world)).toBe(JSON.stringify(then.world));
 
         const fork = simulation.fork();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Typist } from './small-world.ts';
+import { TestShell } from './small-world.ts';
 
 /** Command line → what bash 5.2 prints. */
 const PRINTED: readonly (readonly [string, string])[] = [
@@ -83,11 +83,11 @@ const REFUSED: readonly (readonly [string, string, number])[] = [
 
 describe('the language of the shell', () => {
   it.each(PRINTED)('%s', (line, expected) => {
-    expect(new Typist().type(line)).toBe(expected);
+    expect(new TestShell().type(line)).toBe(expected);
   });
 
   it.each(REFUSED)('%s is refused', (line, message, exitCode) => {
-    const typist = new Typist();
+    const typist = new TestShell();
     expect(typist.type(line)).toBe(message);
     expect(typist.exitCode).toBe(exitCode);
   });

@@ -48,6 +48,6 @@ describe('past a limit, the line stops with a message and prints no result', () 
       text: `Quorate: simulator limit reached, command stopped: ${cause}\n`,
     });
     expect(terminal.run('PMX1', 'echo alive').text).toBe('alive\n');
-    expect(terminal.world.shell.strands).toEqual([]);
+    expect(terminal.world.shell.coroutines).toEqual([]);
   });
 });

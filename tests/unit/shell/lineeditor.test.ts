@@ -3,7 +3,7 @@ import { completeLine } from '../../../src/shell/lineeditor/completion.ts';
 import { searchLabel } from '../../../src/shell/lineeditor/history.ts';
 import { EMPTY_LINE, type Line } from '../../../src/shell/lineeditor/line.ts';
 import { type Effect, pressKey } from '../../../src/shell/lineeditor/press-key.ts';
-import { Typist } from './small-world.ts';
+import { TestShell } from './small-world.ts';
 
 const HISTORY = ['pvecm status', 'ls /etc', 'pvecm nodes'];
 
@@ -76,7 +76,7 @@ describe('editing a line', () => {
 });
 
 describe('completion', () => {
-  const typist = new Typist();
+  const typist = new TestShell();
   typist.type('touch "a file" alone; mkdir dir; export MYVALUE=1');
 
   function complete(text: string): string {

@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { isMissingFile } from '../../../src/shell/missing-files.ts';
+import { isUnsimulatedFile } from '../../../src/shell/missing-files.ts';
 import { expandNames } from '../../../src/shell/not-simulated.ts';
 import { smartctl } from '../../../src/shell/programs/block/smartctl.ts';
 import { Console } from './programs/system/console.ts';
@@ -62,7 +62,7 @@ describe('what the simulator lacks', () => {
 
   it('does not include files that the simulator has, so a deleted one is reported as deleted', () => {
     const paths = Object.keys(on.world.os.PMX1?.files ?? {}).filter((path) => !path.startsWith('/usr/'));
-    expect(paths.filter((path) => isMissingFile(on.world, 'PMX1', path))).toEqual([]);
+    expect(paths.filter((path) => isUnsimulatedFile(on.world, 'PMX1', path))).toEqual([]);
   });
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Typist } from './small-world.ts';
+import { TestShell } from './small-world.ts';
 
 /** Command line → what GNU coreutils 9.7, grep 3.11, sed 4.9 and mawk print on Debian 13. */
 const PRINTED: readonly (readonly [string, string])[] = [
@@ -123,17 +123,17 @@ const REFUSED: readonly (readonly [string, string, number])[] = [
 
 describe('core utilities', () => {
   it.each(PRINTED)('%s', (line, expected) => {
-    expect(new Typist().type(line)).toBe(expected);
+    expect(new TestShell().type(line)).toBe(expected);
   });
 
   it.each(REFUSED)('%s is refused', (line, message, exitCode) => {
-    const typist = new Typist();
+    const typist = new TestShell();
     expect(typist.type(line)).toBe(message);
     expect(typist.exitCode).toBe(exitCode);
   });
 
   it('follows a file until it is interrupted', () => {
-    const typist = new Typist();
+    const typist = new TestShell();
     typist.open('PMX2');
     typist.type('echo a > log; tail -f log');
     expect(typist.session().mode).toBe('busy');
@@ -142,7 +142,7 @@ describe('core utilities', () => {
   });
 
   it('pages long text and quits on q', () => {
-    const typist = new Typist();
+    const typist = new TestShell();
     expect(typist.type('seq 100 | less').split('\n')).toHaveLength(30);
     expect(typist.session().mode).toBe('keys');
     typist.simulation.apply({ kind: 'shell.type', session: typist.session().id, data: 'q' });

@@ -6,20 +6,20 @@ import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { shellDefinition } from '../../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
-import { type Definition, Simulation } from '../../../src/simulator/kernel/simulation.ts';
-import { keystroke } from './command-lines.ts';
+import { Simulation, type SimulationDefinition } from '../../../src/simulator/kernel/simulation.ts';
+import { terminalInput } from './command-lines.ts';
 
 const RUNS = 200;
 const LINES_PER_RUN = 50;
 /** A run with more output than this is assumed to print endlessly. */
 const OUTPUT_MAX = 3_000_000;
 
-let definition: Definition<ShellWorld>;
+let definition: SimulationDefinition<ShellWorld>;
 beforeAll(() => {
   definition = shellDefinition('pair', 7);
 });
 
-type Stroke = typeof keystroke extends fc.Arbitrary<infer T> ? T : never;
+type Stroke = typeof terminalInput extends fc.Arbitrary<infer T> ? T : never;
 
 /** Logs in, first waiting for the host to boot if it was powered off or rebooted. */
 function logIn(simulation: Simulation<ShellWorld>): void {
@@ -49,20 +49,23 @@ describe('random command lines on a running cluster', () => {
   it(`run ${RUNS * LINES_PER_RUN} lines without crashing or leaking JavaScript internals`, () => {
     let commands = 0;
     fc.assert(
-      fc.property(fc.array(keystroke, { minLength: LINES_PER_RUN, maxLength: LINES_PER_RUN }), (strokes) => {
-        const simulation = new Simulation(definition);
-        typeAll(simulation, strokes);
-        const typed = strokes.map((stroke) => (stroke.kind === 'line' ? stroke.text : '')).join('\n');
-        const shown = simulation.world.output
-          .filter((chunk) => chunk.stream !== 'echo')
-          .map((chunk) => chunk.text)
-          .join('');
-        const { events } = simulation.world;
-        commands += events.filter((event) => event.type === 'shell.command').length;
-        expect(events.filter((event) => event.type === 'shell.program-failed')).toEqual([]);
-        expect(shown.length).toBeLessThan(OUTPUT_MAX);
-        if (!/undefined|NaN|object/.test(typed)) expect(shown).not.toMatch(/undefined|\bNaN\b|\[object/);
-      }),
+      fc.property(
+        fc.array(terminalInput, { minLength: LINES_PER_RUN, maxLength: LINES_PER_RUN }),
+        (strokes) => {
+          const simulation = new Simulation(definition);
+          typeAll(simulation, strokes);
+          const typed = strokes.map((stroke) => (stroke.kind === 'line' ? stroke.text : '')).join('\n');
+          const shown = simulation.world.output
+            .filter((chunk) => chunk.stream !== 'echo')
+            .map((chunk) => chunk.text)
+            .join('');
+          const { events } = simulation.world;
+          commands += events.filter((event) => event.type === 'shell.command').length;
+          expect(events.filter((event) => event.type === 'shell.program-failed')).toEqual([]);
+          expect(shown.length).toBeLessThan(OUTPUT_MAX);
+          if (!/undefined|NaN|object/.test(typed)) expect(shown).not.toMatch(/undefined|\bNaN\b|\[object/);
+        },
+      ),
       { numRuns: RUNS, seed: 20261122 },
     );
     /** The remaining inputs are keys and lines that are not commands. */
@@ -71,18 +74,22 @@ describe('random command lines on a running cluster', () => {
 
   it('give the same World again when rewound to any position, serialised or not', () => {
     fc.assert(
-      fc.property(fc.array(keystroke, { minLength: 12, maxLength: 12 }), fc.nat(11), (strokes, position) => {
-        const simulation = new Simulation(definition);
-        typeAll(simulation, strokes);
-        const { journal } = simulation;
-        simulation.rewindToPosition(position);
-        const fresh = new Simulation(definition);
-        const entries = journal.entries.slice(0, position);
-        fresh.replay({ entries, endMs: entries.at(-1)?.atMs ?? 0 });
-        expect(simulation.world).toEqual(fresh.world);
-        const parsed: unknown = JSON.parse(JSON.stringify(simulation.world));
-        expect(parsed).toEqual(simulation.world);
-      }),
+      fc.property(
+        fc.array(terminalInput, { minLength: 12, maxLength: 12 }),
+        fc.nat(11),
+        (strokes, position) => {
+          const simulation = new Simulation(definition);
+          typeAll(simulation, strokes);
+          const { journal } = simulation;
+          simulation.rewindToPosition(position);
+          const fresh = new Simulation(definition);
+          const entries = journal.entries.slice(0, position);
+          fresh.replay({ entries, endMs: entries.at(-1)?.atMs ?? 0 });
+          expect(simulation.world).toEqual(fresh.world);
+          const parsed: unknown = JSON.parse(JSON.stringify(simulation.world));
+          expect(parsed).toEqual(simulation.world);
+        },
+      ),
       { numRuns: 25, seed: 20261122 },
     );
   }, 120_000);

@@ -2,27 +2,27 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { shellDefinition } from '../../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
-import type { Definition } from '../../../src/simulator/kernel/simulation.ts';
-import { copiedAtEachStep, inOneGo, type Step } from './copied-world.ts';
+import type { SimulationDefinition } from '../../../src/simulator/kernel/simulation.ts';
+import { type InputStep, runUninterrupted, runWithCopies } from './copied-world.ts';
 
 /** Not a divisor of a second, so that copies fall before, between and after the programs' once-per-second actions. */
-const PIECE_MS = 730;
+const COPY_INTERVAL_MS = 730;
 
-let definition: Definition<ShellWorld>;
+let definition: SimulationDefinition<ShellWorld>;
 beforeAll(() => {
   definition = shellDefinition('pair-qdevice', 3);
 });
 
-const open = (host: string): Step => ({ kind: 'shell.open', session: host, host });
-const line = (text: string, session = 'PMX1'): Step => ({ kind: 'shell.line', session, text });
-const key = (pressed: 'ctrl-c' | 'ctrl-d' | 'ctrl-z', session = 'PMX1'): Step => ({
+const open = (host: string): InputStep => ({ kind: 'shell.open', session: host, host });
+const line = (text: string, session = 'PMX1'): InputStep => ({ kind: 'shell.line', session, text });
+const key = (pressed: 'ctrl-c' | 'ctrl-d' | 'ctrl-z', session = 'PMX1'): InputStep => ({
   kind: 'shell.key',
   session,
   key: pressed,
 });
-const press = (data: string): Step => ({ kind: 'shell.type', session: 'PMX1', data });
-const wait = (ms: number): Step => ({ kind: 'advance', ms });
-const power = (kind: 'power-off' | 'power-on', host: string): Step => ({
+const press = (data: string): InputStep => ({ kind: 'shell.type', session: 'PMX1', data });
+const wait = (ms: number): InputStep => ({ kind: 'advance', ms });
+const power = (kind: 'power-off' | 'power-on', host: string): InputStep => ({
   kind: 'hardware.fault',
   fault: { kind, host },
 });
@@ -33,7 +33,7 @@ function shown(world: ShellWorld): string {
 }
 
 /** Returns steps that run a command through a power cut of PMX2, interrupt it, and print the shell's state. */
-function commandRun(command: string): Step[] {
+function commandRun(command: string): InputStep[] {
   return [
     open('PMX1'),
     ...command.split('\n').map((text) => line(text)),
@@ -118,15 +118,15 @@ const RESUMABLE = [
 describe('a command in the foreground', () => {
   it.each(RESUMABLE)('resumes in a copy of the World: %s', (command) => {
     const steps = commandRun(command);
-    const { world, copies, chances } = copiedAtEachStep(definition, steps, PIECE_MS);
-    const expected = inOneGo(definition, steps);
+    const { world, copies, chances } = runWithCopies(definition, steps, COPY_INTERVAL_MS);
+    const expected = runUninterrupted(definition, steps);
     expect(shown(world)).toBe(shown(expected));
     expect(world).toEqual(expected);
     expect(copies / chances).toBeGreaterThan(0.9);
   });
 });
 
-const KEYS: Readonly<Record<string, readonly Step[]>> = {
+const KEYS: Readonly<Record<string, readonly InputStep[]>> = {
   'stopped, sent to the background, brought back': [
     open('PMX1'),
     line('ping PMX2'),
@@ -243,8 +243,8 @@ const KEYS: Readonly<Record<string, readonly Step[]>> = {
 
 describe('keys and logins', () => {
   it.each(Object.entries(KEYS))('resume in a copy of the World: %s', (_, steps) => {
-    const { world, copies, chances } = copiedAtEachStep(definition, steps, PIECE_MS);
-    const expected = inOneGo(definition, steps);
+    const { world, copies, chances } = runWithCopies(definition, steps, COPY_INTERVAL_MS);
+    const expected = runUninterrupted(definition, steps);
     expect(shown(world)).toBe(shown(expected));
     expect(world).toEqual(expected);
     expect(copies / chances).toBeGreaterThan(0.9);

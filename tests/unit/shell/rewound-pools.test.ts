@@ -1,14 +1,14 @@
 /** A restored World continues exactly like the original, down to the location of each ZFS block. */
 import { expect, test } from 'vitest';
 import { shellDefinition } from '../../../src/shell/simulation.ts';
-import { copiedAtEachStep, inOneGo, type Step } from './copied-world.ts';
+import { type InputStep, runUninterrupted, runWithCopies } from './copied-world.ts';
 
 test('a rewound pool allocates the same blocks as an uninterrupted one', () => {
-  const type = (text: string): Step[] => [
+  const type = (text: string): InputStep[] => [
     { kind: 'shell.line', session: 'PMX1', text },
     { kind: 'advance', ms: 7000 },
   ];
-  const steps: Step[] = [
+  const steps: InputStep[] = [
     { kind: 'shell.open', session: 'PMX1', host: 'PMX1' },
     ...type('zpool create tank mirror nvme0n1 nvme1n1'),
     ...type('zfs create tank/one && zfs create tank/two'),
@@ -17,7 +17,7 @@ test('a rewound pool allocates the same blocks as an uninterrupted one', () => {
     ...type('seq 5 > /tank/one/more'),
   ];
   const definition = shellDefinition('pair', 3);
-  const { world, copies } = copiedAtEachStep(definition, steps, 2000, definition.clone);
+  const { world, copies } = runWithCopies(definition, steps, 2000, definition.clone);
   expect(copies).toBeGreaterThan(steps.length);
-  expect(world.zfs).toEqual(inOneGo(definition, steps).zfs);
+  expect(world.zfs).toEqual(runUninterrupted(definition, steps).zfs);
 });

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { Typist } from './small-world.ts';
+import { TestShell } from './small-world.ts';
 
 describe('a session', () => {
   it('shows the login banner and prompt of a real node', () => {
-    const screen = new Typist().screen();
+    const screen = new TestShell().screen();
     expect(screen).toContain('Linux PMX1 6.17.2-1-pve');
     expect(screen).toContain('The programs included with the Debian GNU/Linux system are free software;');
     expect(screen.endsWith('root@PMX1:~# ')).toBe(true);
   });
 
   it('shows the directory in the prompt', () => {
-    const typist = new Typist();
+    const typist = new TestShell();
     typist.type('cd /etc/network');
     expect(typist.session().promptText).toBe('root@PMX1:/etc/network# ');
     expect(typist.type('cd -')).toBe('/root\n');
@@ -18,7 +18,7 @@ describe('a session', () => {
   });
 
   it('asks for the rest of an unfinished command', () => {
-    const typist = new Typist();
+    const typist = new TestShell();
     typist.type('for i in a b; do');
     expect(typist.session()).toMatchObject({ mode: 'prompt', promptText: '> ' });
     typist.type('echo $i');
@@ -26,7 +26,7 @@ describe('a session', () => {
   });
 
   it('is busy while a command waits, and then runs the lines typed ahead', () => {
-    const typist = new Typist();
+    const typist = new TestShell();
     typist.type('sleep 2; echo late');
     expect(typist.session().mode).toBe('busy');
     typist.type('echo next');
@@ -35,7 +35,7 @@ describe('a session', () => {
   });
 
   it('interrupts the running command on Ctrl-C with exit code 130', () => {
-    const typist = new Typist();
+    const typist = new TestShell();
     typist.type('sleep 100; echo never');
     expect(typist.key('ctrl-c')).toBe('');
     expect(typist.session().mode).toBe('prompt');
@@ -43,7 +43,7 @@ describe('a session', () => {
   });
 
   it('does not hang on an infinite loop', () => {
-    const typist = new Typist();
+    const typist = new TestShell();
     typist.type('while true; do :; done');
     typist.advance(60_000);
     expect(typist.session().mode).toBe('busy');
@@ -52,14 +52,14 @@ describe('a session', () => {
   });
 
   it('runs the stages of a pipeline concurrently', () => {
-    const typist = new Typist();
+    const typist = new TestShell();
     typist.type('for i in 1 2 3; do echo line $i; sleep 1; done | grep 2', 0);
     expect(typist.advance(999)).toBe('');
     expect(typist.advance(2)).toBe('line 2\n');
   });
 
   it('passes the answer to a password prompt without echoing it', () => {
-    const typist = new Typist();
+    const typist = new TestShell();
     typist.type('read -s -p "Password: " p; echo; echo "got $p"');
     expect(typist.session()).toMatchObject({ mode: 'secret', promptText: 'Password: ' });
     expect(typist.type('hidden word')).toContain('got hidden word');
@@ -67,7 +67,7 @@ describe('a session', () => {
   });
 
   it('ends the input of a program on Ctrl-D and the session at the prompt', () => {
-    const typist = new Typist();
+    const typist = new TestShell();
     typist.type('cat > f');
     typist.type('text');
     typist.key('ctrl-d');
@@ -79,7 +79,7 @@ describe('a session', () => {
   });
 
   it('supports job control', () => {
-    const typist = new Typist();
+    const typist = new TestShell();
     expect(typist.type('sleep 5 &')).toMatch(/^\[1\] \d+\n$/);
     expect(typist.type('jobs')).toBe('[1]+  Running                 sleep 5 &\n');
     typist.advance(5000);
@@ -93,14 +93,14 @@ describe('a session', () => {
   });
 
   it('stops a fork bomb, and reports only its own jobs', () => {
-    const typist = new Typist();
+    const typist = new TestShell();
     typist.type('f() { f | f & }; f');
     expect(typist.type('echo on')).toMatch(/^on\n(\[1\].*\n)?$/);
     expect(typist.type('jobs')).toBe('');
   });
 
   it('suspends a job after fg on Ctrl-Z, but not the shell during wait', () => {
-    const typist = new Typist();
+    const typist = new TestShell();
     typist.type('sleep 9');
     typist.key('ctrl-z');
     typist.type('fg; echo "fg gave $?"');
@@ -111,18 +111,18 @@ describe('a session', () => {
     expect(typist.session().mode).toBe('busy');
     typist.advance(9000);
     expect(typist.session().mode).toBe('prompt');
-    expect(typist.simulation.world.shell.strands).toEqual([]);
+    expect(typist.simulation.world.shell.coroutines).toEqual([]);
   });
 
   it('closes on exit with the given code, but not on exit in a subshell', () => {
-    const typist = new Typist();
+    const typist = new TestShell();
     expect(typist.type('(exit 3); echo $?')).toBe('3\n');
     expect(typist.type('exit 4')).toBe('logout\n');
     expect(typist.session()).toMatchObject({ mode: 'closed', lastExit: 4 });
   });
 
   it('expands history references with !', () => {
-    const typist = new Typist();
+    const typist = new TestShell();
     typist.type('echo one');
     expect(typist.type('!!')).toBe('echo one\none\n');
     expect(typist.type('!nothing')).toBe('-bash: !nothing: event not found\n');

@@ -5,7 +5,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { startSimulation } from '../../../src/shell/simulation.ts';
-import { benchSpec } from '../../../src/simulator/scenarios/bench.ts';
+import { zfsSandboxSpec } from '../../../src/simulator/scenarios/bench.ts';
 import { presets } from '../../../src/simulator/scenarios/presets.ts';
 import { play } from './damage/play.ts';
 import { Console } from './programs/system/console.ts';
@@ -133,7 +133,7 @@ describe('what OpenZFS 2.4 changed', () => {
 
   it('is there in 2.4', () => {
     play(
-      startSimulation(benchSpec(presets.pair, { version: '2.4', disks: [2 ** 33] })),
+      startSimulation(zfsSandboxSpec(presets.pair, { version: '2.4', disks: [2 ** 33] })),
       POOL,
       `PMX1# zfs rewrite -Pv /tank/a
       => /tank/a

@@ -1,7 +1,7 @@
 /** Two Proxmox VE hosts and a witness that are up, with files and shells but without a cluster. */
 
 import { programs } from '../../../src/shell/programs/index.ts';
-import { emptyShellState, shellRoom } from '../../../src/shell/session/room.ts';
+import { emptyShellState, shellSubsystem } from '../../../src/shell/session/room.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import { emptyGuestsState } from '../../../src/simulator/guests/room.ts';
 import { emptyHaState } from '../../../src/simulator/ha/live/room.ts';
@@ -84,13 +84,13 @@ function smallWorld(): ShellWorld {
 }
 
 /** A shell on the small test World, with helpers to type commands and read their output. */
-export class Typist {
+export class TestShell {
   readonly simulation: Simulation<ShellWorld>;
 
   constructor() {
     this.simulation = new Simulation<ShellWorld>({
       start: smallWorld,
-      rooms: [() => shellRoom(programs)],
+      subsystems: [() => shellSubsystem(programs)],
       clone: (world) => cloneWorld(world, ['events', 'output']),
     });
     this.open('PMX1');

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { bytesOf, typedIn } from '../../../src/shell/lineeditor/typed-keys.ts';
+import { bytesOf, parseTerminalInput } from '../../../src/shell/lineeditor/typed-keys.ts';
 
 const key = (name: string, held: { ctrl?: boolean; alt?: boolean } = {}) => ({
   kind: 'key',
@@ -29,13 +29,13 @@ describe('decoding terminal input', () => {
       [{ kind: 'text', text: 'one' }, key('Enter'), { kind: 'text', text: 'two' }],
     ],
   ])('%s', (_, data, typed) => {
-    expect(typedIn(data)).toEqual(typed);
+    expect(parseTerminalInput(data)).toEqual(typed);
   });
 });
 
 describe('encoding a key', () => {
   it.each(['\r', '\t', '\x7f', '\x1b', '\x03', '\x0f', '\x1b[A', '\x1b[H', '\x1bb', 'ü'])('%j', (data) => {
-    const [typed] = typedIn(data);
+    const [typed] = parseTerminalInput(data);
     expect(typed?.kind === 'key' ? bytesOf(typed.key) : typed?.text).toBe(data);
   });
 });

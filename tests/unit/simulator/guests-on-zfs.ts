@@ -15,7 +15,7 @@ function loginOn(simulation: Simulation<ShellWorld>, host: string): string {
 }
 
 /** Types a line without advancing the time. */
-export function begin(simulation: Simulation<ShellWorld>, host: string, text: string): void {
+export function startCommand(simulation: Simulation<ShellWorld>, host: string, text: string): void {
   simulation.apply({ kind: 'shell.line', session: loginOn(simulation, host), text });
 }
 

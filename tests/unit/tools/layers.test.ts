@@ -11,7 +11,7 @@ afterEach(() => {
   for (const folder of folders.splice(0)) rmSync(folder, { recursive: true });
 });
 
-async function broken(files: Record<string, string>): Promise<string[]> {
+async function violatedRules(files: Record<string, string>): Promise<string[]> {
   const baseDir = mkdtempSync(path.join(tmpdir(), 'layers-'));
   folders.push(baseDir);
   for (const [name, text] of Object.entries(files)) {
@@ -34,7 +34,7 @@ const leaf = 'export const x = 1;\n';
 
 test('an import from a lower layer is allowed', async () => {
   expect(
-    await broken({
+    await violatedRules({
       'src/shell/a.ts': "export { x } from '../simulator/cluster.ts';\n",
       'src/simulator/cluster.ts': leaf,
     }),
@@ -43,7 +43,7 @@ test('an import from a lower layer is allowed', async () => {
 
 test('a subsystem that imports a higher one is reported', async () => {
   expect(
-    await broken({
+    await violatedRules({
       'src/simulator/quorum/a.ts': "export { x } from '../pmxcfs/b.ts';\n",
       'src/simulator/pmxcfs/b.ts': leaf,
     }),
@@ -51,17 +51,17 @@ test('a subsystem that imports a higher one is reported', async () => {
 });
 
 test('the zfs subsystem may import os, but not quorum', async () => {
-  const zfs = (room: string) => ({
-    'src/simulator/zfs/a.ts': `export { x } from '../${room}/b.ts';\n`,
-    [`src/simulator/${room}/b.ts`]: leaf,
+  const zfs = (subsystem: string) => ({
+    'src/simulator/zfs/a.ts': `export { x } from '../${subsystem}/b.ts';\n`,
+    [`src/simulator/${subsystem}/b.ts`]: leaf,
   });
-  expect(await broken(zfs('os'))).toEqual([]);
-  expect(await broken(zfs('quorum'))).toEqual(['arrow-up-from-zfs']);
+  expect(await violatedRules(zfs('os'))).toEqual([]);
+  expect(await violatedRules(zfs('quorum'))).toEqual(['arrow-up-from-zfs']);
 });
 
 test('a type-only import from a higher layer is reported too', async () => {
   expect(
-    await broken({
+    await violatedRules({
       'src/simulator/kernel/a.ts': "import type { X } from '../../widgets/b.ts';\nexport type Y = X;\n",
       'src/widgets/b.ts': 'export type X = 1;\n',
     }),
@@ -69,7 +69,7 @@ test('a type-only import from a higher layer is reported too', async () => {
 });
 
 test('an import cycle is reported', async () => {
-  const found = await broken({
+  const found = await violatedRules({
     'src/shell/a.ts': "export { y as x } from './b.ts';\n",
     'src/shell/b.ts': "export { x as y } from './a.ts';\n",
   });
@@ -77,11 +77,13 @@ test('an import cycle is reported', async () => {
 });
 
 test('an unresolved import is reported', async () => {
-  expect(await broken({ 'src/shell/a.ts': "export { x } from './gone.ts';\n" })).toEqual(['not-found']);
+  expect(await violatedRules({ 'src/shell/a.ts': "export { x } from './gone.ts';\n" })).toEqual([
+    'not-found',
+  ]);
 });
 
-const arrow = (from: string, to: string) =>
-  broken({
+const checkImport = (from: string, to: string) =>
+  violatedRules({
     [from]: `export { x } from './${path.posix.relative(path.posix.dirname(from), to)}';\n`,
     [to]: leaf,
   });
@@ -92,8 +94,8 @@ test.each(GROUPS.slice(1).map((upper, at) => [upper, GROUPS[at]]))(
   'the widgets of %s may import %s, but not the other way round',
   async (upper, lower) => {
     const [high, low] = [upper, lower].map((group) => `src/widgets/${group}/a.ts`);
-    expect(await arrow(high, low)).toEqual([]);
-    expect(await arrow(low, high)).toEqual([`arrow-up-from-${lower}`]);
+    expect(await checkImport(high, low)).toEqual([]);
+    expect(await checkImport(low, high)).toEqual([`arrow-up-from-${lower}`]);
   },
 );
 
@@ -106,11 +108,11 @@ test.each([
   ['src/widgets/activities/a.ts', ['arrow-up-from-activities']],
   ['src/presenter/a.ts', ['arrow-up-from-presenter']],
 ])('an import of src/compat from %s breaks %j', async (from, rules) => {
-  expect(await arrow(from, 'src/compat/b.ts')).toEqual(rules);
+  expect(await checkImport(from, 'src/compat/b.ts')).toEqual(rules);
 });
 
 test('src/compat may import any part', async () => {
-  expect(await arrow('src/compat/a.ts', 'src/site/b.ts')).toEqual([]);
+  expect(await checkImport('src/compat/a.ts', 'src/site/b.ts')).toEqual([]);
 });
 
 test('no two widget folders import each other, unless one contains the other', () => {

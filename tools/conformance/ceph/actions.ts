@@ -22,7 +22,7 @@ function awaitRecovery({ world, cluster, wait }: CephLab): void {
  * Executes one action. `frozen` tracks the frozen daemons, which `thaw` without arguments resumes.
  * @throws for an unknown action
  */
-export function act(lab: CephLab, frozen: Set<string>, text: string): void {
+export function executeCephAction(lab: CephLab, frozen: Set<string>, text: string): void {
   if (HEADINGS.test(text)) return;
   const [verb, ...words] = text.split(/,? /);
   const [first = '', host = ''] = words;

@@ -1,10 +1,10 @@
 /** The recorded Ceph cluster in the simulator. Each monitor has a host of its own, so that it can fail alone. */
 import { programs } from '../../../src/shell/programs/index.ts';
-import { emptyShellState, shellRoom } from '../../../src/shell/session/room.ts';
+import { emptyShellState, shellSubsystem } from '../../../src/shell/session/room.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import { isStalled } from '../../../src/simulator/ceph/clients.ts';
 import { monitorsAnswer } from '../../../src/simulator/ceph/reach.ts';
-import { clusterRooms } from '../../../src/simulator/cluster.ts';
+import { clusterSubsystems } from '../../../src/simulator/cluster.ts';
 import { createEngine } from '../../../src/simulator/kernel/engine.ts';
 import { type ClusterSpec, createWorld } from '../../../src/simulator/scenario.ts';
 import { cephPackages, labCeph } from '../../../src/simulator/scenarios/lab-ceph.ts';
@@ -51,8 +51,8 @@ export function cephLab(layout: CephLayout) {
   const spec = specOf(layout);
   const world: ShellWorld = Object.assign(createWorld(spec, 1), emptyShellState());
   const engine = createEngine<ShellWorld>(world, [
-    ...clusterRooms.map((make) => make()),
-    shellRoom(programs),
+    ...clusterSubsystems.map((make) => make()),
+    shellSubsystem(programs),
   ]);
   const [cluster] = Object.values(world.ceph);
   if (cluster === undefined) throw new Error('The lab has no Ceph cluster.');
@@ -60,9 +60,9 @@ export function cephLab(layout: CephLayout) {
   const wait = (ms: number) => engine.runUntil(world.kernel.nowMs + ms);
 
   /** Returns what the command printed, or undefined if it had to be interrupted. */
-  function type(host: string, text: string, patienceMs = 10_000): string | undefined {
+  function type(host: string, text: string, timeoutMs = 10_000): string | undefined {
     engine.apply({ kind: 'shell.open', session: host, host });
-    const [from, endMs] = [world.output.length, world.kernel.nowMs + patienceMs];
+    const [from, endMs] = [world.output.length, world.kernel.nowMs + timeoutMs];
     const isBusy = () => world.shell.sessions[host]?.mode === 'busy';
     engine.apply({ kind: 'shell.line', session: host, text });
     while (isBusy() && engine.step(endMs));
@@ -101,8 +101,8 @@ export function cephLab(layout: CephLayout) {
         ?.disks?.find(({ device }) => !cluster.osds.some((osd) => osd.host === host && osd.device === device))
         ?.device,
     /** Whether a client that connects now is served within the timeout. */
-    servesNewClient(patienceMs: number): boolean {
-      const endMs = world.kernel.nowMs + patienceMs;
+    servesNewClient(timeoutMs: number): boolean {
+      const endMs = world.kernel.nowMs + timeoutMs;
       const isServed = () =>
         monitorsAnswer(world, cluster, CLIENT) && !isStalled(world, cluster, CLIENT, POOL);
       while (!isServed() && engine.step(endMs));

@@ -1,15 +1,15 @@
 /** Replays a Ceph recording at its recorded times and compares each observation. */
-import { isLeftOut } from '../left-out.ts';
+import { isExcludedCommand } from '../left-out.ts';
 import type { ScenarioResult, StepResult } from '../result.ts';
 import { align } from '../zfs/align.ts';
-import { act } from './actions.ts';
+import { executeCephAction } from './actions.ts';
 import { type Fact, factsOf } from './facts.ts';
 import { type CephLab, CLIENT, cephLab } from './lab.ts';
 import type { CephEntry, CephRecording } from './recording.ts';
-import { type Compared, compareClient, compareLog } from './timings.ts';
+import { compareClient, compareLog, type FactsToCompare } from './timings.ts';
 
 const DEFAULT_OUT_S = 600;
-const DEFAULT_PATIENCE_S = 8;
+const DEFAULT_TIMEOUT_S = 8;
 
 /** Builds the cluster for a recording. Deviations from the default cluster are parsed from its title. */
 function labFor(title: string): CephLab {
@@ -24,8 +24,8 @@ function labFor(title: string): CephLab {
   return lab;
 }
 
-function compareCommand(lab: CephLab, { text, output }: CephEntry & { kind: 'command' }): Compared {
-  const seconds = Number(/^\(no answer within (\d+) s/.exec(output)?.[1] ?? DEFAULT_PATIENCE_S);
+function compareCommand(lab: CephLab, { text, output }: CephEntry & { kind: 'command' }): FactsToCompare {
+  const seconds = Number(/^\(no answer within (\d+) s/.exec(output)?.[1] ?? DEFAULT_TIMEOUT_S);
   const [, success] = /^rados .* && echo (\w+)$/.exec(text) ?? [];
   const command = text.replace(/ \| awk .*/, '');
   const viaNewClient = () => (lab.servesNewClient(seconds * 1000) ? success : undefined);
@@ -41,7 +41,7 @@ function matches(recorded: Fact | undefined, simulated: Fact | undefined): boole
   return recorded?.text === simulated?.text && distance <= (recorded?.tolerance ?? 0);
 }
 
-function resultOf(step: number, command: string, { recorded, simulated }: Compared): StepResult {
+function resultOf(step: number, command: string, { recorded, simulated }: FactsToCompare): StepResult {
   const show = (facts: readonly Fact[]) =>
     facts.map(({ text, value }) => (value === undefined ? text : `${text}: ${Math.round(value)}`));
   const [expected, actual] = [show(recorded), show(simulated)];
@@ -67,7 +67,7 @@ export function replayCeph({ name, title, before, entries }: CephRecording): Sce
   let seenSeq = lastSeq();
 
   function perform({ atS, text }: CephEntry & { kind: 'action' }): void {
-    act(lab, frozen, text);
+    executeCephAction(lab, frozen, text);
     if (text === 'recovery finished') zeroMs = kernel.nowMs - 1000 * atS;
     if (outAfterS === DEFAULT_OUT_S) return;
     // The simulator's interval is fixed, so an OSD that has just stopped is backdated instead.
@@ -77,14 +77,16 @@ export function replayCeph({ name, title, before, entries }: CephRecording): Sce
     }
   }
 
-  function observe(entry: Exclude<CephEntry, { kind: 'action' }>): readonly [string, Compared] | undefined {
+  function observe(
+    entry: Exclude<CephEntry, { kind: 'action' }>,
+  ): readonly [string, FactsToCompare] | undefined {
     if (entry.kind === 'log') return ['cluster log', compareLog(lab, entry, zeroMs + 1000 * entry.actionS)];
     if (entry.kind === 'command')
-      return isLeftOut(entry.text) ? undefined : [entry.text, compareCommand(lab, entry)];
+      return isExcludedCommand(entry.text) ? undefined : [entry.text, compareCommand(lab, entry)];
     const compared = compareClient(lab, entry, seenSeq);
     seenSeq = lastSeq();
     // In this series, each host was thawed once the stall had been noted.
-    if (title.includes('How long writes stall')) act(lab, frozen, 'thaw');
+    if (title.includes('How long writes stall')) executeCephAction(lab, frozen, 'thaw');
     return ['connected client', compared];
   }
 

@@ -3,7 +3,7 @@ import { CEPH_TOLERANCES, type Fact } from './facts.ts';
 import { type CephLab, CLIENT } from './lab.ts';
 import { type CephEntry, secondsOf } from './recording.ts';
 
-export interface Compared {
+export interface FactsToCompare {
   readonly recorded: readonly Fact[];
   readonly simulated: readonly Fact[];
 }
@@ -23,7 +23,7 @@ export function compareClient(
   { world }: CephLab,
   entry: CephEntry & { kind: 'client' },
   seenSeq: number,
-): Compared {
+): FactsToCompare {
   const stalls: number[] = [];
   let stalledAtMs: number | undefined;
   for (const event of world.events) {
@@ -49,7 +49,7 @@ export function compareLog(
   { world }: CephLab,
   entry: CephEntry & { kind: 'log' },
   actionMs: number,
-): Compared {
+): FactsToCompare {
   const lines = entry.output
     .split('\n')
     .map((line) => ({ line, afterS: secondsOf(line.slice(0, 8)) - entry.actionS }));

@@ -78,21 +78,21 @@ function crmCommand(
   }
 }
 
-function figures(words: readonly string[]): Record<string, number> {
+function parseUsage(args: readonly string[]): Record<string, number> {
   const given: Record<string, number> = {};
-  for (let at = 0; at + 1 < words.length; at += 2) {
-    const key = words[at] ?? '';
-    given[key] = Number(words[at + 1]) * (key.endsWith('mem') ? MIB : 1);
+  for (let at = 0; at + 1 < args.length; at += 2) {
+    const key = args[at] ?? '';
+    given[key] = Number(args[at + 1]) * (key.endsWith('mem') ? MIB : 1);
   }
   return given;
 }
 
-function setUsage<T>(usage: Map<string, T>, sid: string, fallback: T, words: readonly string[]): void {
-  usage.set(sid, { ...(usage.get(sid) ?? fallback), ...figures(words) });
+function setUsage<T>(usage: Map<string, T>, sid: string, fallback: T, args: readonly string[]): void {
+  usage.set(sid, { ...(usage.get(sid) ?? fallback), ...parseUsage(args) });
 }
 
-function addService(cluster: TesterCluster, sid: string, words: readonly string[]): void {
-  const [name = '', state = 'started', running = '0'] = words;
+function addService(cluster: TesterCluster, sid: string, args: readonly string[]): void {
+  const [name = '', state = 'started', running = '0'] = args;
   cluster.services[sid] = {
     node: nodeNamed(cluster, name).name,
     state: requestedState(state),
@@ -113,8 +113,8 @@ function deleteService(cluster: TesterCluster, sid: string): void {
   cluster.services = rest;
 }
 
-function serviceCommand(cluster: TesterCluster, [sid = '', verb = '', ...words]: readonly string[]): void {
-  const [first = ''] = words;
+function serviceCommand(cluster: TesterCluster, [sid = '', verb = '', ...args]: readonly string[]): void {
+  const [first = ''] = args;
   switch (verb) {
     case 'migrate':
     case 'relocate':
@@ -122,7 +122,7 @@ function serviceCommand(cluster: TesterCluster, [sid = '', verb = '', ...words]:
       cluster.commands.push(`${verb} ${sid} ${first}`);
       return;
     case 'add':
-      addService(cluster, sid, words);
+      addService(cluster, sid, args);
       return;
     case 'delete':
       deleteService(cluster, sid);
@@ -131,16 +131,16 @@ function serviceCommand(cluster: TesterCluster, [sid = '', verb = '', ...words]:
       changeNode(cluster, sid, first);
       return;
     case 'lock':
-      cluster.guestLocks.set(sid, words[0] ?? 'backup');
+      cluster.guestLocks.set(sid, args[0] ?? 'backup');
       return;
     case 'unlock':
       cluster.guestLocks.delete(sid);
       return;
     case 'set-static-stats':
-      setUsage(cluster.staticUsage, sid, DEFAULT_STATIC, words);
+      setUsage(cluster.staticUsage, sid, DEFAULT_STATIC, args);
       return;
     case 'set-dynamic-stats':
-      setUsage(cluster.dynamicUsage, sid, DEFAULT_DYNAMIC, words);
+      setUsage(cluster.dynamicUsage, sid, DEFAULT_DYNAMIC, args);
       return;
     default:
       changeRequest(cluster, sid, verb);
@@ -156,10 +156,14 @@ function cfsCommand(node: TesterNode, [what = '', how = '']: readonly string[]):
  * Executes a command and logs it under `source`. For `delay`, returns the seconds to wait.
  * @throws for an unknown command
  */
-export function carryOut(cluster: TesterCluster, command: string, source = 'cmdlist'): number | undefined {
+export function executeTesterCommand(
+  cluster: TesterCluster,
+  command: string,
+  source = 'cmdlist',
+): number | undefined {
   cluster.log.note(cluster.nowS, source, `execute ${command}`);
-  const [verb = '', ...words] = command.trim().split(/\s+/);
-  const [first = '', second = ''] = words;
+  const [verb = '', ...args] = command.trim().split(/\s+/);
+  const [first = '', second = ''] = args;
   const node = () => nodeNamed(cluster, first);
   switch (verb) {
     case 'power':
@@ -179,16 +183,16 @@ export function carryOut(cluster: TesterCluster, command: string, source = 'cmdl
       endLrm(cluster, node(), 'restart');
       return undefined;
     case 'crm':
-      crmCommand(cluster, node(), words.slice(1));
+      crmCommand(cluster, node(), args.slice(1));
       return undefined;
     case 'service':
-      serviceCommand(cluster, words);
+      serviceCommand(cluster, args);
       return undefined;
     case 'cfs':
-      cfsCommand(node(), words.slice(1));
+      cfsCommand(node(), args.slice(1));
       return undefined;
     case 'pve-manager-version':
-      node().version = words[2] ?? '';
+      node().version = args[2] ?? '';
       return undefined;
     case 'delay':
       return Number(first);

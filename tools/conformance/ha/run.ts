@@ -3,7 +3,7 @@ import { iterateCrm } from '../../../src/simulator/ha/crm.ts';
 import { iterateLrm } from '../../../src/simulator/ha/lrm/lrm.ts';
 import type { HaRecording } from '../recording.ts';
 import { createCluster, type TesterCluster, type TesterNode } from './cluster.ts';
-import { carryOut, createLrm } from './commands.ts';
+import { createLrm, executeTesterCommand } from './commands.ts';
 import { crmEnvironment, lrmEnvironment } from './environments.ts';
 import { readCase } from './inputs.ts';
 
@@ -37,8 +37,8 @@ function crmRound(cluster: TesterCluster, node: TesterNode): void {
   node.crm = undefined;
   const { shutdown } = node;
   if (shutdown === undefined) return;
-  carryOut(cluster, `power ${node.name} off`, shutdown);
-  if (shutdown === 'reboot') carryOut(cluster, `power ${node.name} on`, shutdown);
+  executeTesterCommand(cluster, `power ${node.name} off`, shutdown);
+  if (shutdown === 'reboot') executeTesterCommand(cluster, `power ${node.name} on`, shutdown);
 }
 
 function lrmRound(cluster: TesterCluster, node: TesterNode): void {
@@ -51,19 +51,20 @@ function lrmRound(cluster: TesterCluster, node: TesterNode): void {
   if (node.isLrmRestarting) {
     node.isLrmRestarting = false;
     createLrm(cluster, node);
-  } else if (node.shutdown !== undefined) carryOut(cluster, `crm ${node.name} stop`, node.shutdown);
+  } else if (node.shutdown !== undefined)
+    executeTesterCommand(cluster, `crm ${node.name} stop`, node.shutdown);
 }
 
 function checkWatchdogs(cluster: TesterCluster): void {
   for (const node of cluster.nodes) {
     const hasExpired = [...node.watchdogs.values()].some((fedAtS) => cluster.nowS - fedAtS > WATCHDOG_S);
     if (!hasExpired) continue;
-    carryOut(cluster, `power ${node.name} off`, 'watchdog');
+    executeTesterCommand(cluster, `power ${node.name} off`, 'watchdog');
     cluster.log.note(cluster.nowS, 'hardware', `server '${node.name}' stopped by poweroff (watchdog)`);
   }
 }
 
-function noteSkips({ log, nodes, nowS, skippedRounds }: TesterCluster): void {
+function logSkippedRounds({ log, nodes, nowS, skippedRounds }: TesterCluster): void {
   const [first] = nodes;
   if (skippedRounds.crm > 0 && first?.crm) log.note(nowS, 'run-loop', 'skipping CRM round');
   if (skippedRounds.lrm > 0 && first?.lrm) log.note(nowS, 'run-loop', 'skipping LRM round');
@@ -72,7 +73,7 @@ function noteSkips({ log, nodes, nowS, skippedRounds }: TesterCluster): void {
 function round(cluster: TesterCluster, watch: (cluster: TesterCluster) => void): void {
   const startS = cluster.nowS;
   const lengthS = Math.max(ROUND_S, 2 * cluster.nodes.length);
-  noteSkips(cluster);
+  logSkippedRounds(cluster);
   for (const node of cluster.nodes) {
     crmRound(cluster, node);
     lrmRound(cluster, node);
@@ -89,7 +90,7 @@ function round(cluster: TesterCluster, watch: (cluster: TesterCluster) => void):
 /** Executes a batch of commands and returns the time at which the command list resumes. */
 function runBatch(cluster: TesterCluster, batch: readonly string[]): number {
   let waitS = 0;
-  for (const command of batch) waitS = Math.max(waitS, carryOut(cluster, command) ?? 0);
+  for (const command of batch) waitS = Math.max(waitS, executeTesterCommand(cluster, command) ?? 0);
   return cluster.nowS + waitS;
 }
 

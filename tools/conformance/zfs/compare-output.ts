@@ -1,9 +1,9 @@
 /** Compares one output stream of a recorded ZFS step with the simulator's. */
 import { align } from './align.ts';
 import type { GuidPairs } from './guid-pairs.ts';
-import { understand } from './meanings.ts';
-import { endsAlike, hasSameGaps, hasSameShape, type Pair } from './table-shape.ts';
-import { hasSameWords, type Line, maskMoments, wordsOf } from './words.ts';
+import { classifyOutput } from './meanings.ts';
+import { hasSameGaps, hasSameShape, hasSameTrailingSpace, type LinePair } from './table-shape.ts';
+import { hasSameWords, maskTimestamps, type RecordedLine, wordsOf } from './words.ts';
 
 /** A line of the comparison: `=` in both, `-` recorded only, `+` simulated only. */
 export interface ComparedLine {
@@ -11,7 +11,7 @@ export interface ComparedLine {
   readonly text: string;
 }
 
-interface Shown {
+interface SimulatedLine {
   readonly text: string;
   readonly masked: string;
   readonly words: ReturnType<typeof wordsOf>;
@@ -22,12 +22,12 @@ function linesOf(text: string): string[] {
 }
 
 /** A missing line feed at the end is a line of its own, as in a diff. */
-function withEnd(text: string): string {
+function markMissingLineFeed(text: string): string {
   return text === '' || text.endsWith('\n') ? text : `${text}\n\\ no line feed at the end`;
 }
 
-function wrongShapes(pairs: readonly Pair[]): Set<Line> {
-  const tables = new Map<number, Pair[]>();
+function wrongShapes(pairs: readonly LinePair[]): Set<RecordedLine> {
+  const tables = new Map<number, LinePair[]>();
   for (const pair of pairs) {
     const { table } = pair.line;
     if (table !== undefined) tables.set(table, [...(tables.get(table) ?? []), pair]);
@@ -37,9 +37,9 @@ function wrongShapes(pairs: readonly Pair[]): Set<Line> {
   return new Set(differing.map(({ line }) => line));
 }
 
-function hasSameSpace(pair: Pair): boolean {
+function hasSameSpace(pair: LinePair): boolean {
   if (pair.line.table === undefined) return hasSameGaps(pair.line, pair.shownText);
-  return endsAlike(pair.line, pair.shownText);
+  return hasSameTrailingSpace(pair.line, pair.shownText);
 }
 
 /** Compares line by line, and records the pairs of recorded and simulated GUIDs in `guids`. */
@@ -49,10 +49,10 @@ export function compareOutput(
   shownText: string,
   guids: GuidPairs,
 ): ComparedLine[] {
-  const recorded = understand(command, withEnd(recordedText).replace(/\n$/, ''));
-  const theirs = linesOf(withEnd(recordedText));
-  const ours = linesOf(withEnd(shownText)).map((text): Shown => {
-    const masked = maskMoments(text);
+  const recorded = classifyOutput(command, markMissingLineFeed(recordedText).replace(/\n$/, ''));
+  const theirs = linesOf(markMissingLineFeed(recordedText));
+  const ours = linesOf(markMissingLineFeed(shownText)).map((text): SimulatedLine => {
+    const masked = maskTimestamps(text);
     return { text, masked, words: wordsOf(masked) };
   });
   const lines = recorded.slice(0, theirs.length);
@@ -60,13 +60,13 @@ export function compareOutput(
     const [line, shown] = [lines[a], ours[b]];
     return line !== undefined && shown !== undefined && hasSameWords(line, shown.words, guids);
   });
-  const pairs = aligned.flatMap(({ recorded: a, shown: b }): Pair[] => {
+  const pairs = aligned.flatMap(({ recorded: a, shown: b }): LinePair[] => {
     const [line, shown] = [lines[a ?? -1], ours[b ?? -1]];
     return line && shown ? [{ line, shownText: shown.masked, shown: shown.words }] : [];
   });
   const misshapen = wrongShapes(pairs);
-  const isEqual = (pair: Pair) =>
-    hasSameSpace(pair) && !misshapen.has(pair.line) && guids.keep(pair.line.text, pair.shownText);
+  const isEqual = (pair: LinePair) =>
+    hasSameSpace(pair) && !misshapen.has(pair.line) && guids.pairLines(pair.line.text, pair.shownText);
   const equal = new Set(pairs.filter(isEqual).map(({ line }) => line));
   return aligned.flatMap(({ recorded: a, shown: b }): ComparedLine[] => {
     const line = lines[a ?? -1];

@@ -2,23 +2,27 @@
 import { withScrubAsRecorded } from '../normalise-zfs.ts';
 import type { ZfsStep } from '../recording.ts';
 import type { OutputResult, StepResult } from '../result.ts';
-import type { Typed } from '../shell-lab.ts';
+import type { ReplayOutput } from '../shell-lab.ts';
 import { recordedText } from '../unreplayed.ts';
 import { type ComparedLine, compareOutput } from './compare-output.ts';
 import type { GuidPairs } from './guid-pairs.ts';
 import { AS_JSON, jsonLines } from './json-lines.ts';
 
 /** Equal lines shown before and after one that differs. */
-const AROUND = 2;
+const CONTEXT_LINES = 2;
 
 /** State from earlier steps that affects the comparison. */
-export interface Circumstances {
+export interface ComparisonContext {
   readonly guids: GuidPairs;
   /** Whether scans run unhindered. A short scrub may then be either running or finished. */
   readonly isScanFree: boolean;
 }
 
-function compareStdout(step: ZfsStep, printed: string, { guids, isScanFree }: Circumstances): ComparedLine[] {
+function compareStdout(
+  step: ZfsStep,
+  printed: string,
+  { guids, isScanFree }: ComparisonContext,
+): ComparedLine[] {
   const isStatus = isScanFree && /^zpool status\b/.test(step.cmd);
   const shown = isStatus ? withScrubAsRecorded(step.stdout, printed) : printed;
   const [recordedJson, shownJson] = [jsonLines(step.stdout), jsonLines(shown)];
@@ -30,7 +34,7 @@ function compareStdout(step: ZfsStep, printed: string, { guids, isScanFree }: Ci
 
 function excerpt(lines: readonly ComparedLine[]): string[] {
   const isNear = (at: number) =>
-    lines.slice(Math.max(0, at - AROUND), at + AROUND + 1).some(({ mark }) => mark !== '=');
+    lines.slice(Math.max(0, at - CONTEXT_LINES), at + CONTEXT_LINES + 1).some(({ mark }) => mark !== '=');
   return lines.flatMap(({ mark, text }, at) => (isNear(at) ? [`${mark === '=' ? ' ' : mark}|${text}`] : []));
 }
 
@@ -41,9 +45,9 @@ function count(lines: readonly ComparedLine[]): { equal: number; all: number } {
   return { equal, all: equal + Math.max(marked('-'), marked('+')) };
 }
 
-function outputResult(step: ZfsStep, shown: Typed, circumstances: Circumstances): OutputResult {
-  const { guids } = circumstances;
-  const stdout = compareStdout(step, shown.stdout, circumstances);
+function outputResult(step: ZfsStep, shown: ReplayOutput, context: ComparisonContext): OutputResult {
+  const { guids } = context;
+  const stdout = compareStdout(step, shown.stdout, context);
   const stderr = compareOutput(step.cmd, step.stderr, shown.stderr, guids);
   const isExitEqual = step.exit === shown.exit;
   const [out, err] = [count(stdout), count(stderr)];
@@ -60,10 +64,10 @@ function outputResult(step: ZfsStep, shown: Typed, circumstances: Circumstances)
 export function compareStep(
   number: number,
   step: ZfsStep,
-  shown: Typed,
-  circumstances: Circumstances,
+  shown: ReplayOutput,
+  context: ComparisonContext,
 ): StepResult {
-  const output = outputResult(step, shown, circumstances);
+  const output = outputResult(step, shown, context);
   return {
     step: number,
     command: step.cmd,

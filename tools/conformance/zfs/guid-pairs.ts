@@ -7,17 +7,17 @@ export class GuidPairs {
   readonly #recorded = new Map<string, string>();
 
   /** Whether the two GUIDs can denote the same pool, vdev or snapshot, given the pairs so far. */
-  mayBe(recorded: string, shown: string): boolean {
+  canPair(recorded: string, shown: string): boolean {
     const [known, other] = [this.#shown.get(recorded), this.#recorded.get(shown)];
     return known === undefined && other === undefined ? true : known === shown && other === recorded;
   }
 
   /** Pairs the GUIDs of two matching lines. Returns false if they contradict an earlier pair. */
-  keep(recordedLine: string, shownLine: string): boolean {
+  pairLines(recordedLine: string, shownLine: string): boolean {
     const [theirs, ours] = [recordedLine.match(GUID) ?? [], shownLine.match(GUID) ?? []];
     return theirs.every((recorded, at) => {
       const shown = ours[at] ?? '';
-      if (!this.mayBe(recorded, shown)) return false;
+      if (!this.canPair(recorded, shown)) return false;
       this.#shown.set(recorded, shown);
       this.#recorded.set(shown, recorded);
       return true;

@@ -10,7 +10,7 @@ import {
 } from '../../../src/simulator/hardware/disks.ts';
 import { injectFault } from '../../../src/simulator/os/faults.ts';
 import { damageLeaf } from '../../../src/simulator/zfs/blocks/damage.ts';
-import { leafRange, spreadOf } from '../../../src/simulator/zfs/blocks/readable.ts';
+import { leafRange, stripeWidthOf } from '../../../src/simulator/zfs/blocks/readable.ts';
 import type { BlockRun, Dva } from '../../../src/simulator/zfs/blocks/types.ts';
 import { poolByName, poolNameOf } from '../../../src/simulator/zfs/pool-state.ts';
 import type { Pool } from '../../../src/simulator/zfs/types.ts';
@@ -81,7 +81,7 @@ function damageCopy(pool: Pool, dva: Dva, block: number, disks: readonly string[
   const top = liveTopLevels(pool).find(({ id }) => id === dva.vdev);
   if (top === undefined) return;
   const own = new Set(leavesOf(top.vdev).map(({ guid }) => guid));
-  const range: Range = leafRange(spreadOf(top.vdev), dva, { from: block, to: block + 1 });
+  const range: Range = leafRange(stripeWidthOf(top.vdev), dva, { from: block, to: block + 1 });
   changeLeaves(pool, (leaf) => {
     const isNamed = disks.some((disk) => leaf.path === `/dev/${disk}1` || leaf.path === `/dev/${disk}`);
     return isNamed && own.has(leaf.guid) ? damageLeaf(leaf, [range]) : leaf;

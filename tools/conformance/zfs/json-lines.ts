@@ -2,7 +2,7 @@
 /** Suffix that marks a command whose output was flattened. */
 export const AS_JSON = ' as JSON';
 
-const LARGE = /(?<=:)\d{16,20}(?=[,}])/g;
+const LARGE_INTEGER = /(?<=:)\d{16,20}(?=[,}])/g;
 
 function flatten(path: string, value: unknown): string[] {
   if (typeof value !== 'object' || value === null) return [`${path} ${JSON.stringify(value)}`];
@@ -15,7 +15,7 @@ function flatten(path: string, value: unknown): string[] {
 /** Returns undefined unless the text is compact single-line JSON, as the tools print it. */
 export function jsonLines(text: string): string | undefined {
   if (!text.startsWith('{')) return undefined;
-  const safe = text.replace(LARGE, '"$&"');
+  const safe = text.replace(LARGE_INTEGER, '"$&"');
   try {
     const value: unknown = JSON.parse(safe);
     return `${JSON.stringify(value)}\n` === safe ? `${flatten('', value).join('\n')}\n` : undefined;

@@ -3,7 +3,7 @@
  * recordings' README allows.
  */
 
-export type Kind =
+export type ComparisonKind =
   | 'exact'
   | 'pool-size'
   | 'data-size'
@@ -29,7 +29,7 @@ export type Kind =
   | 'dd-size';
 
 /** Context from the table row that contains the word. */
-export interface Row {
+export interface RowContext {
   /** The row's first word: the name of the vdev, pool or dataset. */
   readonly name: string;
   /** The size of the pool or vdev, if the row shows it. */
@@ -37,7 +37,7 @@ export interface Row {
 }
 
 /** The size of pool metadata varies between runs. The recordings' README gives this tolerance. */
-export const NOTES_BYTES = 2 * 2 ** 20;
+export const METADATA_TOLERANCE_BYTES = 2 * 2 ** 20;
 /**
  * Relative tolerance for data sizes. Metadata of small data varies by some blocks; a larger difference would mean
  * another layout.
@@ -65,7 +65,7 @@ export function parseSize(text: string): Size | undefined {
   return { bytes: Number(`${digits}.${decimals}`) * factor, stepBytes };
 }
 
-function areSizes(recorded: string, shown: string, allowed: (larger: number) => number): boolean {
+function areSizesClose(recorded: string, shown: string, allowed: (larger: number) => number): boolean {
   const a = parseSize(recorded);
   const b = parseSize(shown);
   if (a === undefined || b === undefined) return recorded === shown;
@@ -73,18 +73,20 @@ function areSizes(recorded: string, shown: string, allowed: (larger: number) => 
   return Math.abs(a.bytes - b.bytes) <= allowed(Math.max(a.bytes, b.bytes)) + step * 1.001;
 }
 
-function isNothing(text: string): boolean {
+function isZero(text: string): boolean {
   return /^0(\.0+)?[BKMGTPE]*$/.test(text);
 }
 
-function nothingInBothOrNone(recorded: string, shown: string): boolean {
-  return isNothing(recorded) === isNothing(shown);
+function bothOrNeitherZero(recorded: string, shown: string): boolean {
+  return isZero(recorded) === isZero(shown);
 }
 
-const poolSize: Comparer = (a, b) => nothingInBothOrNone(a, b) && areSizes(a, b, () => NOTES_BYTES);
+const poolSize: Comparer = (a, b) =>
+  bothOrNeitherZero(a, b) && areSizesClose(a, b, () => METADATA_TOLERANCE_BYTES);
 
 const dataSize: Comparer = (a, b) =>
-  nothingInBothOrNone(a, b) && areSizes(a, b, (larger) => Math.min(NOTES_BYTES, larger * DATA_SHARE));
+  bothOrNeitherZero(a, b) &&
+  areSizesClose(a, b, (larger) => Math.min(METADATA_TOLERANCE_BYTES, larger * DATA_SHARE));
 
 function bothAre(pattern: RegExp): Comparer {
   return (recorded, shown) => pattern.test(recorded) && pattern.test(shown);
@@ -107,11 +109,15 @@ function lastDigit(text: string): number {
 
 /** Compares used capacity in percent, allowing for the tolerance of ALLOC and for rounding. */
 const share: Comparer = (recorded, shown, { sizeBytes }) =>
-  within(recorded, shown, lastDigit(recorded) + (sizeBytes ? (100 * NOTES_BYTES) / sizeBytes : 0));
+  within(
+    recorded,
+    shown,
+    lastDigit(recorded) + (sizeBytes ? (100 * METADATA_TOLERANCE_BYTES) / sizeBytes : 0),
+  );
 
-type Comparer = (recorded: string, shown: string, row: Row) => boolean;
+type Comparer = (recorded: string, shown: string, row: RowContext) => boolean;
 
-const COMPARERS: Readonly<Record<Kind, Comparer>> = {
+const COMPARERS: Readonly<Record<ComparisonKind, Comparer>> = {
   exact: (a, b) => a === b,
   'pool-size': poolSize,
   'data-size': dataSize,
@@ -119,8 +125,10 @@ const COMPARERS: Readonly<Record<Kind, Comparer>> = {
   used: (a, b, row) => (/[/@#]/.test(row.name) ? dataSize : poolSize)(a, b, row),
   progress: bothAre(/^\d+(\.\d+)?[BKMGT]$/),
   repaired: (a, b) =>
-    nothingInBothOrNone(a, b) && areSizes(a, b, (larger) => Math.max(NOTES_BYTES, larger * RESILVERED_SHARE)),
-  resilvered: (a, b) => areSizes(a, b, (larger) => Math.max(NOTES_BYTES, larger * RESILVERED_SHARE)),
+    bothOrNeitherZero(a, b) &&
+    areSizesClose(a, b, (larger) => Math.max(METADATA_TOLERANCE_BYTES, larger * RESILVERED_SHARE)),
+  resilvered: (a, b) =>
+    areSizesClose(a, b, (larger) => Math.max(METADATA_TOLERANCE_BYTES, larger * RESILVERED_SHARE)),
   ratio: (a, b) => within(a, b, lastDigit(a)),
   share,
   fragmentation: (a, b) => within(a, b, FRAGMENTATION_POINTS),
@@ -131,17 +139,17 @@ const COMPARERS: Readonly<Record<Kind, Comparer>> = {
   duration: bothAre(/^(\d\d:\d\d:\d\d|\d+h\d+m)$/),
   moment: bothAre(/^(\d{10}|<moment>_*)$/),
   number: bothAreOrEqual(/^\d+$/),
-  'number-or-zero': (a, b, row) => bothAreOrEqual(/^\d+$/)(a, b, row) && nothingInBothOrNone(a, b),
+  'number-or-zero': (a, b, row) => bothAreOrEqual(/^\d+$/)(a, b, row) && bothOrNeitherZero(a, b),
   token: bothAreOrEqual(/^1-[0-9a-f]+-[0-9a-f]+-[0-9a-f]+$/),
   hex: bothAre(/^0x[0-9a-f]+$/),
   unit: bothAre(/^[kMG]i?B$/),
-  'dd-records': (a, b) => areSizes(`${a}M`, `${b}M`, () => NOTES_BYTES),
+  'dd-records': (a, b) => areSizesClose(`${a}M`, `${b}M`, () => METADATA_TOLERANCE_BYTES),
   'dd-size': (a, b) => bothAre(/^\d+(\.\d+)?$/)(a, b, NO_ROW) && Math.abs(Number(a) - Number(b)) <= 3,
 };
 
-const NO_ROW: Row = { name: '' };
+const NO_ROW: RowContext = { name: '' };
 
 /** Whether a recorded and a simulated word match within the tolerance of their kind. */
-export function isSameWord(kind: Kind, recorded: string, shown: string, row: Row): boolean {
+export function isSameWord(kind: ComparisonKind, recorded: string, shown: string, row: RowContext): boolean {
   return COMPARERS[kind](recorded, shown, row);
 }

@@ -8,14 +8,14 @@ export interface LabDisk {
   readonly isRotational: boolean;
 }
 
-interface Shelf {
+interface DiskGroup {
   readonly kind: string;
   readonly disks: number;
   readonly sizeBytes: number;
   readonly isRotational: boolean;
 }
 
-const SHELVES: readonly Shelf[] = [
+const DISK_GROUPS: readonly DiskGroup[] = [
   { kind: 'SSD960', disks: 12, sizeBytes: 960_197_124_096, isRotational: false },
   { kind: 'HDD4T', disks: 12, sizeBytes: 4_000_787_030_016, isRotational: true },
   { kind: 'HDD8T', disks: 4, sizeBytes: 8_001_563_222_016, isRotational: true },
@@ -29,7 +29,7 @@ function deviceName(index: number): string {
   return `sd${index < LETTERS.length ? '' : LETTERS[Math.floor(index / LETTERS.length) - 1]}${last}`;
 }
 
-const DISKS: readonly LabDisk[] = SHELVES.flatMap(({ kind, disks, sizeBytes, isRotational }) =>
+const DISKS: readonly LabDisk[] = DISK_GROUPS.flatMap(({ kind, disks, sizeBytes, isRotational }) =>
   Array.from({ length: disks }, (_, at) => ({
     serial: `${kind}-${String(at + 1).padStart(2, '0')}`,
     sizeBytes,

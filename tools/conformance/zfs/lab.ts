@@ -1,16 +1,16 @@
 /** Simulates the machine on which the ZFS scenarios were recorded, with a shell that runs the recorded steps. */
 import * as z from 'zod/mini';
 import { programs } from '../../../src/shell/programs/index.ts';
-import { emptyShellState, shellRoom } from '../../../src/shell/session/room.ts';
+import { emptyShellState, shellSubsystem } from '../../../src/shell/session/room.ts';
 import type { ShellContext, ShellWorld } from '../../../src/shell/types.ts';
-import { clusterRooms } from '../../../src/simulator/cluster.ts';
+import { clusterSubsystems } from '../../../src/simulator/cluster.ts';
 import { createEngine } from '../../../src/simulator/kernel/engine.ts';
-import type { Room } from '../../../src/simulator/kernel/types.ts';
+import type { Subsystem } from '../../../src/simulator/kernel/types.ts';
 import { newSystemDisk } from '../../../src/simulator/os/disks/system-disk.ts';
 import { type ClusterSpec, createWorld } from '../../../src/simulator/scenario.ts';
 import { emptyZfsHost } from '../../../src/simulator/zfs/room.ts';
 import type { ZfsRecording } from '../recording.ts';
-import type { Typed } from '../shell-lab.ts';
+import type { ReplayOutput } from '../shell-lab.ts';
 import { labDisks, worldWideName } from './lab-disks.ts';
 
 export const HOST = 'pve1';
@@ -21,7 +21,7 @@ const MEMORY_BYTES = 2.5 * 2 ** 30;
 /** Sunday, 22 November 2026, 07:00 UTC. */
 const START_EPOCH_MS = 1_795_330_800_000;
 /** A step that takes longer counts as hanging. */
-const PATIENCE_MS = 900_000;
+const STEP_TIMEOUT_MS = 900_000;
 const OUTPUT = '/run/recorder.out';
 const ERRORS = '/run/recorder.err';
 
@@ -43,26 +43,26 @@ const SPEC: ClusterSpec = {
 export interface ZfsLab {
   readonly world: ShellWorld;
   /** Runs a step with `bash -c`, without a terminal or stdin, and captures stdout and stderr separately. */
-  type(command: string): Typed;
+  type(command: string): ReplayOutput;
   /** Calls a function on the simulation directly, for changes that no command can make. */
   act(act: (ctx: ShellContext) => void): void;
   /** Advances simulated time until the condition holds or the step timeout expires. */
   runUntil(isReached: () => boolean): void;
 }
 
-function shellWord(text: string): string {
+function shellQuote(text: string): string {
   return `'${text.replaceAll("'", "'\\''")}'`;
 }
 
-let kept: ShellWorld | undefined;
+let cachedWorld: ShellWorld | undefined;
 
 /** Returns a copy of a World that is booted only once. */
 function bootedWorld(): ShellWorld {
-  kept ??= Object.assign(createWorld(SPEC, 1), emptyShellState());
-  kept.zfs[HOST] ??= emptyZfsHost('2.4', HOST_ID);
+  cachedWorld ??= Object.assign(createWorld(SPEC, 1), emptyShellState());
+  cachedWorld.zfs[HOST] ??= emptyZfsHost('2.4', HOST_ID);
   // The recorded machine had no man pages.
-  delete kept.os[HOST]?.packages['man-db'];
-  return structuredClone(kept);
+  delete cachedWorld.os[HOST]?.packages['man-db'];
+  return structuredClone(cachedWorld);
 }
 
 export function createZfsLab(recording: ZfsRecording): ZfsLab {
@@ -82,14 +82,14 @@ export function createZfsLab(recording: ZfsRecording): ZfsLab {
     });
   }
   const waiting: ((ctx: ShellContext) => void)[] = [];
-  const hands: Room<ShellWorld> = {
+  const actionSubsystem: Subsystem<ShellWorld> = {
     name: 'lab',
     inputs: { 'lab.act': { schema: z.object({}), apply: (ctx) => waiting.shift()?.(ctx) } },
   };
   const engine = createEngine<ShellWorld>(world, [
-    ...clusterRooms.map((make) => make()),
-    shellRoom(programs),
-    hands,
+    ...clusterSubsystems.map((make) => make()),
+    shellSubsystem(programs),
+    actionSubsystem,
   ]);
 
   function fileText(path: string): string {
@@ -98,13 +98,13 @@ export function createZfsLab(recording: ZfsRecording): ZfsLab {
   }
 
   function runUntil(isReached: () => boolean): void {
-    const giveUpAtMs = world.kernel.nowMs + PATIENCE_MS;
+    const giveUpAtMs = world.kernel.nowMs + STEP_TIMEOUT_MS;
     while (!isReached() && engine.step(giveUpAtMs));
   }
 
-  function type(command: string): Typed {
+  function type(command: string): ReplayOutput {
     engine.apply({ kind: 'shell.open', session: SESSION, host: HOST });
-    const line = `LC_ALL=C.UTF-8 bash -c ${shellWord(command)} /bin/bash < /dev/null > ${OUTPUT} 2> ${ERRORS}`;
+    const line = `LC_ALL=C.UTF-8 bash -c ${shellQuote(command)} /bin/bash < /dev/null > ${OUTPUT} 2> ${ERRORS}`;
     engine.apply({ kind: 'shell.line', session: SESSION, text: line });
     const session = world.shell.sessions[SESSION];
     runUntil(() => session?.mode !== 'busy');

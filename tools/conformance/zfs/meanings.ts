@@ -4,14 +4,22 @@
  */
 import { IOSTAT_COLUMNS, JSON_KINDS, PROPERTY_KINDS, PROSE_RULES, STATUS_COLUMNS } from '../normalise-zfs.ts';
 import { AS_JSON } from './json-lines.ts';
-import { isSameWord, type Kind, parseSize, type Row } from './kinds.ts';
-import { EXACT, inner, type Line, type Meaning, maskMoments, type Word, wordsOf } from './words.ts';
+import { type ComparisonKind, isSameWord, parseSize, type RowContext } from './kinds.ts';
+import {
+  EXACT,
+  maskTimestamps,
+  type RecordedLine,
+  stripAffixes,
+  type Word,
+  type WordRule,
+  wordsOf,
+} from './words.ts';
 
 const KINDS: ReadonlySet<string> = new Set(
   PROSE_RULES.flatMap(({ lines }) => lines.flatMap((line) => line.match(/(?<=\{)[a-z-]+(?=\})/g) ?? [])),
 );
 
-function isKind(text: string): text is Kind {
+function isKind(text: string): text is ComparisonKind {
   return KINDS.has(text);
 }
 
@@ -19,17 +27,17 @@ function isKind(text: string): text is Kind {
  * Parses a word of a line template: `{speed},` is a speed followed by a comma, and a word without braces is a
  * literal.
  */
-function templateWord(text: string): Meaning | string {
+function templateWord(text: string): WordRule | string {
   const [, before = '', kind = '', after = ''] = /^(.*?)\{([a-z-]+)\}(.*)$/.exec(text) ?? [];
   return isKind(kind) ? { kind, before, after } : text;
 }
 
 interface Template {
   readonly indent: string;
-  readonly words: readonly (Meaning | string)[];
+  readonly words: readonly (WordRule | string)[];
 }
 
-const TEMPLATES = PROSE_RULES.map(({ command, beside, lines }) => ({
+const TEMPLATES = PROSE_RULES.map(({ command, output: beside, lines }) => ({
   command,
   beside,
   templates: lines.map(
@@ -40,19 +48,19 @@ const TEMPLATES = PROSE_RULES.map(({ command, beside, lines }) => ({
   ),
 }));
 
-const NO_ROW: Row = { name: '' };
+const NO_ROW: RowContext = { name: '' };
 
 function fits(template: Template, text: string, words: readonly Word[]): boolean {
   if (template.words.length !== words.length || !text.startsWith(template.indent)) return false;
   return template.words.every((expected, at) => {
     const word = words[at]?.text ?? '';
     if (typeof expected === 'string') return expected === word;
-    const own = inner(word, expected);
+    const own = stripAffixes(word, expected);
     return own !== undefined && (expected.kind === 'exact' || isSameWord(expected.kind, own, own, NO_ROW));
   });
 }
 
-function prose(command: string, output: string, text: string): Line {
+function prose(command: string, output: string, text: string): RecordedLine {
   const words = wordsOf(text);
   const template = TEMPLATES.filter(
     (rule) => rule.command.test(command) && (rule.beside?.test(output) ?? true),
@@ -60,32 +68,32 @@ function prose(command: string, output: string, text: string): Line {
     .flatMap((rule) => rule.templates)
     .find((candidate) => fits(candidate, text, words));
   const meanings = template?.words.map((word) => (typeof word === 'string' ? EXACT : word)) ?? [];
-  return { text, words, meanings, row: NO_ROW };
+  return { text, words, rules: meanings, row: NO_ROW };
 }
 
-function kindOf(column: string, table: Readonly<Record<string, Kind>>): Kind {
+function kindOf(column: string, table: Readonly<Record<string, ComparisonKind>>): ComparisonKind {
   return Object.hasOwn(table, column) ? (table[column] ?? 'exact') : 'exact';
 }
 
 interface Columns {
   readonly names: readonly string[];
-  readonly kinds: Readonly<Record<string, Kind>>;
+  readonly kinds: Readonly<Record<string, ComparisonKind>>;
   /** The index of the table in the output. Absent for tab-separated columns. */
   readonly table?: number;
 }
 
-function row(text: string, { names, kinds, table }: Columns): Line {
+function row(text: string, { names, kinds, table }: Columns): RecordedLine {
   const words = wordsOf(text);
   const cell = (name: string) => words[names.indexOf(name)]?.text;
   const property = cell('property');
   const size = parseSize(cell('size') ?? '');
-  const meanings = words.map((_word, at): Meaning => {
+  const meanings = words.map((_word, at): WordRule => {
     const name = names[at] ?? '';
     const kind = kindOf(name === 'value' && property !== undefined ? property : name, kinds);
     return { kind, before: '', after: '' };
   });
   const facts = { name: cell('name') ?? words[0]?.text ?? '', ...(size ? { sizeBytes: size.bytes } : {}) };
-  return { text, words, meanings, row: facts, ...(table === undefined ? {} : { table }) };
+  return { text, words, rules: meanings, row: facts, ...(table === undefined ? {} : { table }) };
 }
 
 const DEFAULT_COLUMNS: Readonly<Record<string, string>> = {
@@ -112,7 +120,7 @@ const WITHOUT_HEADINGS = / -[a-zA-Z]*H/;
 const HEADING = /^(?:NAME|PROPERTY|TYPE|Filesystem)\b/;
 const DF_COLUMNS = { ...PROPERTY_KINDS, size: 'pool-size' } as const;
 
-function listing(command: string, lines: readonly string[]): Line[] {
+function listing(command: string, lines: readonly string[]): RecordedLine[] {
   if (WITHOUT_HEADINGS.test(command)) {
     const columns = { names: columnsWithoutHeadings(command), kinds: PROPERTY_KINDS };
     return lines.map((text) => row(text, columns));
@@ -123,7 +131,7 @@ function listing(command: string, lines: readonly string[]): Line[] {
 }
 
 /** Tables in `zpool status` and `zpool import` begin after `config:` and end with an empty line. */
-function status(command: string, output: string, lines: readonly string[]): Line[] {
+function status(command: string, output: string, lines: readonly string[]): RecordedLine[] {
   let names: readonly string[] = [];
   let table = 0;
   let isTable = false;
@@ -140,7 +148,7 @@ function status(command: string, output: string, lines: readonly string[]): Line
   });
 }
 
-function iostat(lines: readonly string[]): Line[] {
+function iostat(lines: readonly string[]): RecordedLine[] {
   const names = wordsOf(lines.find((line) => /^pool +alloc/.test(line)) ?? '').map((word) => word.text);
   return lines.map((text) =>
     row(text, {
@@ -152,7 +160,7 @@ function iostat(lines: readonly string[]): Line[] {
 }
 
 /** A line of `jsonLines`: a path such as `.datasets.tank.properties.used.value`, and the value. */
-function jsonValue(text: string): Line {
+function jsonValue(text: string): RecordedLine {
   const words = wordsOf(text);
   const keys = (words[0]?.text ?? '').split('.');
   const last = keys.at(-1) ?? '';
@@ -160,13 +168,13 @@ function jsonValue(text: string): Line {
   const kind = isProperty ? kindOf(keys.at(-2) ?? '', PROPERTY_KINDS) : kindOf(last, JSON_KINDS);
   const quote = words[1]?.text.startsWith('"') ? '"' : '';
   const name = /\.(?:datasets|pools)\.([^.]+)/.exec(text)?.[1] ?? '';
-  return { text, words, meanings: [EXACT, { kind, before: quote, after: quote }], row: { name } };
+  return { text, words, rules: [EXACT, { kind, before: quote, after: quote }], row: { name } };
 }
 
 /** Splits a recorded output into lines and classifies their words. */
-export function understand(command: string, output: string): Line[] {
+export function classifyOutput(command: string, output: string): RecordedLine[] {
   if (command.endsWith(AS_JSON)) return output.split('\n').map(jsonValue);
-  const lines = maskMoments(output).split('\n');
+  const lines = maskTimestamps(output).split('\n');
   const [first = ''] = lines;
   if (/^zpool (status|import)\b/.test(command)) return status(command, output, lines);
   if (/^zpool iostat\b/.test(command) && /capacity/.test(first)) return iostat(lines);

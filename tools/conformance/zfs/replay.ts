@@ -1,17 +1,17 @@
 /** Replays the steps of a recorded ZFS scenario in the simulator and compares the output. */
-import { isUncompared } from '../left-out.ts';
+import { isUncomparedZfsStep } from '../left-out.ts';
 import { FREES_SCANS, HOLDS_SCANS } from '../normalise-zfs.ts';
 import type { ZfsRecording } from '../recording.ts';
 import type { ScenarioResult } from '../result.ts';
-import type { Typed } from '../shell-lab.ts';
+import type { ReplayOutput } from '../shell-lab.ts';
 import { compareStep } from './compare-step.ts';
 import { GuidPairs } from './guid-pairs.ts';
 import { createZfsLab, type ZfsLab } from './lab.ts';
-import { isSpecial, specialStep } from './special-steps.ts';
+import { isSpecialStep, runSpecialStep } from './special-steps.ts';
 
-function carryOut(lab: ZfsLab, command: string): Typed {
+function executeStep(lab: ZfsLab, command: string): ReplayOutput {
   try {
-    return isSpecial(command) ? specialStep(lab, command) : lab.type(command);
+    return isSpecialStep(command) ? runSpecialStep(lab, command) : lab.type(command);
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     return { stdout: '', stderr: `The replay failed: ${reason}\n`, exit: -1 };
@@ -19,13 +19,13 @@ function carryOut(lab: ZfsLab, command: string): Typed {
 }
 
 /** Runs a scenario through the simulator and returns one output per step. */
-export function replayScenario(recording: ZfsRecording): Typed[] {
+export function replayScenario(recording: ZfsRecording): ReplayOutput[] {
   const lab = createZfsLab(recording);
-  return recording.steps.map((step) => carryOut(lab, step.cmd));
+  return recording.steps.map((step) => executeStep(lab, step.cmd));
 }
 
 /** For each step, whether scans run unhindered after it. */
-function freedom(recording: ZfsRecording): boolean[] {
+function scanFreeByStep(recording: ZfsRecording): boolean[] {
   let isFree = true;
   return recording.steps.map(({ cmd }) => {
     if (HOLDS_SCANS.test(cmd)) isFree = false;
@@ -35,12 +35,12 @@ function freedom(recording: ZfsRecording): boolean[] {
 }
 
 /** Compares a scenario with the result of `replayScenario`. */
-export function compareScenario(recording: ZfsRecording, shown: readonly Typed[]): ScenarioResult {
+export function compareScenario(recording: ZfsRecording, shown: readonly ReplayOutput[]): ScenarioResult {
   const guids = new GuidPairs();
-  const free = freedom(recording);
+  const free = scanFreeByStep(recording);
   const steps = recording.steps.flatMap((step, index) => {
     const typed = shown[index];
-    if (typed === undefined || isUncompared(step.cmd)) return [];
+    if (typed === undefined || isUncomparedZfsStep(step.cmd)) return [];
     return [compareStep(index + 1, step, typed, { guids, isScanFree: free[index] ?? false })];
   });
   return { scenario: recording.name, group: recording.family, steps };

@@ -2,7 +2,7 @@
  * Recorded steps that inject or clear faults. They are applied to the simulated machine directly, not run in its
  * shell.
  */
-import type { Typed } from '../shell-lab.ts';
+import type { ReplayOutput } from '../shell-lab.ts';
 import {
   damageBlocks,
   endRequestFaults,
@@ -17,10 +17,10 @@ import type { ZfsLab } from './lab.ts';
 interface SpecialStep {
   readonly pattern: RegExp;
   /** Executes the step and returns its stdout. `words` are the pattern's capture groups. */
-  readonly carryOut: (lab: ZfsLab, words: readonly string[]) => string;
+  readonly execute: (lab: ZfsLab, words: readonly string[]) => string;
 }
 
-function done(act: (lab: ZfsLab, words: readonly string[]) => void): SpecialStep['carryOut'] {
+function withoutOutput(act: (lab: ZfsLab, words: readonly string[]) => void): SpecialStep['execute'] {
   return (lab, words) => {
     act(lab, words);
     return '';
@@ -44,38 +44,38 @@ function corruptFile(
 const SPECIAL_STEPS: readonly SpecialStep[] = [
   {
     pattern: /^echo 1 > \/sys\/block\/(\w+)\/device\/delete$/,
-    carryOut: done((lab, [disk = '']) => pullDisk(lab, disk)),
+    execute: withoutOutput((lab, [disk = '']) => pullDisk(lab, disk)),
   },
   {
     pattern: /^rescan-disks(?:; (.+))?$/,
-    carryOut: done((lab, [then]) => {
+    execute: withoutOutput((lab, [then]) => {
       plugDisks(lab);
       if (then !== undefined) lab.type(then);
     }),
   },
-  { pattern: /^reboot -f$/, carryOut: done((lab) => powerCycle(lab)) },
-  { pattern: /^corrupt-file (\S+) (\S+) (\d+) (.+)$/, carryOut: corruptFile },
+  { pattern: /^reboot -f$/, execute: withoutOutput((lab) => powerCycle(lab)) },
+  { pattern: /^corrupt-file (\S+) (\S+) (\d+) (.+)$/, execute: corruptFile },
   {
     pattern: /^zinject -d (\w+) -e io -T (read|write) -f (\d+) \S+$/,
-    carryOut: done((lab, [disk = '', type, percent]) => {
+    execute: withoutOutput((lab, [disk = '', type, percent]) => {
       const requests = type === 'read' ? 'read' : 'write';
       failRequests(lab, { disk, requests, percent: Number(percent) });
     }),
   },
   {
     pattern: /^zinject -d (\w+) -D (\d+):\d+ \S+$/,
-    carryOut: done((lab, [disk = '', ms]) => slowDown(lab, disk, Number(ms))),
+    execute: withoutOutput((lab, [disk = '', ms]) => slowDown(lab, disk, Number(ms))),
   },
-  { pattern: /^zinject -c all$/, carryOut: done((lab) => endRequestFaults(lab)) },
+  { pattern: /^zinject -c all$/, execute: withoutOutput((lab) => endRequestFaults(lab)) },
 ];
 
-export function isSpecial(command: string): boolean {
+export function isSpecialStep(command: string): boolean {
   return SPECIAL_STEPS.some(({ pattern }) => pattern.test(command));
 }
 
-export function specialStep(lab: ZfsLab, command: string): Typed {
+export function runSpecialStep(lab: ZfsLab, command: string): ReplayOutput {
   const step = SPECIAL_STEPS.find(({ pattern }) => pattern.test(command));
   if (step === undefined) throw new Error(`'${command}' is no special step`);
   const [, ...words] = step.pattern.exec(command) ?? [];
-  return { stdout: step.carryOut(lab, words), stderr: '', exit: 0 };
+  return { stdout: step.execute(lab, words), stderr: '', exit: 0 };
 }

@@ -3,10 +3,10 @@
  * have the same alignment in both, and may shift only by as much as the columns before it grew. If all widths are
  * equal, the white space must be identical.
  */
-import type { Line, Word } from './words.ts';
+import type { RecordedLine, Word } from './words.ts';
 
-export interface Pair {
-  readonly line: Line;
+export interface LinePair {
+  readonly line: RecordedLine;
   readonly shownText: string;
   readonly shown: readonly Word[];
 }
@@ -18,7 +18,7 @@ interface Cell {
   readonly shownWidth: number;
 }
 
-function column(pairs: readonly Pair[], at: number): Cell[] {
+function column(pairs: readonly LinePair[], at: number): Cell[] {
   return pairs.flatMap(({ line, shown }) => {
     const [a, b] = [line.words[at], shown[at]];
     if (a === undefined || b === undefined) return [];
@@ -41,7 +41,7 @@ function common(values: readonly number[]): number | undefined {
  * Returns the permitted shifts of the next column, given this column's shift `base`. Empty if its cells do not fit
  * that shift.
  */
-function after(base: number, cells: readonly Cell[]): number[] {
+function nextShifts(base: number, cells: readonly Cell[]): number[] {
   const grown =
     Math.max(...cells.map((cell) => cell.shownWidth)) - Math.max(...cells.map((cell) => cell.recordedWidth));
   const right = common(cells.map((cell) => cell.rightShift));
@@ -52,22 +52,22 @@ function after(base: number, cells: readonly Cell[]): number[] {
 }
 
 /** Whether the columns of both tables are aligned in the same way. */
-export function hasSameShape(pairs: readonly Pair[]): boolean {
+export function hasSameShape(pairs: readonly LinePair[]): boolean {
   const columns = Math.max(0, ...pairs.map(({ shown }) => shown.length));
   let bases = [0];
   for (let at = 0; at < columns; at++) {
     const cells = column(pairs, at);
-    bases = [...new Set(bases.flatMap((base) => after(base, cells)))];
+    bases = [...new Set(bases.flatMap((base) => nextShifts(base, cells)))];
   }
   return bases.length > 0;
 }
 
 /** Whether two lines have identical white space between and around their words. */
-export function hasSameGaps(line: Line, shownText: string): boolean {
+export function hasSameGaps(line: RecordedLine, shownText: string): boolean {
   return line.text.replace(/\S+/g, '#') === shownText.replace(/\S+/g, '#');
 }
 
 /** Whether two lines have the same trailing white space. */
-export function endsAlike(line: Line, shownText: string): boolean {
+export function hasSameTrailingSpace(line: RecordedLine, shownText: string): boolean {
   return /\s*$/.exec(line.text)?.[0] === /\s*$/.exec(shownText)?.[0];
 }

@@ -1,7 +1,7 @@
 /** Splits output lines into words with their positions, and compares recorded with simulated words. */
-import { GUID, MOMENTS } from '../normalise-zfs.ts';
+import { GUID, TIMESTAMP_MASKS } from '../normalise-zfs.ts';
 import type { GuidPairs } from './guid-pairs.ts';
-import { isSameWord, type Kind, type Row } from './kinds.ts';
+import { type ComparisonKind, isSameWord, type RowContext } from './kinds.ts';
 
 export interface Word {
   readonly text: string;
@@ -10,28 +10,28 @@ export interface Word {
 }
 
 /** The rule for comparing a word: its kind, and a literal prefix and suffix that must match exactly. */
-export interface Meaning {
-  readonly kind: Kind;
+export interface WordRule {
+  readonly kind: ComparisonKind;
   readonly before: string;
   readonly after: string;
 }
 
-export const EXACT: Meaning = { kind: 'exact', before: '', after: '' };
+export const EXACT: WordRule = { kind: 'exact', before: '', after: '' };
 
 /** A recorded line with its classified words. */
-export interface Line {
+export interface RecordedLine {
   readonly text: string;
   readonly words: readonly Word[];
   /** The rule for each word, by position. Words without one must match exactly. */
-  readonly meanings: readonly Meaning[];
-  readonly row: Row;
+  readonly rules: readonly WordRule[];
+  readonly row: RowContext;
   /** The index of the table that the line belongs to. Absent for prose, whose white space must be identical. */
   readonly table?: number;
 }
 
 /** Replaces every timestamp with a single word of the same width. */
-export function maskMoments(text: string): string {
-  return MOMENTS.reduce(
+export function maskTimestamps(text: string): string {
+  return TIMESTAMP_MASKS.reduce(
     (result, { pattern }) =>
       result.replace(pattern, (moment) => {
         const blank = moment.endsWith(' ') ? ' ' : '';
@@ -49,7 +49,7 @@ export function wordsOf(text: string): Word[] {
 }
 
 /** Strips the rule's prefix and suffix from a word. Returns undefined if the word lacks them. */
-export function inner(text: string, { before, after }: Meaning): string | undefined {
+export function stripAffixes(text: string, { before, after }: WordRule): string | undefined {
   const fits = text.length > before.length + after.length && text.startsWith(before) && text.endsWith(after);
   return fits ? text.slice(before.length, text.length - after.length) : undefined;
 }
@@ -58,18 +58,20 @@ function isExactWord(recorded: string, shown: string, guids: GuidPairs): boolean
   if (recorded === shown) return true;
   const [ours, theirs] = [shown.match(GUID) ?? [], recorded.match(GUID) ?? []];
   if (ours.length !== theirs.length || recorded.replace(GUID, '#') !== shown.replace(GUID, '#')) return false;
-  return theirs.every((guid, at) => guids.mayBe(guid, ours[at] ?? ''));
+  return theirs.every((guid, at) => guids.canPair(guid, ours[at] ?? ''));
 }
 
-function isWord(line: Line, at: number, shown: string, guids: GuidPairs): boolean {
+function matchesWord(line: RecordedLine, at: number, shown: string, guids: GuidPairs): boolean {
   const recorded = line.words[at]?.text ?? '';
-  const meaning = line.meanings[at] ?? EXACT;
-  if (meaning.kind === 'exact') return isExactWord(recorded, shown, guids);
-  const [a, b] = [inner(recorded, meaning), inner(shown, meaning)];
-  return a !== undefined && b !== undefined && isSameWord(meaning.kind, a, b, line.row);
+  const rule = line.rules[at] ?? EXACT;
+  if (rule.kind === 'exact') return isExactWord(recorded, shown, guids);
+  const [a, b] = [stripAffixes(recorded, rule), stripAffixes(shown, rule)];
+  return a !== undefined && b !== undefined && isSameWord(rule.kind, a, b, line.row);
 }
 
 /** Whether the words of both lines match within their tolerances. White space is compared separately. */
-export function hasSameWords(line: Line, shown: readonly Word[], guids: GuidPairs): boolean {
-  return line.words.length === shown.length && shown.every((word, at) => isWord(line, at, word.text, guids));
+export function hasSameWords(line: RecordedLine, shown: readonly Word[], guids: GuidPairs): boolean {
+  return (
+    line.words.length === shown.length && shown.every((word, at) => matchesWord(line, at, word.text, guids))
+  );
 }

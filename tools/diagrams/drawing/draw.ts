@@ -13,7 +13,7 @@ import { MERMAID_CONFIG, PAINTS, STATES, withEdgeStates } from './theme.ts';
 
 const BUNDLE = path.join(path.dirname(createRequire(import.meta.url).resolve('mermaid')), 'mermaid.min.js');
 /** A non-existent origin. Requests to it are intercepted and served by `serveRequest`. */
-const STUDIO = 'http://studio.invalid/';
+const PAGE_ORIGIN = 'http://studio.invalid/';
 const EMPTY_PAGE =
   '<!doctype html><html lang="en"><body style="font-family: DejaVu Sans, Verdana, sans-serif"></body></html>';
 
@@ -24,7 +24,7 @@ declare global {
   }
 }
 
-export interface Studio {
+export interface DiagramRenderer {
   /** Renders a source to SVG. Rejects with Mermaid's error message when the source is invalid. */
   readonly draw: (source: DiagramSource) => Promise<string>;
   readonly close: () => Promise<void>;
@@ -35,9 +35,9 @@ function scriptOf(file: string): string {
   return ts.transpile(source, { module: ts.ModuleKind.ESNext, target: ts.ScriptTarget.ESNext });
 }
 
-function answer(route: Route): Promise<void> {
+function serveRequest(route: Route): Promise<void> {
   const url = route.request().url();
-  if (!url.startsWith(STUDIO)) return route.abort();
+  if (!url.startsWith(PAGE_ORIGIN)) return route.abort();
   return url.endsWith('.ts')
     ? route.fulfill({ contentType: 'text/javascript', body: scriptOf(url) })
     : route.fulfill({ contentType: 'text/html', body: EMPTY_PAGE });
@@ -45,12 +45,12 @@ function answer(route: Route): Promise<void> {
 
 async function prepare(browser: Browser): Promise<Page> {
   const page = await browser.newPage({ timezoneId: 'UTC', locale: 'en-GB' });
-  await page.route('**/*', answer);
-  await page.goto(STUDIO);
+  await page.route('**/*', serveRequest);
+  await page.goto(PAGE_ORIGIN);
   await page.addScriptTag({ path: BUNDLE });
   await page.addScriptTag({
     type: 'module',
-    content: `import { flattenDrawing } from '${STUDIO}flatten.ts'; window.flattenDrawing = flattenDrawing;`,
+    content: `import { flattenDrawing } from '${PAGE_ORIGIN}flatten.ts'; window.flattenDrawing = flattenDrawing;`,
   });
   await page.waitForFunction(() => 'flattenDrawing' in window);
   return page;
@@ -73,7 +73,7 @@ async function drawOn(page: Page, source: DiagramSource): Promise<string> {
 }
 
 /** Launches a browser for rendering. The caller must close it. */
-export async function openStudio(): Promise<Studio> {
+export async function openDiagramRenderer(): Promise<DiagramRenderer> {
   const browser = await chromium.launch({ executablePath: ensureChromium(), args: CHROMIUM_FLAGS });
   const page = await prepare(browser);
   return { draw: (source) => drawOn(page, source), close: () => browser.close() };

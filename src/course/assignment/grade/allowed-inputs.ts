@@ -6,7 +6,7 @@ import type { Incident } from '../../drill/incident.ts';
 import { otherJobs } from '../../drill/other-jobs.ts';
 import { JOBS } from '../../drill/remote-hands.ts';
 import type { Exercise } from '../../exercise/exercise.ts';
-import { faultWords } from '../../script/directives.ts';
+import { formatFault } from '../../script/directives.ts';
 import type { Start } from '../../start/start.ts';
 
 export type InputRule = (input: Input) => boolean;
@@ -32,19 +32,19 @@ export function drillInputs({ deadNode }: Pick<Incident, 'deadNode'>): InputRule
  */
 function labInputs({ steps }: Exercise): InputRule {
   const named = steps.flatMap(({ buttons, solution, setup = [] }) =>
-    [...buttons, ...solution, ...setup].flatMap((one) => ('fault' in one ? faultWords(one.fault) : [])),
+    [...buttons, ...solution, ...setup].flatMap((one) => ('fault' in one ? formatFault(one.fault) : [])),
   );
   return (input) =>
     input.kind !== 'hardware.fault' ||
     !ONLY_BY_BUTTON.includes(input.fault.kind) ||
-    named.includes(faultWords(input.fault));
+    named.includes(formatFault(input.fault));
 }
 
 /** Returns the rule for an exercise with steps. A drill has no cluster picture, but offers `otherJobs`. */
 export function stepInputs(exercise: Exercise, { cluster }: Start): InputRule {
   if (exercise.kind === 'lab') return labInputs(exercise);
   const isUsual = drillInputs({ deadNode: undefined });
-  const offered = otherJobs(exercise, specOf(cluster)).map(faultWords);
+  const offered = otherJobs(exercise, specOf(cluster)).map(formatFault);
   return (input) =>
-    isUsual(input) || (input.kind === 'hardware.fault' && offered.includes(faultWords(input.fault)));
+    isUsual(input) || (input.kind === 'hardware.fault' && offered.includes(formatFault(input.fault)));
 }

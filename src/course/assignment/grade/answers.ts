@@ -5,7 +5,7 @@ import type { LocalQuestion } from '../../quiz/local-question.ts';
 import { isQuizPassed } from '../../record/progress.ts';
 import type { TaskWork } from '../hand-in.ts';
 import type { GradedItem } from '../result.ts';
-import type { MaterialOf, PaperStep, Verdict } from './material.ts';
+import type { MaterialOf, PaperStep, TaskVerdict } from './material.ts';
 
 /** A number with its unit. The text is shown as Markdown, so other input could become a link. */
 const PLAIN_NUMBER = /^[\p{L}\d\s.,%/+-]{1,40}$/u;
@@ -25,7 +25,7 @@ function itemOf(id: string, question: LocalQuestion, { answers = {} }: TaskWork)
   return wrongAnswer ? { ...item, wrongAnswer } : item;
 }
 
-function statusOf(items: readonly GradedItem[], isPassed: boolean): Verdict['status'] {
+function statusOf(items: readonly GradedItem[], isPassed: boolean): TaskVerdict['status'] {
   if (items.every(({ isUnreached }) => isUnreached)) return 'not-begun';
   return isPassed ? 'passed' : 'not-passed';
 }
@@ -33,7 +33,7 @@ function statusOf(items: readonly GradedItem[], isPassed: boolean): Verdict['sta
 export function gradeDraw(
   { kind, questions, unknown }: MaterialOf<'quiz' | 'exam'>,
   work: TaskWork,
-): Verdict {
+): TaskVerdict {
   const items = questions.map((question) => itemOf(question.id, question, work));
   const keys = items.map(({ id }) => id);
   const missed = items.filter(({ isMet }) => !isMet).map(({ id }) => id);
@@ -45,7 +45,7 @@ export function gradeDraw(
   return { status: statusOf(items, isPassed), items, note };
 }
 
-export function gradePaper(steps: readonly PaperStep[], work: TaskWork): Verdict {
+export function gradePaper(steps: readonly PaperStep[], work: TaskWork): TaskVerdict {
   const items = steps.flatMap(({ id, questions }) =>
     questions.map((question) => itemOf(`${id}/${question.id}`, question, work)),
   );

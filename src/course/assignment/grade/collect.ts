@@ -6,10 +6,10 @@ import type { TicketEntry } from '../../drill/tickets.ts';
 import type { CompiledExercise } from '../../exercise/compile.ts';
 import type { ExerciseCode } from '../../exercise/exercise.ts';
 import type { Wording } from '../../exercise/sentence.ts';
-import { bindPassed, readPassedExercise } from '../../maker/shared-file.ts';
+import { bindStandalone, readStandaloneExercise } from '../../maker/shared-file.ts';
 import type { Questions } from '../../quiz/round.ts';
 import { type AssignedTask, type Assignment, assignedRevision, type TaskOf } from '../assignment.ts';
-import type { Material, PaperLab, TaskMaterial } from './material.ts';
+import type { GradingMaterial, PaperLab, TaskMaterial } from './material.ts';
 
 /**
  * Access to the course content in one language. The loaders return undefined for content that is not available as
@@ -49,10 +49,10 @@ async function drillMaterial(task: TaskOf<'drill'>, course: CourseSource): Promi
 }
 
 function ownMaterial(task: TaskOf<'exercise'>, { lang, sentences }: CourseSource): Found {
-  const read = readPassedExercise(task.file);
+  const read = readStandaloneExercise(task.file);
   if ('problem' in read) return undefined;
   const { file } = read;
-  return { kind: 'exercise', start: bindPassed(file, lang, sentences).start, file, lang, sentences };
+  return { kind: 'exercise', start: bindStandalone(file, lang, sentences).start, file, lang, sentences };
 }
 
 async function drawMaterial(task: TaskOf<'quiz' | 'exam'>, course: CourseSource): Promise<Found> {
@@ -79,7 +79,7 @@ function materialOf(task: AssignedTask, course: CourseSource): Found | Promise<F
   }
 }
 
-export function collectMaterial({ tasks }: Assignment, course: CourseSource): Promise<Material> {
+export function collectMaterial({ tasks }: Assignment, course: CourseSource): Promise<GradingMaterial> {
   return Promise.all(
     tasks.map(async (task) => ({
       id: task.id,

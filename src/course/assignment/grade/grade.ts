@@ -9,7 +9,7 @@ import { referencedId, referencedSetup } from '../../exercise/play.ts';
 import type { Wording } from '../../exercise/sentence.ts';
 import type { Baseline } from '../../judge/baseline.ts';
 import { stepBaseline } from '../../judge/step-baseline.ts';
-import { bindPassed, passedIncident } from '../../maker/shared-file.ts';
+import { bindStandalone, standaloneIncident } from '../../maker/shared-file.ts';
 import type { SetupLoader } from '../../start/setup.ts';
 import { loadSimulation } from '../../start/simulation.ts';
 import type { Start } from '../../start/start.ts';
@@ -21,7 +21,7 @@ import {
   type MaterialOf,
   paperSteps,
   type TaskMaterial,
-  type Verdict,
+  type TaskVerdict,
 } from './material.ts';
 import { gradeSteps, gradeTicket, type PlayedWork, ticketGoals } from './replayed.ts';
 import { unreachedItems } from './step-judge.ts';
@@ -29,9 +29,9 @@ import { unreachedItems } from './step-judge.ts';
 /** Returns the `checks.ts` module of a built-in exercise. */
 export type CodeOf = (compiled: CompiledExercise) => ExerciseCode;
 
-type Grader = (work: TaskWork) => Verdict | Promise<Verdict>;
+type Grader = (work: TaskWork) => TaskVerdict | Promise<TaskVerdict>;
 
-function clusterGrader(steps: readonly Step[], grade: (work: PlayedWork) => Task<Verdict>): Grader {
+function clusterGrader(steps: readonly Step[], grade: (work: PlayedWork) => Task<TaskVerdict>): Grader {
   return ({ journal, ...work }) =>
     journal?.entries.length
       ? runAsync(grade({ ...work, journal }))
@@ -59,10 +59,10 @@ function ticketGrader(ticket: Ticket, incident: Incident): Grader {
 }
 
 function ownGrader({ file, lang, sentences }: MaterialOf<'exercise'>): Grader {
-  const incident = passedIncident(file, lang, sentences);
+  const incident = standaloneIncident(file, lang, sentences);
   if (incident)
     return ticketGrader({ compiled: compileExercise(file, lang, { sentences }), code: {} }, incident);
-  const exercise = bindPassed(file, lang, sentences);
+  const exercise = bindStandalone(file, lang, sentences);
   if (exercise.start) return stepsGrader(exercise, exercise.start, sentences);
   const asked = paperSteps(exercise);
   return (work) => gradePaper(asked, work);
@@ -103,7 +103,7 @@ export async function* gradeAll(
   codeOf: CodeOf,
 ): AsyncGenerator<GradePart> {
   const graders = new Map<string, Grader>();
-  const verdictOf = async (task: GradeRequest['material'][number], work: TaskWork): Promise<Verdict> => {
+  const verdictOf = async (task: GradeRequest['material'][number], work: TaskWork): Promise<TaskVerdict> => {
     if (isOtherRevision(task, work))
       return { status: 'cannot-tell', items: [], note: { reason: 'other-revision' } };
     try {

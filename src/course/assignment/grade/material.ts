@@ -57,10 +57,10 @@ export type TaskMaterial =
 export type MaterialOf<Kind extends TaskMaterial['kind']> = TaskMaterial & { readonly kind: Kind };
 
 /** In the order of the assignment. */
-export type Material = readonly (TaskMaterial & { readonly id: string })[];
+export type GradingMaterial = readonly (TaskMaterial & { readonly id: string })[];
 
 export interface GradeRequest {
-  readonly material: Material;
+  readonly material: GradingMaterial;
   readonly handIns: readonly HandIn[];
 }
 
@@ -71,4 +71,4 @@ export interface GradePart {
 }
 
 /** A task result without the fields copied from the request. */
-export type Verdict = Omit<TaskResult, 'task' | 'help'>;
+export type TaskVerdict = Omit<TaskResult, 'task' | 'help'>;

@@ -11,7 +11,7 @@ import { runOf } from '../journal.ts';
 import type { GradingNote } from '../result.ts';
 import type { InputRule } from './allowed-inputs.ts';
 
-export type Run = Simulation<ShellWorld>;
+export type GradedSimulation = Simulation<ShellWorld>;
 
 /** A moment is an input, or an instant with timers. An idle cluster with HA has about 2,200 in an hour. */
 const MOMENTS_MAX = 100_000;
@@ -29,7 +29,7 @@ interface Replay {
 }
 
 /** The journal before its first entry that cannot be played. */
-function playablePart(run: Run, { start, journal, isAllowed }: Replay) {
+function playablePart(run: GradedSimulation, { start, journal, isAllowed }: Replay) {
   const checked = checkEntries(run, runOf(start, journal));
   const forbidden = checked.entries.find(({ input }) => !isAllowed(input));
   const position = forbidden ? checked.entries.indexOf(forbidden) : checked.entries.length;
@@ -42,7 +42,7 @@ function playablePart(run: Run, { start, journal, isAllowed }: Replay) {
 }
 
 /** The journal, ending early in its first overlong wait; undefined if it has none. */
-function beforeLongWait({ entries, endMs }: Run['journal']) {
+function beforeLongWait({ entries, endMs }: GradedSimulation['journal']) {
   const times = [0, ...entries.map(({ atMs }) => atMs), endMs];
   const position = times.findIndex((atMs, index) => (times[index + 1] ?? atMs) - atMs > WAIT_MS_MAX);
   if (position < 0) return undefined;
@@ -51,7 +51,7 @@ function beforeLongWait({ entries, endMs }: Run['journal']) {
 }
 
 /** Replays the journal on a fresh `run`. Returns the reason if the replay ended early. */
-export function* replayJournal(run: Run, replay: Replay): Task<GradingNote | undefined> {
+export function* replayJournal(run: GradedSimulation, replay: Replay): Task<GradingNote | undefined> {
   const playable = playablePart(run, replay);
   const { entries, endMs, note } = beforeLongWait(playable) ?? playable;
   const work = { steps: 0, units: 0 };

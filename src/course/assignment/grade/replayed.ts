@@ -3,7 +3,7 @@
 import type { Task } from '../../base/task.ts';
 import { debriefOf, ticketBaseline } from '../../drill/debrief.ts';
 import type { Incident, Ticket } from '../../drill/incident.ts';
-import { bindGoals, filled, scopeOf } from '../../exercise/bind.ts';
+import { bindGoals, fillPlaceholders, scopeOf } from '../../exercise/bind.ts';
 import type { Exercise, Goal } from '../../exercise/exercise.ts';
 import { type Baseline, copyOf, type RunState, runFrom } from '../../judge/baseline.ts';
 import { type Judgement, judge, type Work } from '../../judge/judge.ts';
@@ -13,8 +13,8 @@ import type { Start } from '../../start/start.ts';
 import type { Journal, TaskWork } from '../hand-in.ts';
 import type { GradingNote } from '../result.ts';
 import { drillInputs, stepInputs } from './allowed-inputs.ts';
-import type { Verdict } from './material.ts';
-import { type Run, replayJournal } from './replay-journal.ts';
+import type { TaskVerdict } from './material.ts';
+import { type GradedSimulation, replayJournal } from './replay-journal.ts';
 import { StepJudge } from './step-judge.ts';
 
 export type PlayedWork = TaskWork & { readonly journal: Journal };
@@ -23,7 +23,7 @@ export type PlayedWork = TaskWork & { readonly journal: Journal };
 const REPAIR_INPUTS_MAX = 20;
 
 /** Only a journal that was replayed in full can be compared with its recorded end. */
-function changedOutcome({ outcome }: Journal, { world }: Run): GradingNote | undefined {
+function changedOutcome({ outcome }: Journal, { world }: GradedSimulation): GradingNote | undefined {
   return outcome === undefined || outcome === outcomeOf(world) ? undefined : { reason: 'other-outcome' };
 }
 
@@ -42,17 +42,17 @@ function verdictOf(
   { isPassed, result, harms }: Judgement,
   note: GradingNote | undefined,
   isInDoubt: boolean,
-): Omit<Verdict, 'items'> {
+): Omit<TaskVerdict, 'items'> {
   if (isInDoubt) return { status: 'cannot-tell', note };
   return { status: isPassed ? 'passed' : 'not-passed', result, harms, note };
 }
 
-const stateOf = ({ world, journal, position }: Run): RunState => ({
+const stateOf = ({ world, journal, position }: GradedSimulation): RunState => ({
   world,
   entries: journal.entries.slice(0, position),
 });
 
-function actionPositions({ journal, startMs, world }: Run): number[] {
+function actionPositions({ journal, startMs, world }: GradedSimulation): number[] {
   return actionsOf({ ...journal, startMs }, world).map(({ mark }) => mark.position);
 }
 
@@ -62,7 +62,7 @@ export function* gradeSteps(
   start: Start,
   baseline: Baseline,
   work: PlayedWork,
-): Task<Verdict> {
+): Task<TaskVerdict> {
   const { journal } = work;
   const run = runFrom(baseline.start);
   const steps = new StepJudge(exercise, run, work);
@@ -112,7 +112,7 @@ export function* gradeSteps(
 
 /** The ticket's goals, and one for each part of the cause that must be gone. */
 export function ticketGoals({ compiled, code }: Ticket, incident: Incident): readonly Goal[] {
-  const named = filled(compiled, incident.names);
+  const named = fillPlaceholders(compiled, incident.names);
   const { remains = [] } = named.variants?.find(({ id }) => id === incident.cause.id) ?? {};
   const scope = scopeOf(
     { ...named, sentences: compiled.sentences },
@@ -127,7 +127,7 @@ export function* gradeTicket(
   incident: Incident,
   goals: readonly Goal[],
   { journal, cause }: PlayedWork,
-): Task<Verdict> {
+): Task<TaskVerdict> {
   const { start } = ticketBaseline(incident);
   const run = runFrom(start);
   const stop = yield* replayJournal(run, {

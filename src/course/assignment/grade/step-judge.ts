@@ -5,10 +5,10 @@
 import { Attempt, type Warning } from '../../exercise/attempt.ts';
 import type { Exercise, Goal, Question, Step } from '../../exercise/exercise.ts';
 import { isRightAnswer } from '../../quiz/grade.ts';
-import { type StageMark, simulationStage } from '../../script/stage.ts';
+import { type RunMark, simulationTarget } from '../../script/stage.ts';
 import type { TaskWork } from '../hand-in.ts';
 import type { GradedItem } from '../result.ts';
-import type { Run } from './replay-journal.ts';
+import type { GradedSimulation } from './replay-journal.ts';
 import { endOfSetup } from './step-setup.ts';
 
 /** The goals and questions of a step. */
@@ -23,13 +23,13 @@ const UNREACHED = { isMet: false, isUnreached: true };
 export const unreachedItems = (step: Step): GradedItem[] => itemsOf(step, () => UNREACHED);
 
 export class StepJudge {
-  readonly #run: Run;
+  readonly #run: GradedSimulation;
   readonly #attempt: Attempt;
   readonly #answers: NonNullable<TaskWork['answers']>;
   /**
    * The moment from which the current step's goals count. Undefined for a first step whose setup has not been found.
    */
-  #opensAt: StageMark | undefined;
+  #opensAt: RunMark | undefined;
   /** The current step is done, but the setup of the next one has not followed. */
   #isAwaitingSetup = false;
   #hasAsked = false;
@@ -38,12 +38,12 @@ export class StepJudge {
   /** The goals of the current step that held when it opened. */
   #given: readonly Goal[] | undefined;
   readonly #setups: { readonly from: number; readonly to: number }[] = [];
-  #foundMoments: ReadonlyMap<Question, StageMark> | undefined;
+  #foundMoments: ReadonlyMap<Question, RunMark> | undefined;
 
-  constructor(exercise: Exercise, run: Run, { answers = {} }: TaskWork) {
+  constructor(exercise: Exercise, run: GradedSimulation, { answers = {} }: TaskWork) {
     this.#run = run;
     this.#answers = answers;
-    this.#attempt = new Attempt(exercise, simulationStage(run));
+    this.#attempt = new Attempt(exercise, simulationTarget(run));
     this.#attempt.begin();
   }
 
@@ -58,7 +58,7 @@ export class StepJudge {
 
   /** The warnings that the page shows for the step where the work ends, such as a violated guard. */
   get warnings(): readonly Warning[] {
-    return this.#isOpen && !this.#isAwaitingSetup ? this.#attempt.look().warnings : [];
+    return this.#isOpen && !this.#isAwaitingSetup ? this.#attempt.evaluate().warnings : [];
   }
 
   /** Whether the page made this entry of the journal, to set up a step. */
@@ -94,7 +94,7 @@ export class StepJudge {
     });
   }
 
-  get #now(): StageMark {
+  get #now(): RunMark {
     return { position: this.#run.position, atMs: this.#run.nowMs };
   }
 
@@ -102,11 +102,11 @@ export class StepJudge {
     return this.#opensAt !== undefined && this.#hasPassed(this.#opensAt);
   }
 
-  #hasPassed({ position, atMs }: StageMark): boolean {
+  #hasPassed({ position, atMs }: RunMark): boolean {
     return this.#run.position >= position && this.#run.nowMs >= atMs;
   }
 
-  #endOfSetup(step: Step | undefined): StageMark | undefined {
+  #endOfSetup(step: Step | undefined): RunMark | undefined {
     const end = endOfSetup(step?.setup ?? [], this.#run.journal.entries, this.#now);
     if (end) this.#setups.push({ from: this.#run.position, to: end.position });
     return end;
@@ -131,9 +131,9 @@ export class StepJudge {
   }
 
   /** The moment at which each question was answered. Omits moments that a truncated journal does not contain. */
-  get #moments(): ReadonlyMap<Question, StageMark> {
+  get #moments(): ReadonlyMap<Question, RunMark> {
     const { entries, endMs } = this.#run.journal;
-    const momentOf = (step: Step, question: Question): [Question, StageMark][] => {
+    const momentOf = (step: Step, question: Question): [Question, RunMark][] => {
       const { at } = this.#answers[`${step.id}/${question.id}`] ?? {};
       if (!at) return [];
       const atMs = this.#run.startMs + at.atMs;
@@ -181,7 +181,7 @@ export class StepJudge {
     if (!this.#verdicts.has(question) && this.#isRight(step, question)) this.#verdicts.set(question, true);
     const moment = this.#moments.get(question);
     if (this.#verdicts.get(question) && (!moment || this.#hasPassed(moment)))
-      this.#attempt.settle(question.id);
+      this.#attempt.markAnswered(question.id);
   }
 
   /** An answer may depend on the clock, so the replay stops at its moment even if nothing happens then. */

@@ -2,7 +2,7 @@
 import type { JournalEntry } from '../../../simulator/kernel/simulation.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import { fingerprintOf } from '../../base/fingerprint.ts';
-import type { StageMark } from '../../script/stage.ts';
+import type { RunMark } from '../../script/stage.ts';
 
 const isHousekeeping = (entry: JournalEntry | undefined) =>
   entry?.input.kind === 'shell.open' || entry?.input.kind === 'shell.resize';
@@ -11,8 +11,8 @@ const isHousekeeping = (entry: JournalEntry | undefined) =>
 export function endOfSetup(
   setup: readonly Input[],
   entries: readonly JournalEntry[],
-  from: StageMark,
-): StageMark | undefined {
+  from: RunMark,
+): RunMark | undefined {
   // The page leaves out a setup that only waits.
   if (setup.every(({ kind }) => kind === 'advance')) return from;
   let { position, atMs } = from;

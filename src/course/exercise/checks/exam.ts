@@ -6,7 +6,7 @@ import { qdeviceView } from '../../../simulator/quorum/views.ts';
 import { localJobs } from '../../../simulator/replication/due.ts';
 import { storageStatuses } from '../../../simulator/storage/status.ts';
 import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
-import { lastNoteMs } from '../../../simulator/zfs/steady-writes.ts';
+import { lastHeartbeatMs } from '../../../simulator/zfs/steady-writes.ts';
 import type { World } from '../exercise.ts';
 import { answersOn, connectedLinks, isReplicated } from '../facts/cluster.ts';
 import { failoversOf } from '../facts/failovers.ts';
@@ -15,7 +15,7 @@ import { longestPauseS } from '../facts/schedules.ts';
 import { defineCheck, hostsOf } from './define.ts';
 
 /** A guest writes a heartbeat once a second, so the last one may be this much older than the power cut. */
-const NOTE_GAP_MS = 1000;
+const HEARTBEAT_GAP_MS = 1000;
 
 /** The dataset that holds the volumes of a ZFS storage. */
 function rootDataset(world: World, node: string, id: string): string | undefined {
@@ -38,8 +38,8 @@ function hasRescued(world: World, vmid: string, pool: string, storage: string): 
     const datasets = Object.keys(poolByName(world, node, pool)?.content.datasets ?? {});
     return datasets.some((dataset) => {
       if (dataset === `${rootDataset(world, node, storage) ?? pool}/vm-${vmid}-disk-0`) return false;
-      const noteMs = lastNoteMs(world, node, dataset) ?? Number.NEGATIVE_INFINITY;
-      return cuts.some(({ cutMs }) => Math.abs(cutMs - noteMs) <= NOTE_GAP_MS);
+      const heartbeatMs = lastHeartbeatMs(world, node, dataset) ?? Number.NEGATIVE_INFINITY;
+      return cuts.some(({ cutMs }) => Math.abs(cutMs - heartbeatMs) <= HEARTBEAT_GAP_MS);
     });
   });
 }

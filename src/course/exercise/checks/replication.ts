@@ -1,5 +1,5 @@
 /** Checks of replication jobs, replicas and the free space for them. */
-import { guestText, locateGuest } from '../../../simulator/guests/config.ts';
+import { guestConfigFile, locateGuest } from '../../../simulator/guests/config.ts';
 import { guestVolumes } from '../../../simulator/guests/volumes.ts';
 import { localJobs } from '../../../simulator/replication/due.ts';
 import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
@@ -33,7 +33,7 @@ export const REPLICATION_CHECKS = {
     parameters: { guest: 'guest' },
     holds: (world, { guest }) => {
       const found = locateGuest(world, guest);
-      const text = found && guestText(world, found.host, found.type, guest, found.node);
+      const text = found && guestConfigFile(world, found.host, found.type, guest, found.node);
       return text ? guestVolumes(text).some(({ isCdrom, isReplicated }) => !isCdrom && !isReplicated) : false;
     },
     evidence: ['qm config', 'pct config'],

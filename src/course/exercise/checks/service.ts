@@ -1,10 +1,10 @@
 /** Checks that a service is restored. They describe the absence of a symptom, so any fix counts. */
 import { answeredSpans } from '../../../simulator/guests/client-reach.ts';
 import { guestConfig } from '../../../simulator/guests/config.ts';
-import { secondsAt } from '../../../simulator/os/wall-clock.ts';
+import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
 import { linkViews } from '../../../simulator/quorum/views.ts';
 import { localJobs } from '../../../simulator/replication/due.ts';
-import { isOn } from '../../../simulator/zfs/pool/event-daemon.ts';
+import { isLeafOnDisk } from '../../../simulator/zfs/pool/event-daemon.ts';
 import { importedPools } from '../../../simulator/zfs/pool-state.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import { poolLeaves } from '../../../simulator/zfs/vdev/tree.ts';
@@ -17,7 +17,7 @@ import { defineCheck } from './define.ts';
 export function disksOf(world: World, host: string, pool: Pool) {
   const leaves = poolLeaves(pool);
   return (world.hardware.hosts[host]?.disks ?? []).filter(({ device }) =>
-    leaves.some((leaf) => isOn(world, host, leaf, device)),
+    leaves.some((leaf) => isLeafOnDisk(world, host, leaf, device)),
   );
 }
 
@@ -91,7 +91,7 @@ export const SERVICE_CHECKS = {
             job.guest === guest &&
             !job.isDisabled &&
             state.fail_count === 0 &&
-            state.last_sync >= secondsAt(world, takeoverMs(world)),
+            state.last_sync >= epochSecondsOf(world, takeoverMs(world)),
         ),
     evidence: [],
     part: 'guest',

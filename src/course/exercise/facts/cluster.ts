@@ -9,7 +9,7 @@ import { compileRules } from '../../../simulator/ha/rules/compile.ts';
 import { readRules } from '../../../simulator/ha/rules/parse.ts';
 import { canReach, latencyMs } from '../../../simulator/hardware/reachability.ts';
 import { isUnitActive } from '../../../simulator/os/units.ts';
-import { secondsAt } from '../../../simulator/os/wall-clock.ts';
+import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
 import { runningPmxcfs } from '../../../simulator/pmxcfs/cluster-link.ts';
 import { entryAt } from '../../../simulator/pmxcfs/database.ts';
 import { corosyncConfig, linkViews, quorumView } from '../../../simulator/quorum/views.ts';
@@ -48,10 +48,10 @@ export function isClockKept(world: World, host: string): boolean {
 export function isCutOff(world: World, host: string): boolean {
   const { hosts, networks } = world.hardware;
   const others = Object.keys(hosts).filter((other) => other !== host);
-  const hasWay = Object.keys(networks).some((name) =>
+  const canReachAny = Object.keys(networks).some((name) =>
     others.some((other) => canReach(world, host, other, name)),
   );
-  return hosts[host]?.power === 'on' && !hasWay;
+  return hosts[host]?.power === 'on' && !canReachAny;
 }
 
 /** The round-trip time on a network in milliseconds; undefined if the target is unreachable. */
@@ -160,7 +160,7 @@ export function failedRuns(world: World, host: string, id: string): number {
 /** Seconds since the beginning of the last run that succeeded; undefined when there is none. */
 export function secondsSinceSync(world: World, host: string, id: string): number | undefined {
   const lastSync = localJobs(world, host).find(({ job }) => job.id === id)?.state.last_sync;
-  return lastSync ? secondsAt(world, world.kernel.nowMs) - lastSync : undefined;
+  return lastSync ? epochSecondsOf(world, world.kernel.nowMs) - lastSync : undefined;
 }
 
 /** Seconds between two runs of a job of this host, by its schedule; undefined when there is no such job. */
@@ -222,8 +222,8 @@ export function prefersNode(world: World, seenBy: string, sid: string, node: str
   const affinity = compileRules(rules, members).compiled.nodeAffinity[sid];
   const { [node]: wanted, ...others } = affinity?.nodes ?? {};
   const priorities = Object.values(others);
-  const hasWayOut = affinity?.isStrict === false || priorities.length > 0;
-  return wanted !== undefined && priorities.every((priority) => priority < wanted) && hasWayOut;
+  const hasFallback = affinity?.isStrict === false || priorities.length > 0;
+  return wanted !== undefined && priorities.every((priority) => priority < wanted) && hasFallback;
 }
 
 /** The node that owns a guest, as seen from `seenBy`. */

@@ -2,8 +2,8 @@
 import type { ShellWorld } from '../../../shell/types.ts';
 import { answeredSpans } from '../../../simulator/guests/client-reach.ts';
 import type { SimEvent } from '../../../simulator/kernel/types.ts';
-import { NOTE_EVERY_MS } from '../../../simulator/os/steady-writer.ts';
-import { secondsAt } from '../../../simulator/os/wall-clock.ts';
+import { HEARTBEAT_INTERVAL_MS } from '../../../simulator/os/steady-writer.ts';
+import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
 import type { FailoverTimes } from '../../exam/tasks.ts';
 import type { Measurement } from '../../record/sections.ts';
 
@@ -42,7 +42,9 @@ function replicatedAtMs({ events }: World, vmid: string, untilMs: number): numbe
 /** The last replication ran before the guest had written anything. */
 function hasEmptyReplica(world: World, vmid: string, cutMs: number): boolean {
   const atMs = replicatedAtMs(world, vmid, cutMs);
-  return atMs !== undefined && atMs <= (world.guests.answering[vmid]?.[0]?.sinceMs ?? 0) + NOTE_EVERY_MS;
+  return (
+    atMs !== undefined && atMs <= (world.guests.answering[vmid]?.[0]?.sinceMs ?? 0) + HEARTBEAT_INTERVAL_MS
+  );
 }
 
 /** Returns the failovers in which HA recovered the guest on another node and it is reachable again, oldest first. */
@@ -67,12 +69,12 @@ export function failoversOf(world: World, vmid: string): readonly Failover[] {
     );
     const lostFromMs = Math.min(cutMs, lost?.fromMs ?? cutMs);
     const times = {
-      lostFromS: secondsAt(world, lostFromMs),
-      cutS: secondsAt(world, cutMs),
-      startedS: secondsAt(world, started?.atMs ?? next.sinceMs),
-      backS: secondsAt(world, next.sinceMs),
+      lostFromS: epochSecondsOf(world, lostFromMs),
+      cutS: epochSecondsOf(world, cutMs),
+      startedS: epochSecondsOf(world, started?.atMs ?? next.sinceMs),
+      backS: epochSecondsOf(world, next.sinceMs),
     };
-    const snapshotMs = replicatedAtMs(world, vmid, lostFromMs + NOTE_EVERY_MS);
+    const snapshotMs = replicatedAtMs(world, vmid, lostFromMs + HEARTBEAT_INTERVAL_MS);
     return {
       from: host,
       to: next.host,
@@ -81,7 +83,7 @@ export function failoversOf(world: World, vmid: string): readonly Failover[] {
       wasMaster: masterAt(world, cutMs) === host,
       downtimeS: times.backS - times.cutS,
       lostS: times.cutS - times.lostFromS,
-      replicaAgeS: times.cutS - secondsAt(world, snapshotMs ?? lostFromMs),
+      replicaAgeS: times.cutS - epochSecondsOf(world, snapshotMs ?? lostFromMs),
     };
   });
 }

@@ -1,7 +1,7 @@
 /** Queries on ZFS pools and datasets, for use in demos and labs. */
 import type { ShellWorld } from '../../../shell/types.ts';
 import { arcLimits } from '../../../simulator/zfs/arc-limits.ts';
-import { writtenTxg } from '../../../simulator/zfs/blocks/types.ts';
+import { physicalBirthTxg } from '../../../simulator/zfs/blocks/types.ts';
 import { propertyValue, sizeProperty } from '../../../simulator/zfs/dataset/effective.ts';
 import { namesOfErrors } from '../../../simulator/zfs/error-log.ts';
 import { isEnabled } from '../../../simulator/zfs/features.ts';
@@ -145,7 +145,7 @@ export function isInPresentWidth(world: World, host: string, dataset: string): b
     ...(pool ? liveTopLevels(pool) : []).map(({ widths }) => widths.at(-1)?.fromTxg ?? 0),
   );
   const files = Object.values(pool?.content.datasets[dataset]?.head.objects ?? {});
-  return files.length > 0 && files.every(({ runs }) => runs.every((run) => writtenTxg(run) >= since));
+  return files.length > 0 && files.every(({ runs }) => runs.every((run) => physicalBirthTxg(run) >= since));
 }
 
 /** The pool's state as in `zpool status` (`ONLINE`, `DEGRADED`); undefined if it does not exist. */

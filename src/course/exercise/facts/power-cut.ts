@@ -2,7 +2,7 @@
 import type { ShellWorld } from '../../../shell/types.ts';
 import { answeredSpans } from '../../../simulator/guests/client-reach.ts';
 import { downtimes } from '../../../simulator/guests/heartbeat.ts';
-import { secondsAt } from '../../../simulator/os/wall-clock.ts';
+import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
 import { DEFAULT_SCHEDULE, storedJobsOf } from '../../../simulator/replication/jobs.ts';
 import { longestIntervalMs } from './replication-interval.ts';
 
@@ -23,7 +23,7 @@ export interface PowerCut {
  */
 export function worstLossMs(world: Readonly<ShellWorld>): number | undefined {
   const isOff = world.hardware.hosts[HOST]?.power === 'off';
-  const nowS = secondsAt(world, world.kernel.nowMs);
+  const nowS = epochSecondsOf(world, world.kernel.nowMs);
   const intervals = storedJobsOf(world, HOST)
     .filter(({ guest }) => guest === VMID)
     .map(({ schedule = DEFAULT_SCHEDULE, isDisabled }) =>

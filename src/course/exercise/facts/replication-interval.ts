@@ -1,5 +1,5 @@
 /** The longest time between two runs of a replication schedule. */
-import { remembering } from '../../../simulator/kernel/remembering.ts';
+import { memoize } from '../../../simulator/kernel/remembering.ts';
 import { nextEvent, readCalendarEvent } from '../../../simulator/replication/calendar.ts';
 
 const MINUTE_S = 60;
@@ -30,8 +30,8 @@ function search(schedule: string, midnightS: number): number | undefined {
   return Number.isFinite(longestS) ? Math.ceil(longestS / MINUTE_S) * MINUTE_S * 1000 : undefined;
 }
 
-const searchFrom = remembering((midnightS: string) =>
-  remembering((schedule: string) => ({ ms: search(schedule, Number(midnightS)) })),
+const searchFrom = memoize((midnightS: string) =>
+  memoize((schedule: string) => ({ ms: search(schedule, Number(midnightS)) })),
 );
 
 /** Looks a year ahead of `fromS` (seconds since 1970). Undefined if the schedule is invalid or ends. */

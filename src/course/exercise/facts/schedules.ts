@@ -1,12 +1,12 @@
 /** Finds the longest gap in a replication schedule. */
-import { remembering } from '../../../simulator/kernel/remembering.ts';
+import { memoize } from '../../../simulator/kernel/remembering.ts';
 import { nextEvent, readCalendarEvent } from '../../../simulator/replication/calendar.ts';
 import { DEFAULT_SCHEDULE } from '../../../simulator/replication/jobs.ts';
 
 const WEEK_S = 7 * 86_400;
 const NEVER = Number.POSITIVE_INFINITY;
 
-const pausesOf = remembering((schedule: string) => {
+const pausesOf = memoize((schedule: string) => {
   const event = readCalendarEvent(schedule);
   if ('problem' in event) return { longestS: NEVER };
   // The scheduler starts jobs on the minute.

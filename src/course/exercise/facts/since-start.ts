@@ -36,7 +36,7 @@ export function lossesOf(world: World, vmid: string) {
 }
 
 /** Whether the guest's disk is on Ceph, or the cluster has no ZFS pool at all. */
-function isBeyondZfs(world: World, vmid: string): boolean {
+function isIndependentOfZfs(world: World, vmid: string): boolean {
   if (Object.values(world.zfs).every(({ pools }) => Object.keys(pools).length === 0)) return true;
   const guest = locateGuest(world, vmid);
   if (!guest) return false;
@@ -53,7 +53,7 @@ function isBeyondZfs(world: World, vmid: string): boolean {
  * true for a guest that does not use ZFS.
  */
 export function hasDiskOn(world: World, host: string, vmid: string): boolean {
-  if (isBeyondZfs(world, vmid)) return true;
+  if (isIndependentOfZfs(world, vmid)) return true;
   const { pools = {}, labels = {} } = world.zfs[host] ?? {};
   const labelled = new Set(Object.values(labels).map((written) => written.at(-1)?.vdevGuid));
   const exists = (pool: Pool) =>

@@ -1,6 +1,6 @@
 /** Edits a block diagram. Each function returns a new tree, or the same one if the edit is not possible. */
 import type { Block, Diagram, Rating, Redundant } from '../../../availability/diagram.ts';
-import { blockCount, findNode, freshId, type Group, placeOf, renumbered } from './tree.ts';
+import { blockCount, findNode, freshId, type Group, positionOf, renumbered } from './tree.ts';
 
 /** The most blocks that fit in the drawing. */
 export const blockLimit = 24;
@@ -34,7 +34,7 @@ export function removeNode(root: Group, id: string): Group {
 
 /** Adds a block in series after the node. Inside a redundant group, the two form one branch. */
 export function addInSeries(root: Group, id: string, block: Block): Group {
-  const place = placeOf(root, id);
+  const place = positionOf(root, id);
   const added = { ...block, id: freshId(root) };
   if (isFull(root, block)) return root;
   if (!place) return withMembers(root, [...root.members, added]);
@@ -45,7 +45,7 @@ export function addInSeries(root: Group, id: string, block: Block): Group {
 
 /** Adds a copy of the node in parallel: as another branch of its redundant group, or in a new group of two. */
 export function addInParallel(root: Group, id: string): Group {
-  const place = placeOf(root, id);
+  const place = positionOf(root, id);
   const node = findNode(root, id);
   if (!place || !node || isFull(root, node)) return root;
   const twin = renumbered(node, Number(freshId(root).slice(1)));
@@ -62,7 +62,7 @@ function numberAfter(id: string): string {
 
 /** Moves the node one position back (−1) or forward (+1). At the edge of a group, it leaves the group. */
 export function moveNode(root: Group, id: string, by: -1 | 1): Group {
-  const place = placeOf(root, id);
+  const place = positionOf(root, id);
   if (!place) return root;
   const neighbour = place.parent.members[place.index + by];
   if (neighbour) return moveBeside(root, id, neighbour.id, by === -1 ? 'before' : 'after');
@@ -74,7 +74,7 @@ export function moveNode(root: Group, id: string, by: -1 | 1): Group {
 /** Moves the node before or after the target, into the target's group. A group cannot move into itself. */
 export function moveBeside(root: Group, id: string, targetId: string, side: 'before' | 'after'): Group {
   const node = findNode(root, id);
-  if (!node || !placeOf(root, id) || !placeOf(root, targetId) || findNode(node, targetId)) return root;
+  if (!node || !positionOf(root, id) || !positionOf(root, targetId) || findNode(node, targetId)) return root;
   const insert = (target: Diagram) => (side === 'before' ? [node, target] : [target, node]);
   const marker: Diagram = { ...node, id: '' };
   const inserted = replace(root, targetId, (target) =>

@@ -4,7 +4,7 @@ import { yearHours } from '../../../availability/downtime.ts';
 import { type DiagramResult, evaluateBlock, evaluateDiagram } from '../../../availability/evaluate.ts';
 import { type Importance, rankImportance } from '../../../availability/importance.ts';
 import { requiredMtbf } from '../../../availability/required.ts';
-import type { Step } from '../../../availability/step.ts';
+import type { CalculationStep } from '../../../availability/step.ts';
 import { findNode, type Group, nameOf } from './tree.ts';
 
 export interface BuilderView {
@@ -18,13 +18,13 @@ export interface BuilderView {
 }
 
 interface NamedStep {
-  readonly step: Step;
+  readonly step: CalculationStep;
   /** Name of the group; undefined for the service. */
   readonly name: string | undefined;
 }
 
 /** Evaluates a valid diagram. */
-export function build(root: Group): BuilderView {
+export function buildDiagramView(root: Group): BuilderView {
   const name = (id: string) => {
     const node = findNode(root, id);
     return node ? nameOf(node) : id;

@@ -10,7 +10,7 @@ import {
 export type Group = Series | Redundant;
 
 /** A node's position in its parent group. */
-export interface Place {
+export interface NodePosition {
   readonly parent: Group;
   readonly index: number;
 }
@@ -20,7 +20,7 @@ export function findNode(diagram: Diagram, id: string): Diagram | undefined {
 }
 
 /** The group of a node and its index there; undefined for the root. */
-export function placeOf(diagram: Diagram, id: string): Place | undefined {
+export function positionOf(diagram: Diagram, id: string): NodePosition | undefined {
   for (const node of nodesOf(diagram)) {
     if (node.kind === 'block') continue;
     const index = node.members.findIndex((member) => member.id === id);
@@ -70,6 +70,6 @@ export function blockCount(diagram: Diagram): number {
 }
 
 /** Returns the id to select: `wanted`, or the first block if that node no longer exists. */
-export function selectable(root: Group, wanted: string): string {
-  return placeOf(root, wanted) ? wanted : (blocksOf(root)[0]?.id ?? root.id);
+export function selectableId(root: Group, wanted: string): string {
+  return positionOf(root, wanted) ? wanted : (blocksOf(root)[0]?.id ?? root.id);
 }

@@ -1,7 +1,7 @@
 /** `zpool add` in the game, with the checks in the order of the real command. */
 
-import { additionText } from '../../../shell/programs/zpool/pool-refusal-text.ts';
-import { betweenText, overridableText, specText } from '../../../shell/programs/zpool/spec-text.ts';
+import { addErrorText } from '../../../shell/programs/zpool/pool-refusal-text.ts';
+import { overridableText, poolMismatchText, specText } from '../../../shell/programs/zpool/spec-text.ts';
 import type { PlanVdev } from '../../../simulator/zfs/planner/task.ts';
 import { replicationRefusals } from '../../../simulator/zfs/vdev/replication-level.ts';
 import { sizeRefusal } from '../../../simulator/zfs/vdev/spec-words.ts';
@@ -23,7 +23,7 @@ function checkRedundancy(current: readonly PlanVdev[], added: readonly PlanVdev[
   // zpool does not warn again once a pool is inconsistent.
   if (!last || !first || mismatches(current).length > 0) return undefined;
   const [mismatch] = mismatches([last, first]);
-  const reason = mismatch && betweenText(mismatch, last.layout.type, first.layout.type);
+  const reason = mismatch && poolMismatchText(mismatch, last.layout.type, first.layout.type);
   return reason ? refused('redundancy', `${overridableText([])}\n${reason}`) : undefined;
 }
 
@@ -39,7 +39,7 @@ export function applyAdd(pool: Pool, move: AddMove): MoveResult | undefined {
   const warning = move.isForced ? undefined : checkRedundancy(pool.vdevs, added);
   if (warning) return warning;
   if (pool.hasRemoved && 'parity' in layout) {
-    const reason = additionText({ rule: 'add.parity-after-removal' });
+    const reason = addErrorText({ rule: 'add.parity-after-removal' });
     return refused('raidz-after-removal', `cannot add to '${POOL}': ${reason}`);
   }
   const vdevs = [...pool.vdevs, ...added];

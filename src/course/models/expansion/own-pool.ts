@@ -1,7 +1,7 @@
 /** The pools of free play: two examples, or the reader's own. */
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
-import { catalogue, freePlaces, rackLimit } from '../pool-design/design.ts';
+import { diskCatalogue, maxRackSlots, unassignedSlots } from '../pool-design/design.ts';
 import { hasDraid, type SetupProblem, sizeProblem } from '../pool-design/handover.ts';
 import type { PoolSetup } from '../pool-design/setup.ts';
 import { usableBytes } from './capacity.ts';
@@ -12,7 +12,7 @@ import { allDisks, emptyVdev, type Pool } from './pool.ts';
 export const MAX_DISKS = 24;
 export const MAX_USED = 95;
 
-const { hdd4, hdd8 } = catalogue;
+const { hdd4, hdd8 } = diskCatalogue;
 
 export const EXAMPLE_IDS = ['raidz', 'mirror'] as const;
 export type ExampleId = (typeof EXAMPLE_IDS)[number];
@@ -45,12 +45,12 @@ export function startOf(setup: PoolSetup): { readonly pool: Pool; readonly usedB
     )
     .map(({ layout, disks }, id) => ({ id, layout, ashift: setup.ashift, disks: disks.map(toDisk) }));
   const usedBytes = Math.round((usableBytes(vdevs.map(emptyVdev)) * setup.used) / 100);
-  return { pool: createPool(vdevs, freePlaces(setup).map(toDisk), usedBytes), usedBytes };
+  return { pool: createPool(vdevs, unassignedSlots(setup).map(toDisk), usedBytes), usedBytes };
 }
 
 /** The pool after its moves, for another tool. Disks keep their names. */
 export function setupOf(pool: Pool, usedBytes: number): PoolSetup {
-  const names = Array.from({ length: rackLimit }, (_, place) => diskName(place));
+  const names = Array.from({ length: maxRackSlots }, (_, place) => diskName(place));
   const disks = allDisks(pool);
   const rack = names.map((name) => disks.find((disk) => disk.name === name)?.sizeBytes ?? 0);
   return {

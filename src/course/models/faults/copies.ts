@@ -4,7 +4,7 @@ import type { World } from '../../../simulator/cluster.ts';
 import { findGuest, guestConfig } from '../../../simulator/guests/config.ts';
 import { systemVolume } from '../../../simulator/guests/disks.ts';
 import { missingWrites } from '../../../simulator/guests/written-data.ts';
-import { secondsAt } from '../../../simulator/os/wall-clock.ts';
+import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
 import type { GuestFile } from '../../../simulator/pmxcfs/guests.ts';
 import { canReachNode } from '../../../simulator/pmxcfs/host-address.ts';
@@ -19,7 +19,7 @@ import { guestLabel } from '../../../simulator/story/outages.ts';
 import type { DrawnCopy } from './parts.ts';
 
 /** Grace period before a replica counts as late: the scheduler checks once a minute, and a run takes time. */
-const PATIENCE_S = 90;
+const LATE_GRACE_S = 90;
 
 /**
  * Whether another node has replicated this guest before, so that both nodes have its disks. The current node has no
@@ -44,7 +44,7 @@ function copyState(world: World, from: string, job: ReplicationJob, nowS: number
   const dueS = localJobs(world, from).find((local) => local.job.id === job.id)?.nextSyncS;
   if (dueS === undefined) return world.os[from]?.boot === 'up' ? 'blocked' : 'frozen';
   if (stateOf(world, from, job).fail_count > 0) return 'failed';
-  return dueS > 0 && nowS > dueS + PATIENCE_S ? 'late' : 'fresh';
+  return dueS > 0 && nowS > dueS + LATE_GRACE_S ? 'late' : 'fresh';
 }
 
 /** Whether a run that began now would have quorum and reach its target. */
@@ -75,7 +75,7 @@ function replicaAgeMs(world: World, host: string, vmid: string, lastSyncS: numbe
 
 /** Lists every replication job in the `/etc/pve` of the node `viewer`. `guests` gives each guest's owning node. */
 export function copiesOf(world: World, viewer: string, guests: readonly GuestFile[]): readonly DrawnCopy[] {
-  const nowS = secondsAt(world, world.kernel.nowMs);
+  const nowS = epochSecondsOf(world, world.kernel.nowMs);
   return jobsOf(world, viewer).flatMap((job): DrawnCopy[] => {
     const guest = guests.find(({ vmid }) => vmid === job.guest);
     if (!guest) return [];

@@ -6,12 +6,12 @@ import type { World } from '../../../simulator/cluster.ts';
 import { CONFIG_PATH } from '../../../simulator/quorum/config-check.ts';
 import { linkViews } from '../../../simulator/quorum/views.ts';
 import { lastOutage, type Obstacle, type Outage } from '../../../simulator/story/outages.ts';
-import type { Count, HostPicture } from './membership.ts';
-import { type DrawnCopy, type HostUnit, isHostUnit, isWhole, type Rack } from './parts.ts';
+import type { HostMembership, VoteCount } from './membership.ts';
+import { type DrawnCopy, type HostUnit, isHostUnit, isIntact, type Rack } from './parts.ts';
 
 export type Fact =
   | { readonly code: 'off' | 'starting' | 'ending' | 'alone' | 'noCorosync'; readonly host: string }
-  | { readonly code: 'quorate' | 'blocked'; readonly host: string; readonly count: Count }
+  | { readonly code: 'quorate' | 'blocked'; readonly host: string; readonly count: VoteCount }
   /** The host still counts these nodes as members although they are down or cut off. */
   | { readonly code: 'misses'; readonly host: string; readonly names: readonly string[] }
   /** The host reaches no peer over this network, but still does over another. */
@@ -38,7 +38,7 @@ export type Fact =
   /** `1021/3063 objects degraded (33.333%)` */
   | { readonly code: 'cephDegraded'; readonly copies: string };
 
-function membership(world: World, { name: host, state, count }: HostPicture): Fact {
+function membership(world: World, { name: host, state, count }: HostMembership): Fact {
   if (state === 'off') return { code: 'off', host };
   if (world.os[host]?.boot === 'shutting-down') return { code: 'ending', host };
   if (state === 'starting') return { code: 'starting', host };
@@ -46,7 +46,7 @@ function membership(world: World, { name: host, state, count }: HostPicture): Fa
   return { code: world.os[host]?.files[CONFIG_PATH] ? 'noCorosync' : 'alone', host };
 }
 
-function outlook(host: string, { reset }: HostUnit, misses: readonly string[]): readonly Fact[] {
+function warningFacts(host: string, { reset }: HostUnit, misses: readonly string[]): readonly Fact[] {
   if (reset) return [{ code: reset.isCertain ? 'reset' : 'resetUnless', host, inMs: reset.inMs }];
   return misses.length > 0 ? [{ code: 'misses', host, names: misses }] : [];
 }
@@ -76,7 +76,7 @@ function poolFacts(host: string, { pools }: HostUnit): readonly Fact[] {
     if (state === undefined) return [];
     return [
       ...(state === 'ONLINE' ? [] : [{ code: 'pool', host, pool: name, state } as const]),
-      ...(isWhole(pool) ? [] : [{ code: 'full', host, pool: name } as const]),
+      ...(isIntact(pool) ? [] : [{ code: 'full', host, pool: name } as const]),
     ];
   });
 }
@@ -89,8 +89,8 @@ function witnessFact(world: World, { part: { name: host }, vote }: HostUnit): Fa
   return { code: vote === 'counted' ? 'voteCounts' : 'voteMissing', host };
 }
 
-function prospect(world: World, vmid: string, guest: string, foreseen: Forecast): Fact {
-  const back = foreseen.get(vmid);
+function forecastFact(world: World, vmid: string, guest: string, forecast: Forecast): Fact {
+  const back = forecast.get(vmid);
   if (!back) return { code: 'stays', guest };
   return { code: 'returns', guest, host: back.host, inMs: back.atMs - world.kernel.nowMs };
 }
@@ -106,7 +106,7 @@ const isFresh = (world: World, sinceMs: number, untilAtMs: number) =>
 function guestFacts(
   world: World,
   units: readonly HostUnit[],
-  foreseen: Forecast | undefined,
+  forecast: Forecast | undefined,
 ): readonly Fact[] {
   const guests = new Map(units.flatMap((unit) => unit.guests).map(({ name, label }) => [name, label]));
   const obstacles = new Map<string, Obstacle>();
@@ -116,7 +116,10 @@ function guestFacts(
     if (outage.untilAtMs !== undefined)
       return isFresh(world, outage.sinceMs, outage.untilAtMs) ? [{ code: 'back', guest, outage }] : [];
     if (outage.obstacle) obstacles.set(JSON.stringify(outage.obstacle), outage.obstacle);
-    return [{ code: 'away', guest, outage }, ...(foreseen ? [prospect(world, vmid, guest, foreseen)] : [])];
+    return [
+      { code: 'away', guest, outage },
+      ...(forecast ? [forecastFact(world, vmid, guest, forecast)] : []),
+    ];
   });
   return [...facts, ...[...obstacles.values()].map((obstacle) => ({ code: 'obstacle', obstacle }) as const)];
 }
@@ -149,7 +152,7 @@ function cephFacts(world: World): readonly Fact[] {
 }
 
 /** Lists the facts for each host in rack order, then for networks, guests, replicas and Ceph. */
-export function factsOf(world: World, rack: Rack, foreseen?: Forecast): readonly Fact[] {
+export function factsOf(world: World, rack: Rack, forecast?: Forecast): readonly Fact[] {
   const units = rack.filter(isHostUnit);
   return [
     ...units.flatMap((unit): readonly Fact[] => {
@@ -159,13 +162,13 @@ export function factsOf(world: World, rack: Rack, foreseen?: Forecast): readonly
       if (!picture) return isServing ? [] : [witnessFact(world, unit)];
       return [
         membership(world, picture),
-        ...outlook(part.name, unit, picture.misses),
+        ...warningFacts(part.name, unit, picture.misses),
         ...linkFacts(world, part.name),
         ...poolFacts(part.name, unit),
       ];
     }),
     ...slowFacts(world),
-    ...guestFacts(world, units, foreseen),
+    ...guestFacts(world, units, forecast),
     ...copyFacts(units),
     ...cephFacts(world),
   ];

@@ -5,7 +5,7 @@ import { othersIn } from '../../../simulator/hardware/path-cuts.ts';
 import type { Fault } from '../../../simulator/hardware/types.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import { faultRefusal } from '../../../simulator/os/faults.ts';
-import type { Harm, Part } from './parts.ts';
+import type { FailureMode, Part } from './parts.ts';
 
 /** One-way delay of a slow network, more than the Corosync token of a small cluster tolerates. */
 const SLOW_MS = 2000;
@@ -14,7 +14,11 @@ const SLOW_MS = 2000;
 const CORRUPTED = { fromMib: 20, mib: 400 } as const;
 
 /** The faults that cut or restore every path from a host into a network, or from the network to the host. */
-function waysOf(world: World, host: string, { kind, name: network, isDone }: Harm): readonly Fault[] {
+function pathFaults(
+  world: World,
+  host: string,
+  { kind, name: network, isDone }: FailureMode,
+): readonly Fault[] {
   return othersIn(world.hardware, host, network).map((other) => ({
     kind: isDone ? 'restore-path' : 'cut-path',
     ...(kind === 'sending' ? { from: host, to: other } : { from: other, to: host }),
@@ -22,7 +26,7 @@ function waysOf(world: World, host: string, { kind, name: network, isDone }: Har
   }));
 }
 
-function faultsFor(world: World, host: string, harm: Harm): readonly Fault[] {
+function faultsFor(world: World, host: string, harm: FailureMode): readonly Fault[] {
   const { kind, name, isDone } = harm;
   switch (kind) {
     case 'power':
@@ -31,7 +35,7 @@ function faultsFor(world: World, host: string, harm: Harm): readonly Fault[] {
       return [{ kind: isDone ? 'plug' : 'unplug', host, nic: name }];
     case 'sending':
     case 'hearing':
-      return waysOf(world, host, harm);
+      return pathFaults(world, host, harm);
     case 'disk':
       return [{ kind: isDone ? 'plug-disk' : 'pull-disk', host, disk: name }];
     case 'errors': {
@@ -52,14 +56,14 @@ function faultsFor(world: World, host: string, harm: Harm): readonly Fault[] {
 }
 
 /** Faults that can happen now, as inputs. */
-function possible(world: World, faults: readonly Fault[]): readonly Input[] {
+function applicableInputs(world: World, faults: readonly Fault[]): readonly Input[] {
   return faults
     .filter((fault) => faultRefusal(world, fault) === undefined)
     .map((fault) => ({ kind: 'hardware.fault', fault }));
 }
 
 /** Runs a command in a separate session, so that a program in the visible terminal is not disturbed. */
-function typed(host: string, text: string): readonly Input[] {
+function commandInputs(host: string, text: string): readonly Input[] {
   const session = `${host}-repair`;
   return [
     { kind: 'shell.open', session, host },
@@ -68,17 +72,17 @@ function typed(host: string, text: string): readonly Input[] {
 }
 
 /** Returns the inputs that cause this failure, or repair it if it is already active. */
-export function toggleInputs(world: World, part: Part, harm: Harm): readonly Input[] {
+export function toggleInputs(world: World, part: Part, harm: FailureMode): readonly Input[] {
   const { host = part.name, label } = part;
   const { kind, name, isDone } = harm;
   if (kind === 'space') return [{ kind: 'zfs.fill', host, pool: name, isFull: !isDone }];
-  if (kind === 'service' && isDone) return typed(host, `systemctl start ${name}`);
-  if (kind !== 'guest') return possible(world, faultsFor(world, host, harm));
+  if (kind === 'service' && isDone) return commandInputs(host, `systemctl start ${name}`);
+  if (kind !== 'guest') return applicableInputs(world, faultsFor(world, host, harm));
   const tool = label.startsWith(VM.noun) ? 'qm' : 'pct';
-  return isDone ? typed(host, `${tool} start ${name}`) : [{ kind: 'guests.kill', host, vmid: name }];
+  return isDone ? commandInputs(host, `${tool} start ${name}`) : [{ kind: 'guests.kill', host, vmid: name }];
 }
 
 /** Returns the inputs that silently corrupt data on a disk. */
 export function corruptInputs(world: World, { host = '', name }: Part): readonly Input[] {
-  return possible(world, [{ kind: 'corrupt-disk', host, disk: name, ...CORRUPTED }]);
+  return applicableInputs(world, [{ kind: 'corrupt-disk', host, disk: name, ...CORRUPTED }]);
 }

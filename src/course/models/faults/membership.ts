@@ -7,17 +7,17 @@ import { quorumView } from '../../../simulator/quorum/views.ts';
 export type HostState = 'off' | 'starting' | 'alone' | 'quorate' | 'blocked';
 
 /** The vote counts as a host sees them, which may differ from the actual state. */
-export interface Count {
+export interface VoteCount {
   readonly total: number;
   readonly expected: number;
   readonly quorum: number;
 }
 
-export interface HostPicture {
+export interface HostMembership {
   readonly name: string;
   readonly state: HostState;
   /** Absent while corosync does not run there. */
-  readonly count?: Count;
+  readonly count?: VoteCount;
   /** Whether the QDevice's vote counts for this host. */
   readonly hasDeviceVote: boolean;
   /** Nodes that the host still counts as members although they are down or cut off. */
@@ -36,11 +36,11 @@ function stateOf(world: World, host: Host, isQuorate: boolean | undefined): Host
 }
 
 /** Whether `a` can reach `b` on any network. */
-function hears(world: World, a: string, b: string): boolean {
+function isReachable(world: World, a: string, b: string): boolean {
   return a === b || Object.keys(world.hardware.networks).some((network) => canReach(world, a, b, network));
 }
 
-function hostPicture(world: World, host: Host): HostPicture {
+function hostMembership(world: World, host: Host): HostMembership {
   const { name } = host;
   const view = quorumView(world, name);
   const sees = view?.members.map((member) => member.name) ?? [];
@@ -49,12 +49,12 @@ function hostPicture(world: World, host: Host): HostPicture {
     state: stateOf(world, host, view?.isQuorate),
     ...(view ? { count: { total: view.totalVotes, expected: view.expectedVotes, quorum: view.quorum } } : {}),
     hasDeviceVote: (view?.device?.votes ?? 0) > 0,
-    misses: sees.filter((other) => !hears(world, name, other)),
+    misses: sees.filter((other) => !isReachable(world, name, other)),
   };
 }
 
-export function hostPictures(world: World): readonly HostPicture[] {
+export function hostMemberships(world: World): readonly HostMembership[] {
   return Object.values(world.hardware.hosts)
     .filter(({ role }) => role === 'pve')
-    .map((host) => hostPicture(world, host));
+    .map((host) => hostMembership(world, host));
 }

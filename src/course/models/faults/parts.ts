@@ -1,8 +1,8 @@
 /** The parts of a cluster and the ways in which they can fail, as plain data. */
-import type { HostPicture } from './membership.ts';
+import type { HostMembership } from './membership.ts';
 
 /** Ways in which a part can fail. */
-export type HarmKind =
+export type FailureKind =
   | 'power'
   | 'service'
   | 'cable'
@@ -18,8 +18,8 @@ export type HarmKind =
   | 'feed';
 
 /** One way in which a part can fail. `isDone` is true while the failure is active. */
-export interface Harm {
-  readonly kind: HarmKind;
+export interface FailureMode {
+  readonly kind: FailureKind;
   /** The unit name for a `service`; otherwise the part's name. */
   readonly name: string;
   readonly isDone: boolean;
@@ -36,7 +36,7 @@ export interface Part {
   readonly name: string;
   /** Display name. */
   readonly label: string;
-  readonly harms: readonly Harm[];
+  readonly harms: readonly FailureMode[];
 }
 
 /** A network card with its cable. */
@@ -88,7 +88,7 @@ export interface HostUnit {
   /** The network cards, in the order of the networks. */
   readonly ports: readonly DrawnPort[];
   /** The host's view of the membership. Absent if it is not a node. */
-  readonly picture?: HostPicture;
+  readonly picture?: HostMembership;
   /** For a QDevice host: whether any node counts its vote. */
   readonly vote?: 'counted' | 'missing';
   /** The time until the watchdog resets the host. `isCertain`: the reset can no longer be prevented. */
@@ -118,7 +118,7 @@ export function isHostUnit(unit: Unit): unit is HostUnit {
 }
 
 /** Whether the part has no active failure. */
-export function isWhole({ harms }: Part): boolean {
+export function isIntact({ harms }: Part): boolean {
   return harms.every(({ isDone }) => !isDone);
 }
 

@@ -4,16 +4,20 @@ import { dropsAll, othersIn } from '../../../simulator/hardware/path-cuts.ts';
 import type { Host, Nic } from '../../../simulator/hardware/types.ts';
 import type { DrawnPort } from './parts.ts';
 
-function carried(isPlugged: boolean, isMute: boolean, isDeaf: boolean): DrawnPort['carries'] {
-  if (!isPlugged || (isMute && isDeaf)) return 'nothing';
-  if (isMute) return 'heard';
-  return isDeaf ? 'sent' : 'both';
+function workingDirections(
+  isPlugged: boolean,
+  dropsOutgoing: boolean,
+  dropsIncoming: boolean,
+): DrawnPort['carries'] {
+  if (!isPlugged || (dropsOutgoing && dropsIncoming)) return 'nothing';
+  if (dropsOutgoing) return 'heard';
+  return dropsIncoming ? 'sent' : 'both';
 }
 
 function portOf(world: World, host: string, { name, network, cable }: Nic): DrawnPort {
   const { networks } = world.hardware;
-  const isMute = dropsAll(world.hardware, host, network, 'from');
-  const isDeaf = dropsAll(world.hardware, host, network, 'to');
+  const dropsOutgoing = dropsAll(world.hardware, host, network, 'from');
+  const dropsIncoming = dropsAll(world.hardware, host, network, 'to');
   const hasOthers = othersIn(world.hardware, host, network).length > 0;
   return {
     kind: 'port',
@@ -21,13 +25,13 @@ function portOf(world: World, host: string, { name, network, cable }: Nic): Draw
     name,
     label: networks[network]?.label ?? network,
     switch: networks[network]?.switch ?? network,
-    carries: carried(cable === 'plugged', isMute, isDeaf),
+    carries: workingDirections(cable === 'plugged', dropsOutgoing, dropsIncoming),
     harms: [
       { kind: 'cable', name, isDone: cable !== 'plugged' },
       ...(hasOthers
         ? [
-            { kind: 'sending' as const, name: network, isDone: isMute },
-            { kind: 'hearing' as const, name: network, isDone: isDeaf },
+            { kind: 'sending' as const, name: network, isDone: dropsOutgoing },
+            { kind: 'hearing' as const, name: network, isDone: dropsIncoming },
           ]
         : []),
     ],

@@ -3,15 +3,15 @@
  * simulator.
  */
 import type { World } from '../../../simulator/cluster.ts';
-import { kindOf } from '../../../simulator/guests/kinds.ts';
+import { guestKindOf } from '../../../simulator/guests/kinds.ts';
 import { dueReset } from '../../../simulator/ha/live/watchdog.ts';
 import type { Host } from '../../../simulator/hardware/types.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
 import { type GuestFile, guestsOf } from '../../../simulator/pmxcfs/guests.ts';
 import { CONFIG_PATH } from '../../../simulator/quorum/config-check.ts';
 import { copiesOf } from './copies.ts';
-import { type HostPicture, hostPictures } from './membership.ts';
-import type { DrawnCopy, DrawnGuest, Harm, HostUnit, Rack, SharedUnit } from './parts.ts';
+import { type HostMembership, hostMemberships } from './membership.ts';
+import type { DrawnCopy, DrawnGuest, FailureMode, HostUnit, Rack, SharedUnit } from './parts.ts';
 import { portsOf } from './ports.ts';
 import { storageOf } from './storage.ts';
 
@@ -25,7 +25,7 @@ const SERVICES = [
   'watchdog-mux',
 ];
 
-function serviceHarms(world: World, host: string): readonly Harm[] {
+function serviceHarms(world: World, host: string): readonly FailureMode[] {
   const os = world.os[host];
   if (os?.boot !== 'up') return [];
   return SERVICES.flatMap((name) => {
@@ -39,7 +39,7 @@ function isStandalone(world: World, host: string): boolean {
 }
 
 /** The node whose `/etc/pve` is treated as authoritative: one on which it is writable, or else any. */
-export function viewerOf(world: World): string | undefined {
+export function referenceNodeOf(world: World): string | undefined {
   const all = Object.keys(world.pmxcfs.hosts);
   const members = all.filter((host) => !isStandalone(world, host));
   const nodes = members.length > 0 ? members : all;
@@ -57,7 +57,7 @@ function drawnGuest(
     kind: 'guest',
     host,
     name: vmid,
-    label: `${kindOf(type).noun} ${vmid}`,
+    label: `${guestKindOf(type).noun} ${vmid}`,
     harms: [{ kind: 'guest', name: vmid, isDone: process === undefined }],
     state,
   };
@@ -90,13 +90,13 @@ function standaloneGuests(world: World, host: string): readonly GuestFile[] | un
   return database && isStandalone(world, host) ? guestsOf(database) : undefined;
 }
 
-interface Known {
+interface RackContext {
   readonly guests: readonly GuestFile[];
   readonly copies: readonly DrawnCopy[];
-  readonly pictures: readonly HostPicture[];
+  readonly pictures: readonly HostMembership[];
 }
 
-function hostUnit(world: World, host: Host, { guests, copies, pictures }: Known): HostUnit {
+function hostUnit(world: World, host: Host, { guests, copies, pictures }: RackContext): HostUnit {
   const { name, role, feed, power } = host;
   const picture = pictures.find((one) => one.name === name);
   const isCounted = pictures.some(({ hasDeviceVote }) => hasDeviceVote);
@@ -145,11 +145,11 @@ function feedUnits({ hardware }: World): readonly SharedUnit[] {
 }
 
 export function rackOf(world: World): Rack {
-  const viewer = viewerOf(world);
+  const viewer = referenceNodeOf(world);
   const database = viewer === undefined ? undefined : world.pmxcfs.hosts[viewer]?.database;
   const guests = database ? guestsOf(database) : [];
   const copies = viewer === undefined ? [] : copiesOf(world, viewer, guests);
-  const known: Known = { guests, copies, pictures: hostPictures(world) };
+  const known: RackContext = { guests, copies, pictures: hostMemberships(world) };
   const units = Object.values(world.hardware.hosts).map((host) => hostUnit(world, host, known));
   return [
     ...units.filter(({ kind }) => kind === 'witness'),

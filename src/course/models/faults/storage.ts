@@ -1,7 +1,7 @@
 /** A host's disks, grouped by pool. Loaded together with the simulator. */
 import type { World } from '../../../simulator/cluster.ts';
 import type { Disk, Host } from '../../../simulator/hardware/types.ts';
-import { isOn } from '../../../simulator/zfs/pool/event-daemon.ts';
+import { isLeafOnDisk } from '../../../simulator/zfs/pool/event-daemon.ts';
 import { isFullPool } from '../../../simulator/zfs/space/full-pool.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import { poolLeaves } from '../../../simulator/zfs/vdev/tree.ts';
@@ -33,7 +33,7 @@ function osdNote({ ceph }: World, host: string, { device }: Disk): string | unde
 function drawnPool(world: World, { name: host, disks }: Host, pool: Pool): DrawnPool {
   const leaves = [...poolLeaves(pool), ...[...pool.caches, ...pool.spares].map(({ leaf }) => leaf)];
   const members = disks.flatMap((disk): DrawnDisk[] => {
-    const leaf = leaves.find((one) => isOn(world, host, one, disk.device));
+    const leaf = leaves.find((one) => isLeafOnDisk(world, host, one, disk.device));
     if (!leaf) return [];
     return [drawnDisk(host, disk, leaf.state === 'online' ? undefined : leaf.state.toUpperCase())];
   });

@@ -5,9 +5,9 @@
 import { bestFit, isBestFit, nextFit } from '../../../simulator/zfs/space/metaslab-search.ts';
 import {
   isHeavier,
-  isWornOut,
   type SegmentWeight,
   segmentWeight,
+  shouldSwitchMetaslab,
 } from '../../../simulator/zfs/space/metaslab-weight.ts';
 import { lengthOf, type Ranges, subtractRanges, uniteRanges } from '../../../simulator/zfs/space/ranges.ts';
 
@@ -48,11 +48,7 @@ export function emptyStore(count: number, metaslabBytes: number): Store {
 }
 
 /** Whether the metaslab uses best-fit allocation. False if it is full. */
-export function searchesBySize(
-  { free, freeBytes }: Metaslab,
-  metaslabBytes: number,
-  search: Search,
-): boolean {
+export function usesBestFit({ free, freeBytes }: Metaslab, metaslabBytes: number, search: Search): boolean {
   if (freeBytes === 0) return false;
   return search === 'zfs' ? isBestFit(free, metaslabBytes) : search === 'best-fit';
 }
@@ -70,16 +66,23 @@ function heaviest(metaslabs: readonly Metaslab[]): number {
  * Chooses the metaslab to write to: the active one until its weight has dropped too far, then the one with the
  * highest weight.
  */
-function chosen({ metaslabs, active }: Store, blockBytes: number): NonNullable<Store['active']> | undefined {
+function chooseMetaslab(
+  { metaslabs, active }: Store,
+  blockBytes: number,
+): NonNullable<Store['active']> | undefined {
   const current = active && metaslabs[active.metaslab];
-  const isGood = current && current.weight.power >= 0 && !isWornOut(active.taken, current.weight);
+  const isGood = current && current.weight.power >= 0 && !shouldSwitchMetaslab(active.taken, current.weight);
   if (isGood && current.freeBytes >= blockBytes) return active;
   const metaslab = heaviest(metaslabs);
   const taken = metaslabs[metaslab]?.weight;
   return taken && taken.power >= 0 ? { metaslab, taken } : undefined;
 }
 
-function stretchIn({ free, cursor }: Metaslab, bytes: number, isBySize: boolean): Ranges[number] | undefined {
+function findFreeRange(
+  { free, cursor }: Metaslab,
+  bytes: number,
+  isBySize: boolean,
+): Ranges[number] | undefined {
   return isBySize ? bestFit(free, bytes) : nextFit(free, bytes, cursor);
 }
 
@@ -94,14 +97,14 @@ export function write(
   const metaslabs = [...store.metaslabs];
   let active = store.active;
   for (let left = blocks; left > 0; ) {
-    active = chosen({ ...store, metaslabs, ...(active ? { active } : {}) }, blockBytes);
+    active = chooseMetaslab({ ...store, metaslabs, ...(active ? { active } : {}) }, blockBytes);
     const metaslab = active && metaslabs[active.metaslab];
     if (!active || !metaslab) break;
-    const isBySize = searchesBySize(metaslab, store.metaslabBytes, search);
-    const stretch = stretchIn(metaslab, blockBytes, isBySize);
-    if (!stretch) break;
-    const count = Math.min(left, Math.floor((stretch.to - stretch.from) / blockBytes));
-    const taken = { from: stretch.from, to: stretch.from + count * blockBytes };
+    const isBySize = usesBestFit(metaslab, store.metaslabBytes, search);
+    const range = findFreeRange(metaslab, blockBytes, isBySize);
+    if (!range) break;
+    const count = Math.min(left, Math.floor((range.to - range.from) / blockBytes));
+    const taken = { from: range.from, to: range.from + count * blockBytes };
     metaslabs[active.metaslab] = metaslabOf(subtractRanges(metaslab.free, [taken]), taken.to);
     extents.push({ metaslab: active.metaslab, ...taken });
     left -= count;

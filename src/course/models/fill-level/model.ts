@@ -6,8 +6,15 @@ import { poolSpace } from '../../../simulator/zfs/space/pool-space.ts';
 import { lengthOf, normaliseRanges, type Ranges } from '../../../simulator/zfs/space/ranges.ts';
 import { wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
 import type { TopLevelVdev } from '../../../simulator/zfs/vdev/layout.ts';
-import { type Search, searchesBySize } from './metaslab-store.ts';
-import { type Deleted, deleteFiles, type FileKind, FillRun, type Space, storedBytes } from './workload.ts';
+import { type Search, usesBestFit } from './metaslab-store.ts';
+import {
+  deleteFiles,
+  type FileKind,
+  FillRun,
+  type Space,
+  type StateAfterDeletion,
+  storedBytes,
+} from './workload.ts';
 
 export interface FillSettings {
   /** Percent of SIZE. */
@@ -104,7 +111,7 @@ export function fillView(run: FillRun, settings: FillSettings): FillView {
   };
 }
 
-function metaslabViews({ store, held }: Deleted, search: Search): readonly MetaslabView[] {
+function metaslabViews({ store, held }: StateAfterDeletion, search: Search): readonly MetaslabView[] {
   const heldIn = store.metaslabs.map((): { from: number; to: number }[] => []);
   for (const extent of held.flat()) heldIn[extent.metaslab]?.push(extent);
   return store.metaslabs.map((metaslab, at) => {
@@ -113,7 +120,7 @@ function metaslabViews({ store, held }: Deleted, search: Search): readonly Metas
     return {
       held: heldShare,
       live: 1 - metaslab.freeBytes / space.metaslabBytes - heldShare,
-      isBySize: searchesBySize(metaslab, space.metaslabBytes, search),
+      isBySize: usesBestFit(metaslab, space.metaslabBytes, search),
       free: metaslab.free,
       heldRanges,
       longestFreeBytes: metaslab.free.reduce((most, { from, to }) => Math.max(most, to - from), 0),

@@ -34,7 +34,7 @@ export interface Space {
 /** A file, as the extents of its blocks. */
 export type StoredFile = readonly Extent[];
 
-export interface Filled {
+export interface FillState {
   readonly store: Store;
   readonly files: readonly StoredFile[];
   readonly usedBytes: number;
@@ -55,7 +55,7 @@ function sizeInBlocks(streams: Streams, kind: FileKind): number {
 }
 
 /** Removes the file at `at` and moves the last file into its slot. */
-function takeOut(files: StoredFile[], at: number): StoredFile {
+function swapRemove(files: StoredFile[], at: number): StoredFile {
   const gone = files[at] ?? [];
   const last = files.pop();
   if (last && at < files.length) files[at] = last;
@@ -63,7 +63,7 @@ function takeOut(files: StoredFile[], at: number): StoredFile {
 }
 
 /** Yields the empty pool and then the state at each whole percent. The last state is full. */
-function* fill(space: Space, { kind, seed, search }: Workload): Generator<Filled, void> {
+function* fill(space: Space, { kind, seed, search }: Workload): Generator<FillState, void> {
   const streams: Streams = { seed, streams: {} };
   const files: StoredFile[] = [];
   let store = emptyStore(space.metaslabs, space.metaslabBytes);
@@ -75,18 +75,18 @@ function* fill(space: Space, { kind, seed, search }: Workload): Generator<Filled
     }
     const mayDelete = usedBytes > beginsAt * space.sizeBytes;
     if (mayDelete && drawInt(streams, 'what', 1, 100) <= deletions) {
-      const gone = takeOut(files, drawInt(streams, 'which', 0, files.length - 1));
+      const gone = swapRemove(files, drawInt(streams, 'which', 0, files.length - 1));
       store = release(store, gone);
       usedBytes -= storedBytes([gone]);
       continue;
     }
     const wanted = sizeInBlocks(streams, kind);
-    const room = Math.floor((space.usableBytes - usedBytes) / blockBytes);
-    const written = write(store, Math.min(wanted, room), blockBytes, search);
+    const freeBlocks = Math.floor((space.usableBytes - usedBytes) / blockBytes);
+    const written = write(store, Math.min(wanted, freeBlocks), blockBytes, search);
     if (written.extents.length > 0) files.push(written.extents);
     store = written.store;
     usedBytes += storedBytes([written.extents]);
-    isFull = room < wanted;
+    isFull = freeBlocks < wanted;
   }
   yield { store, files, usedBytes, isFull: true };
 }
@@ -98,8 +98,8 @@ function isFullerThan(usedBytes: number, percent: number, { sizeBytes }: Space):
 /** The states of one workload by fill level; each is computed once, and only when it is asked for. */
 export class FillRun {
   readonly #space: Space;
-  readonly #source: Generator<Filled, void>;
-  readonly #states: Filled[] = [];
+  readonly #source: Generator<FillState, void>;
+  readonly #states: FillState[] = [];
 
   constructor(space: Space, workload: Workload) {
     this.#space = space;
@@ -107,7 +107,7 @@ export class FillRun {
   }
 
   /** Returns the first state that reached `percent`, or the full state if none did. */
-  at(percent: number): Filled {
+  at(percent: number): FillState {
     const known = this.#states.find(
       (state) => state.isFull || isFullerThan(state.usedBytes, percent, this.#space),
     );
@@ -118,7 +118,7 @@ export class FillRun {
     throw new Error('a pool that is filled ends full');
   }
 
-  *#rest(): Generator<Filled, void> {
+  *#rest(): Generator<FillState, void> {
     for (let next = this.#source.next(); !next.done; next = this.#source.next()) {
       this.#states.push(next.value);
       yield next.value;
@@ -126,18 +126,23 @@ export class FillRun {
   }
 }
 
-export interface Deleted extends Filled {
+export interface StateAfterDeletion extends FillState {
   /** Files that a snapshot still holds. */
   readonly held: readonly StoredFile[];
 }
 
 /** Deletes a random share of the files. With a snapshot, their space stays allocated. */
-export function deleteFiles(filled: Filled, share: number, seed: number, hasSnapshot: boolean): Deleted {
+export function deleteFiles(
+  filled: FillState,
+  share: number,
+  seed: number,
+  hasSnapshot: boolean,
+): StateAfterDeletion {
   const streams: Streams = { seed, streams: {} };
   const files = [...filled.files];
   const gone: StoredFile[] = [];
   for (let count = Math.round(files.length * share); count > 0; count--) {
-    gone.push(takeOut(files, drawInt(streams, 'deleted', 0, files.length - 1)));
+    gone.push(swapRemove(files, drawInt(streams, 'deleted', 0, files.length - 1)));
   }
   if (hasSnapshot || gone.length === 0) return { ...filled, files, held: gone };
   const store = gone.reduce(release, filled.store);

@@ -5,7 +5,7 @@ import {
   normaliseOutages,
   type ObservedResult,
   type Outage,
-  observe,
+  observedAvailability,
 } from '../../../availability/observed.ts';
 import {
   availabilityFromRepair,
@@ -49,13 +49,13 @@ export const recordRange: Range = { minimumExclusive: 0, maximum: 876_000 };
 export const startRange: Range = { minimum: 0, maximum: 876_000 };
 export const lengthRange: Range = { minimumExclusive: 0, maximum: 876_000 };
 
-export function weigh({ record, outages, convention }: TimelineSettings): TimelineView {
+export function evaluateTimeline({ record, outages, convention }: TimelineSettings): TimelineView {
   const recordHours = hoursOf(record);
   const drawn = outages.map(({ start, length }) => ({
     startHours: hoursOf(start),
     lengthHours: hoursOf(length),
   }));
-  const observed = observe(drawn, recordHours);
+  const observed = observedAvailability(drawn, recordHours);
   return {
     recordHours,
     outages: normaliseOutages(drawn, recordHours),

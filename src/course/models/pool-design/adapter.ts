@@ -1,6 +1,6 @@
 /** Converts between the builder's design and the pool that the tools share. */
-import { type Design, rackLimit } from './design.ts';
-import { tidied } from './edit.ts';
+import { type Design, maxRackSlots } from './design.ts';
+import { normalizeVdevs } from './edit.ts';
 import type { PoolAdapter } from './handover.ts';
 import { presetDesigns } from './presets.ts';
 import { problemsOf } from './problems.ts';
@@ -9,9 +9,9 @@ import { problemsOf } from './problems.ts';
 const SAMPLE_USED = 40;
 
 export const builderAdapter: PoolAdapter<Design> = {
-  maxDisks: rackLimit,
+  maxDisks: maxRackSlots,
   fromPool({ rack, vdevs, ashift, version }) {
-    const design = { ...presetDesigns['six-raidz2'], rack, vdevs: tidied(vdevs), ashift, version };
+    const design = { ...presetDesigns['six-raidz2'], rack, vdevs: normalizeVdevs(vdevs), ashift, version };
     // The pool exists, so the builder must not refuse mixed vdevs.
     return { ...design, isForced: problemsOf(design).overridable.length > 0 };
   },

@@ -53,7 +53,7 @@ export interface Capacity {
 
 const sum = (values: readonly number[]) => values.reduce((all, value) => all + value, 0);
 
-function measured(design: Design): readonly MeasuredVdev[] {
+function measureVdevs(design: Design): readonly MeasuredVdev[] {
   return topLevelsOf(design).map(({ layout, disks }) => {
     const sizes = disks.map((place) => design.rack[place] ?? 0);
     const partitions = sizes.map(wholeDiskBytes);
@@ -91,7 +91,7 @@ function shapeOf({ layout, disks }: TopLevelVdev): string {
 
 /** Computes all capacity figures. The design must have at least one vdev, and all must be valid. */
 export function capacityOf(design: Design): Capacity {
-  const vdevs = measured(design);
+  const vdevs = measureVdevs(design);
   const space = poolSpace(vdevs);
   const facts = vdevs.map((vdev) => blockFacts(vdev, blockBytes(design), design.ratio));
   const shares = vdevs.map((vdev) => deflatedBytes(vdev, vdev.metaslabs.totalBytes));

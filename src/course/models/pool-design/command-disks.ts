@@ -1,7 +1,7 @@
 /** Finds the disks of the rack for the device names in a command. */
 import { matchesGlob } from '../../../shell/language/patterns.ts';
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
-import { type Design, freePlaces, placeOfDisk } from './design.ts';
+import { type Design, slotOfDisk, unassignedSlots } from './design.ts';
 
 /**
  * Matches device names from a real machine. A missing `sdq` or a mistyped keyword does not match and stays an error.
@@ -21,7 +21,7 @@ export function isForeignDisk(device: string): boolean {
 /** Expands `sd*` and `sd?` against the rack. A pattern without a match stays as it is. */
 export function expandWildcard(word: string, { rack }: Design): readonly string[] {
   if (!WILDCARD.test(word)) return [word];
-  const matches = freePlaces({ rack, vdevs: [] })
+  const matches = unassignedSlots({ rack, vdevs: [] })
     .map(diskName)
     .filter((name) => matchesGlob(shortName(word), name));
   return matches.length > 0 ? matches : [word];
@@ -32,8 +32,8 @@ export function assignDisks(
   words: readonly string[],
   design: Design,
 ): ReadonlyMap<string, number | undefined> {
-  const named = words.map((word) => placeOfDisk(design, shortName(word)));
-  const free = freePlaces({ rack: design.rack, vdevs: [] }).filter((place) => !named.includes(place));
+  const named = words.map((word) => slotOfDisk(design, shortName(word)));
+  const free = unassignedSlots({ rack: design.rack, vdevs: [] }).filter((place) => !named.includes(place));
   const identity = (word: string) => shortName(word).replace(/^disk\/by-id\//, '');
   const foreign = [...new Set(words.filter(isForeignDisk).map(identity))];
   return new Map(words.map((word, index) => [word, named[index] ?? free[foreign.indexOf(identity(word))]]));

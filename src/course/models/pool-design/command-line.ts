@@ -3,26 +3,26 @@
 import type { Checked } from '../../../availability/issue.ts';
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import { poolNameProblem } from '../../../simulator/zfs/names.ts';
-import { readSpecWords } from '../../../simulator/zfs/vdev/spec-words.ts';
+import { parseVdevSpecs } from '../../../simulator/zfs/vdev/spec-words.ts';
 import { assignDisks, expandWildcard, isForeignDisk } from './command-disks.ts';
 import { readOptions } from './command-options.ts';
-import { readWords, typographyNotes } from './command-words.ts';
-import { type Design, type DesignVdev, layoutWord } from './design.ts';
+import { splitCommand, typographyNotes } from './command-words.ts';
+import { type Design, type DesignVdev, vdevKeyword } from './design.ts';
 import { type LineIssue, type LineNote, refused } from './line-issue.ts';
 
 /** The default `recordsize`. */
-const usualRecordBytes = 128 * 1024;
+const defaultRecordBytes = 128 * 1024;
 
 /** Returns the command that creates this pool. */
 export function writeCommand({ pool, isForced, ashift, owner, recordBytes, vdevs }: Design): string {
-  const hasRecord = owner === 'file' && recordBytes !== usualRecordBytes;
+  const hasRecord = owner === 'file' && recordBytes !== defaultRecordBytes;
   return [
     'zpool create',
     ...(isForced ? ['-f'] : []),
     `-o ashift=${ashift}`,
-    ...(hasRecord ? [`-O recordsize=${zfsSizeWord(recordBytes)}`] : []),
+    ...(hasRecord ? [`-O recordsize=${formatZfsSize(recordBytes)}`] : []),
     pool,
-    ...vdevs.flatMap((vdev) => [layoutWord(vdev) ?? [], vdev.disks.map(diskName)].flat()),
+    ...vdevs.flatMap((vdev) => [vdevKeyword(vdev) ?? [], vdev.disks.map(diskName)].flat()),
   ].join(' ');
 }
 
@@ -42,7 +42,7 @@ function parseCommand(
   line: string,
   design: Design,
 ): Checked<{ design: Design; notes: readonly LineNote[] }, LineIssue> {
-  const split = readWords(line);
+  const split = splitCommand(line);
   if (!split.ok) return split;
   const words = split.value;
   if (words.length === 0) return refused({ code: 'empty' });
@@ -61,7 +61,7 @@ function parseCommand(
   const vdevs = readVdevs(expanded, places);
   if (!vdevs.ok) return vdevs;
   const owner = recordBytes === undefined ? design.owner : 'file';
-  const record = owner === 'file' ? (recordBytes ?? usualRecordBytes) : design.recordBytes;
+  const record = owner === 'file' ? (recordBytes ?? defaultRecordBytes) : design.recordBytes;
   const read = { pool, isForced, ashift, owner, recordBytes: record, vdevs: vdevs.value };
   const mapped = expanded
     .filter(isForeignDisk)
@@ -91,7 +91,7 @@ function readVdevs(
   words: readonly string[],
   places: ReadonlyMap<string, number | undefined>,
 ): Checked<readonly DesignVdev[], LineIssue> {
-  const spec = readSpecWords(words);
+  const spec = parseVdevSpecs(words);
   if (!spec.ok) return refused({ code: 'spec', refusal: spec.refusal });
   const seen = new Set<number>();
   const vdevs: DesignVdev[] = [];
@@ -114,7 +114,7 @@ function readVdevs(
 }
 
 /** Formats a power of two as a ZFS property value: `16K`, `1M`. */
-function zfsSizeWord(bytes: number): string {
+function formatZfsSize(bytes: number): string {
   const units = ['', 'K', 'M', 'G', 'T'];
   let power = 0;
   while (power < units.length - 1 && bytes >= 1024 ** (power + 1)) power++;

@@ -6,7 +6,7 @@ import { readSize } from '../../../simulator/zfs/size-words.ts';
 import { ashiftRange, blockSizes } from './design.ts';
 import { type LineIssue, refused } from './line-issue.ts';
 
-const usualAshift = 12;
+const defaultAshift = 12;
 /** Flags, then at most one option with a value. */
 const OPTION = /^-(?=.)([fnd]*)(?:([oOmRt])(.*))?$/;
 
@@ -23,7 +23,7 @@ interface Options {
 export function readOptions(words: readonly string[]): Checked<Options, LineIssue> {
   let options: Options = {
     isForced: false,
-    ashift: usualAshift,
+    ashift: defaultAshift,
     recordBytes: undefined,
     ignored: [],
     rest: [],
@@ -73,7 +73,7 @@ function readAshift(value: string, options: Options): Checked<Options, LineIssue
   const isValid = ashift >= ashiftRange.minimum && ashift <= ashiftRange.maximum;
   // 0 selects the sector size that the disks report: 4096 bytes.
   if (ashift !== 0 && !isValid) return refused({ code: 'ashift', value });
-  return { ok: true, value: { ...options, ashift: ashift === 0 ? usualAshift : ashift } };
+  return { ok: true, value: { ...options, ashift: ashift === 0 ? defaultAshift : ashift } };
 }
 
 function readProperty(letter: 'o' | 'O', pair: string, options: Options): Checked<Options, LineIssue> {

@@ -57,7 +57,7 @@ function split(line: string): Checked<readonly string[], LineIssue> {
   return { ok: true, value: words };
 }
 
-export function readWords(line: string): Checked<readonly string[], LineIssue> {
+export function splitCommand(line: string): Checked<readonly string[], LineIssue> {
   if (line.length > MAX_LENGTH) return refused({ code: 'too-long' });
   try {
     return split(clean(line));

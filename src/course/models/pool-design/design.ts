@@ -1,16 +1,19 @@
 /** A ZFS pool design as plain data: a rack of disks, and the vdevs built from them. */
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
-import { benchLimits } from '../../../simulator/scenarios/bench-name.ts';
+import { zfsSandboxLimits } from '../../../simulator/scenarios/bench-name.ts';
 import { OPENZFS_VERSIONS } from '../../../simulator/zfs/features.ts';
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 
 /** The number of slots in the rack. */
-export const rackLimit = benchLimits.disks;
+export const maxRackSlots = zfsSandboxLimits.disks;
 /** The allowed disk size, in bytes. */
-export const diskRange = { minimum: benchLimits.minimum, maximum: benchLimits.maximum } as const;
+export const diskSizeRange = {
+  minimum: zfsSandboxLimits.minimum,
+  maximum: zfsSandboxLimits.maximum,
+} as const;
 export const ashiftRange = { minimum: 9, maximum: 16 } as const;
-export const ratioRange = { minimum: 1, maximum: 100 } as const;
+export const compressionRatioRange = { minimum: 1, maximum: 100 } as const;
 
 export const versions = OPENZFS_VERSIONS;
 
@@ -22,13 +25,13 @@ export interface DesignVdev {
 }
 
 /** Selects the block size to draw and calculate with: a file's `recordsize` or a VM disk's `volblocksize`. */
-export type BlockOwner = 'file' | 'volume';
-export const blockOwners = ['file', 'volume'] as const satisfies readonly BlockOwner[];
+export type BlockSizeKind = 'file' | 'volume';
+export const blockSizeKinds = ['file', 'volume'] as const satisfies readonly BlockSizeKind[];
 
 const powers = (from: number, to: number) =>
   Array.from({ length: to - from + 1 }, (_, at) => 2 ** (from + at));
 /** Sizes in bytes: `recordsize` from 512 bytes to 16 MiB, `volblocksize` to 128 KiB. */
-export const blockSizes: Readonly<Record<BlockOwner, readonly number[]>> = {
+export const blockSizes: Readonly<Record<BlockSizeKind, readonly number[]>> = {
   file: powers(9, 24),
   volume: powers(9, 17),
 };
@@ -41,7 +44,7 @@ export interface Design {
   /** The size in bytes of the disk in each slot; 0 for an empty slot. */
   readonly rack: readonly number[];
   readonly vdevs: readonly DesignVdev[];
-  readonly owner: BlockOwner;
+  readonly owner: BlockSizeKind;
   /** `recordsize` and `volblocksize` in bytes. Both are powers of two. */
   readonly recordBytes: number;
   readonly volumeBlockBytes: number;
@@ -51,18 +54,18 @@ export interface Design {
 }
 
 /** The disk sizes on offer, in bytes: the retail sizes of the disks in the recordings. */
-export const catalogue = {
+export const diskCatalogue = {
   ssd960: 960_197_124_096,
   hdd4: 4_000_787_030_016,
   hdd8: 8_001_563_222_016,
 } as const;
-export type CatalogueDisk = keyof typeof catalogue;
+export type CatalogueDisk = keyof typeof diskCatalogue;
 export const catalogueDisks = ['ssd960', 'hdd4', 'hdd8'] as const satisfies readonly CatalogueDisk[];
 
 /** Returns the slot of the named disk, or undefined if it is not in the rack. */
-export function placeOfDisk({ rack }: Pick<Design, 'rack'>, name: string): number | undefined {
-  const place = rack.findIndex((bytes, at) => bytes > 0 && diskName(at) === name);
-  return place < 0 ? undefined : place;
+export function slotOfDisk({ rack }: Pick<Design, 'rack'>, name: string): number | undefined {
+  const slot = rack.findIndex((bytes, at) => bytes > 0 && diskName(at) === name);
+  return slot < 0 ? undefined : slot;
 }
 
 export function blockBytes({ owner, recordBytes, volumeBlockBytes }: Design): number {
@@ -70,13 +73,13 @@ export function blockBytes({ owner, recordBytes, volumeBlockBytes }: Design): nu
 }
 
 /** Returns the slots of the disks that belong to no vdev. */
-export function freePlaces({ rack, vdevs }: Pick<Design, 'rack' | 'vdevs'>): readonly number[] {
+export function unassignedSlots({ rack, vdevs }: Pick<Design, 'rack' | 'vdevs'>): readonly number[] {
   const taken = new Set(vdevs.flatMap(({ disks }) => disks));
-  return rack.flatMap((bytes, place) => (bytes > 0 && !taken.has(place) ? [place] : []));
+  return rack.flatMap((bytes, slot) => (bytes > 0 && !taken.has(slot) ? [slot] : []));
 }
 
 /** The vdev's keyword in `zpool create`, such as `mirror`; undefined for single disks. */
-export function layoutWord({ layout, disks }: DesignVdev): string | undefined {
+export function vdevKeyword({ layout, disks }: DesignVdev): string | undefined {
   if (layout.type === 'disk') return undefined;
   if (layout.type === 'mirror') return 'mirror';
   if (layout.type === 'raidz') return `raidz${layout.parity}`;

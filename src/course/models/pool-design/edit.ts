@@ -1,7 +1,7 @@
 /** Edits a pool design. Each function returns a new design, or the same one if the edit is not possible. */
-import { usualDraidData } from '../../../simulator/zfs/vdev/draid-words.ts';
+import { defaultDraidData } from '../../../simulator/zfs/vdev/draid-words.ts';
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
-import { type Design, type DesignVdev, freePlaces, rackLimit } from './design.ts';
+import { type Design, type DesignVdev, maxRackSlots, unassignedSlots } from './design.ts';
 
 /** The vdev kinds to choose from, named as on the command line. */
 export const vdevKinds = [
@@ -32,11 +32,11 @@ export function layoutOfKind(kind: VdevKind, disks: number): Layout {
   const parity = Number(kind.slice(-1));
   if (kind.startsWith('raidz')) return { type: 'raidz', parity };
   const spares = disks > parity + 2 ? 1 : 0;
-  return { type: 'draid', parity, data: Math.max(1, usualDraidData(disks, parity, spares)), spares };
+  return { type: 'draid', parity, data: Math.max(1, defaultDraidData(disks, parity, spares)), spares };
 }
 
 /** Drops empty vdevs and gathers all single disks into one leading stripe, as the command line lists them. */
-export function tidied(vdevs: readonly DesignVdev[]): readonly DesignVdev[] {
+export function normalizeVdevs(vdevs: readonly DesignVdev[]): readonly DesignVdev[] {
   const filled = vdevs.filter(({ disks }) => disks.length > 0);
   const single = filled.filter(({ layout }) => layout.type === 'disk').flatMap(({ disks }) => disks);
   const groups = filled.filter(({ layout }) => layout.type !== 'disk');
@@ -44,7 +44,7 @@ export function tidied(vdevs: readonly DesignVdev[]): readonly DesignVdev[] {
 }
 
 function withVdevs(design: Design, vdevs: readonly DesignVdev[]): Design {
-  return { ...design, vdevs: tidied(vdevs) };
+  return { ...design, vdevs: normalizeVdevs(vdevs) };
 }
 
 function changeVdev(design: Design, at: number, change: (vdev: DesignVdev) => DesignVdev): Design {
@@ -57,7 +57,7 @@ function changeVdev(design: Design, at: number, change: (vdev: DesignVdev) => De
 /** Adds `count` disks of this size to the first empty rack slots. */
 export function addDisks(design: Design, bytes: number, count: number): Design {
   const rack = [...design.rack];
-  for (let added = 0, place = 0; added < count && place < rackLimit; place++) {
+  for (let added = 0, place = 0; added < count && place < maxRackSlots; place++) {
     if ((rack[place] ?? 0) > 0) continue;
     rack[place] = bytes;
     added++;
@@ -67,7 +67,7 @@ export function addDisks(design: Design, bytes: number, count: number): Design {
 
 /** Removes the given disks from the rack, unless they are in a vdev. */
 export function removeDisks(design: Design, places: readonly number[]): Design {
-  const free = new Set(freePlaces(design).filter((place) => places.includes(place)));
+  const free = new Set(unassignedSlots(design).filter((place) => places.includes(place)));
   const rack = design.rack.map((bytes, place) => (free.has(place) ? 0 : bytes));
   while (rack.at(-1) === 0) rack.pop();
   return { ...design, rack };
@@ -87,8 +87,8 @@ export function moveDisks(design: Design, places: readonly number[], target: Tar
 }
 
 /** Free disks for a vdev: those of the wanted size first. */
-function suitable(design: Design, bytes: number | undefined): readonly number[] {
-  const free = freePlaces(design);
+function preferredFreeDisks(design: Design, bytes: number | undefined): readonly number[] {
+  const free = unassignedSlots(design);
   const isAlike = (place: number) => design.rack[place] === bytes;
   return [...free.filter(isAlike), ...free.filter((place) => !isAlike(place))];
 }
@@ -97,7 +97,7 @@ function suitable(design: Design, bytes: number | undefined): readonly number[] 
 export function setDiskCount(design: Design, at: number, count: number): Design {
   return changeVdev(design, at, ({ layout, disks }) => {
     const first = disks[0];
-    const more = suitable(design, first === undefined ? undefined : design.rack[first]);
+    const more = preferredFreeDisks(design, first === undefined ? undefined : design.rack[first]);
     return { layout, disks: [...disks, ...more].slice(0, count) };
   });
 }
@@ -129,7 +129,7 @@ export function removeVdev(design: Design, at: number): Design {
 export function addVdev(design: Design): Design {
   const last = design.vdevs.at(-1);
   const [first] = last?.disks ?? [];
-  const free = suitable(design, first === undefined ? undefined : design.rack[first]);
+  const free = preferredFreeDisks(design, first === undefined ? undefined : design.rack[first]);
   if (free.length === 0) return design;
   const disks = free.slice(0, last?.disks.length ?? 2);
   return withVdevs(design, [...design.vdevs, { layout: last?.layout ?? { type: 'mirror' }, disks }]);

@@ -5,33 +5,35 @@
  */
 import { readRuns, writeRuns } from '../../../simulator/scenarios/runs-text.ts';
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
-import { catalogue, catalogueDisks, type DesignVdev, diskRange, rackLimit } from './design.ts';
+import { catalogueDisks, type DesignVdev, diskCatalogue, diskSizeRange, maxRackSlots } from './design.ts';
 
 export function writeRack(rack: readonly number[]): string {
-  return writeRuns(rack, diskWord);
+  return writeRuns(rack, diskToken);
 }
 
-export function diskWord(bytes: number): string {
-  return catalogueDisks.find((disk) => catalogue[disk] === bytes) ?? String(bytes);
+export function diskToken(bytes: number): string {
+  return catalogueDisks.find((disk) => diskCatalogue[disk] === bytes) ?? String(bytes);
 }
 
 /** Parses a rack. Returns null if the text is invalid or exceeds a limit. */
 export function readRack(text: string): readonly number[] | null {
-  return readRuns(text, diskBytes, rackLimit);
+  return readRuns(text, diskBytes, maxRackSlots);
 }
 
 export function diskBytes(word: string): number | undefined {
   const known = catalogueDisks.find((disk) => disk === word);
-  if (known) return catalogue[known];
+  if (known) return diskCatalogue[known];
   const bytes = /^\d{1,16}$/.test(word) ? Number(word) : Number.NaN;
-  return bytes === 0 || (bytes >= diskRange.minimum && bytes <= diskRange.maximum) ? bytes : undefined;
+  return bytes === 0 || (bytes >= diskSizeRange.minimum && bytes <= diskSizeRange.maximum)
+    ? bytes
+    : undefined;
 }
 
 export function writeVdevs(vdevs: readonly DesignVdev[]): string {
-  return vdevs.map(({ layout, disks }) => `${kindWord(layout)}.${runsOf(disks)}`).join('~');
+  return vdevs.map(({ layout, disks }) => `${kindToken(layout)}.${runsOf(disks)}`).join('~');
 }
 
-function kindWord(layout: Layout): string {
+function kindToken(layout: Layout): string {
   if (layout.type === 'disk') return 'stripe';
   if (layout.type === 'mirror') return 'mirror';
   const word = `${layout.type}${layout.parity}`;

@@ -1,8 +1,9 @@
 /** Ready-made designs: those that the lesson works through, and some that surprise. */
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
-import { type CatalogueDisk, catalogue, type Design } from './design.ts';
+import { type CatalogueDisk, type Design, diskCatalogue } from './design.ts';
 
-const disks = (count: number, disk: CatalogueDisk) => Array.from({ length: count }, () => catalogue[disk]);
+const disks = (count: number, disk: CatalogueDisk) =>
+  Array.from({ length: count }, () => diskCatalogue[disk]);
 const from = (first: number, count: number) => Array.from({ length: count }, (_, at) => first + at);
 const raidz = (parity: number): Layout => ({ type: 'raidz', parity });
 const mirror: Layout = { type: 'mirror' };

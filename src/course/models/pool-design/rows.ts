@@ -2,7 +2,7 @@
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
 import { sizeRefusal } from '../../../simulator/zfs/vdev/spec-words.ts';
-import { freePlaces } from './design.ts';
+import { unassignedSlots } from './design.ts';
 import { kindOf, layoutOfKind, type VdevKind } from './edit.ts';
 import type { PoolSetup } from './setup.ts';
 
@@ -67,7 +67,7 @@ export function disksAt({ rack }: Disks, places: readonly number[]): PlanDisk[] 
 
 export function toRows({ rack, vdevs }: Disks): PoolRows {
   const sizesAt = (places: readonly number[]): number[] => places.map((place) => rack[place] ?? 0);
-  const free = freePlaces({ rack, vdevs });
+  const free = unassignedSlots({ rack, vdevs });
   const places = [...vdevs.flatMap(({ disks }) => disks), ...free];
   return {
     vdevs: vdevs.map((vdev) => ({ kind: kindOf(vdev), ...diskRow(sizesAt(vdev.disks)) })),

@@ -2,10 +2,10 @@
 import { type PoolAdapter, sizeProblem } from '../pool-design/handover.ts';
 import { writeVdevs } from '../pool-design/notation.ts';
 import { fromRows, toRows } from '../pool-design/rows.ts';
-import { type Journey, limits, startSetup } from './journey.ts';
+import { limits, type PlanRequest, startSetup } from './journey.ts';
 import { suggestTarget } from './target.ts';
 
-export const plannerAdapter: PoolAdapter<Journey> = {
+export const plannerAdapter: PoolAdapter<PlanRequest> = {
   maxDisks: limits.disks,
   fromPool(pool) {
     const problem = sizeProblem(pool, limits.disks);
@@ -17,5 +17,5 @@ export const plannerAdapter: PoolAdapter<Journey> = {
     const { vdevs: start, free, places } = rows;
     return { version, used, ashift, start, free, places, wanted: suggestTarget(rows) };
   },
-  toPool: (journey) => ({ ...startSetup(journey), version: journey.version }),
+  toPool: (request) => ({ ...startSetup(request), version: request.version }),
 };

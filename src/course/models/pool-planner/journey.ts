@@ -1,11 +1,11 @@
 /** The pool planner's input, as plain data: a starting pool, spare disks and the target layout. */
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
-import { type CatalogueDisk, catalogue } from '../pool-design/design.ts';
+import { type CatalogueDisk, diskCatalogue } from '../pool-design/design.ts';
 import type { VdevKind } from '../pool-design/edit.ts';
 import { type DiskRow, fromRows, MAX_USED, type PoolRows, type VdevRow } from '../pool-design/rows.ts';
 import type { PoolSetup } from '../pool-design/setup.ts';
 
-export interface Journey extends Pick<PoolRows, 'places'> {
+export interface PlanRequest extends Pick<PoolRows, 'places'> {
   readonly ashift: number;
   readonly version: OpenZfsVersion;
   readonly start: readonly VdevRow[];
@@ -23,52 +23,52 @@ export type PuzzleName = (typeof puzzleNames)[number];
 const row = (kind: VdevKind, count: number, disk: CatalogueDisk = 'hdd4'): VdevRow => ({
   kind,
   count,
-  sizes: [catalogue[disk]],
+  sizes: [diskCatalogue[disk]],
 });
-const usual = { version: '2.4', ashift: 12 } as const;
+const defaults = { version: '2.4', ashift: 12 } as const;
 const pair = row('mirror', 2);
 
 /** The example tasks used in the course. */
-export const puzzles: Readonly<Record<PuzzleName, Journey>> = {
+export const puzzles: Readonly<Record<PuzzleName, PlanRequest>> = {
   grow: {
-    ...usual,
+    ...defaults,
     start: [pair],
-    free: [{ count: 6, sizes: [catalogue.hdd4] }],
+    free: [{ count: 6, sizes: [diskCatalogue.hdd4] }],
     wanted: [pair, pair, pair, pair],
     used: 60,
   },
   expand: {
-    ...usual,
+    ...defaults,
     version: '2.1',
     start: [row('raidz1', 3)],
-    free: [{ count: 2, sizes: [catalogue.hdd4] }],
+    free: [{ count: 2, sizes: [diskCatalogue.hdd4] }],
     wanted: [row('raidz1', 5)],
     used: 60,
   },
-  'undo-mirror': { ...usual, start: [pair, row('stripe', 1)], free: [], wanted: [pair], used: 20 },
+  'undo-mirror': { ...defaults, start: [pair, row('stripe', 1)], free: [], wanted: [pair], used: 20 },
   'undo-raidz': {
-    ...usual,
+    ...defaults,
     start: [row('raidz1', 3), row('stripe', 1)],
     free: [],
     wanted: [row('raidz1', 3)],
     used: 20,
   },
   swap: {
-    ...usual,
+    ...defaults,
     start: [pair],
-    free: [{ count: 2, sizes: [catalogue.hdd8] }],
+    free: [{ count: 2, sizes: [diskCatalogue.hdd8] }],
     wanted: [row('mirror', 2, 'hdd8')],
     used: 80,
   },
   parity: {
-    ...usual,
+    ...defaults,
     start: [row('raidz1', 4)],
-    free: [{ count: 2, sizes: [catalogue.hdd4] }],
+    free: [{ count: 2, sizes: [diskCatalogue.hdd4] }],
     wanted: [row('raidz2', 6)],
     used: 40,
   },
 };
 
-export function startSetup({ start, free, places, ashift, used }: Journey): PoolSetup {
+export function startSetup({ start, free, places, ashift, used }: PlanRequest): PoolSetup {
   return { ...fromRows({ vdevs: start, free, places }), ashift, used };
 }

@@ -8,11 +8,11 @@ import { metaslabsOf } from '../../../simulator/zfs/space/metaslabs.ts';
 import { wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
 import { type SpecRefusal, sizeRefusal } from '../../../simulator/zfs/vdev/spec-words.ts';
 import type { Task } from '../../base/task.ts';
-import { freePlaces } from '../pool-design/design.ts';
+import { unassignedSlots } from '../pool-design/design.ts';
 import { layoutOfKind } from '../pool-design/edit.ts';
 import { topLevelsOf } from '../pool-design/problems.ts';
 import { diskCount, disksAt, fromRows } from '../pool-design/rows.ts';
-import { type Journey, limits, startSetup } from './journey.ts';
+import { limits, type PlanRequest, startSetup } from './journey.ts';
 
 export interface RowProblem {
   readonly side: 'start' | 'wanted';
@@ -20,7 +20,7 @@ export interface RowProblem {
   readonly refusal: SpecRefusal | MoveRefusal;
 }
 
-export type JourneyView =
+export type PlannerView =
   /** The request is incomplete or invalid, so no search was run. */
   | { readonly kind: 'unclear'; readonly problems: readonly RowProblem[]; readonly isTooLarge: boolean }
   | { readonly kind: 'answer'; readonly answer: PlanAnswer };
@@ -31,10 +31,10 @@ function rawBytes({ layout, ashift, disks }: PlanVdev): number {
   return metaslabsOf({ sectorBytes: 2 ** ashift, memberBytes, layout, disks: disks.length }).totalBytes;
 }
 
-export function taskOf(journey: Journey): PlanTask {
-  const { version, ashift, used } = journey;
-  const setup = startSetup(journey);
-  const target = fromRows({ vdevs: journey.wanted, free: [] });
+export function taskOf(request: PlanRequest): PlanTask {
+  const { version, ashift, used } = request;
+  const setup = startSetup(request);
+  const target = fromRows({ vdevs: request.wanted, free: [] });
   const start = topLevelsOf(setup).map(({ layout, disks }, id) => ({
     id,
     layout,
@@ -45,7 +45,7 @@ export function taskOf(journey: Journey): PlanTask {
     pool: 'tank',
     version,
     start,
-    free: disksAt(setup, freePlaces(setup)),
+    free: disksAt(setup, unassignedSlots(setup)),
     wanted: topLevelsOf(target).map(({ layout, disks }) => ({
       layout,
       sizes: disks.map((place) => target.rack[place] ?? 0),
@@ -54,7 +54,7 @@ export function taskOf(journey: Journey): PlanTask {
   };
 }
 
-function problemsOf({ version, start, wanted }: Journey): readonly RowProblem[] {
+function problemsOf({ version, start, wanted }: PlanRequest): readonly RowProblem[] {
   return (
     [
       ['start', start],
@@ -70,12 +70,12 @@ function problemsOf({ version, start, wanted }: Journey): readonly RowProblem[] 
 }
 
 /** Returns the planner's answer, or the problems that prevent the search. */
-export function* journeyView(journey: Journey): Task<JourneyView> {
-  const problems = problemsOf(journey);
-  const { start, free, wanted } = journey;
+export function* plannerView(request: PlanRequest): Task<PlannerView> {
+  const problems = problemsOf(request);
+  const { start, free, wanted } = request;
   const isTooLarge = diskCount([...start, ...free]) > limits.disks || diskCount(wanted) > limits.disks;
   if (problems.length > 0 || isTooLarge || start.length === 0 || wanted.length === 0) {
     return { kind: 'unclear', problems, isTooLarge };
   }
-  return { kind: 'answer', answer: yield* planInSteps(taskOf(journey)) };
+  return { kind: 'answer', answer: yield* planInSteps(taskOf(request)) };
 }

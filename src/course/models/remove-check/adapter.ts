@@ -1,6 +1,6 @@
 /** Converts between the removal check's case and the pool that the tools share. */
 import { vdevName } from '../../../simulator/zfs/planner/words.ts';
-import { freePlaces } from '../pool-design/design.ts';
+import { unassignedSlots } from '../pool-design/design.ts';
 import { hasDraid, type PoolAdapter, sizeProblem } from '../pool-design/handover.ts';
 import { toRows } from '../pool-design/rows.ts';
 import { type CaseRow, limits, type RemoveCase } from './case.ts';
@@ -23,7 +23,7 @@ export const removalAdapter: PoolAdapter<RemoveCase> = {
     const data = all.filter(({ purpose }) => purpose === 'data');
     const ashift = data[0]?.ashift ?? 12;
     const rack: number[] = [];
-    if (received) for (const place of freePlaces(received)) rack[place] = received.rack[place] ?? 0;
+    if (received) for (const place of unassignedSlots(received)) rack[place] = received.rack[place] ?? 0;
     for (const { place, sizeBytes } of data.flatMap(({ disks }) => disks)) rack[place] = sizeBytes;
     return {
       rack: Array.from(rack, (bytes = 0) => bytes),

@@ -1,6 +1,6 @@
 /** The input of the `zpool remove` check, as plain data: a pool's rows and its current condition. */
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
-import { catalogue } from '../pool-design/design.ts';
+import { diskCatalogue } from '../pool-design/design.ts';
 import type { VdevKind } from '../pool-design/edit.ts';
 import { MAX_USED, type PoolRows, type VdevRow } from '../pool-design/rows.ts';
 
@@ -35,21 +35,21 @@ const row = (kind: VdevKind, count: number, purpose: Purpose = 'data', ashift = 
   purpose,
   kind,
   count,
-  sizes: [catalogue.ssd960],
+  sizes: [diskCatalogue.ssd960],
   ashift,
 });
 const mirror = row('mirror', 2);
-const usual = { version: '2.4', used: 30, trouble: 'none' } as const;
+const defaults = { version: '2.4', used: 30, trouble: 'none' } as const;
 
 export const presets: Readonly<Record<RemovePreset, RemoveCase>> = {
-  mirrors: { ...usual, rows: [mirror, mirror], chosen: 'mirror-1' },
-  'beside-raidz': { ...usual, rows: [row('raidz1', 3), row('stripe', 1)], chosen: 'sdd' },
-  special: { ...usual, rows: [row('raidz2', 4), row('mirror', 3, 'special')], chosen: 'mirror-1' },
-  'mixed-ashift': { ...usual, rows: [mirror, row('mirror', 2, 'data', 9)], chosen: 'mirror-1' },
+  mirrors: { ...defaults, rows: [mirror, mirror], chosen: 'mirror-1' },
+  'beside-raidz': { ...defaults, rows: [row('raidz1', 3), row('stripe', 1)], chosen: 'sdd' },
+  special: { ...defaults, rows: [row('raidz2', 4), row('mirror', 3, 'special')], chosen: 'mirror-1' },
+  'mixed-ashift': { ...defaults, rows: [mirror, row('mirror', 2, 'data', 9)], chosen: 'mirror-1' },
   aux: {
-    ...usual,
+    ...defaults,
     rows: [row('raidz1', 3), row('mirror', 2, 'log'), row('stripe', 1, 'cache'), row('stripe', 1, 'spare')],
     chosen: 'mirror-1',
   },
-  last: { ...usual, rows: [mirror], used: 0, chosen: 'mirror-0' },
+  last: { ...defaults, rows: [mirror], used: 0, chosen: 'mirror-0' },
 };

@@ -3,7 +3,11 @@
 import { featuresOf } from '../../../simulator/zfs/features.ts';
 import { vdevName } from '../../../simulator/zfs/planner/words.ts';
 import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';
-import { checkRemove, kindRefusal, type RemovePlan } from '../../../simulator/zfs/pool/remove-check.ts';
+import {
+  checkRemove,
+  type RemovePlan,
+  removalLayoutRefusal,
+} from '../../../simulator/zfs/pool/remove-check.ts';
 import { lengthOf } from '../../../simulator/zfs/space/ranges.ts';
 import { usedSpace } from '../../../simulator/zfs/space/used-space.ts';
 import type { OpenZfsVersion, Pool } from '../../../simulator/zfs/types.ts';
@@ -74,12 +78,12 @@ function verdictOn(pool: Pool, name: string): Verdict {
   const isLast = liveTopLevels(pool, 'normal').length < 2;
   const found = findVdev(pool, name);
   const holdsData = found?.kind === 'vdev' && !found.parent && found.top.allocationClass !== 'log';
-  const layoutRule = holdsData ? kindRefusal(pool, found.top)?.rule : undefined;
+  const layoutRule = holdsData ? removalLayoutRefusal(pool, found.top)?.rule : undefined;
   return { isAllowed: false, refusal: result.refusal, isMirrorMember, isLast, layoutRule };
 }
 
 /** Returns the reason why the row is not a valid vdev, if any. Cache devices and spares are always single disks. */
-function rowRefusal({ purpose, kind, count }: CaseRow): SpecRefusal | undefined {
+function validateRow({ purpose, kind, count }: CaseRow): SpecRefusal | undefined {
   if (purpose === 'cache' || purpose === 'spare') return undefined;
   const layout = layoutOfKind(kind, count);
   const isParity = 'parity' in layout;
@@ -94,7 +98,7 @@ export function removeView(removeCase: RemoveCase): RemoveView {
   if (hasSpecial && !featuresOf(version).some(({ name }) => name === 'allocation_classes')) {
     return { kind: 'too-old', version };
   }
-  const refusals = rows.flatMap((row) => rowRefusal(row) ?? []);
+  const refusals = rows.flatMap((row) => validateRow(row) ?? []);
   const hasData = rows.some(({ purpose }) => purpose === 'data');
   if (refusals.length > 0 || !hasData) return { kind: 'unclear', refusals };
   const pool = samplePool(removeCase);

@@ -22,7 +22,7 @@ const blockBytes = 128 * 1024;
 const [createdTxg, writtenTxg, txg] = [4, 10, 20] as const;
 
 /** A counter in place of a random source, since GUIDs only need to be distinct. */
-function counting(): { randomInt(stream: string, min: number, max: number): number } {
+function sequentialIds(): { randomInt(stream: string, min: number, max: number): number } {
   let next = 1;
   return { randomInt: (_stream, min, max) => min + (next++ % (max - min)) };
 }
@@ -105,14 +105,14 @@ function classOf({ purpose }: CaseVdev): AllocationClass {
 
 export function samplePool(removeCase: RemoveCase): Pool {
   const { version, used, trouble } = removeCase;
-  const chance = counting();
+  const idSource = sequentialIds();
   const vdevs = caseVdevs(removeCase);
   const topLevels = vdevs
     .filter((vdev) => !isAuxiliary(vdev))
     .flatMap((vdev, id) => {
       const { layout, ashift, disks } = vdev;
       return (
-        newTopLevel(chance, {
+        newTopLevel(idSource, {
           id,
           allocationClass: classOf(vdev),
           layout,
@@ -124,7 +124,7 @@ export function samplePool(removeCase: RemoveCase): Pool {
   const single = (purpose: 'cache' | 'spare') =>
     vdevs
       .filter((vdev) => vdev.purpose === purpose)
-      .flatMap(({ disks }) => disks.map((disk) => ({ leaf: newLeaf(chance, deviceOf(disk)) })));
+      .flatMap(({ disks }) => disks.map((disk) => ({ leaf: newLeaf(idSource, deviceOf(disk)) })));
   const data = topLevels.filter(({ allocationClass }) => allocationClass === 'normal');
   const pool: Pool = {
     guid: '2',

@@ -15,11 +15,11 @@ export const POOL_LAYOUTS = ['mirror', 'single', 'copies'] as const;
 export const CHECKSUM_PLACES = ['parent', 'beside'] as const;
 type Damage = (typeof DAMAGES)[number];
 type Layout = (typeof POOL_LAYOUTS)[number];
-type Place = (typeof CHECKSUM_PLACES)[number];
+type ChecksumLocation = (typeof CHECKSUM_PLACES)[number];
 
 export type TreeAction =
   | readonly ['layout', Layout]
-  | readonly ['place', Place]
+  | readonly ['place', ChecksumLocation]
   | readonly ['kind', Damage]
   | readonly ['damage', TreeBlock, copy: number]
   | readonly ['read', DataBlock]
@@ -27,7 +27,7 @@ export type TreeAction =
 
 export interface ChecksumTree {
   readonly layout: Layout;
-  readonly place: Place;
+  readonly place: ChecksumLocation;
   readonly damage: Damage;
   readonly blocks: ReadonlyMap<TreeBlock, readonly CheckedCopy[]>;
   /** The outcome for each data block that the last action tried to read. */
@@ -59,7 +59,7 @@ export const versionOf = (block: TreeBlock, content: string) =>
   DAMAGES.find((damage) => content === damaged(block, damage)) ?? 'current';
 
 /** A checksum beside the block is lost or misdirected along with it, so it only reveals a flipped bit. */
-function validator(place: Place, block: TreeBlock): (content: string) => boolean {
+function validator(place: ChecksumLocation, block: TreeBlock): (content: string) => boolean {
   const writtenWith = (content: string) =>
     place === 'beside' && content !== damaged(block, 'flip') ? content : contentOf(block);
   return (content) => blockChecksum(content) === blockChecksum(writtenWith(content));

@@ -12,25 +12,40 @@ import { FAILOVER_SECONDS } from '../../models/cluster/failover-seconds.ts';
 import { template } from '../template.ts';
 import { round } from './numbers.ts';
 
-const missing = (percent: number) => 1 - percent / 100;
+const unavailabilityOf = (percent: number) => 1 - percent / 100;
 const percentUp = (unavailability: number) => round(100 * (1 - unavailability), 4);
 const yearlyHours = (unavailability: number) => downtimeIn('year', unavailability).downtimeHours;
 
 export const availabilityTemplates = {
   'yearly-minutes': template(6, (pick) => {
     const goal = pick([99.98, 99.97, 99.995, 99.96, 99.992, 99.985]);
-    const hours = yearlyHours(missing(goal));
-    return { goal, share: round(missing(goal), 6), hours: round(hours, 3), answer: round(hours * 60, 1) };
+    const hours = yearlyHours(unavailabilityOf(goal));
+    return {
+      goal,
+      share: round(unavailabilityOf(goal), 6),
+      hours: round(hours, 3),
+      answer: round(hours * 60, 1),
+    };
   }),
   'yearly-hours': template(6, (pick) => {
     const goal = pick([99.93, 99.85, 99.8, 99.75, 99.7, 99.6]);
-    const hours = yearlyHours(missing(goal));
-    return { goal, share: round(missing(goal), 6), answer: round(hours, 2), slip: round(hours * 100, 0) };
+    const hours = yearlyHours(unavailabilityOf(goal));
+    return {
+      goal,
+      share: round(unavailabilityOf(goal), 6),
+      answer: round(hours, 2),
+      slip: round(hours * 100, 0),
+    };
   }),
   'monthly-minutes': template(6, (pick) => {
     const goal = pick([99.8, 99.85, 99.7, 99.92, 99.96, 99.98]);
-    const answer = round(downtimeIn('month', missing(goal)).downtimeHours * 60, 1);
-    return { goal, share: round(missing(goal), 6), answer, slip: round(yearlyHours(missing(goal)) * 60, 0) };
+    const answer = round(downtimeIn('month', unavailabilityOf(goal)).downtimeHours * 60, 1);
+    return {
+      goal,
+      share: round(unavailabilityOf(goal), 6),
+      answer,
+      slip: round(yearlyHours(unavailabilityOf(goal)) * 60, 0),
+    };
   }),
   'percent-from-minutes': template(6, (pick) => {
     const minutes = pick([105, 158, 210, 315, 368, 420]);
@@ -52,7 +67,7 @@ export const availabilityTemplates = {
     return {
       mttf,
       goal,
-      share: round(missing(goal), 6),
+      share: round(unavailabilityOf(goal), 6),
       answer: round(requiredMttr('uptime', goal / 100, mttf).hours, 1),
     };
   }),
@@ -61,7 +76,7 @@ export const availabilityTemplates = {
     const goal = pick([99.99, 99.995, 99.998]);
     const { hours } = requiredMtbf('uptime', goal / 100, seconds / 3600);
     const values = { answer: round(hours, 0), slip: round(hours * 60, 0), tolerance: hours / 100 };
-    return { seconds, goal, share: round(missing(goal), 6), ...values };
+    return { seconds, goal, share: round(unavailabilityOf(goal), 6), ...values };
   }),
   'failovers-in-budget': template(6, (pick) => {
     const seconds = FAILOVER_SECONDS.other + pick([30, 60, 90, 100, 130, 160]);
@@ -70,7 +85,7 @@ export const availabilityTemplates = {
     return {
       seconds,
       goal,
-      budget: round(yearlyHours(missing(goal)) * 3600, 0),
+      budget: round(yearlyHours(unavailabilityOf(goal)) * 3600, 0),
       answer: count,
       slip: count + 1,
     };
@@ -84,13 +99,16 @@ export const availabilityTemplates = {
     const firewall = pick([99.5, 99.6, 99.7]);
     const server = pick([99.8, 99.85]);
     const database = pick([99.0, 99.1, 99.2, 99.3, 99.4, 98.9]);
-    const answer = round(percentUp(seriesUnavailability([firewall, server, database].map(missing))), 2);
+    const answer = round(
+      percentUp(seriesUnavailability([firewall, server, database].map(unavailabilityOf))),
+      2,
+    );
     return { firewall, server, database, answer, mean: round((firewall + server + database) / 3, 2) };
   }),
   parallel: template(6, (pick) => {
     const first = pick([99, 98, 97]);
     const second = pick([96, 95, 94, 93, 92, 90]);
-    const parts = [first, second].map(missing);
+    const parts = [first, second].map(unavailabilityOf);
     const both = parallelUnavailability(parts);
     return {
       first,

@@ -1,7 +1,7 @@
 /** Compresses texts for links with an arithmetic coder driven by `ContextModel`. */
-import { Guesser } from './guesser.ts';
+import { ContextModel } from './guesser.ts';
 
-const WHOLE = 2 ** 32;
+const RANGE_SIZE = 2 ** 32;
 /** Ends the text. Texts may not contain it. */
 const END = 0;
 /** Clamps probabilities: more certainty would save almost nothing, and a wrong prediction would cost many bits. */
@@ -16,40 +16,40 @@ interface Piece {
 }
 
 /** Creates a model trained on the dictionary. */
-function readerOf(known: string): Guesser {
-  const guesser = new Guesser();
-  for (const byte of new TextEncoder().encode(known)) {
-    for (let place = 7; place >= 0; place--) {
-      guesser.guess();
-      guesser.learn(bitOf(byte, place));
+function trainedModel(dictionary: string): ContextModel {
+  const model = new ContextModel();
+  for (const byte of new TextEncoder().encode(dictionary)) {
+    for (let bitIndex = 7; bitIndex >= 0; bitIndex--) {
+      model.predict();
+      model.learn(bitOf(byte, bitIndex));
     }
   }
-  return guesser;
+  return model;
 }
 
-function bitOf(byte: number, place: number): 0 | 1 {
-  return (byte >> place) & 1 ? 1 : 0;
+function bitOf(byte: number, bitIndex: number): 0 | 1 {
+  return (byte >> bitIndex) & 1 ? 1 : 0;
 }
 
 /** Splits the interval from `low` to `high`. Returns the last value of the part that encodes a 1. */
-function split(guesser: Guesser, low: number, high: number): number {
-  const chance = Math.min(1 - CHANCE_MIN, Math.max(CHANCE_MIN, guesser.guess()));
+function split(model: ContextModel, low: number, high: number): number {
+  const chance = Math.min(1 - CHANCE_MIN, Math.max(CHANCE_MIN, model.predict()));
   return low + Math.floor((high - low) * chance);
 }
 
 /** Compresses a text, which must not contain NUL. `dictionary` is a typical text; decoding needs the same one. */
-export function packText(text: string, known: string): Uint8Array {
-  const guesser = readerOf(known);
+export function packText(text: string, dictionary: string): Uint8Array {
+  const model = trainedModel(dictionary);
   const packed: number[] = [];
   let low = 0;
-  let high = WHOLE - 1;
+  let high = RANGE_SIZE - 1;
   for (const byte of [...new TextEncoder().encode(text), END]) {
-    for (let place = 7; place >= 0; place--) {
-      const bit = bitOf(byte, place);
-      const middle = split(guesser, low, high);
+    for (let bitIndex = 7; bitIndex >= 0; bitIndex--) {
+      const bit = bitOf(byte, bitIndex);
+      const middle = split(model, low, high);
       if (bit) high = middle;
       else low = middle + 1;
-      guesser.learn(bit);
+      model.learn(bit);
       while (low >>> 24 === high >>> 24) {
         packed.push(high >>> 24);
         low = (low << 8) >>> 0;
@@ -75,13 +75,13 @@ function lastBytes(low: number, high: number): readonly number[] {
  * caller must set a limit.
  * @throws if the text has no end marker or is not UTF-8.
  */
-export function* unpackPieces(packed: Uint8Array, known: string): Generator<Piece, void, void> {
-  const guesser = readerOf(known);
+export function* unpackPieces(packed: Uint8Array, dictionary: string): Generator<Piece, void, void> {
+  const model = trainedModel(dictionary);
   const decoder = new TextDecoder('utf-8', { fatal: true });
   const bytes: number[] = [];
   let at = 0;
   let low = 0;
-  let high = WHOLE - 1;
+  let high = RANGE_SIZE - 1;
   let value = 0;
   const shift = () => {
     value = ((value << 8) | (packed[at++] ?? 0)) >>> 0;
@@ -89,12 +89,12 @@ export function* unpackPieces(packed: Uint8Array, known: string): Generator<Piec
   for (let count = 0; count < 4; count++) shift();
   while (at < packed.length + 8) {
     let byte = 0;
-    for (let place = 7; place >= 0; place--) {
-      const middle = split(guesser, low, high);
+    for (let bitIndex = 7; bitIndex >= 0; bitIndex--) {
+      const middle = split(model, low, high);
       const bit = value <= middle ? 1 : 0;
       if (bit) high = middle;
       else low = middle + 1;
-      guesser.learn(bit);
+      model.learn(bit);
       byte = byte * 2 + bit;
       while (low >>> 24 === high >>> 24) {
         low = (low << 8) >>> 0;

@@ -2,7 +2,7 @@
 import type { Context } from '../context.ts';
 import type { Row } from './document.ts';
 
-export interface Answer {
+export interface ApiResponse {
   readonly context: Context;
   readonly line: number;
   readonly rows: readonly Row[];

@@ -4,17 +4,22 @@ import { LIMITS } from '../../limits.ts';
 import { addGuest, addHost, addNode, addSettings, markRead, wholeNumber } from '../context.ts';
 import { readInterfaces } from '../interfaces.ts';
 import { splitLines } from '../lines.ts';
-import { type Answer, numberIn } from './answer.ts';
+import { type ApiResponse, numberIn } from './answer.ts';
 import type { Row } from './document.ts';
 
-function addMemory({ context }: Answer, node: string | undefined, total?: number, used?: number): void {
+function addMemory({ context }: ApiResponse, node: string | undefined, total?: number, used?: number): void {
   if (!total || used === undefined) return;
   addHost(context, node, { memoryBytes: total, usedMemoryBytes: used });
   markRead(context, 'memory', node);
 }
 
 /** Returns whether the row was understood. */
-function addGuestRow({ context, line }: Answer, row: Row, type: string | undefined, node?: string): boolean {
+function addGuestRow(
+  { context, line }: ApiResponse,
+  row: Row,
+  type: string | undefined,
+  node?: string,
+): boolean {
   const id = wholeNumber(row.get('vmid'));
   if (id === undefined || (type !== 'qemu' && type !== 'lxc')) return false;
   const known = context.paste.guests.get(id);
@@ -36,7 +41,7 @@ function addGuestRow({ context, line }: Answer, row: Row, type: string | undefin
 }
 
 /** A node that reports its own state, but none for a storage, cannot activate that storage. */
-function addInactiveStorages({ context: { paste }, rows }: Answer): void {
+function addInactiveStorages({ context: { paste }, rows }: ApiResponse): void {
   const having = (type: string, status: string) =>
     rows.filter((row) => row.get('type') === type && row.get('status') === status);
   const online = new Set(having('node', 'online').map((row) => row.get('node')));
@@ -50,15 +55,15 @@ function addInactiveStorages({ context: { paste }, rows }: Answer): void {
 }
 
 /** `/cluster/resources` and `/nodes`. */
-export function readResources(answer: Answer): boolean {
-  const { context, line, rows, path, type, isWhole } = answer;
+export function readResources(response: ApiResponse): boolean {
+  const { context, line, rows, path, type, isWhole } = response;
   let isClear = true;
   for (const row of rows) {
     const [kind = '', name] = [row.get('type'), row.get('node')];
     if (kind === 'node' && name) {
       addNode(context, { line, name, isDead: row.get('status') === 'offline' || undefined });
-      addMemory(answer, name, numberIn(row, 'maxmem'), numberIn(row, 'mem'));
-    } else if (name && addGuestRow(answer, row, kind, name))
+      addMemory(response, name, numberIn(row, 'maxmem'), numberIn(row, 'mem'));
+    } else if (name && addGuestRow(response, row, kind, name))
       addGuest(context, {
         line,
         id: Number(row.get('vmid')),
@@ -67,7 +72,7 @@ export function readResources(answer: Answer): boolean {
       });
     else isClear &&= /^(?:storage|pool|sdn|network)$/.test(kind);
   }
-  addInactiveStorages(answer);
+  addInactiveStorages(response);
   // Without its command, only a list with storages is known not to be filtered by type.
   const hasGuests =
     path === ''
@@ -81,13 +86,13 @@ export function readResources(answer: Answer): boolean {
 }
 
 /** `/nodes/NODE/qemu` and `/nodes/NODE/lxc`. Only containers name their type. */
-export function readGuestRows(answer: Answer): boolean {
-  const { rows, node, path } = answer;
-  return rows.every((row) => addGuestRow(answer, row, row.get('type') ?? (path.slice(1) || 'qemu'), node));
+export function readGuestRows(response: ApiResponse): boolean {
+  const { rows, node, path } = response;
+  return rows.every((row) => addGuestRow(response, row, row.get('type') ?? (path.slice(1) || 'qemu'), node));
 }
 
 /** `/cluster/status`, which does not show the votes. */
-export function readClusterStatus({ context, line, rows }: Answer): boolean {
+export function readClusterStatus({ context, line, rows }: ApiResponse): boolean {
   return rows.every((row) => {
     const [name, ip] = [row.get('name'), row.get('ip')];
     if (row.get('type') === 'cluster')
@@ -105,7 +110,7 @@ export function readClusterStatus({ context, line, rows }: Answer): boolean {
 }
 
 /** `/cluster/config/nodes`: the node list of `corosync.conf`, without its `quorum` section. */
-export function readConfiguredNodes({ context, line, rows }: Answer): boolean {
+export function readConfiguredNodes({ context, line, rows }: ApiResponse): boolean {
   const { settings } = context.paste;
   return rows.every((row) => {
     const addresses = [...'01234567'].flatMap((link) => row.get(`ring${link}_addr`) ?? []);
@@ -118,12 +123,12 @@ export function readConfiguredNodes({ context, line, rows }: Answer): boolean {
 }
 
 /** `/nodes/NODE/status` */
-export function readNodeSummary(answer: Answer): boolean {
-  const { context, node, rows } = answer;
+export function readNodeSummary(response: ApiResponse): boolean {
+  const { context, node, rows } = response;
   return rows.every((row) => {
     const version = wholeNumber(/^pve-manager\/(\d\d?)\./.exec(row.get('pveversion') ?? '')?.[1]);
     if (version) addHost(context, node, { version });
-    addMemory(answer, node, numberIn(row, 'memory.total'), numberIn(row, 'memory.used'));
+    addMemory(response, node, numberIn(row, 'memory.total'), numberIn(row, 'memory.used'));
     return row.has('memory.total');
   });
 }
@@ -149,7 +154,7 @@ function stanzaOf(row: Row): string[] {
 /**
  * Reads `/nodes/NODE/network` by converting it to the equivalent `interfaces` file. The response omits SDN networks.
  */
-export function readNetwork({ context, line, rows, node }: Answer): boolean {
+export function readNetwork({ context, line, rows, node }: ApiResponse): boolean {
   const text = ['iface lo inet loopback', ...rows.flatMap(stanzaOf), 'source /etc/network/interfaces.d/*'];
   const lines = splitLines(text.join('\n')).map((each) => ({ ...each, number: line }));
   const inFile = { ...context, lines, host: node, command: 'cat /etc/network/interfaces' };

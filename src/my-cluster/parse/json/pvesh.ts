@@ -3,7 +3,7 @@ import type { Topic } from '../../topics.ts';
 import { plainCommand } from '../commands.ts';
 import { addFlaw, type Context, markRead, type Reader } from '../context.ts';
 import { markShown } from '../sections.ts';
-import type { Answer } from './answer.ts';
+import type { ApiResponse } from './answer.ts';
 import {
   readClusterStatus,
   readConfiguredNodes,
@@ -21,14 +21,14 @@ interface Endpoint {
   /** Keys that the first row must have, optionally as `key=pattern`. */
   readonly keys: readonly string[];
   /** Returns whether everything was understood. */
-  readonly read: (answer: Answer) => boolean;
+  readonly read: (answer: ApiResponse) => boolean;
   readonly topic?: Topic;
   /** The id of the equivalent command. If it equals the topic, a complete response marks the topic as read. */
   readonly id?: string;
 }
 
 /** An endpoint whose complete response marks its topic as read. */
-function showing(topic: Topic, path: RegExp, keys: string[], read: Endpoint['read']): Endpoint {
+function topicEndpoint(topic: Topic, path: RegExp, keys: string[], read: Endpoint['read']): Endpoint {
   return { path, keys, read, topic, id: topic };
 }
 
@@ -48,7 +48,7 @@ const ENDPOINTS: readonly Endpoint[] = [
     topic: 'guests',
   },
   { path: /^\/cluster\/config\/nodes$/, keys: ['nodeid', 'quorum_votes'], read: readConfiguredNodes },
-  showing('haResources', /^\/cluster\/ha\/resources$/, ['sid', 'type=vm|ct'], sectionsBy('sid')),
+  topicEndpoint('haResources', /^\/cluster\/ha\/resources$/, ['sid', 'type=vm|ct'], sectionsBy('sid')),
   {
     path: /^\/cluster\/ha\/groups$/,
     keys: ['group', 'nodes'],
@@ -63,10 +63,20 @@ const ENDPOINTS: readonly Endpoint[] = [
     topic: 'haRules',
     id: 'rules.cfg',
   },
-  showing('replicationStatus', /^~\/replication$/, ['guest', 'target', 'next_sync'], readReplicationRows),
-  showing('replication', /^\/cluster\/replication$/, ['guest', 'target'], sectionsBy('id', 'local')),
-  showing('backups', /^\/cluster\/backup$/, ['id', 'schedule', 'type=vzdump'], sectionsBy('id', 'vzdump')),
-  showing('storages', /^\/storage$/, ['storage', 'type', 'digest'], sectionsBy('storage')),
+  topicEndpoint(
+    'replicationStatus',
+    /^~\/replication$/,
+    ['guest', 'target', 'next_sync'],
+    readReplicationRows,
+  ),
+  topicEndpoint('replication', /^\/cluster\/replication$/, ['guest', 'target'], sectionsBy('id', 'local')),
+  topicEndpoint(
+    'backups',
+    /^\/cluster\/backup$/,
+    ['id', 'schedule', 'type=vzdump'],
+    sectionsBy('id', 'vzdump'),
+  ),
+  topicEndpoint('storages', /^\/storage$/, ['storage', 'type', 'digest'], sectionsBy('storage')),
   {
     path: /^~\/lxc$/,
     keys: ['vmid', 'status', 'type=lxc'],
@@ -116,11 +126,11 @@ function requestOf({ command, host, lines }: Context, at: number) {
   };
 }
 
-function isBrokenAnswer({ lines }: Context, at: number, { count, rows }: Document): boolean {
+function isBrokenResponse({ lines }: Context, at: number, { count, rows }: Document): boolean {
   return !rows && lines.slice(at, at + count).some(({ text }) => API_KEY.test(text));
 }
 
-export const readApiAnswer: Reader = (context, first, at) => {
+export const readApiResponse: Reader = (context, first, at) => {
   const document = documentAt(context.lines, first, at);
   if (!document) return undefined;
   const { count, rows, cutAt } = document;
@@ -128,7 +138,7 @@ export const readApiAnswer: Reader = (context, first, at) => {
   const endpoint = request
     ? ENDPOINTS.find(({ path }) => path.test(request.pattern))
     : ENDPOINTS.find(({ keys }) => hasKeys(rows?.[0], keys));
-  if (!endpoint && (request || !isBrokenAnswer(context, at, document)))
+  if (!endpoint && (request || !isBrokenResponse(context, at, document)))
     return first.text === '---' && !request ? undefined : { count };
 
   const { topic, id, read } = endpoint ?? {};

@@ -8,11 +8,11 @@ import { addHaStatus } from '../ha-status.ts';
 import { noteClock } from '../local-time.ts';
 import { noteDate } from '../node-status.ts';
 import { addSection } from '../section-config.ts';
-import { type Answer, numberIn } from './answer.ts';
+import { type ApiResponse, numberIn } from './answer.ts';
 import type { Row } from './document.ts';
 
 /** Reads rows as the sections of a file. `idKey` holds the name of a section. */
-export function sectionsBy(idKey: string, defaultType = ''): (answer: Answer) => boolean {
+export function sectionsBy(idKey: string, defaultType = ''): (response: ApiResponse) => boolean {
   return ({ context, line, rows }) =>
     rows.filter((row) => {
       // The id of an HA resource begins with its type.
@@ -23,7 +23,7 @@ export function sectionsBy(idKey: string, defaultType = ''): (answer: Answer) =>
 }
 
 /** `/cluster/ha/status/current`. `ha-manager status` prints the type and the status of each row. */
-export function readHaRows({ context, line, rows, isWhole }: Answer): boolean {
+export function readHaRows({ context, line, rows, isWhole }: ApiResponse): boolean {
   const { settings } = context.paste;
   const lines = rows.map((row) => ({
     number: line,
@@ -43,9 +43,9 @@ export function readHaRows({ context, line, rows, isWhole }: Answer): boolean {
 }
 
 /** `/nodes/NODE/replication`: the node's jobs with their state. */
-export function readReplicationRows(answer: Answer): boolean {
-  const { context, line, rows, node } = answer;
-  if (!sectionsBy('id', 'local')(answer)) return false;
+export function readReplicationRows(response: ApiResponse): boolean {
+  const { context, line, rows, node } = response;
+  if (!sectionsBy('id', 'local')(response)) return false;
   for (const row of rows) {
     const sync = {
       line,
@@ -72,7 +72,7 @@ function settingsOf(row: Row): (readonly [string, string])[] {
  * Reads `/nodes/NODE/qemu/ID/config` or the container equivalent. Without a path, the volume names identify the
  * guest.
  */
-export function readConfig({ context, line, rows, node, path, isWhole }: Answer): boolean {
+export function readConfig({ context, line, rows, node, path, isWhole }: ApiResponse): boolean {
   return rows.every((row) => {
     const settings = settingsOf(row);
     const id = wholeNumber(

@@ -3,6 +3,7 @@ import type { Ceph } from '../../inventory.ts';
 import { DAEMON_MESSAGES } from '../ceph.ts';
 import { distinct } from '../finding.ts';
 import {
+  addCommands,
   change,
   namesOf,
   nodesOf,
@@ -11,17 +12,16 @@ import {
   type Plan,
   type Remedy,
   realName,
-  run,
   sh,
 } from './plan.ts';
 
 const SIZE = 3;
 const MONITORS = 3;
 
-function forCeph(mend: (plan: Plan, ceph: Ceph) => Partial<Ceph>): Remedy {
+function forCeph(repair: (plan: Plan, ceph: Ceph) => Partial<Ceph>): Remedy {
   return (plan) => {
     const { ceph } = plan.fixed.inventory;
-    if (ceph) change(plan, { ceph: { ...ceph, ...mend(plan, ceph) } });
+    if (ceph) change(plan, { ceph: { ...ceph, ...repair(plan, ceph) } });
   };
 }
 
@@ -32,10 +32,11 @@ function withoutMessages({ messages, health }: Ceph, pattern: RegExp): Partial<C
 
 export const startOsds = forCeph((plan, ceph) => {
   const known = ceph.osds.filter(({ node }) => node !== undefined);
-  for (const { id, node, isDown } of known) if (isDown) run(plan, node, sh`systemctl restart ceph-osd@${id}`);
-  run(plan, undefined, 'ceph osd tree');
+  for (const { id, node, isDown } of known)
+    if (isDown) addCommands(plan, node, sh`systemctl restart ceph-osd@${id}`);
+  addCommands(plan, undefined, 'ceph osd tree');
   onlyWhen(plan, 'osdUp', () => {
-    for (const { id, isOut } of known) if (isOut) run(plan, undefined, sh`ceph osd in ${id}`);
+    for (const { id, isOut } of known) if (isOut) addCommands(plan, undefined, sh`ceph osd in ${id}`);
   });
   const osds = ceph.osds.map((osd) => ({ ...osd, isDown: undefined, isOut: undefined }));
   return {
@@ -48,7 +49,7 @@ export const startOsds = forCeph((plan, ceph) => {
 
 export const startMonitors = forCeph((plan, ceph) => {
   for (const node of nodesOf(plan))
-    run(plan, node, sh`systemctl restart ${`ceph-mon@${realName(plan, node)}`}`);
+    addCommands(plan, node, sh`systemctl restart ${`ceph-mon@${realName(plan, node)}`}`);
   const monitors = ceph.monitors.map(({ node }) => ({ node }));
   return { monitors, ...withoutMessages(ceph, DAEMON_MESSAGES.monitorDown) };
 });
@@ -61,7 +62,7 @@ export const addMonitors = forCeph((plan, { monitors, osds }) => {
     .sort((one, other) => hasOsd(other) - hasOsd(one));
   if (monitors.length + free.length < MONITORS) return {};
   const added = free.slice(0, MONITORS - monitors.length);
-  for (const node of added) onlyWhen(plan, 'monitorsUp', () => run(plan, node, 'pveceph mon create'));
+  for (const node of added) onlyWhen(plan, 'monitorsUp', () => addCommands(plan, node, 'pveceph mon create'));
   return { monitors: [...monitors, ...added.map((node) => ({ node }))] };
 });
 
@@ -77,7 +78,7 @@ export const raiseMinSize = forCeph((plan, { pools, osds }) => {
     (pool) => names.includes(pool.name) && !pool.isErasure && hostsOf(pool.class) >= SIZE,
   );
   onlyWhen(plan, 'cephClean', () =>
-    run(
+    addCommands(
       plan,
       undefined,
       ...chosen.map(({ name }) => sh`ceph osd pool set ${realName(plan, name)} min_size 2`),

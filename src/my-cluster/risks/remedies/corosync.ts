@@ -1,6 +1,7 @@
 /** Fixes for votes and links. */
 import { uniqueName } from '../../resolve/names.ts';
 import {
+  addCommands,
   change,
   changeNodes,
   namesOf,
@@ -9,7 +10,6 @@ import {
   onlyWhen,
   type Plan,
   realName,
-  run,
   sh,
 } from './plan.ts';
 
@@ -22,7 +22,7 @@ const WITH_NEXT_VERSION = `awk '/config_version:/ { sub(/[0-9]+/, $2 + 1) } { pr
 
 /** Edits a copy, which becomes active only if corosync accepts it. If `guard` fails, the copy is empty. */
 function editConfig(plan: Plan, scripts: readonly string[], guard?: string): void {
-  run(
+  addCommands(
     plan,
     undefined,
     `cp ${CONFIG} /root/corosync.conf.bak`,
@@ -32,7 +32,7 @@ function editConfig(plan: Plan, scripts: readonly string[], guard?: string): voi
   );
   // A placeholder that was left in must never reach the cluster.
   onlyWhen(plan, 'configChecked', () =>
-    run(plan, undefined, `! grep '<[A-Z]' ${COPY} && corosync -t -c ${COPY} && mv ${COPY} ${CONFIG}`),
+    addCommands(plan, undefined, `! grep '<[A-Z]' ${COPY} && corosync -t -c ${COPY} && mv ${COPY} ${CONFIG}`),
   );
 }
 
@@ -46,13 +46,15 @@ export function addQdevice(plan: Plan): void {
     change(plan, { twoNode: undefined });
     return;
   }
-  run(plan, 'QDevice', 'apt install corosync-qnetd');
-  for (const node of onlineNodes(plan)) run(plan, node, 'apt install corosync-qdevice');
+  addCommands(plan, 'QDevice', 'apt install corosync-qnetd');
+  for (const node of onlineNodes(plan)) addCommands(plan, node, 'apt install corosync-qdevice');
   if (twoNode || autoTieBreaker) removeOptions();
   // Unlike two_node, the tie breaker is read only at the start.
   for (const node of autoTieBreaker ? onlineNodes(plan) : [])
-    onlyWhen(plan, 'votesBack', () => run(plan, node, 'systemctl restart corosync'));
-  onlyWhen(plan, 'allOnline', () => run(plan, undefined, sh`pvecm qdevice setup ${'<QDEVICE-ADDRESS>'}`));
+    onlyWhen(plan, 'votesBack', () => addCommands(plan, node, 'systemctl restart corosync'));
+  onlyWhen(plan, 'allOnline', () =>
+    addCommands(plan, undefined, sh`pvecm qdevice setup ${'<QDEVICE-ADDRESS>'}`),
+  );
   change(plan, { hasQdevice: true, twoNode: undefined, autoTieBreaker: undefined }, { hasQdevice: true });
 }
 
@@ -61,7 +63,7 @@ export function removeQdevice(plan: Plan): void {
   const total = nodes.reduce((sum, { votes }) => sum + votes, 0);
   // Without the QDevice, such a node would decide the quorum alone.
   if (nodes.some(({ votes }) => 2 * votes > total)) return;
-  onlyWhen(plan, 'allOnline', () => run(plan, undefined, 'pvecm qdevice remove'));
+  onlyWhen(plan, 'allOnline', () => addCommands(plan, undefined, 'pvecm qdevice remove'));
   const isComplete = isQdeviceSilent && !nodes.some(({ isOffline }) => isOffline);
   const device = {
     hasQdevice: false,
@@ -102,7 +104,7 @@ export function addLink(plan: Plan): void {
     // The inventory counts the links but does not keep their numbers.
     `! grep -q ring${link}_addr ${CONFIG}`,
   );
-  onlyWhen(plan, 'linksChecked', () => run(plan, undefined, 'corosync-cfgtool -s'));
+  onlyWhen(plan, 'linksChecked', () => addCommands(plan, undefined, 'corosync-cfgtool -s'));
   changeNodes(plan, names, ({ id, addresses, uplinks }) => {
     const name = uniqueName('new-port', new Set(uplinks?.map((uplink) => uplink.name)));
     return {
@@ -117,17 +119,17 @@ export function addLink(plan: Plan): void {
 }
 
 export function reconnectLinks(plan: Plan): void {
-  for (const node of nodesOf(plan)) run(plan, node, 'ip link', 'corosync-cfgtool -s');
+  for (const node of nodesOf(plan)) addCommands(plan, node, 'ip link', 'corosync-cfgtool -s');
   changeNodes(plan, nodesOf(plan), () => ({ deadLinks: undefined, deadPorts: undefined }));
 }
 
 export function restoreVotes(plan: Plan): void {
-  for (const node of nodesOf(plan)) run(plan, node, 'systemctl start corosync');
+  for (const node of nodesOf(plan)) addCommands(plan, node, 'systemctl start corosync');
   if (namesOf(plan).length > 0) {
-    run(plan, 'QDevice', 'systemctl start corosync-qnetd');
-    for (const node of onlineNodes(plan)) run(plan, node, 'systemctl start corosync-qdevice');
+    addCommands(plan, 'QDevice', 'systemctl start corosync-qnetd');
+    for (const node of onlineNodes(plan)) addCommands(plan, node, 'systemctl start corosync-qdevice');
   }
-  run(plan, undefined, 'pvecm status');
+  addCommands(plan, undefined, 'pvecm status');
   changeNodes(plan, nodesOf(plan), ({ lrm }) => ({
     isOffline: undefined,
     lrm: lrm === 'stopped' ? 'idle' : lrm,

@@ -2,9 +2,11 @@
 import type { Guest } from '../../inventory.ts';
 import { uniqueName } from '../../resolve/names.ts';
 import { isRead } from '../../topics.ts';
-import { diskStorages, distinct, type Lookup, lookupOf } from '../finding.ts';
+import { type ClusterIndex, diskStorages, distinct, indexCluster } from '../finding.ts';
 import { failoverNodes, hasReplicaOn, missingOn, needsReplica } from '../targets.ts';
 import {
+  addCommands,
+  addResourceCommands,
   change,
   changeGuests,
   guestsOf,
@@ -13,8 +15,6 @@ import {
   onlyWhen,
   type Plan,
   realName,
-  run,
-  runForResources,
   sh,
 } from './plan.ts';
 
@@ -27,7 +27,7 @@ interface Protection {
 }
 
 /** Undefined if no other node has the guest's disks and can run it, or if that takes a change to its rule. */
-function protectionOf(lookup: Lookup, guest: Guest): Protection | undefined {
+function protectionOf(lookup: ClusterIndex, guest: Guest): Protection | undefined {
   if (diskStorages(lookup, guest).some(({ kind }) => kind === 'local')) return undefined;
   const possible = failoverNodes(lookup, guest);
   const ready = possible
@@ -49,12 +49,12 @@ function addRule(plan: Plan, guests: readonly Guest[], nodes: readonly string[])
   const id = uniqueName(`failover-${guests[0]?.id}`, new Set(taken));
   const list = nameListOf(plan, nodes);
   if (isGroup) {
-    run(plan, undefined, sh`ha-manager groupadd ${id} --nodes ${list} --restricted 1`);
-    runForResources(plan, guests, (resource) => [sh`ha-manager set ${resource} --group ${id}`]);
+    addCommands(plan, undefined, sh`ha-manager groupadd ${id} --nodes ${list} --restricted 1`);
+    addResourceCommands(plan, guests, (resource) => [sh`ha-manager set ${resource} --group ${id}`]);
   } else {
     const resources = guests.map((guest) => `${guest.type}:${guest.id}`).join(',');
     const line = sh`ha-manager rules add node-affinity ${id} --resources ${resources} --nodes ${list} --strict 1`;
-    onlyWhen(plan, versions.length === 0 ? 'hasRules' : undefined, () => run(plan, undefined, line));
+    onlyWhen(plan, versions.length === 0 ? 'hasRules' : undefined, () => addCommands(plan, undefined, line));
   }
   const rule = {
     id,
@@ -66,15 +66,15 @@ function addRule(plan: Plan, guests: readonly Guest[], nodes: readonly string[])
 }
 
 /** HA would move a guest with a device or an unknown storage to a node where it may not start. */
-export function canFailOver(lookup: Lookup, guest: Guest): boolean {
+export function canFailOver(lookup: ClusterIndex, guest: Guest): boolean {
   const { storages, ties = [] } = guest;
   const isMovable = storages.length > 0 && ties.every(({ kind }) => kind === 'iso');
   return isMovable && protectionOf(lookup, guest) !== undefined;
 }
 
 /** Limits HA to the nodes on which the guests can start. */
-export function protect(plan: Plan, guests: readonly Guest[]): void {
-  const lookup = lookupOf(plan.fixed);
+export function restrictToViableNodes(plan: Plan, guests: readonly Guest[]): void {
+  const lookup = indexCluster(plan.fixed);
   const protections = new Map(guests.map((guest) => [guest.id, protectionOf(lookup, guest)]));
   for (const [id, protection] of protections) if (!protection) plan.leftOut.add(id);
   // Only an HA resource can be in a rule.
@@ -87,16 +87,16 @@ export function protect(plan: Plan, guests: readonly Guest[]): void {
 }
 
 export function addToHa(plan: Plan): void {
-  const lookup = lookupOf(plan.fixed);
+  const lookup = indexCluster(plan.fixed);
   for (const guest of guestsOf(plan)) if (!canFailOver(lookup, guest)) plan.leftOut.add(guest.id);
   const guests = guestsOf(plan).filter(({ id }) => !plan.leftOut.has(id));
   onlyWhen(plan, 'quorumSafe', () =>
-    runForResources(plan, guests, (resource, { haState }) => [
+    addResourceCommands(plan, guests, (resource, { haState }) => [
       sh`ha-manager ${{ syntax: haState === 'ignored' ? 'set' : 'add' }} ${resource} --state started`,
     ]),
   );
   changeGuests(plan, guests, () => ({ isHa: true, haState: 'started' }));
-  protect(plan, guests);
+  restrictToViableNodes(plan, guests);
 }
 
 /** Offers a restricted storage on the nodes that have its pool, and keeps the guests off the others. */
@@ -113,10 +113,10 @@ export function extendStorage(plan: Plan): void {
     const extended = all.filter((node) => nodes.includes(node) || kind !== 'zfs' || hasPool(node));
     if (extended.length === nodes.length) return storage;
     onlyWhen(plan, kind === 'zfs' ? undefined : 'reachable', () =>
-      run(plan, undefined, sh`pvesm set ${realName(plan, id)} --nodes ${nameListOf(plan, extended)}`),
+      addCommands(plan, undefined, sh`pvesm set ${realName(plan, id)} --nodes ${nameListOf(plan, extended)}`),
     );
     return { ...storage, nodes: extended };
   });
   change(plan, { storages });
-  protect(plan, guestsOf(plan));
+  restrictToViableNodes(plan, guestsOf(plan));
 }

@@ -1,7 +1,9 @@
 /** Fixes for a guest's own settings and replication jobs. */
-import type { Guest, Tie } from '../../inventory.ts';
+import type { Guest, LocalResource } from '../../inventory.ts';
 import { distinct } from '../finding.ts';
 import {
+  addCommands,
+  addGuestCommands,
   type Condition,
   change,
   changeGuests,
@@ -12,31 +14,29 @@ import {
   onlyWhen,
   type Plan,
   type Remedy,
-  run,
-  runForGuests,
   sh,
 } from './plan.ts';
 
-export function untie(kind: Tie['kind']): Remedy {
+export function removeLocalResources(kind: LocalResource['kind']): Remedy {
   return (plan) =>
     changeGuests(plan, guestsOf(plan), ({ ties }) => ({ ties: ties?.filter((tie) => tie.kind !== kind) }));
 }
 
 export function ejectIso(plan: Plan): void {
-  runForGuests(plan, guestsOf(plan), ({ ties = [] }, id) =>
+  addGuestCommands(plan, guestsOf(plan), ({ ties = [] }, id) =>
     ties
       .filter(({ kind }) => kind === 'iso')
       .map(({ key }) => sh`qm set ${id} ${`--${key}`} none,media=cdrom`),
   );
-  untie('iso')(plan);
+  removeLocalResources('iso')(plan);
 }
 
 export function unlock(plan: Plan): void {
   const guests = guestsOf(plan);
   for (const node of distinct(guests.map((guest) => guest.node)))
-    run(plan, node, 'pvenode task list --source active');
+    addCommands(plan, node, 'pvenode task list --source active');
   onlyWhen(plan, 'noTask', () =>
-    runForGuests(plan, guests, ({ type }, id) => [
+    addGuestCommands(plan, guests, ({ type }, id) => [
       type === 'vm' ? sh`qm unlock ${id}` : sh`pct unlock ${id}`,
     ]),
   );
@@ -56,7 +56,7 @@ function rerunJobs(plan: Plan, prepare?: JobStep, condition?: Condition): void {
   const affected = new Set(plan.findings.map(({ guest, node }) => `${guest} ${node}`));
   const jobsOf = ({ id, replicas }: Guest) => replicas.filter(({ node }) => affected.has(`${id} ${node}`));
   const runForJobs = (step: JobStep) =>
-    runForGuests(plan, guestsOf(plan), (guest, id) =>
+    addGuestCommands(plan, guestsOf(plan), (guest, id) =>
       jobsOf(guest).map(({ job }) =>
         step({ syntax: job ? sh`${id}-${Number(job.split('-')[1])}` : sh`${'<JOB-ID>'}` }),
       ),
@@ -80,12 +80,12 @@ export function retryJobs(plan: Plan): void {
 
 export function startScheduler(plan: Plan): void {
   for (const node of distinct(guestsOf(plan).map((guest) => guest.node)))
-    run(plan, node, 'systemctl enable --now pvescheduler');
+    addCommands(plan, node, 'systemctl enable --now pvescheduler');
   rerunJobs(plan);
 }
 
 export function activateStorages(plan: Plan): void {
-  for (const node of nodesOf(plan)) run(plan, node, 'pvesm status');
+  for (const node of nodesOf(plan)) addCommands(plan, node, 'pvesm status');
   const names = namesOf(plan);
   const storages = plan.fixed.inventory.storages.map((each) =>
     names.includes(each.id) ? { ...each, inactiveOn: undefined } : each,

@@ -1,8 +1,10 @@
 /** Fixes for the HA services, the state of resources, and rules. */
 import type { Guest } from '../../inventory.ts';
-import { distinct, lookupOf } from '../finding.ts';
-import { canFailOver, protect } from './failover.ts';
+import { distinct, indexCluster } from '../finding.ts';
+import { canFailOver, restrictToViableNodes } from './failover.ts';
 import {
+  addCommands,
+  addResourceCommands,
   change,
   changeGuests,
   changeNodes,
@@ -13,8 +15,6 @@ import {
   onlyWhen,
   type Plan,
   realName,
-  run,
-  runForResources,
   sh,
 } from './plan.ts';
 
@@ -24,13 +24,14 @@ function resume(plan: Plan, guests: readonly Guest[]): void {
 }
 
 export function armHa(plan: Plan): void {
-  run(plan, undefined, 'ha-manager crm-command arm-ha');
+  addCommands(plan, undefined, 'ha-manager crm-command arm-ha');
   change(plan, { haFault: undefined });
   resume(plan, plan.fixed.inventory.guests);
 }
 
 export function startManagers(plan: Plan): void {
-  for (const node of onlineNodes(plan)) run(plan, node, 'systemctl enable --now pve-ha-crm pve-ha-lrm');
+  for (const node of onlineNodes(plan))
+    addCommands(plan, node, 'systemctl enable --now pve-ha-crm pve-ha-lrm');
   changeNodes(plan, onlineNodes(plan), ({ lrm }) => ({ lrm: lrm === 'stopped' ? 'active' : lrm }));
   change(plan, { haFault: undefined });
   resume(plan, plan.fixed.inventory.guests);
@@ -38,26 +39,26 @@ export function startManagers(plan: Plan): void {
 
 export function startLrm(plan: Plan): void {
   const nodes = distinct([...nodesOf(plan), ...guestsOf(plan).map(({ node }) => node)]);
-  for (const node of nodes) run(plan, node, 'systemctl enable --now pve-ha-lrm');
+  for (const node of nodes) addCommands(plan, node, 'systemctl enable --now pve-ha-lrm');
   changeNodes(plan, nodes, ({ lrm }) => ({ lrm: lrm === 'stopped' ? 'active' : lrm }));
   resume(plan, guestsOf(plan));
 }
 
 export function endMaintenance(plan: Plan): void {
   for (const node of nodesOf(plan))
-    run(plan, node, sh`ha-manager crm-command node-maintenance disable ${realName(plan, node)}`);
+    addCommands(plan, node, sh`ha-manager crm-command node-maintenance disable ${realName(plan, node)}`);
   changeNodes(plan, nodesOf(plan), () => ({ lrm: 'active' }));
 }
 
 export function clearError(plan: Plan): void {
   const guests = guestsOf(plan);
   for (const node of distinct(guests.map((guest) => guest.node)))
-    run(plan, node, 'journalctl -u pve-ha-lrm -n 50 --no-pager');
+    addCommands(plan, node, 'journalctl -u pve-ha-lrm -n 50 --no-pager');
   onlyWhen(plan, 'mayStop', () =>
-    runForResources(plan, guests, (resource) => [sh`ha-manager set ${resource} --state disabled`]),
+    addResourceCommands(plan, guests, (resource) => [sh`ha-manager set ${resource} --state disabled`]),
   );
   onlyWhen(plan, 'disabled', () =>
-    runForResources(plan, guests, (resource) => [sh`ha-manager set ${resource} --state started`]),
+    addResourceCommands(plan, guests, (resource) => [sh`ha-manager set ${resource} --state started`]),
   );
   changeGuests(plan, guests, () => ({ haState: 'started', isStopped: undefined }));
 }
@@ -68,7 +69,7 @@ function relaxed(guest: Guest): Guest {
 
 /** A strict rule stays if it keeps any of its guests off a node where that guest would not start. */
 export function relaxRules(plan: Plan): void {
-  const lookup = lookupOf(plan.fixed);
+  const lookup = indexCluster(plan.fixed);
   const { guests, affinities } = lookup.inventory;
   const names = namesOf(plan);
   for (const guest of guestsOf(plan)) if (!canFailOver(lookup, relaxed(guest))) plan.leftOut.add(guest.id);
@@ -90,11 +91,11 @@ export function relaxRules(plan: Plan): void {
         : sh`ha-manager rules set node-affinity ${id} --strict 0`;
     }),
   ];
-  run(plan, undefined, ...distinct(lines));
+  addCommands(plan, undefined, ...distinct(lines));
   change(plan, { affinities: affinities?.filter((rule) => !apart.includes(rule)) });
   changeGuests(plan, confined, relaxed);
   const freed = new Set([...confined, ...guestsOf(plan)].map(({ id }) => id));
-  protect(
+  restrictToViableNodes(
     plan,
     plan.fixed.inventory.guests.filter(({ id }) => freed.has(id) && !plan.leftOut.has(id)),
   );

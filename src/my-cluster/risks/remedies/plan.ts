@@ -78,7 +78,7 @@ export function onlineNodes({ fixed }: Plan): string[] {
 }
 
 /** Adds commands to the plan. Without a node, they go to the first online one. */
-export function run(plan: Plan, node: string | undefined, ...lines: readonly string[]): void {
+export function addCommands(plan: Plan, node: string | undefined, ...lines: readonly string[]): void {
   for (const line of lines) plan.commands.push({ node: node ?? onlineNodes(plan)[0] ?? '', line });
 }
 
@@ -91,7 +91,7 @@ export function onlyWhen({ commands }: Plan, condition: Condition | undefined, w
 }
 
 /** `linesOf` gets the VMID, or the variable of a loop. The lines run on the guest's node. */
-export function runForGuests(
+export function addGuestCommands(
   plan: Plan,
   guests: readonly Guest[],
   linesOf: (guest: Guest, id: number | Syntax) => readonly string[],
@@ -105,19 +105,19 @@ export function runForGuests(
   }
   for (const { node, body, members } of loops.values()) {
     if (members.length < LOOP_GUESTS_MIN)
-      run(plan, node, ...members.flatMap((guest) => linesOf(guest, guest.id)));
-    else run(plan, node, `for id in ${members.map(({ id }) => id).join(' ')}; do ${body}; done`);
+      addCommands(plan, node, ...members.flatMap((guest) => linesOf(guest, guest.id)));
+    else addCommands(plan, node, `for id in ${members.map(({ id }) => id).join(' ')}; do ${body}; done`);
   }
 }
 
 /** For `ha-manager`, which works on any node, even if the guest's own is offline. */
-export function runForResources(
+export function addResourceCommands(
   plan: Plan,
   guests: readonly Guest[],
   linesOf: (resource: Syntax, guest: Guest) => readonly string[],
 ): void {
   const node = onlineNodes(plan)[0] ?? '';
-  runForGuests(
+  addGuestCommands(
     plan,
     guests.map((guest) => ({ ...guest, node })),
     (guest, id) => linesOf({ syntax: `${guest.type}:${sh`${id}`}` }, guest),

@@ -1,9 +1,18 @@
 /** Fixes for ZFS pools. */
 import type { Pool, Vdev } from '../../inventory.ts';
 import { failedDisks, isLoneDisk, replacedDisks } from '../pools.ts';
-import { type Condition, change, onlyWhen, type Plan, type Remedy, realName, run, sh } from './plan.ts';
+import {
+  addCommands,
+  type Condition,
+  change,
+  onlyWhen,
+  type Plan,
+  type Remedy,
+  realName,
+  sh,
+} from './plan.ts';
 
-interface Mending {
+interface PoolRepair {
   readonly lines: string[];
   /** The lines that come after a condition. */
   readonly later?: { readonly condition: Condition; readonly lines: string[] };
@@ -11,17 +20,17 @@ interface Mending {
 }
 
 /** Builds a remedy for the affected pools. `repair` returns a pool's commands and their effect. */
-function forPools(mend: (pool: Pool, name: string) => Mending): Remedy {
+function forPools(repair: (pool: Pool, name: string) => PoolRepair): Remedy {
   return (plan: Plan) => {
     const pools = plan.fixed.inventory.pools.map((pool) => {
       if (!plan.findings.some(({ node, name }) => node === pool.node && name === pool.name)) return pool;
-      const { lines, later, changed } = mend(pool, realName(plan, pool.name));
+      const { lines, later, changed } = repair(pool, realName(plan, pool.name));
       // Other nodes may have a pool and disks with the same names.
       const node = pool.isNodeAssumed ? `<NODE-OF-${pool.name}>` : pool.node;
       // The disks of an assumed layout have invented names.
       if (pool.assumed !== 'copy') {
-        run(plan, node, ...lines);
-        if (later) onlyWhen(plan, later.condition, () => run(plan, node, ...later.lines));
+        addCommands(plan, node, ...lines);
+        if (later) onlyWhen(plan, later.condition, () => addCommands(plan, node, ...later.lines));
       }
       return { ...pool, ...changed };
     });

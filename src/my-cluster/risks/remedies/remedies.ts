@@ -15,19 +15,19 @@ import {
   resetToken,
   restoreVotes,
 } from './corosync.ts';
-import { addToHa, extendStorage, protect } from './failover.ts';
+import { addToHa, extendStorage, restrictToViableNodes } from './failover.ts';
 import {
   activateStorages,
   addBridges,
   ejectIso,
   enableJobs,
+  removeLocalResources,
   retryJobs,
   startScheduler,
   unlock,
-  untie,
 } from './guests.ts';
 import { armHa, clearError, endMaintenance, relaxRules, startLrm, startManagers } from './ha.ts';
-import { change, guestsOf, type Plan, type Remedy, run } from './plan.ts';
+import { addCommands, change, guestsOf, type Plan, type Remedy } from './plan.ts';
 import {
   attachMirrors,
   awaitResilver,
@@ -62,12 +62,12 @@ const REMEDIES: Partial<Record<RiskCode, Remedy>> = {
   maintenance: endMaintenance,
   rule: relaxRules,
   notHa: addToHa,
-  partialReplica: (plan) => protect(plan, guestsOf(plan)),
+  partialReplica: (plan) => restrictToViableNodes(plan, guestsOf(plan)),
   missingStorage: extendStorage,
   missingBridge: addBridges,
   inactiveStorage: activateStorages,
   localIso: ejectIso,
-  localSnippet: untie('snippet'),
+  localSnippet: removeLocalResources('snippet'),
   locked: unlock,
   replicaDisabled: enableJobs,
   replicaFailing: retryJobs,
@@ -82,7 +82,7 @@ const REMEDIES: Partial<Record<RiskCode, Remedy>> = {
   diskErrors: scrubPool,
   unhealthyPool: showPool,
   fullPool: showSpace,
-  cephHealth: (plan) => run(plan, undefined, 'ceph health detail'),
+  cephHealth: (plan) => addCommands(plan, undefined, 'ceph health detail'),
   osdDown: startOsds,
   monitorDown: startMonitors,
   cephMonitors: addMonitors,

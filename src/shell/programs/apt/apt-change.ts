@@ -1,14 +1,14 @@
 /** `apt install`, `remove` and related commands: plan, summary, confirmation, download and unpacking. */
 import type { OsHost } from '../../../simulator/os/types.ts';
 import { rejectIfListed, unlistedNote } from '../../not-simulated.ts';
-import type { Process, Resume, Run, Wait } from '../../types.ts';
+import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { archiveOf } from './apt-archive.ts';
 import { downloadAll } from './apt-download.ts';
 import { type AptStyle, reportReading } from './apt-style.ts';
-import { summary30, summaryClassic } from './apt-text.ts';
+import { summaryApt3, summaryClassic } from './apt-text.ts';
 import { installAll } from './dpkg-install.ts';
 import { removeAll } from './dpkg-remove.ts';
-import { MISSING_PACKAGES } from './missing-packages.ts';
+import { UNSIMULATED_PACKAGES } from './missing-packages.ts';
 import { packageCatalogue } from './package-catalogue.ts';
 import {
   type InstallPlan,
@@ -48,7 +48,9 @@ function summarise(
     spaceBytes: total(added, 'installedBytes') - total(removed, 'installedBytes'),
     availableBytes: ROOT_FREE_BYTES,
   };
-  process.out(style.isClassic ? summaryClassic(change, process.columns) : summary30(change, process.columns));
+  process.out(
+    style.isClassic ? summaryClassic(change, process.columns) : summaryApt3(change, process.columns),
+  );
 }
 
 function* confirm(process: Process, style: AptStyle, flags: ChangeFlags): Generator<Wait, boolean, Resume> {
@@ -59,8 +61,8 @@ function* confirm(process: Process, style: AptStyle, flags: ChangeFlags): Genera
   return isYes;
 }
 
-function refuseUnknown(process: Process, style: AptStyle, unknown: readonly string[]): number {
-  for (const name of unknown) rejectIfListed(MISSING_PACKAGES, name);
+function reportUnknownPackages(process: Process, style: AptStyle, unknown: readonly string[]): number {
+  for (const name of unknown) rejectIfListed(UNSIMULATED_PACKAGES, name);
   for (const name of unknown) process.err(`${style.error} Unable to locate package ${name}\n`);
   process.err(unlistedNote(process.session.readerLang));
   return 100;
@@ -72,7 +74,13 @@ function lacksCephArchive({ ctx, host }: Process, name: string): boolean {
   return facts?.origin === 'ceph' && archiveOf(ctx.world, host, facts) === undefined;
 }
 
-function* install(process: Process, os: OsHost, style: AptStyle, plan: InstallPlan, flags: ChangeFlags): Run {
+function* install(
+  process: Process,
+  os: OsHost,
+  style: AptStyle,
+  plan: InstallPlan,
+  flags: ChangeFlags,
+): ProgramRun {
   for (const name of plan.present) {
     process.out(`${name} is already the newest version (${installedPackages(os)[name]}).\n`);
   }
@@ -89,7 +97,7 @@ function* install(process: Process, os: OsHost, style: AptStyle, plan: InstallPl
 }
 
 /** Prints the error of pve-apt-hook, which prevents accidental removal of Proxmox VE. */
-function refuseProductRemoval(process: Process): number {
+function reportBlockedRemoval(process: Process): number {
   process.err(
     "W: (pve-apt-hook) !! WARNING !!\nW: (pve-apt-hook) You are attempting to remove the meta-package 'proxmox-ve'!\n" +
       'W: (pve-apt-hook)\n' +
@@ -107,7 +115,7 @@ function* remove(
   removed: readonly string[],
   flags: ChangeFlags,
   isPurge: boolean,
-): Run {
+): ProgramRun {
   const os = process.ctx.world.os[process.host];
   const left = os ? planAutoremove(os, removed).filter((name) => !removed.includes(name)) : [];
   if (left.length > 0 && removed.length > 0) {
@@ -122,7 +130,7 @@ function* remove(
   }
   summarise(process, style, { requested: [], additional: [] }, removed);
   if (removed.length === 0 || flags.isSimulated) return 0;
-  if (os && removed.some((name) => isPartOfProduct(os, name))) return refuseProductRemoval(process);
+  if (os && removed.some((name) => isPartOfProduct(os, name))) return reportBlockedRemoval(process);
   if (!(yield* confirm(process, style, flags))) return 1;
   return yield* removeAll(process, removed, isPurge);
 }
@@ -134,13 +142,13 @@ export function* aptChange(
   operation: ChangeOperation,
   names: readonly string[],
   flags: ChangeFlags,
-): Run {
+): ProgramRun {
   const os = process.ctx.world.os[process.host];
   if (!os) return 100;
   reportReading(process, style);
   if (operation === 'install' || operation === 'reinstall') {
     const plan = planInstall(os, names);
-    if (plan.unknown.length > 0) return refuseUnknown(process, style, plan.unknown);
+    if (plan.unknown.length > 0) return reportUnknownPackages(process, style, plan.unknown);
     return yield* install(process, os, style, plan, flags);
   }
   const isPurge = operation === 'purge' || operation === 'autopurge';
@@ -148,7 +156,7 @@ export function* aptChange(
     return yield* remove(process, style, planAutoremove(os), flags, isPurge);
   }
   const plan = planRemoval(os, names);
-  if (plan.unknown.length > 0) return refuseUnknown(process, style, plan.unknown);
+  if (plan.unknown.length > 0) return reportUnknownPackages(process, style, plan.unknown);
   for (const name of plan.absent) {
     process.out(`Package '${name}' is not installed, so not removed\n`);
   }

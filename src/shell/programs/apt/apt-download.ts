@@ -1,6 +1,6 @@
 /** Package downloads, which take simulated time and need internet access. */
 import { ARCHIVE_BYTES_PER_MS, ARCHIVE_REQUEST_MS } from '../../../simulator/os/durations.ts';
-import type { Process, Run } from '../../types.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { type Archive, archiveOf, isArchiveReachable, serverName } from './apt-archive.ts';
 import type { AptStyle } from './apt-style.ts';
 import { aptSize } from './apt-text.ts';
@@ -18,7 +18,7 @@ function poolPath(name: string, facts: PackageFacts): string {
   return `pool/main/${first}/${name}/${name}_${fileVersion(facts.version)}_${facts.architecture}.deb`;
 }
 
-function* failAll(process: Process, style: AptStyle, names: readonly string[], archive: Archive): Run {
+function* failAll(process: Process, style: AptStyle, names: readonly string[], archive: Archive): ProgramRun {
   yield { for: 'time', ms: RESOLVER_TIMEOUT_MS };
   const reason = `Temporary failure resolving '${serverName(archive)}'`;
   for (const [index, name] of names.entries()) {
@@ -39,7 +39,7 @@ function* failAll(process: Process, style: AptStyle, names: readonly string[], a
 }
 
 /** Downloads packages of the catalogue in this order. Exit code 100 when the archive cannot be reached. */
-export function* downloadAll(process: Process, style: AptStyle, names: readonly string[]): Run {
+export function* downloadAll(process: Process, style: AptStyle, names: readonly string[]): ProgramRun {
   const { world } = process.ctx;
   const startMs = process.ctx.nowMs;
   let bytes = 0;

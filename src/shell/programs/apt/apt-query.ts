@@ -7,7 +7,7 @@ import type { Process } from '../../types.ts';
 import { archiveOf } from './apt-archive.ts';
 import type { AptStyle } from './apt-style.ts';
 import { aptSize } from './apt-text.ts';
-import { MISSING_PACKAGES, PREINSTALLED_PACKAGES } from './missing-packages.ts';
+import { PREINSTALLED_PACKAGES, UNSIMULATED_PACKAGES } from './missing-packages.ts';
 import { packageCatalogue } from './package-catalogue.ts';
 import { installedPackages } from './package-plan.ts';
 
@@ -26,7 +26,7 @@ export function aptList(process: Process, patterns: readonly string[], options: 
   if (!os) return 100;
   const unknown = patterns.filter((pattern) => matching(os, [pattern]).length === 0);
   for (const name of unknown)
-    rejectIfListed(options.has('installed') ? PREINSTALLED_PACKAGES : MISSING_PACKAGES, name);
+    rejectIfListed(options.has('installed') ? PREINSTALLED_PACKAGES : UNSIMULATED_PACKAGES, name);
   for (const name of matching(os, patterns)) {
     const installed = installedPackages(os)[name];
     if (options.has('upgradable') || (options.has('installed') && installed === undefined)) continue;
@@ -52,7 +52,7 @@ export function aptPolicy(process: Process, names: readonly string[]): number {
     const installed = installedPackages(os)[name];
     const candidate = facts?.version ?? installed;
     if (candidate === undefined) {
-      rejectIfListed(MISSING_PACKAGES, name);
+      rejectIfListed(UNSIMULATED_PACKAGES, name);
       process.err(unlistedNote(process.session.readerLang));
       continue;
     }
@@ -94,7 +94,7 @@ export function aptShow(process: Process, style: AptStyle, names: readonly strin
     const facts = packageCatalogue[name];
     if (!facts) {
       if (process.ctx.world.os[process.host]?.packages[name]) throw new NotSimulated(`show ${name}`);
-      rejectIfListed(MISSING_PACKAGES, name);
+      rejectIfListed(UNSIMULATED_PACKAGES, name);
       process.err(`${style.error} No packages found\n${unlistedNote(process.session.readerLang)}`);
       exitCode = 100;
       continue;

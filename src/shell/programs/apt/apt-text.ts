@@ -47,7 +47,7 @@ export interface Change {
   readonly availableBytes: number;
 }
 
-function spaceLines30(change: Change): string {
+function spaceLinesApt3(change: Change): string {
   const download = change.downloadBytes > 0 ? `  Download size: ${aptSize(change.downloadBytes)}B\n` : '';
   const space =
     change.spaceBytes < 0
@@ -57,7 +57,7 @@ function spaceLines30(change: Change): string {
 }
 
 /** The summary of `apt` 3.0; with nothing to do it ends after the counts. */
-export function summary30(change: Change, columns: number): string {
+export function summaryApt3(change: Change, columns: number): string {
   const installed = change.requested.length + change.additional.length;
   const blocks = [
     nameBlock('Installing:', change.requested, columns),
@@ -65,7 +65,7 @@ export function summary30(change: Change, columns: number): string {
     nameBlock('REMOVING:', change.removed, columns),
   ].filter((block) => block !== '');
   const counts = `Summary:\n  Upgrading: 0, Installing: ${installed}, Removing: ${change.removed.length}, Not Upgrading: 0\n`;
-  const space = installed + change.removed.length > 0 ? `${spaceLines30(change)}\n` : '';
+  const space = installed + change.removed.length > 0 ? `${spaceLinesApt3(change)}\n` : '';
   return [...blocks, counts + space].join('\n');
 }
 

@@ -1,6 +1,6 @@
 /** `apt update`: checks that the archives are reachable. The simulated package lists never change. */
 import { ARCHIVE_LIST_MS } from '../../../simulator/os/durations.ts';
-import type { Process, Run } from '../../types.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { archivesOf, isArchiveReachable, needsSubscription, serverName } from './apt-archive.ts';
 import type { AptStyle } from './apt-style.ts';
 import { reportReading } from './apt-style.ts';
@@ -9,7 +9,7 @@ import { reportReading } from './apt-style.ts';
 const RESOLVER_TIMEOUT_MS = 10_000;
 
 /** Fetches each archive's index. Without internet access, every fetch fails and apt keeps its old lists. */
-export function* aptUpdate(process: Process, style: AptStyle): Run {
+export function* aptUpdate(process: Process, style: AptStyle): ProgramRun {
   const { ctx, host } = process;
   const archives = archivesOf(ctx.world, host);
   const failed: string[] = [];

@@ -1,8 +1,8 @@
 /** `apt` and `apt-get`: option parsing and subcommand dispatch. */
 
 import { rejectIfListed } from '../../not-simulated.ts';
-import type { Process, Program, Run } from '../../types.ts';
-import { MISSING } from '../system/missing-options.ts';
+import type { Process, Program, ProgramRun } from '../../types.ts';
+import { UNSIMULATED } from '../system/missing-options.ts';
 import { wholeWords } from '../system/whole-words.ts';
 import { aptChange } from './apt-change.ts';
 import { aptList, aptPolicy, aptSearch, aptShow } from './apt-query.ts';
@@ -71,7 +71,7 @@ function readArguments(style: AptStyle, args: readonly string[]): AptCall | stri
     }
     for (const option of splitOptions(word)) {
       const meaning = OPTIONS[option];
-      if (meaning === undefined) return refuseOption(option, word);
+      if (meaning === undefined) return unknownOptionMessage(option, word);
       options.add(meaning);
     }
   }
@@ -79,15 +79,15 @@ function readArguments(style: AptStyle, args: readonly string[]): AptCall | stri
   return { style, operation, names, options };
 }
 
-function refuseOption(option: string, word: string): string {
-  rejectIfListed(MISSING.apt, option);
+function unknownOptionMessage(option: string, word: string): string {
+  rejectIfListed(UNSIMULATED.apt, option);
   if (word.startsWith('--')) {
     return `Command line option ${word} is not understood in combination with the other options`;
   }
   return `Command line option '${option.slice(1)}' [from ${word}] is not understood in combination with the other options.`;
 }
 
-function* perform(process: Process, call: AptCall): Run {
+function* perform(process: Process, call: AptCall): ProgramRun {
   const { style, names, options } = call;
   const flags = { isYes: options.has('yes'), isSimulated: options.has('simulate') };
   switch (call.operation) {
@@ -120,7 +120,7 @@ function query(process: Process, call: AptCall): number {
     if (operation === 'search') return aptSearch(process, style, names);
     if (operation === 'show') return aptShow(process, style, names);
   }
-  rejectIfListed(MISSING.apt, operation ?? '');
+  rejectIfListed(UNSIMULATED.apt, operation ?? '');
   process.err(`${style.error} Invalid operation ${operation ?? ''}\n`);
   return 100;
 }

@@ -3,8 +3,8 @@ import { SET_UP_MS, TRIGGERS_MS, UNPACK_MS } from '../../../simulator/os/duratio
 import { installPackage } from '../../../simulator/os/packages.ts';
 import { unitTable } from '../../../simulator/os/unit-table.ts';
 import { createQnetdStore } from '../../../simulator/quorum/qnetd-store.ts';
-import type { Process, Run } from '../../types.ts';
-import { createdWants } from '../systemd/unit-files.ts';
+import type { Process, ProgramRun } from '../../types.ts';
+import { symlinkCreatedMessage } from '../systemd/unit-files.ts';
 import { fileVersion } from './apt-download.ts';
 import { type PackageFacts, packageCatalogue } from './package-catalogue.ts';
 
@@ -24,7 +24,7 @@ export function databaseSize(packageCount: number): number {
   return FILES_BASE + packageCount * FILES_PER_PACKAGE;
 }
 
-function* unpack(process: Process, names: readonly string[]): Run {
+function* unpack(process: Process, names: readonly string[]): ProgramRun {
   for (const [index, name] of names.entries()) {
     const facts = packageCatalogue[name];
     if (!facts) continue;
@@ -51,13 +51,13 @@ function announceUnits(process: Process, packageName: string): void {
     process.out(
       isLeftDisabled
         ? `${name}.service is a disabled or a static unit, not starting it.\n`
-        : `${createdWants(name)}\n`,
+        : `${symlinkCreatedMessage(name)}\n`,
     );
   }
 }
 
 /** Unpacks and sets up downloaded packages in this order. */
-export function* installAll(process: Process, names: readonly string[]): Run {
+export function* installAll(process: Process, names: readonly string[]): ProgramRun {
   yield* unpack(process, names);
   for (const name of names) {
     const facts = packageCatalogue[name];

@@ -2,13 +2,13 @@
 import { REMOVE_MS, TRIGGERS_MS } from '../../../simulator/os/durations.ts';
 import { removePackage } from '../../../simulator/os/packages.ts';
 import { QNETD_STORE } from '../../../simulator/quorum/qdevice-requirements.ts';
-import type { Process, Run } from '../../types.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { deleteStore } from '../pvecm/qdevice-certificates.ts';
 import { databaseSize, displayName } from './dpkg-install.ts';
 import { packageCatalogue } from './package-catalogue.ts';
 
 /** Removes installed packages, dependants first. `isPurge` also removes their configuration. */
-export function* removeAll(process: Process, names: readonly string[], isPurge: boolean): Run {
+export function* removeAll(process: Process, names: readonly string[], isPurge: boolean): ProgramRun {
   const os = process.ctx.world.os[process.host];
   if (!os) return 1;
   const count = Object.keys(os.packages).length;

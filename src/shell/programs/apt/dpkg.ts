@@ -1,11 +1,11 @@
 /** `dpkg -l` and `-s`: query installed packages. */
 
 import type { OsHost } from '../../../simulator/os/types.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { matchesGlob } from '../../language/patterns.ts';
 import { partialNote, rejectIfListed } from '../../not-simulated.ts';
 import type { Process, Program } from '../../types.ts';
-import { MISSING } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/missing-options.ts';
 import { PREINSTALLED_PACKAGES } from './missing-packages.ts';
 import { packageCatalogue } from './package-catalogue.ts';
 import { installedPackages } from './package-plan.ts';
@@ -100,7 +100,7 @@ function status(process: Process, os: OsHost, names: readonly string[]): number 
   return exitCode;
 }
 
-function refuse(process: Process, reason: string): number {
+function usageError(process: Process, reason: string): number {
   process.err(`dpkg: error: ${reason}\n${HELP}`);
   return 2;
 }
@@ -108,20 +108,20 @@ function refuse(process: Process, reason: string): number {
 function runDpkg(process: Process): number {
   const [action, ...operands] = process.args;
   const os = process.ctx.world.os[process.host];
-  if (action === undefined || !os) return refuse(process, 'need an action option');
+  if (action === undefined || !os) return usageError(process, 'need an action option');
   if (action === '-l' || action === '--list') return list(process, os, operands);
   if (action === '-s' || action === '--status') {
     if (operands.length > 0) return status(process, os, operands);
-    return refuse(process, `${action} needs at least one package name argument`);
+    return usageError(process, `${action} needs at least one package name argument`);
   }
-  rejectIfListed(MISSING.dpkg, action);
-  if (action.startsWith('--')) return refuse(process, `unknown option ${action}`);
-  if (action.startsWith('-')) return refuse(process, `unknown option ${action.slice(0, 2)}`);
-  return refuse(process, 'need an action option');
+  rejectIfListed(UNSIMULATED.dpkg, action);
+  if (action.startsWith('--')) return usageError(process, `unknown option ${action}`);
+  if (action.startsWith('-')) return usageError(process, `unknown option ${action.slice(0, 2)}`);
+  return usageError(process, 'need an action option');
 }
 
 export const dpkg: Program = {
   name: 'dpkg',
   summary: { de: 'installierte Pakete zeigen', en: 'show installed packages' },
-  run: (process) => immediate(() => runDpkg(process)),
+  run: (process) => syncProgram(() => runDpkg(process)),
 };

@@ -14,7 +14,7 @@ export const PREINSTALLED_PACKAGES = `
   rrdcached sed smbclient spiceterm swtpm systemd-sysv tar thin-provisioning-tools tzdata udev vim-{common,tiny}
   vncterm wtmpdb xfsprogs xz-utils`;
 
-export const MISSING_PACKAGES = `${PREINSTALLED_PACKAGES}
+export const UNSIMULATED_PACKAGES = `${PREINSTALLED_PACKAGES}
   {amd64,intel}-microcode ansible apache2 apcupsd atop btop build-essential ceph-{base,mgr-*,volume}
   cloud-init cryptsetup dkms dnsmasq dnsutils docker.io emacs fail2ban fio frr git htop iftop
   iotop iperf iperf3 ipmitool jq ledmon libguestfs-tools libsasl2-modules lldpd lm-sensors lshw lsscsi

@@ -5,7 +5,7 @@ import { parameterNames, parameterValue } from '../../../simulator/zfs/parameter
 import { hostnameOf } from '../../container.ts';
 import type { Process } from '../../types.ts';
 import { formatDate } from '../core/dates.ts';
-import { Failure, promptProgram } from '../core/gnu.ts';
+import { GnuError, syncGnuProgram } from '../core/gnu.ts';
 import { openZfsRelease } from '../openzfs/version.ts';
 import { underBothNames } from './names.ts';
 import { type ArcStatistics, arcStatistics } from './statistics.ts';
@@ -44,11 +44,11 @@ const SECTIONS: Readonly<Record<string, (of: ArcStatistics, process: Process) =>
 };
 
 function wrongSection(name: string): never {
-  throw new Failure(`section '${name}' is not simulated: ${Object.keys(SECTIONS).join(', ')} are`);
+  throw new GnuError(`section '${name}' is not simulated: ${Object.keys(SECTIONS).join(', ')} are`);
 }
 
 export const arcSummary = underBothNames('arc_summary', 'zarcsummary', (name) =>
-  promptProgram(
+  syncGnuProgram(
     {
       name,
       missing: '-adghpr --alternate --description --graph --page --raw',
@@ -59,7 +59,7 @@ export const arcSummary = underBothNames('arc_summary', 'zarcsummary', (name) =>
     },
     (process, options) => {
       const statistics = arcStatistics(process.ctx.world, process.host);
-      if (!statistics) throw new Failure(NO_ZFS);
+      if (!statistics) throw new GnuError(NO_ZFS);
       const wanted = options.value('section');
       const names = wanted === undefined ? Object.keys(SECTIONS) : [wanted];
       const sections = names.map((name) => SECTIONS[name] ?? wrongSection(name));

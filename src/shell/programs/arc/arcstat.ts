@@ -1,14 +1,14 @@
 /** `arcstat`: reads of the ZFS cache, line by line like `vmstat` (OpenZFS 2.3). */
 
 import { Interrupted } from '../../interrupted.ts';
-import type { Process, Run } from '../../types.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { formatDate } from '../core/dates.ts';
-import { Failure, gnuProgram } from '../core/gnu.ts';
+import { GnuError, gnuProgram } from '../core/gnu.ts';
 import { underBothNames } from './names.ts';
 import { type ArcStatistics, arcStatistics } from './statistics.ts';
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     arcstat: {
       /** Number of lines printed so far. */
       rounds: number;
@@ -66,7 +66,7 @@ const COLUMNS: Readonly<Record<string, Column>> = {
   free: size('memory_free_bytes'),
   avail: size('memory_available_bytes'),
 };
-const USUAL = 'time,read,ddread,ddh%,dmread,dmh%,pread,ph%,size,c,avail';
+const DEFAULT_COLUMNS = 'time,read,ddread,ddh%,dmread,dmh%,pread,ph%,size,c,avail';
 const TIME_WIDTH = 8;
 const GAP = '  ';
 
@@ -98,13 +98,13 @@ function row(process: Process, names: readonly string[], round: Round): string {
 
 function statisticsNow({ ctx, host }: Process): ArcStatistics {
   const statistics = arcStatistics(ctx.world, host);
-  if (!statistics) throw new Failure('/proc/spl/kstat/zfs/arcstats: No such file or directory');
+  if (!statistics) throw new GnuError('/proc/spl/kstat/zfs/arcstats: No such file or directory');
   return statistics;
 }
 
-function* show(process: Process, names: readonly string[], seconds: number, rounds: number): Run {
+function* show(process: Process, names: readonly string[], seconds: number, rounds: number): ProgramRun {
   const first = statisticsNow(process);
-  const seen = process.memory('arcstat', () => ({
+  const seen = process.ensureState('arcstat', () => ({
     ...{ kind: 'arcstat' as const, rounds: 0, isPausing: false },
     ...{ hits: first('hits'), misses: first('misses') },
   }));
@@ -124,7 +124,7 @@ function* show(process: Process, names: readonly string[], seconds: number, roun
 }
 
 function wholeNumber(word: string): number {
-  if (!/^[1-9]\d*$/.test(word)) throw new Failure(`invalid interval or count '${word}'`);
+  if (!/^[1-9]\d*$/.test(word)) throw new GnuError(`invalid interval or count '${word}'`);
   return Number(word);
 }
 
@@ -139,20 +139,20 @@ export const arcstat = underBothNames('arcstat', 'zarcstat', (name) =>
       complete: () => [],
     },
     function* (process, options) {
-      const names = (options.value('columns') ?? USUAL).split(',');
+      const names = (options.value('columns') ?? DEFAULT_COLUMNS).split(',');
       const wrong = names.filter((name) => name !== 'time' && !COLUMNS[name]);
       if (wrong.length > 0) {
         process.err(`Invalid column definition! -- [${wrong.map((name) => `'${name}'`).join(', ')}]\n`);
         return 1;
       }
       const [interval, rounds] = options.operands;
-      const endless = interval === undefined ? 1 : 0;
+      const defaultRounds = interval === undefined ? 1 : 0;
       try {
         return yield* show(
           process,
           names,
           interval === undefined ? 1 : wholeNumber(interval),
-          rounds === undefined ? endless : wholeNumber(rounds),
+          rounds === undefined ? defaultRounds : wholeNumber(rounds),
         );
       } catch (error) {
         if (error instanceof Interrupted) return 0;

@@ -36,16 +36,18 @@ export type Rows = readonly (readonly [label: string, name: string])[];
 /** Formats rows with each value and its percentage of `whole`. */
 export function shares(
   rows: Rows,
-  of: ArcStatistics,
+  statistic: ArcStatistics,
   whole: number,
   text: (value: number) => string,
 ): string {
   return rows
-    .map(([label, name]) => line(`${INDENT}${label}:`, text(of(name)), shareText(of(name), whole)))
+    .map(([label, name]) =>
+      line(`${INDENT}${label}:`, text(statistic(name)), shareText(statistic(name), whole)),
+    )
     .join('');
 }
 
 /** Formats rows with their values only. */
-export function plain(rows: Rows, of: ArcStatistics, text: (value: number) => string): string {
-  return rows.map(([label, name]) => line(`${INDENT}${label}:`, text(of(name)))).join('');
+export function plain(rows: Rows, statistic: ArcStatistics, text: (value: number) => string): string {
+  return rows.map(([label, name]) => line(`${INDENT}${label}:`, text(statistic(name)))).join('');
 }

@@ -2,21 +2,21 @@
 import type { ArcStatistics } from './statistics.ts';
 import { bytesText, countText, INDENT, line, plain, type Rows, shares, shareText } from './summary-layout.ts';
 
-export function statusText(of: ArcStatistics): string {
-  const [size, most, all] = [of('size'), of('c_max'), of('memory_all_bytes')];
+export function statusText(statistic: ArcStatistics): string {
+  const [size, most, all] = [statistic('size'), statistic('c_max'), statistic('memory_all_bytes')];
   const limits: Rows = [
     ['Min target size', 'c_min'],
     ['Max target size', 'c_max'],
   ];
   return [
     'ARC status:\n',
-    plain([['Total memory size', 'memory_all_bytes']], of, bytesText),
-    shares(limits, of, all, bytesText),
+    plain([['Total memory size', 'memory_all_bytes']], statistic, bytesText),
+    shares(limits, statistic, all, bytesText),
     // The real program shows the share of the current size here, too.
-    line(`${INDENT}Target size (adaptive):`, bytesText(of('c')), shareText(size, most)),
+    line(`${INDENT}Target size (adaptive):`, bytesText(statistic('c')), shareText(size, most)),
     line(`${INDENT}Current size:`, bytesText(size), shareText(size, most)),
-    plain([['Free memory size', 'memory_free_bytes']], of, bytesText),
-    plain([['Available memory size', 'memory_available_bytes']], of, bytesText),
+    plain([['Free memory size', 'memory_free_bytes']], statistic, bytesText),
+    plain([['Available memory size', 'memory_available_bytes']], statistic, bytesText),
   ].join('');
 }
 
@@ -37,10 +37,15 @@ const TYPES: Rows = [
 ];
 
 /** The lines for data or metadata in the MFU or MRU list, including the target share. */
-function listText(of: ArcStatistics, list: 'MFU' | 'MRU', kind: 'data' | 'metadata', whole: number): string {
+function listText(
+  statistic: ArcStatistics,
+  list: 'MFU' | 'MRU',
+  kind: 'data' | 'metadata',
+  whole: number,
+): string {
   const [name, all] = [list.toLowerCase(), 2 ** 32];
-  const recent = of(kind === 'data' ? 'pd' : 'pm') / all;
-  const metadata = of('meta') / all;
+  const recent = statistic(kind === 'data' ? 'pd' : 'pm') / all;
+  const metadata = statistic('meta') / all;
   const target = (list === 'MRU' ? recent : 1 - recent) * (kind === 'data' ? 1 - metadata : metadata);
   const rows: Rows = [
     [`${list} ${kind} size`, `${name}_${kind}`],
@@ -48,13 +53,13 @@ function listText(of: ArcStatistics, list: 'MFU' | 'MRU', kind: 'data' | 'metada
   ];
   return [
     line(`${INDENT}${list} ${kind} target:`, bytesText(Math.floor(target * whole)), shareText(target, 1)),
-    shares(rows, of, whole, bytesText),
-    plain([[`${list} ghost ${kind} size`, `${name}_ghost_${kind}`]], of, bytesText),
+    shares(rows, statistic, whole, bytesText),
+    plain([[`${list} ghost ${kind} size`, `${name}_ghost_${kind}`]], statistic, bytesText),
   ].join('');
 }
 
-export function breakdownText(of: ArcStatistics): string {
-  const whole = of('anon_size') + of('mru_size') + of('mfu_size');
+export function breakdownText(statistic: ArcStatistics): string {
+  const whole = statistic('anon_size') + statistic('mru_size') + statistic('mfu_size');
   const anonymous: Rows = [
     ['Anonymous data size', 'anon_data'],
     ['Anonymous metadata size', 'anon_metadata'],
@@ -64,21 +69,21 @@ export function breakdownText(of: ArcStatistics): string {
     ['Uncached metadata size', 'uncached_metadata'],
   ];
   return [
-    line('ARC structural breakdown (current size):', bytesText(of('size'))),
-    `${shares(STRUCTURE, of, of('size'), bytesText)}\n`,
+    line('ARC structural breakdown (current size):', bytesText(statistic('size'))),
+    `${shares(STRUCTURE, statistic, statistic('size'), bytesText)}\n`,
     line('ARC types breakdown (compressed + overhead):', bytesText(whole)),
-    `${shares(TYPES, of, whole, bytesText)}\n`,
+    `${shares(TYPES, statistic, whole, bytesText)}\n`,
     line('ARC states breakdown (compressed + overhead):', bytesText(whole)),
-    shares(anonymous, of, whole, bytesText),
+    shares(anonymous, statistic, whole, bytesText),
     ...(['MFU', 'MRU'] as const).flatMap((list) =>
-      (['data', 'metadata'] as const).map((kind) => listText(of, list, kind, whole)),
+      (['data', 'metadata'] as const).map((kind) => listText(statistic, list, kind, whole)),
     ),
-    shares(uncached, of, whole, bytesText),
+    shares(uncached, statistic, whole, bytesText),
   ].join('');
 }
 
-export function hashText(of: ArcStatistics): string {
-  return `ARC hash breakdown:\n${plain(HASH, of, countText)}`;
+export function hashText(statistic: ArcStatistics): string {
+  return `ARC hash breakdown:\n${plain(HASH, statistic, countText)}`;
 }
 
 const HASH: Rows = [
@@ -88,7 +93,7 @@ const HASH: Rows = [
   ['Chains', 'hash_chains'],
 ];
 
-const TROUBLES: Rows = [
+const MISC_COUNTERS: Rows = [
   ['Memory throttles', 'memory_throttle_count'],
   ['Memory direct reclaims', 'memory_direct_count'],
   ['Memory indirect reclaims', 'memory_indirect_count'],
@@ -98,7 +103,7 @@ const TROUBLES: Rows = [
   ['Eviction skips due to L2 writes', 'evict_l2_skip'],
 ];
 
-export function miscellanyText(of: ArcStatistics): string {
+export function miscellanyText(statistic: ArcStatistics): string {
   const evicted: Rows = [
     ['L2 cached evictions', 'evict_l2_cached'],
     ['L2 eligible evictions', 'evict_l2_eligible'],
@@ -108,10 +113,10 @@ export function miscellanyText(of: ArcStatistics): string {
     ['L2 eligible MRU evictions', 'evict_l2_eligible_mru'],
   ];
   return [
-    `ARC misc:\n${plain(TROUBLES, of, countText)}`,
-    plain(evicted, of, bytesText),
-    shares(eligible, of, of('evict_l2_eligible'), bytesText),
-    plain([['L2 ineligible evictions', 'evict_l2_ineligible']], of, bytesText),
+    `ARC misc:\n${plain(MISC_COUNTERS, statistic, countText)}`,
+    plain(evicted, statistic, bytesText),
+    shares(eligible, statistic, statistic('evict_l2_eligible'), bytesText),
+    plain([['L2 ineligible evictions', 'evict_l2_ineligible']], statistic, bytesText),
   ].join('');
 }
 
@@ -124,7 +129,7 @@ const STATES: Rows = [
 ];
 
 /** Hits and misses of all accesses, or of one kind. */
-export function hitsText(of: ArcStatistics, kind?: 'demand data' | 'demand metadata'): string {
+export function hitsText(statistic: ArcStatistics, kind?: 'demand data' | 'demand metadata'): string {
   const prefix = kind === undefined ? '' : `${kind.replace(' ', '_')}_`;
   const word = kind === undefined ? 'Total' : `D${kind.slice(1)}`;
   const rows: Rows = [
@@ -132,12 +137,12 @@ export function hitsText(of: ArcStatistics, kind?: 'demand data' | 'demand metad
     [`${word} I/O hits`, `${prefix}iohits`],
     [`${word} misses`, `${prefix}misses`],
   ];
-  const total = rows.reduce((sum, [, name]) => sum + of(name), 0);
+  const total = rows.reduce((sum, [, name]) => sum + statistic(name), 0);
   const heading = `ARC ${kind ?? 'total'} accesses:`;
-  const share = kind === undefined ? undefined : shareText(total, of('hits') + of('misses'));
-  return line(heading, countText(total), share) + shares(rows, of, total, countText);
+  const share = kind === undefined ? undefined : shareText(total, statistic('hits') + statistic('misses'));
+  return line(heading, countText(total), share) + shares(rows, statistic, total, countText);
 }
 
-export function statesText(of: ArcStatistics): string {
-  return `ARC states hits of all accesses:\n${shares(STATES, of, of('hits') + of('misses'), countText)}`;
+export function statesText(statistic: ArcStatistics): string {
+  return `ARC states hits of all accesses:\n${shares(STATES, statistic, statistic('hits') + statistic('misses'), countText)}`;
 }

@@ -37,7 +37,7 @@ export function openArchive(process: Process, { type }: GuestKind, name: string)
  * Whether the restore overwrites an existing guest.
  * @throws Failure if the VMID is taken and the restore is not forced, or that guest has another node or type
  */
-export function isWrittenOver(
+export function checkOverwrite(
   { ctx, host }: Process,
   { noun, type }: GuestKind,
   vmid: string,

@@ -8,8 +8,8 @@ import { deleteVolumeSnapshot, hasSnapshot, snapshotVolume } from '../../../simu
 import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { fail } from '../../pve-cli/failure.ts';
 import type { Resume, Wait } from '../../types.ts';
-import { shutDownHere, startHere } from '../guest/running.ts';
-import { type BackupJob, includedDisks, type Mode, rootFirst, sayMode } from './job.ts';
+import { shutDownLocalGuest, startLocalGuest } from '../guest/running.ts';
+import { type BackupJob, includedDisks, logMode, type Mode, rootFirst } from './job.ts';
 
 const MIB = 2 ** 20;
 const SECOND_MS = 1000;
@@ -22,17 +22,17 @@ const SHUTDOWN_S = 600;
 type Steps<T> = Generator<Wait, T, Resume>;
 
 function describe(job: BackupJob): void {
-  const { text, vmid, say } = job;
+  const { text, vmid, logLine } = job;
   const included = includedDisks(job).map(({ key }) => key);
-  say(`CT Name: ${text.config.hostname ?? `CT${vmid}`}`);
+  logLine(`CT Name: ${text.config.hostname ?? `CT${vmid}`}`);
   for (const { key, volume, options } of rootFirst(guestDisks(text.config))) {
     if (key.startsWith('unused')) continue;
     const isBind = volume.startsWith('/');
-    const place = `mount point ${key} ('${options.mp ?? '/'}')`;
-    if (included.includes(key)) say(`including ${place} in backup`);
+    const mountPoint = `mount point ${key} ('${options.mp ?? '/'}')`;
+    if (included.includes(key)) logLine(`including ${mountPoint} in backup`);
     else
-      say(
-        `excluding ${isBind ? 'bind' : 'volume'} ${place} from backup (${isBind ? 'not a volume' : 'disabled'})`,
+      logLine(
+        `excluding ${isBind ? 'bind' : 'volume'} ${mountPoint} from backup (${isBind ? 'not a volume' : 'disabled'})`,
       );
   }
 }
@@ -66,36 +66,36 @@ function secondsFor(bytes: number): number {
 
 /** Suspend mode: copies the files while the container runs, then the changes while it is suspended. */
 function* synchronise(job: BackupJob): Steps<readonly SavedVolume[]> {
-  const { worker, vmid, archive, say } = job;
+  const { worker, vmid, archive, logLine } = job;
   const pid = runningGuest(worker.ctx.world, worker.host, vmid)?.pid ?? 0;
-  const way = `/proc/${pid}/root/ to ${archive.replace(/\.tar.*$/, '.tmp')}`;
+  const sourceAndTarget = `/proc/${pid}/root/ to ${archive.replace(/\.tar.*$/, '.tmp')}`;
   const bytes = bytesOf(copyFiles(job));
-  say(`starting first sync ${way}`);
+  logLine(`starting first sync ${sourceAndTarget}`);
   yield { for: 'time', ms: secondsFor(bytes) * SECOND_MS };
-  say(`first sync finished - transferred ${(bytes / MIB).toFixed(2)}M bytes in ${secondsFor(bytes)}s`);
-  say('suspending guest');
-  say(`starting final sync ${way}`);
+  logLine(`first sync finished - transferred ${(bytes / MIB).toFixed(2)}M bytes in ${secondsFor(bytes)}s`);
+  logLine('suspending guest');
+  logLine(`starting final sync ${sourceAndTarget}`);
   const volumes = copyFiles(job);
-  say(`final sync finished - transferred ${Math.max(0, bytesOf(volumes) - bytes)} bytes in 0s`);
-  say('resuming guest');
-  say('guest is online again after <1 seconds');
+  logLine(`final sync finished - transferred ${Math.max(0, bytesOf(volumes) - bytes)} bytes in 0s`);
+  logLine('resuming guest');
+  logLine('guest is online again after <1 seconds');
   return volumes;
 }
 
-function* pack({ archive, say }: BackupJob, volumes: readonly SavedVolume[]): Steps<void> {
+function* pack({ archive, logLine }: BackupJob, volumes: readonly SavedVolume[]): Steps<void> {
   const bytes = bytesOf(volumes);
-  say(`creating vzdump archive '${archive}'`);
+  logLine(`creating vzdump archive '${archive}'`);
   yield { for: 'time', ms: Math.ceil((bytes / RATE) * SECOND_MS) };
-  say(`Total bytes written: ${bytes} (${Math.ceil(bytes / MIB)}MiB, ${RATE / MIB}MiB/s)`);
+  logLine(`Total bytes written: ${bytes} (${Math.ceil(bytes / MIB)}MiB, ${RATE / MIB}MiB/s)`);
 }
 
 function* fromSnapshot(job: BackupJob): Steps<readonly SavedVolume[]> {
   const { ctx, host } = job.worker;
   const volumes = copyFiles(job, SNAPSHOT);
-  job.say(`create storage snapshot '${SNAPSHOT}'`);
+  job.logLine(`create storage snapshot '${SNAPSHOT}'`);
   try {
     yield* pack(job, volumes);
-    job.say(`cleanup temporary '${SNAPSHOT}' snapshot`);
+    job.logLine(`cleanup temporary '${SNAPSHOT}' snapshot`);
   } finally {
     if (!job.isKilled()) for (const { volume } of volumes) deleteVolumeSnapshot(ctx, host, volume, SNAPSHOT);
   }
@@ -103,26 +103,26 @@ function* fromSnapshot(job: BackupJob): Steps<readonly SavedVolume[]> {
 }
 
 function* whileStopped(job: BackupJob): Steps<readonly SavedVolume[]> {
-  const { worker, kind, vmid, isRunning, say } = job;
+  const { worker, kind, vmid, isRunning, logLine } = job;
   const sinceMs = worker.ctx.nowMs;
   if (isRunning) {
-    say('stopping virtual guest');
-    if (!(yield* shutDownHere(worker, vmid, SHUTDOWN_S))) fail('container did not stop');
+    logLine('stopping virtual guest');
+    if (!(yield* shutDownLocalGuest(worker, vmid, SHUTDOWN_S))) fail('container did not stop');
   }
   const volumes = copyFiles(job);
   yield* pack(job, volumes);
   if (isRunning) {
-    say('restarting vm');
-    yield* startHere(worker, kind, vmid);
-    say(`guest is online again after ${Math.floor((worker.ctx.nowMs - sinceMs) / SECOND_MS)} seconds`);
+    logLine('restarting vm');
+    yield* startLocalGuest(worker, kind, vmid);
+    logLine(`guest is online again after ${Math.floor((worker.ctx.nowMs - sinceMs) / SECOND_MS)} seconds`);
   }
   return volumes;
 }
 
 /** An interrupted backup leaves its snapshots behind. */
-function removeOldSnapshots({ worker: { ctx, host }, say }: BackupJob, volumes: readonly string[]): void {
+function removeOldSnapshots({ worker: { ctx, host }, logLine }: BackupJob, volumes: readonly string[]): void {
   const old = volumes.filter((volume) => hasSnapshot(ctx.world, host, volume, SNAPSHOT));
-  if (old.length > 0) say(`found old ${SNAPSHOT} snapshot (force removal)`);
+  if (old.length > 0) logLine(`found old ${SNAPSHOT} snapshot (force removal)`);
   for (const volume of old) deleteVolumeSnapshot(ctx, host, volume, SNAPSHOT);
 }
 
@@ -131,21 +131,21 @@ function removeOldSnapshots({ worker: { ctx, host }, say }: BackupJob, volumes: 
  * @throws Failure
  */
 export function* backUpContainer(job: BackupJob): Steps<readonly SavedVolume[]> {
-  const { say } = job;
+  const { logLine } = job;
   let mode: Mode = job.mode;
   if (mode === 'snapshot') {
     describe(job);
     const volumes = includedDisks(job).map(({ volume }) => volume);
     removeOldSnapshots(job, volumes);
     if (takeSnapshots(job, volumes)) {
-      sayMode(job, mode);
+      logMode(job, mode);
       return yield* fromSnapshot(job);
     }
-    say('mode failure - some volumes do not support snapshots');
-    say("trying 'suspend' mode instead");
+    logLine('mode failure - some volumes do not support snapshots');
+    logLine("trying 'suspend' mode instead");
     mode = 'suspend';
   }
-  sayMode(job, mode);
+  logMode(job, mode);
   describe(job);
   if (mode === 'stop') return yield* whileStopped(job);
   const volumes = yield* synchronise(job);

@@ -1,26 +1,26 @@
 /** The steps and log output of `vzdump` for one guest. */
 
 import { type Backup, backupBytes, type SavedVolume, writeBackup } from '../../../simulator/guests/backup.ts';
-import { clusterGuests, guestText } from '../../../simulator/guests/config.ts';
-import { type GuestKind, kindOf } from '../../../simulator/guests/kinds.ts';
+import { clusterGuests, guestConfigFile } from '../../../simulator/guests/config.ts';
+import { type GuestKind, guestKindOf } from '../../../simulator/guests/kinds.ts';
 import { clockDuration } from '../../../simulator/migration/texts.ts';
 import { putFile } from '../../../simulator/os/files/put-file.ts';
 import { clockText, dateText, wallTime } from '../../../simulator/os/wall-clock.ts';
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { storeFile } from '../../../simulator/storage/directory/files.ts';
 import type { Storage } from '../../../simulator/storage/types.ts';
-import { Failure, fail } from '../../pve-cli/failure.ts';
+import { fail, PveError } from '../../pve-cli/failure.ts';
 import { errorNumber, strerror } from '../../strerror.ts';
-import type { Process, Run } from '../../types.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { isRunning } from '../guest/running.ts';
-import { isKeptRunning, requireUnlocked, writeGuest } from '../guest/words.ts';
+import { isHaStarted, requireUnlocked, writeGuest } from '../guest/words.ts';
 import { backUpContainer } from './container.ts';
 import type { BackupJob, Mode } from './job.ts';
 import { markBackups, type Retention, retentionText } from './retention.ts';
 import { backUpVm } from './vm.ts';
 
 /** Options shared by all guests of a `vzdump` run. */
-export interface Order {
+export interface BackupOptions {
   readonly mode: Mode;
   /** Where the archives go. */
   readonly directory: string;
@@ -43,7 +43,7 @@ function sizeText(bytes: number): string {
   return kib < 1024 ** 2 ? `${Math.floor(kib / 1024)}MB` : `${(kib / 1024 ** 2).toFixed(2)}GB`;
 }
 
-function moment({ ctx, host }: Process): string {
+function timestamp({ ctx, host }: Process): string {
   const time = wallTime(ctx.world, host, ctx.nowMs);
   return `${dateText(time)} ${clockText(time)}`;
 }
@@ -53,7 +53,7 @@ function stampOf(startedAt: string): string {
   return startedAt.replaceAll(/[-:]/g, '_').replace(' ', '-');
 }
 
-/** Writes the archive. @throws Failure when the disk is full */
+/** Writes the archive. @throws PveError when the disk is full */
 function store({ ctx, host }: Process, path: string, backup: Backup): void {
   const stored = storeFile(ctx, host, path, writeBackup(backup));
   if (!stored.ok) fail(`job failed with err -${errorNumber(stored.errno)} - ${strerror(stored.errno)}`);
@@ -61,25 +61,25 @@ function store({ ctx, host }: Process, path: string, backup: Backup): void {
 
 /**
  * Locks, archives and unlocks a local guest, then prunes. `name` is the archive's path without extension.
- * @throws Failure
+ * @throws PveError
  */
 function* backUp(
   worker: Process,
   kind: GuestKind,
   vmid: string,
-  order: Order,
+  options: BackupOptions,
   name: string,
-  say: BackupJob['say'],
-): Run {
+  logLine: BackupJob['logLine'],
+): ProgramRun {
   const { ctx, host } = worker;
   const isUp = isRunning(worker, vmid);
-  say(`status = ${isUp ? 'running' : 'stopped'}`);
-  const mode: Mode = isUp ? order.mode : 'stop';
-  const text = guestText(ctx.world, host, kind.type, vmid) ?? fail(`unable to find VM '${vmid}'`);
+  logLine(`status = ${isUp ? 'running' : 'stopped'}`);
+  const mode: Mode = isUp ? options.mode : 'stop';
+  const text = guestConfigFile(ctx.world, host, kind.type, vmid) ?? fail(`unable to find VM '${vmid}'`);
   const config = requireUnlocked(worker, kind, vmid);
-  const archive = `${name}.${kind.type === 'lxc' ? 'tar' : 'vma'}${order.ending}`;
-  const { isKilled } = order;
-  const job: BackupJob = { worker, kind, vmid, text, mode, isRunning: isUp, archive, isKilled, say };
+  const archive = `${name}.${kind.type === 'lxc' ? 'tar' : 'vma'}${options.ending}`;
+  const { isKilled } = options;
+  const job: BackupJob = { worker, kind, vmid, text, mode, isRunning: isUp, archive, isKilled, logLine };
   writeGuest(worker, kind, vmid, { ...config, lock: 'backup' });
   let volumes: readonly SavedVolume[];
   try {
@@ -89,15 +89,15 @@ function* backUp(
   }
   const backup: Backup = { type: kind.type === 'lxc' ? 'lxc' : 'qemu', vmid, config, volumes };
   store(worker, archive, backup);
-  say(`archive file size: ${sizeText(backupBytes(backup))}`);
-  prune(worker, vmid, order, say);
+  logLine(`archive file size: ${sizeText(backupBytes(backup))}`);
+  prune(worker, vmid, options, logLine);
   return 0;
 }
 
-/** @throws Failure if stop mode conflicts with HA, or the backup limit is reached */
-function requireAllowed(worker: Process, kind: GuestKind, vmid: string, order: Order): void {
-  const { mode, storage, retention, isRemoving } = order;
-  if (mode === 'stop' && isKeptRunning(worker, kind, vmid)) {
+/** @throws PveError if stop mode conflicts with HA, or the backup limit is reached */
+function requireAllowed(worker: Process, kind: GuestKind, vmid: string, options: BackupOptions): void {
+  const { mode, storage, retention, isRemoving } = options;
+  if (mode === 'stop' && isHaStarted(worker, kind, vmid)) {
     fail(
       'Cannot execute a backup with stop mode on a HA managed and enabled Service. Use snapshot mode or disable the Service.',
     );
@@ -111,48 +111,48 @@ function requireAllowed(worker: Process, kind: GuestKind, vmid: string, order: O
 }
 
 /** Backs up one guest and writes a log file next to the archive. Returns 1 on failure. */
-export function* backUpGuest(worker: Process, vmid: string, order: Order): Run {
+export function* backUpGuest(worker: Process, vmid: string, options: BackupOptions): ProgramRun {
   const { ctx, host } = worker;
   const guest = clusterGuests(ctx.world, host).find((other) => other.vmid === vmid);
-  const kind = guest && kindOf(guest.type);
+  const kind = guest && guestKindOf(guest.type);
   const sinceMs = ctx.nowMs;
-  const startedAt = moment(worker);
+  const startedAt = timestamp(worker);
   const log: string[] = [];
-  const say = (line: string, level = 'INFO') => {
+  const logLine = (line: string, level = 'INFO') => {
     worker.out(`${level}: ${line}\n`);
-    log.push(`${moment(worker)} ${level}: ${line}\n`);
+    log.push(`${timestamp(worker)} ${level}: ${line}\n`);
     if (kind)
       putFile(ctx, host, `${LOG_DIRECTORY}/${kind.type}-${vmid}.log`, log.at(-1) ?? '', log.length > 1);
   };
-  const name = `${order.directory}/vzdump-${kind?.type}-${vmid}-${stampOf(startedAt)}`;
+  const name = `${options.directory}/vzdump-${kind?.type}-${vmid}-${stampOf(startedAt)}`;
   try {
     if (!kind) return fail(`unable to find VM '${vmid}'`);
-    requireAllowed(worker, kind, vmid, order);
-    say(`Starting Backup of VM ${vmid} (${kind.type})`);
+    requireAllowed(worker, kind, vmid, options);
+    logLine(`Starting Backup of VM ${vmid} (${kind.type})`);
     worker.out(`INFO: Backup started at ${startedAt}\n`);
-    yield* backUp(worker, kind, vmid, order, name, say);
-    say(`Finished Backup of VM ${vmid} (${clockDuration(ctx.nowMs - sinceMs)})`);
-    worker.out(`INFO: Backup finished at ${moment(worker)}\n`);
+    yield* backUp(worker, kind, vmid, options, name, logLine);
+    logLine(`Finished Backup of VM ${vmid} (${clockDuration(ctx.nowMs - sinceMs)})`);
+    worker.out(`INFO: Backup finished at ${timestamp(worker)}\n`);
     storeFile(ctx, host, `${name}.log`, log.join(''));
     return 0;
   } catch (error) {
-    if (!(error instanceof Failure)) throw error;
-    say(`Backup of VM ${vmid} failed - ${error.message}`, 'ERROR');
-    worker.out(`INFO: Failed at ${moment(worker)}\n`);
+    if (!(error instanceof PveError)) throw error;
+    logLine(`Backup of VM ${vmid} failed - ${error.message}`, 'ERROR');
+    worker.out(`INFO: Failed at ${timestamp(worker)}\n`);
     if (kind) storeFile(ctx, host, `${name}.log`, log.join(''));
     return 1;
   }
 }
 
 /** Removes the guest's backups that the retention policy does not keep. */
-function prune(worker: Process, vmid: string, order: Order, say: BackupJob['say']): void {
-  const { storage, retention, isRemoving } = order;
+function prune(worker: Process, vmid: string, options: BackupOptions, logLine: BackupJob['logLine']): void {
+  const { storage, retention, isRemoving } = options;
   if (retention === undefined || !isRemoving) return;
-  say(`prune older backups with retention: ${retentionText(retention)}`);
+  logLine(`prune older backups with retention: ${retentionText(retention)}`);
   const old = markBackups(worker, storage, retention, { vmid }).filter(({ isKept }) => !isKept);
   for (const { id } of old) {
-    say(`removing backup '${id}'`);
+    logLine(`removing backup '${id}'`);
     freeVolume(worker.ctx, worker.host, id);
   }
-  say(`pruned ${old.length} backup(s)${old.length > 0 ? ' not covered by keep-retention policy' : ''}`);
+  logLine(`pruned ${old.length} backup(s)${old.length > 0 ? ' not covered by keep-retention policy' : ''}`);
 }

@@ -1,5 +1,5 @@
 /** The state of one guest's backup, and helpers shared by VMs and containers. */
-import type { GuestText } from '../../../simulator/guests/config-text.ts';
+import type { GuestConfigFile } from '../../../simulator/guests/config-text.ts';
 import { attachedDisks, type GuestDisk } from '../../../simulator/guests/disks.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import type { Process } from '../../types.ts';
@@ -10,7 +10,7 @@ export interface BackupJob {
   readonly worker: Process;
   readonly kind: GuestKind;
   readonly vmid: string;
-  readonly text: GuestText;
+  readonly text: GuestConfigFile;
   readonly mode: Mode;
   readonly isRunning: boolean;
   /** Path of the archive. */
@@ -18,7 +18,7 @@ export interface BackupJob {
   /** After SIGKILL nothing is cleaned up. */
   readonly isKilled: () => boolean;
   /** Adds a line to the log. */
-  readonly say: (line: string) => void;
+  readonly logLine: (line: string) => void;
 }
 
 /** A container's root comes before its mount points. */
@@ -34,7 +34,7 @@ export function includedDisks({ kind, text }: Pick<BackupJob, 'kind' | 'text'>):
 }
 
 /** Logs the mode actually used, after any fallback. */
-export function sayMode({ say }: BackupJob, mode: Mode): void {
-  say(`backup mode: ${mode}`);
-  say('ionice priority: 7');
+export function logMode({ logLine }: BackupJob, mode: Mode): void {
+  logLine(`backup mode: ${mode}`);
+  logLine('ionice priority: 7');
 }

@@ -3,26 +3,26 @@
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure } from '../../pve-cli/failure.ts';
-import { pendingOption } from '../../pve-cli/pending.ts';
-import { singleProgram } from '../../pve-cli/tool.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Program, Run } from '../../types.ts';
+import { catchPveError } from '../../pve-cli/failure.ts';
+import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { singleCommandProgram } from '../../pve-cli/tool.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, Program, ProgramRun } from '../../types.ts';
 import { bwlimitOption } from '../guest/bandwidth.ts';
-import { intoPool, poolOption } from '../guest/pool.ts';
+import { createInPool, poolOption } from '../guest/pool.ts';
 import { requireQuorum, vmidArgument } from '../guest/words.ts';
 import { storageArgument } from '../pvesm/words.ts';
-import { archivesOf, isWrittenOver, openArchive } from './archive.ts';
+import { archivesOf, checkOverwrite, openArchive } from './archive.ts';
 import { restoreVm } from './vm-restore.ts';
 
-function* run(process: Process, parameters: Parameters): Run {
+function* run(process: Process, parameters: Parameters): ProgramRun {
   const { archive: name = '', vmid = '', force } = parameters.text;
   yield* waitForDelivery(process.ctx, process.host);
   requireQuorum(process);
   const archive = openArchive(process, VM, name);
-  const isOver = isWrittenOver(process, VM, vmid, force === '1');
-  return yield* asTask(process, { tool: 'qmrestore', type: 'qmrestore', id: vmid }, (worker) =>
-    restoreVm(worker, archive, parameters, isOver),
+  const isOverwriting = checkOverwrite(process, VM, vmid, force === '1');
+  return yield* runAsTask(process, { tool: 'qmrestore', type: 'qmrestore', id: vmid }, (worker) =>
+    restoreVm(worker, archive, parameters, isOverwriting),
   );
 }
 
@@ -45,17 +45,17 @@ const command: CommandDeclaration = {
     { ...storageArgument, description: 'Where its disks go; to the same storage if not given.' },
     { name: 'unique', type: 'boolean', description: 'Give its cards other addresses.' },
     bwlimitOption,
-    pendingOption('live-restore'),
+    unsimulatedOption('live-restore'),
   ],
   description: 'Make a VM of a backup.',
   run: (process, parameters) =>
-    catchFailure(process, () => {
+    catchPveError(process, () => {
       const { vmid = '', pool } = parameters.text;
-      return intoPool(process, vmid, pool, () => run(process, parameters));
+      return createInPool(process, vmid, pool, () => run(process, parameters));
     }),
 };
 
-export const qmrestore: Program = singleProgram('qmrestore', command, {
+export const qmrestore: Program = singleCommandProgram('qmrestore', command, {
   availability: { role: 'pve' },
   summary: { de: 'eine VM aus einer Sicherung wiederherstellen', en: 'restore a VM from a backup' },
   manual: `NAME

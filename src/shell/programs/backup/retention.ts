@@ -45,12 +45,12 @@ export function retentionText(retention: Retention): string {
 }
 
 /** Returns Proxmox VE's error message for an invalid policy; undefined for a valid one. */
-export function refuseRetention(text: string): string | undefined {
+export function validateRetention(text: string): string | undefined {
   const pairs = pairsOf(text);
   if (pairs.some(([, count]) => count === ''))
     return 'invalid format - value without key, but schema does not define a default key';
-  const strange = pairs.find(([name]) => !RETENTION_NAMES.includes(name));
-  if (strange) return `invalid format - invalid key in comma-separated list property: ${strange[0]}`;
+  const unknownKey = pairs.find(([name]) => !RETENTION_NAMES.includes(name));
+  if (unknownKey) return `invalid format - invalid key in comma-separated list property: ${unknownKey[0]}`;
   const bad = pairs.filter(([, count]) => !/^\d+$/.test(count));
   if (bad.length > 0) {
     const problems = bad.map(([name, count]) => `${name}: type check ('integer') failed - got '${count}'`);

@@ -2,12 +2,12 @@
 import { dataBytes, type SavedVolume } from '../../../simulator/guests/backup.ts';
 import { cloudInitDrive } from '../../../simulator/guests/cloud-init.ts';
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
-import { formatGuestText } from '../../../simulator/guests/config-text.ts';
-import { attachedDisks, diskSizeText, writeDisk } from '../../../simulator/guests/disks.ts';
+import { formatGuestConfigFile } from '../../../simulator/guests/config-text.ts';
+import { attachedDisks, diskSizeText, formatDiskEntry } from '../../../simulator/guests/disks.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { withNewIds } from '../../../simulator/guests/new-vm.ts';
 import { byteLength } from '../../../simulator/os/files/content.ts';
-import { takePid } from '../../../simulator/os/units.ts';
+import { allocatePid } from '../../../simulator/os/units.ts';
 import { asctimeText, wallTime } from '../../../simulator/os/wall-clock.ts';
 import { allocateVolume, freeVolume } from '../../../simulator/storage/allocate.ts';
 import { deleteVolumeSnapshot } from '../../../simulator/storage/snapshots.ts';
@@ -18,11 +18,11 @@ import { findGuestDisk } from '../../../simulator/storage/volumes.ts';
 import { statFile } from '../../files.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/failure.ts';
-import type { Process, Resume, Run, Wait } from '../../types.ts';
+import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { copyLimit } from '../guest/bandwidth.ts';
-import { isRunning, startHere } from '../guest/running.ts';
-import { requireText, requireUnlocked, writeText } from '../guest/words.ts';
-import { tellMade } from '../pvesm/words.ts';
+import { isRunning, startLocalGuest } from '../guest/running.ts';
+import { requireConfigFile, requireUnlocked, writeConfigFile } from '../guest/words.ts';
+import { printVolumeCreated } from '../pvesm/words.ts';
 import { rescan } from '../qm/rescan.ts';
 import { type Archive, restoredSettings } from './archive.ts';
 
@@ -35,11 +35,11 @@ const ZERO_RATE = 4 * 2 ** 30;
 function describe(worker: Process, { path, backup }: Archive): void {
   const { ctx, host, out } = worker;
   const os = ctx.world.os[host];
-  const directory = `/var/tmp/vzdumptmp${os ? takePid(os) : 0}`;
+  const directory = `/var/tmp/vzdumptmp${os ? allocatePid(os) : 0}`;
   const isPacked = path.endsWith('.zst');
   const extract = `vma extract -v -r ${directory}.fifo ${isPacked ? '-' : path} ${directory}`;
   out(`restore vma archive: ${isPacked ? `zstd -q -d -c ${path} | ` : ''}${extract}\n`);
-  const config = formatGuestText('qemu', { config: backup.config, snapshots: {} });
+  const config = formatGuestConfigFile('qemu', { config: backup.config, snapshots: {} });
   out(`CFG: size: ${byteLength(config)} name: qemu-server.conf\n`);
   for (const [index, { key, sizeBytes }] of backup.volumes.entries())
     out(`DEV: dev_id=${index + 1} size: ${sizeBytes} devname: drive-${key}\n`);
@@ -55,7 +55,7 @@ function makeVolume(worker: Process, vmid: string, disk: SavedVolume, storage: s
   const wanted = { storage: on, vmid, format: 'raw', sizeBytes: disk.sizeBytes } as const;
   const made = allocateVolume(ctx, host, wanted);
   if (!made.ok) return fail(storageRefusalText(made.refusal));
-  tellMade(worker, made.value);
+  printVolumeCreated(worker, made.value);
   out(`new volume ID is '${made.value}'\n`);
   return made.value;
 }
@@ -95,7 +95,7 @@ function clearOld(worker: Process, vmid: string, { backup }: Archive): void {
   const { ctx, host } = worker;
   if (isRunning(worker, vmid)) fail(`unable to restore VM ${vmid} - vm is running`);
   const disks = attachedDisks(requireUnlocked(worker, VM, vmid));
-  const snapshots = Object.keys(requireText(worker, VM, vmid).snapshots);
+  const snapshots = Object.keys(requireConfigFile(worker, VM, vmid).snapshots);
   for (const { key, volume } of disks) {
     if (backup.volumes.some((saved) => saved.key === key)) freeVolume(ctx, host, volume);
     else for (const name of snapshots) deleteVolumeSnapshot(ctx, host, volume, name);
@@ -119,7 +119,7 @@ function abandon(worker: Process, vmid: string, made: readonly VolumeId[]): void
     freeVolume(ctx, host, volume);
     out(`temporary volume '${volume}' successfully removed\n`);
   }
-  writeText(worker, VM, vmid, { config: { memory: '128' }, snapshots: {} });
+  writeConfigFile(worker, VM, vmid, { config: { memory: '128' }, snapshots: {} });
 }
 
 /** Allocates and fills the disks, and returns their config entries. Removes them again on failure. */
@@ -146,7 +146,7 @@ function* restoreDisks(
   }
   const settings = volumes.map(({ key, options, sizeBytes }, index) => {
     const disk = { volume: made[index] ?? '', options: { ...options, size: diskSizeText(sizeBytes) } };
-    return [key, writeDisk(disk)] as const;
+    return [key, formatDiskEntry(disk)] as const;
   });
   return Object.fromEntries(settings);
 }
@@ -169,20 +169,25 @@ function withOwnDrive(config: GuestConfig, vmid: string): GuestConfig {
   const drive = cloudInitDrive(config);
   if (drive === undefined) return config;
   const volume = drive.volume.replace(/vm-\d+-cloudinit/, `vm-${vmid}-cloudinit`);
-  return { ...config, [drive.key]: writeDisk({ ...drive, volume }) };
+  return { ...config, [drive.key]: formatDiskEntry({ ...drive, volume }) };
 }
 
 /**
  * Restores a VM. `isOverwriting` replaces the existing VM with that VMID.
  * @throws Failure
  */
-export function* restoreVm(worker: Process, archive: Archive, { text }: Parameters, isOver: boolean): Run {
+export function* restoreVm(
+  worker: Process,
+  archive: Archive,
+  { text }: Parameters,
+  isOverwriting: boolean,
+): ProgramRun {
   const { vmid = '', unique, start } = text;
-  if (isOver) clearOld(worker, vmid, archive);
+  if (isOverwriting) clearOld(worker, vmid, archive);
   describe(worker, archive);
   const disks = yield* restoreDisks(worker, archive, text);
   const config = withOwnDrive(settingsOf(worker, archive, disks, unique === '1'), vmid);
-  writeText(worker, VM, vmid, { config, snapshots: {} });
+  writeConfigFile(worker, VM, vmid, { config, snapshots: {} });
   yield* rescan(worker, { text: { vmid }, rest: [] });
-  return start === '1' ? yield* startHere(worker, VM, vmid) : 0;
+  return start === '1' ? yield* startLocalGuest(worker, VM, vmid) : 0;
 }

@@ -7,20 +7,20 @@ import type { Storage } from '../../../simulator/storage/types.ts';
 import { isTaskRunning } from '../../../simulator/tasks/tasks.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { expandNames } from '../../not-simulated.ts';
-import { type CommandDeclaration, type Parameters, refuseUnlessIn } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail, failParameter } from '../../pve-cli/failure.ts';
-import { pendingOption } from '../../pve-cli/pending.ts';
-import { singleProgram, type ToolProgram } from '../../pve-cli/tool.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
+import { type CommandDeclaration, enumValidator, type Parameters } from '../../pve-cli/declaration.ts';
+import { catchPveError, fail, failParameter } from '../../pve-cli/failure.ts';
+import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { singleCommandProgram, type ToolProgram } from '../../pve-cli/tool.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { requireQuorum } from '../guest/words.ts';
 import { requireStorage, storageArgument } from '../pvesm/words.ts';
-import { backUpGuest, type Order } from './guest-backup.ts';
+import { type BackupOptions, backUpGuest } from './guest-backup.ts';
 import type { Mode } from './job.ts';
-import { keepsAll, type Retention, readRetention, refuseRetention } from './retention.ts';
+import { keepsAll, type Retention, readRetention, validateRetention } from './retention.ts';
 
 const MODES: readonly Mode[] = ['snapshot', 'stop', 'suspend'];
-const ENDINGS: Readonly<Record<string, string>> = {
+const EXTENSIONS: Readonly<Record<string, string>> = {
   0: '',
   1: '.lzo',
   gzip: '.gz',
@@ -44,14 +44,18 @@ function retentionOf({ text }: Parameters, { properties }: Storage): Retention |
   return keepsAll(retention) ? undefined : retention;
 }
 
-function orderOf(worker: Process, parameters: Parameters, isKilled: Order['isKilled']): Order {
+function backupOptionsOf(
+  worker: Process,
+  parameters: Parameters,
+  isKilled: BackupOptions['isKilled'],
+): BackupOptions {
   const { text } = parameters;
   const storage = dumpStorage(worker, text.storage ?? 'local');
   const retention = retentionOf(parameters, storage);
   return {
     mode: MODES.find((mode) => mode === text.mode) ?? 'snapshot',
     directory: `${basePath(storage)}/dump`,
-    ending: ENDINGS[text.compress ?? '0'] ?? '',
+    ending: EXTENSIONS[text.compress ?? '0'] ?? '',
     storage,
     ...(retention === undefined ? {} : { retention }),
     isRemoving: text.remove !== '0',
@@ -60,18 +64,18 @@ function orderOf(worker: Process, parameters: Parameters, isKilled: Order['isKil
 }
 
 /** The selected guests, split into those on this node and those on others. */
-interface Wanted {
+interface GuestSelection {
   readonly here: readonly string[];
   readonly elsewhere: readonly string[];
 }
 
-function requireOneWish({ text, rest }: Parameters): void {
+function requireVmidsOrAll({ text, rest }: Parameters): void {
   const isAll = text.all === '1';
   if (rest.length === 0 && !isAll) failParameter('vmid', 'property is missing');
   if (rest.length > 0 && isAll) failParameter('all', "option conflicts with option 'vmid'");
 }
 
-function wantedGuests({ ctx, host }: Process, { text, rest }: Parameters): Wanted {
+function wantedGuests({ ctx, host }: Process, { text, rest }: Parameters): GuestSelection {
   const guests = clusterGuests(ctx.world, host);
   const others = new Set(guests.filter(({ node }) => node !== host).map(({ vmid }) => vmid));
   const wanted = text.all === '1' ? guests.map(({ vmid }) => vmid) : rest;
@@ -81,20 +85,24 @@ function wantedGuests({ ctx, host }: Process, { text, rest }: Parameters): Wante
   };
 }
 
-function* backUpAll(worker: Process, { here, elsewhere }: Wanted, order: Order): Run {
+function* backUpAll(
+  worker: Process,
+  { here, elsewhere }: GuestSelection,
+  options: BackupOptions,
+): ProgramRun {
   requireQuorum(worker);
   worker.out(`INFO: starting new backup job: vzdump ${worker.args.join(' ')}\n`);
   if (elsewhere.length > 0) worker.out(`INFO: skip external VMs: ${elsewhere.join(', ')}\n`);
   let failed = 0;
-  for (const vmid of here) failed += yield* backUpGuest(worker, vmid, order);
+  for (const vmid of here) failed += yield* backUpGuest(worker, vmid, options);
   worker.out(`INFO: Backup job finished ${failed > 0 ? 'with errors' : 'successfully'}\n`);
   const os = worker.ctx.world.os[worker.host];
   if (isPveAtLeast(os, '8.1')) worker.out('INFO: notified via target `mail-to-root`\n');
   return failed > 0 ? fail('job errors') : 0;
 }
 
-function* run(process: Process, parameters: Parameters): Run {
-  requireOneWish(parameters);
+function* run(process: Process, parameters: Parameters): ProgramRun {
+  requireVmidsOrAll(parameters);
   yield* waitForDelivery(process.ctx, process.host);
   const wanted = wantedGuests(process, parameters);
   if (wanted.here.length === 0 && parameters.text.all !== '1') return 0;
@@ -107,17 +115,17 @@ function* run(process: Process, parameters: Parameters): Run {
     process.begunTask?.(upid);
   };
   const isKilled = () => !isTaskRunning(process.ctx.world, process.host, upid);
-  return yield* asTask({ ...process, begunTask }, task, (worker) =>
-    backUpAll(worker, wanted, orderOf(worker, parameters, isKilled)),
+  return yield* runAsTask({ ...process, begunTask }, task, (worker) =>
+    backUpAll(worker, wanted, backupOptionsOf(worker, parameters, isKilled)),
   );
 }
 
-const notYet = [
+const unsimulatedOptions = [
   ...expandNames(`bwlimit dumpdir exclude exclude-path fleecing ionice job-id lockwait mailnotification mailto node
     notes-template notification-mode pbs-change-detection-mode performance pigz pool script stopwait tmpdir zstd`).map(
-    (name) => pendingOption(name),
+    (name) => unsimulatedOption(name),
   ),
-  ...expandNames('protected quiet stdexcludes stdout stop').map((name) => pendingOption(name, 'boolean')),
+  ...expandNames('protected quiet stdexcludes stdout stop').map((name) => unsimulatedOption(name, 'boolean')),
 ];
 
 const command: CommandDeclaration = {
@@ -140,30 +148,30 @@ const command: CommandDeclaration = {
     {
       name: 'compress',
       type: 'string',
-      refuse: refuseUnlessIn(['0', '1', 'gzip', 'lzo', 'zstd']),
+      refuse: enumValidator(['0', '1', 'gzip', 'lzo', 'zstd']),
       description: 'How the archive is packed; not at all if not given.',
     },
     {
       name: 'mode',
       type: 'string',
-      refuse: refuseUnlessIn(MODES),
+      refuse: enumValidator(MODES),
       description: 'What a running guest notices: snapshot, suspend or stop.',
     },
     {
       name: 'prune-backups',
       type: 'string',
-      refuse: refuseRetention,
+      refuse: validateRetention,
       description: 'What is kept of older backups; as the storage has it if not given.',
     },
     { name: 'remove', type: 'boolean', description: 'Let older backups go.' },
     { ...storageArgument, description: 'Where the archives go: local if not given.' },
-    ...notYet,
+    ...unsimulatedOptions,
   ],
   description: 'Back up guests.',
-  run: (process, parameters) => catchFailure(process, () => run(process, parameters)),
+  run: (process, parameters) => catchPveError(process, () => run(process, parameters)),
 };
 
-export const vzdump: ToolProgram = singleProgram('vzdump', command, {
+export const vzdump: ToolProgram = singleCommandProgram('vzdump', command, {
   availability: { role: 'pve' },
   summary: { de: 'Gäste in Dateien sichern', en: 'back up guests into files' },
   manual: `NAME

@@ -2,14 +2,14 @@
 import { hasReadableTable } from '../../../simulator/os/disks/partition-tables.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { type BlockNode, blockNode, blockNodes, withChildren } from '../../block-devices/nodes.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, noteIgnored, type Options, parseOptions } from '../options.ts';
-import { MISSING } from './missing-options.ts';
+import { UNSIMULATED } from './missing-options.ts';
 
 const OPTIONS = declareOptions(...['-s=', '-o=', '-t=', '-L=', '-U=', '-p', '-c=', '-g', '-k', '-l', '-n=']);
 /** Exit code when no device matches. */
-const NOTHING = 2;
+const EXIT_NOT_FOUND = 2;
 
 type Tag = readonly [name: string, value: string];
 
@@ -29,7 +29,7 @@ function tagsOf({ contents, partition, disk, type }: BlockNode): readonly Tag[] 
   return values.flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const]));
 }
 
-function shown(node: BlockNode, tags: readonly Tag[], form: string): string {
+function formatDevice(node: BlockNode, tags: readonly Tag[], form: string): string {
   switch (form) {
     case 'value':
       return tags.map(([, value]) => `${value}\n`).join('');
@@ -52,7 +52,7 @@ function wantedTag(options: Options): Tag | undefined {
   return uuid === undefined ? undefined : ['UUID', uuid];
 }
 
-function chosen(process: Process, options: Options): readonly BlockNode[] {
+function selectedNodes(process: Process, options: Options): readonly BlockNode[] {
   const { world } = process.ctx;
   if (options.operands.length === 0) return withChildren(blockNodes(world, process.host));
   return options.operands.flatMap(
@@ -61,7 +61,7 @@ function chosen(process: Process, options: Options): readonly BlockNode[] {
 }
 
 function runBlkid(process: Process): number {
-  const parsed = parseOptions(OPTIONS, process.args, { missing: MISSING.blkid });
+  const parsed = parseOptions(OPTIONS, process.args, { missing: UNSIMULATED.blkid });
   if (!parsed.ok) {
     process.err(`blkid: ${parsed.message}\nTry 'blkid --help' for more information.\n`);
     return 4;
@@ -72,20 +72,20 @@ function runBlkid(process: Process): number {
   const isOne = options.has('L') || options.has('U');
   const form = isOne ? 'device' : (options.value('o') ?? 'full');
   const names = options.values('s').flatMap((list) => list.split(','));
-  const found = chosen(process, options).flatMap((node) => {
+  const found = selectedNodes(process, options).flatMap((node) => {
     const tags = tagsOf(node);
     const fits =
       wanted === undefined || tags.some(([name, value]) => name === wanted[0] && value === wanted[1]);
     const kept = names.length === 0 ? tags : tags.filter(([name]) => names.includes(name));
-    return fits && kept.length > 0 ? [shown(node, kept, form)] : [];
+    return fits && kept.length > 0 ? [formatDevice(node, kept, form)] : [];
   });
   process.out((isOne ? found.slice(0, 1) : found).join(form === 'export' ? '\n' : ''));
-  return found.length > 0 ? 0 : NOTHING;
+  return found.length > 0 ? 0 : EXIT_NOT_FOUND;
 }
 
 export const blkid: Program = {
   name: 'blkid',
   directory: '/usr/sbin',
   summary: { de: 'UUID und Typ von Blockgeräten', en: 'show block device attributes' },
-  run: (process) => immediate(() => runBlkid(process)),
+  run: (process) => syncProgram(() => runBlkid(process)),
 };

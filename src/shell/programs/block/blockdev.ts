@@ -4,16 +4,16 @@ import { normalise } from '../../../simulator/os/files/paths.ts';
 import { type BlockNode, blockNode, blockNodes, withChildren } from '../../block-devices/nodes.ts';
 import { rereadUnlessBusy } from '../../block-devices/use.ts';
 import { statFile } from '../../files.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process, Program } from '../../types.ts';
-import { MISSING } from './missing-options.ts';
+import { UNSIMULATED } from './missing-options.ts';
 
 /** Sectors that are read ahead, and bytes of a block of the page cache. */
 const [READ_AHEAD, BLOCK] = [256, 4096] as const;
 
 /** The value that each query option prints. */
-const QUESTIONS: Readonly<Record<string, (node: BlockNode) => number>> = {
+const QUERIES: Readonly<Record<string, (node: BlockNode) => number>> = {
   '--getsz': ({ sizeBytes }) => Math.floor(sizeBytes / SECTOR),
   '--getsize': ({ sizeBytes }) => Math.floor(sizeBytes / SECTOR),
   '--getsize64': ({ sizeBytes }) => sizeBytes,
@@ -27,15 +27,15 @@ const QUESTIONS: Readonly<Record<string, (node: BlockNode) => number>> = {
   '--getro': () => 0,
   '--getalignoff': () => 0,
 };
-const ORDERS = ['--rereadpt', '--flushbufs'];
+const ACTIONS = ['--rereadpt', '--flushbufs'];
 
 function usageError(process: Process, text: string): number {
   process.err(`blockdev: ${text}\nTry 'blockdev --help' for more information.\n`);
   return 1;
 }
 
-function carryOut(process: Process, node: BlockNode, order: string): boolean {
-  if (order !== '--rereadpt') return true;
+function executeAction(process: Process, node: BlockNode, action: string): boolean {
+  if (action !== '--rereadpt') return true;
   const isDisk = node.type === 'disk' && node.disk !== undefined;
   if (node.disk && isDisk && rereadUnlessBusy(process.ctx, process.host, node.disk.device)) return true;
   const why = isDisk ? 'Device or resource busy' : 'Invalid argument';
@@ -72,8 +72,8 @@ function runBlockdev(process: Process): number {
   const options = process.args.filter((word) => word.startsWith('-') && word !== '-v' && word !== '-q');
   const devices = process.args.filter((word) => !word.startsWith('-'));
   if (options.includes('--report')) return runReport(process, devices);
-  const unknown = options.find((option) => !Object.hasOwn(QUESTIONS, option) && !ORDERS.includes(option));
-  rejectIfListed(MISSING.blockdev, unknown ?? '');
+  const unknown = options.find((option) => !Object.hasOwn(QUERIES, option) && !ACTIONS.includes(option));
+  rejectIfListed(UNSIMULATED.blockdev, unknown ?? '');
   if (unknown !== undefined) return usageError(process, `Unknown command: ${unknown}`);
   if (options.length === 0) return usageError(process, 'bad usage');
   if (devices.length === 0) return usageError(process, 'no device specified');
@@ -81,9 +81,9 @@ function runBlockdev(process: Process): number {
     const node = findNode(process, device);
     if (!node) return 1;
     for (const option of options) {
-      const question = QUESTIONS[option];
-      if (question) process.out(`${question(node)}\n`);
-      else if (!carryOut(process, node, option)) return 1;
+      const query = QUERIES[option];
+      if (query) process.out(`${query(node)}\n`);
+      else if (!executeAction(process, node, option)) return 1;
     }
   }
   return 0;
@@ -93,5 +93,5 @@ export const blockdev: Program = {
   name: 'blockdev',
   directory: '/usr/sbin',
   summary: { de: 'Blockgeräte abfragen', en: 'query block devices' },
-  run: (process) => immediate(() => runBlockdev(process)),
+  run: (process) => syncProgram(() => runBlockdev(process)),
 };

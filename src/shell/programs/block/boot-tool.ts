@@ -1,7 +1,7 @@
 /** `proxmox-boot-tool`: makes the disks of a boot mirror bootable. */
 import { randomGuid, rereadTable, writeTable } from '../../../simulator/hardware/disks.ts';
 import { ESP_LIST, writeEsp } from '../../../simulator/os/disks/esp.ts';
-import { loseFileSystems } from '../../../simulator/os/disks/partition-tables.ts';
+import { discardFileSystemsIn } from '../../../simulator/os/disks/partition-tables.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { putFile } from '../../../simulator/os/files/put-file.ts';
 import { release } from '../../../simulator/os/release.ts';
@@ -9,9 +9,9 @@ import { fatIdOf } from '../../../simulator/os/steady-ids.ts';
 import { blockNode } from '../../block-devices/nodes.ts';
 import { isBusy } from '../../block-devices/use.ts';
 import { statFile } from '../../files.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
-import { Failure, fail } from '../../pve-cli/failure.ts';
+import { fail, PveError } from '../../pve-cli/failure.ts';
 import type { Process, Program } from '../../types.ts';
 import { announceNamespace, findEsp, forEachEsp, registeredEsps, syncEsps } from './esp-sync.ts';
 import { partitionType } from './partition-type-table.ts';
@@ -70,7 +70,7 @@ function format(process: Process, [typed, option]: readonly string[]): void {
     rereadTable(ctx, host, disk.device);
     out("The operation has completed successfully.\nCalling 'udevadm settle'..\n");
   }
-  loseFileSystems(disk, device.startBytes, device.startBytes + device.sizeBytes);
+  discardFileSystemsIn(disk, device.startBytes, device.startBytes + device.sizeBytes);
   writeEsp(disk, { type: 'vfat', startBytes: device.startBytes, uuid: fatIdOf(randomGuid(ctx)) });
   out(`Formatting '${typed}' as vfat..\nmkfs.fat 4.2 (2021-01-31)\nDone.\n`);
 }
@@ -154,7 +154,7 @@ function run(process: Process): number {
     command(process, args);
     return 0;
   } catch (error) {
-    if (!(error instanceof Failure)) throw error;
+    if (!(error instanceof PveError)) throw error;
     process.err(`E: ${error.message}\n`);
     return name === 'status' ? 2 : 1;
   }
@@ -168,7 +168,7 @@ export const bootTool: Program = {
     de: 'Bootloader auf den System-Disks einrichten',
     en: 'set up the boot loader on the system disks',
   },
-  run: (process) => immediate(() => run(process)),
+  run: (process) => syncProgram(() => run(process)),
   manual: `NAME
        proxmox-boot-tool - set up and synchronize EFI system partitions (ESPs)
 

@@ -26,14 +26,14 @@ export const ASCII_TREE = { branch: '|-', last: '`-', through: '| ' } as const;
 function flattened(
   rows: readonly Row[],
   tree: TableStyle['tree'],
-  ahead: string,
+  prefix: string,
 ): readonly (readonly string[])[] {
   return rows.flatMap(({ cells, children = [] }, at) => {
     const isLast = at === rows.length - 1;
     const [first = '', ...rest] = cells;
     const mark = tree ? (isLast ? tree.last : tree.branch) : '';
     const through = tree ? (isLast ? '  ' : tree.through) : '';
-    return [[ahead + mark + first, ...rest], ...flattened(children, tree, ahead + through)];
+    return [[prefix + mark + first, ...rest], ...flattened(children, tree, prefix + through)];
   });
 }
 

@@ -1,7 +1,7 @@
 /** The operands of dd. */
 
 import { isListed, NotSimulated } from '../../not-simulated.ts';
-import { Failure } from '../core/gnu.ts';
+import { GnuError } from '../core/gnu.ts';
 
 export interface DdRequest {
   readonly from: string | undefined;
@@ -62,7 +62,7 @@ function numberOf(text: string): number {
     return digits === undefined || factor === undefined ? Number.NaN : Number(digits) * factor;
   });
   const product = parts.reduce((all, one) => all * one, 1);
-  if (Number.isNaN(product)) throw new Failure(`invalid number: ‘${text}’`);
+  if (Number.isNaN(product)) throw new GnuError(`invalid number: ‘${text}’`);
   return product;
 }
 
@@ -85,7 +85,7 @@ function checkSymbols(given: ReadonlyMap<string, string>): void {
   for (const { name, noun, accepted, missing } of SYMBOLS) {
     for (const symbol of given.get(name)?.split(',') ?? []) {
       if (isListed(missing, symbol)) throw new NotSimulated(`${name}=${symbol}`);
-      if (!isListed(accepted, symbol)) throw new Failure(`invalid ${noun}: ‘${symbol}’${TRY}`);
+      if (!isListed(accepted, symbol)) throw new GnuError(`invalid ${noun}: ‘${symbol}’${TRY}`);
     }
   }
 }
@@ -96,7 +96,7 @@ export function readOperands(args: readonly string[]): DdRequest {
   for (const word of args) {
     const at = word.indexOf('=');
     const name = word.slice(0, at);
-    if (at < 0 || !NAMES.includes(name)) throw new Failure(`unrecognized operand ‘${word}’${TRY}`);
+    if (at < 0 || !NAMES.includes(name)) throw new GnuError(`unrecognized operand ‘${word}’${TRY}`);
     given.set(name, word.slice(at + 1));
   }
   checkSymbols(given);
@@ -105,7 +105,7 @@ export function readOperands(args: readonly string[]): DdRequest {
   const bs = number('bs', 0);
   const status = given.get('status') ?? 'default';
   if (!['default', 'none', 'noxfer', 'progress'].includes(status)) {
-    throw new Failure(`invalid status level: ‘${status}’${TRY}`);
+    throw new GnuError(`invalid status level: ‘${status}’${TRY}`);
   }
   const count = given.get('count');
   return {

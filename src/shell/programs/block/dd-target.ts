@@ -1,15 +1,15 @@
 /** Opens the output of `dd`. */
-import { blockDevice, tellOverwritten } from '../../../simulator/os/disks/block-devices.ts';
+import { blockDevice, emitOverwritten } from '../../../simulator/os/disks/block-devices.ts';
 import { byteLength, sliceContent } from '../../../simulator/os/files/content.ts';
 import { join, parentOf } from '../../../simulator/os/files/paths.ts';
 import type { FileResult } from '../../../simulator/os/types.ts';
-import type { Written } from '../../../simulator/zfs/dataset/fitting-parts.ts';
-import { deviceTarget, type Target } from '../../block-devices/target.ts';
+import type { PartialWrite } from '../../../simulator/zfs/dataset/fitting-parts.ts';
+import { type ByteTarget, deviceTarget } from '../../block-devices/target.ts';
 import { realPath, resizeFile, statFile, writeFile, writeFileAt } from '../../files.ts';
 import type { Process } from '../../types.ts';
 
 /** Opens a regular file, truncated to `keepsFrom` bytes if given. Writes to a pool's file vdev are reported to ZFS. */
-function fileTarget(process: Process, typed: string, keepsFrom: number | undefined): FileResult<Target> {
+function fileTarget(process: Process, typed: string, keepsFrom: number | undefined): FileResult<ByteTarget> {
   const found = realPath(process, typed);
   if (!found.ok) return found;
   const path = found.value;
@@ -19,11 +19,11 @@ function fileTarget(process: Process, typed: string, keepsFrom: number | undefin
   return { ok: true, value: (at, part) => writeAt(process, path, at, part) };
 }
 
-function writeAt(process: Process, path: string, at: number, part: string): Written {
+function writeAt(process: Process, path: string, at: number, part: string): PartialWrite {
   const { ctx, host } = process;
   const device = blockDevice(ctx.world, host, path);
   if (device && ctx.world.zfs[host]?.labels[device.medium])
-    tellOverwritten(ctx, host, device, at, at + byteLength(part));
+    emitOverwritten(ctx, host, device, at, at + byteLength(part));
   const length = byteLength(part);
   for (let bytes = 0; bytes < length; ) {
     const written = writeFileAt(process, path, at + bytes, sliceContent(part, bytes));
@@ -40,7 +40,7 @@ export function openTarget(
   path: string,
   seekBytes: number,
   truncates: boolean,
-): FileResult<Target> {
+): FileResult<ByteTarget> {
   if (path === '/dev/null') return { ok: true, value: (_at, part) => ({ bytes: byteLength(part) }) };
   const absolute = path.startsWith('/') ? path : join(process.cwd, path);
   if (parentOf(absolute) === '/dev' && !blockDevice(process.ctx.world, process.host, absolute)) {

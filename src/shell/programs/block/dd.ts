@@ -1,18 +1,18 @@
 /** `dd` */
 
-import { summary } from '../../../simulator/os/disks/dd-text.ts';
+import { ddSummary } from '../../../simulator/os/disks/dd-text.ts';
 import { byteLength, sliceContent } from '../../../simulator/os/files/content.ts';
-import type { Source } from '../../block-devices/content.ts';
-import type { Target } from '../../block-devices/target.ts';
+import type { ByteSource } from '../../block-devices/content.ts';
+import type { ByteTarget } from '../../block-devices/target.ts';
 import { strerror } from '../../strerror.ts';
-import type { Process, Program, Run } from '../../types.ts';
-import { Failure, quoted } from '../core/gnu.ts';
+import type { Process, Program, ProgramRun } from '../../types.ts';
+import { GnuError, quoted } from '../core/gnu.ts';
 import { type DdRequest, readOperands } from './dd-operands.ts';
 import { openSource } from './dd-source.ts';
 import { openTarget } from './dd-target.ts';
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     /** Progress of the copy. `seed` determines the bytes read from /dev/urandom. */
     dd: { seed: number; startMs: number; done: number; bytes: number; partIn: number; isOpened: boolean };
   }
@@ -23,10 +23,10 @@ const BYTES_PER_SECOND = 400_000_000;
 /** A long copy is batched into about this many steps, rather than one per block. */
 const STEPS = 1024;
 
-const MOST_SEED = 0x7fffffff;
+const MAX_SEED = 0x7fffffff;
 
 function fail(text: string, errno: Parameters<typeof strerror>[0]): never {
-  throw new Failure(`${text}: ${strerror(errno)}`);
+  throw new GnuError(`${text}: ${strerror(errno)}`);
 }
 
 /** Blocks to copy in the next step. */
@@ -35,13 +35,13 @@ function stride({ count }: DdRequest, done: number): number {
   return count === undefined ? least : Math.min(least, count - done);
 }
 
-function source(process: Process, request: DdRequest, seed: number): Source {
+function source(process: Process, request: DdRequest, seed: number): ByteSource {
   const opened = openSource(process, request.from ?? '/dev/null', seed);
   if (!opened.ok) fail(`failed to open ${quoted(request.from ?? '')}`, opened.errno);
   return opened.value;
 }
 
-function target(process: Process, request: DdRequest, isOpened: boolean): Target {
+function target(process: Process, request: DdRequest, isOpened: boolean): ByteTarget {
   if (request.to === undefined) {
     return (_at, part) => {
       process.out(part);
@@ -54,10 +54,10 @@ function target(process: Process, request: DdRequest, isOpened: boolean): Target
   return opened.value;
 }
 
-function* copy(process: Process, request: DdRequest): Run {
-  const memory = process.memory('dd', () => ({
+function* copy(process: Process, request: DdRequest): ProgramRun {
+  const memory = process.ensureState('dd', () => ({
     kind: 'dd',
-    seed: process.ctx.randomInt('shell.urandom', 1, MOST_SEED),
+    seed: process.ctx.randomInt('shell.urandom', 1, MAX_SEED),
     startMs: process.ctx.nowMs,
     done: 0,
     bytes: 0,
@@ -65,7 +65,7 @@ function* copy(process: Process, request: DdRequest): Run {
     isOpened: false,
   }));
   const input = request.from === undefined ? yield* process.readAll() : undefined;
-  const read: Source = input === undefined ? source(process, request, memory.seed) : sliceOf(input);
+  const read: ByteSource = input === undefined ? source(process, request, memory.seed) : sliceOf(input);
   const write = target(process, request, memory.isOpened);
   memory.isOpened = true;
   const report = (blocksIn: number) => {
@@ -73,7 +73,7 @@ function* copy(process: Process, request: DdRequest): Run {
     const blocksOut = Math.floor(memory.bytes / request.writeBytes);
     const partOut = memory.partIn;
     const records = { blocksIn, partIn: memory.partIn, blocksOut, partOut };
-    process.err(summary({ ...records, bytes: memory.bytes, seconds }, request.status));
+    process.err(ddSummary({ ...records, bytes: memory.bytes, seconds }, request.status));
   };
   while (request.count === undefined || memory.done < request.count) {
     const blocks = stride(request, memory.done);
@@ -108,7 +108,7 @@ function* copy(process: Process, request: DdRequest): Run {
   return 0;
 }
 
-function sliceOf(text: string): Source {
+function sliceOf(text: string): ByteSource {
   return (from, to) => ({ ok: true, value: sliceContent(text, from, to) });
 }
 
@@ -119,7 +119,7 @@ export const dd: Program = {
     try {
       return yield* copy(process, readOperands(process.args));
     } catch (error) {
-      if (!(error instanceof Failure)) throw error;
+      if (!(error instanceof GnuError)) throw error;
       process.err(`dd: ${error.message}\n`);
       return error.exitCode;
     }

@@ -34,15 +34,18 @@ export function newFileSystemText(deviceBytes: number, uuid: string): string {
 }
 
 /** Reserved inodes. Two of them are files: the root directory and `lost+found`. */
-const OWN_INODES = 11;
-const OWN_FILES = 2;
+const RESERVED_INODES = 11;
+const RESERVED_FILES = 2;
 /** Group descriptors per block. */
 const DESCRIPTORS = 64;
 
 function amounts(deviceBytes: number, nodes: readonly FileNode[]) {
   const { blockBytes, blocks, inodes } = ext4Geometry(deviceBytes);
   const usedBlocks = blocks - Math.floor(ext4Space(nodes, deviceBytes).freeBytes / blockBytes);
-  return { files: `${OWN_INODES + nodes.length - OWN_FILES}/${inodes}`, blocks: `${usedBlocks}/${blocks}` };
+  return {
+    files: `${RESERVED_INODES + nodes.length - RESERVED_FILES}/${inodes}`,
+    blocks: `${usedBlocks}/${blocks}`,
+  };
 }
 
 /** Output of `e2fsck` for a cleanly unmounted file system, which it does not check. */

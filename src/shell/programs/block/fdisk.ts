@@ -6,12 +6,12 @@ import { SECTOR } from '../../../simulator/os/disks/block-devices.ts';
 import { hasReadableTable } from '../../../simulator/os/disks/partition-tables.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { type BlockNode, blockNode, blockNodes, withChildren } from '../../block-devices/nodes.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, parseOptions } from '../options.ts';
 import { columnsTable } from './columns-table.ts';
 import { longSize, unitSize } from './human-size.ts';
-import { MISSING } from './missing-options.ts';
+import { UNSIMULATED } from './missing-options.ts';
 import { partitionType } from './partition-type-table.ts';
 
 const COLUMNS = [
@@ -72,7 +72,7 @@ function allNodes({ ctx, host }: Process): readonly BlockNode[] {
 }
 
 function runFdisk(process: Process): number {
-  const parsed = parseOptions(declareOptions('-l/--list'), process.args, { missing: MISSING.fdisk });
+  const parsed = parseOptions(declareOptions('-l/--list'), process.args, { missing: UNSIMULATED.fdisk });
   if (!parsed.ok) {
     process.err(`fdisk: ${parsed.message}\nTry 'fdisk --help' for more information.\n`);
     return 1;
@@ -98,5 +98,5 @@ export const fdisk: Program = {
   name: 'fdisk',
   directory: '/usr/sbin',
   summary: { de: 'Disks mit ihren Partitionen', en: 'disks with their partitions' },
-  run: (process) => immediate(() => runFdisk(process)),
+  run: (process) => syncProgram(() => runFdisk(process)),
 };

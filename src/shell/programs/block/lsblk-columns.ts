@@ -42,7 +42,7 @@ function number(value: (node: BlockNode) => number | undefined): LsblkColumn {
   return { isRight: true, value: (node) => value(node) ?? null };
 }
 
-function truth(value: (node: BlockNode) => boolean): LsblkColumn {
+function flag(value: (node: BlockNode) => boolean): LsblkColumn {
   return { isRight: true, value };
 }
 
@@ -93,10 +93,10 @@ export const LSBLK_COLUMNS: Readonly<Record<string, LsblkColumn>> = {
   'FSUSE%': { isRight: true, value: usedShare },
   MOUNTPOINT: text(({ mountPoints }) => mountPoints.at(-1)),
   MOUNTPOINTS: { value: ({ mountPoints }) => (mountPoints.length > 0 ? mountPoints : [null]) },
-  RO: truth(() => false),
-  RM: truth(() => false),
-  HOTPLUG: truth(() => false),
-  ROTA: truth(({ isRotational }) => isRotational),
+  RO: flag(() => false),
+  RM: flag(() => false),
+  HOTPLUG: flag(() => false),
+  ROTA: flag(({ isRotational }) => isRotational),
   SIZE: size(({ sizeBytes }) => sizeBytes),
   START: number(({ partition }) => partition?.firstSector),
   'PHY-SEC': number(({ physicalSectorBytes }) => physicalSectorBytes),

@@ -1,13 +1,13 @@
 /** `lsblk`: block devices as a tree (util-linux 2.41). */
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { type BlockNode, blockNode, blockNodes, withChildren } from '../../block-devices/nodes.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, type Options, parseOptions } from '../options.ts';
 import { ASCII_TREE, columnsTable, type Row, UTF8_TREE } from './columns-table.ts';
 import { type Cell, type CellStyle, LSBLK_COLUMNS, LSBLK_LISTS } from './lsblk-columns.ts';
-import { MISSING } from './missing-options.ts';
+import { UNSIMULATED } from './missing-options.ts';
 
 const OPTIONS = declareOptions(
   ...['-a/--all', '-b/--bytes', '-d/--nodeps', '-e/--exclude=', '-f/--fs', '-I/--include=', '-i/--ascii'],
@@ -131,7 +131,7 @@ function chosenNodes(process: Process, options: Options): Chosen {
 }
 
 function runLsblk(process: Process): number {
-  const parsed = parseOptions(OPTIONS, process.args, { missing: MISSING.lsblk });
+  const parsed = parseOptions(OPTIONS, process.args, { missing: UNSIMULATED.lsblk });
   if (!parsed.ok) {
     process.err(`lsblk: ${parsed.message}\nTry 'lsblk --help' for more information.\n`);
     return 1;
@@ -140,7 +140,7 @@ function runLsblk(process: Process): number {
   const names = columnNames(options);
   const unknown = names.find((name) => !Object.hasOwn(LSBLK_COLUMNS, name));
   if (unknown !== undefined) {
-    rejectIfListed(MISSING.lsblk, unknown);
+    rejectIfListed(UNSIMULATED.lsblk, unknown);
     process.err(`lsblk: unknown column: ${unknown}\n`);
     return 1;
   }
@@ -152,5 +152,5 @@ function runLsblk(process: Process): number {
 export const lsblk: Program = {
   name: 'lsblk',
   summary: { de: 'Blockgeräte als Baum', en: 'block devices as a tree' },
-  run: (process) => immediate(() => runLsblk(process)),
+  run: (process) => syncProgram(() => runLsblk(process)),
 };

@@ -1,6 +1,6 @@
 /** Options and subcommands that the real programs have and the simulator lacks. See `expandNames`. */
 
-export const MISSING = {
+export const UNSIMULATED = {
   blkid: `
     -DHOSVdhiu --cache-file --garbage-collect --help --hint --info --label --list-filesystems --list-one
     --match-tag --match-token --match-types --no-encoding --no-part-details --offset --output --probe

@@ -5,15 +5,15 @@ import { hasReadableTable } from '../../../simulator/os/disks/partition-tables.t
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { type BlockNode, blockNode } from '../../block-devices/nodes.ts';
 import { isBusy, rereadUnlessBusy } from '../../block-devices/use.ts';
-import type { Process, Program, Run } from '../../types.ts';
+import type { Process, Program, ProgramRun } from '../../types.ts';
 import { declareOptions, type Options, parseOptions } from '../options.ts';
 import { E2FSPROGS, newFileSystemText } from './ext4-text.ts';
-import { MISSING } from './missing-options.ts';
+import { UNSIMULATED } from './missing-options.ts';
 
 const NAME = 'mkfs.ext4';
 const VERSION = `mke2fs ${E2FSPROGS}\n`;
 /** Options that change the layout or request a dry run, which are not simulated. */
-const PENDING = ['n', 'm', 'b', 'i', 'I', 'N', 'O', 'E', 'T', 'U'] as const;
+const UNSIMULATED_LETTERS = ['n', 'm', 'b', 'i', 'I', 'N', 'O', 'E', 'T', 'U'] as const;
 const OPTIONS = declareOptions(
   ...['-q', '-F', '-v', '-n', '-V', '-L=', '-m=', '-b=', '-i=', '-I=', '-N=', '-O=', '-E=', '-T=', '-U='],
 );
@@ -60,8 +60,8 @@ function make(process: Process, node: BlockNode, options: Options): number {
   return 0;
 }
 
-function* runMkfs(process: Process): Run {
-  const parsed = parseOptions(OPTIONS, process.args, { missing: MISSING.mkfs });
+function* runMkfs(process: Process): ProgramRun {
+  const parsed = parseOptions(OPTIONS, process.args, { missing: UNSIMULATED.mkfs });
   const [typed] = parsed.ok ? parsed.options.operands : [];
   if (!parsed.ok || typed === undefined) {
     const reason = parsed.ok ? '' : `${NAME}: ${parsed.message}\n`;
@@ -69,9 +69,9 @@ function* runMkfs(process: Process): Run {
     return 1;
   }
   const { options } = parsed;
-  const pending = PENDING.find((letter) => options.has(letter));
-  if (pending !== undefined) {
-    process.err(`${NAME}: -${pending}: not simulated yet\n`);
+  const unsimulated = UNSIMULATED_LETTERS.find((letter) => options.has(letter));
+  if (unsimulated !== undefined) {
+    process.err(`${NAME}: -${unsimulated}: not simulated yet\n`);
     return 1;
   }
   if (!options.has('q')) process.err(VERSION);

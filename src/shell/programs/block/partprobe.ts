@@ -2,7 +2,7 @@
 import { disksOf, readablePartitions } from '../../../simulator/hardware/disks.ts';
 import type { Disk } from '../../../simulator/hardware/types.ts';
 import { probePartitions } from '../../block-devices/use.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, parseOptions } from '../options.ts';
 import { diskNamed } from './disk-operand.ts';
@@ -52,5 +52,5 @@ export const partprobe: Program = {
   name: 'partprobe',
   directory: '/usr/sbin',
   summary: { de: 'dem Kernel neue Partitionen melden', en: 'reread partition tables' },
-  run: (process) => immediate(() => runPartprobe(process)),
+  run: (process) => syncProgram(() => runPartprobe(process)),
 };

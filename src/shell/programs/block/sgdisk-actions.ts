@@ -1,15 +1,15 @@
 /** The action of each sgdisk option on the in-memory partition table (`GPTDataCL::DoOptions()`). */
 import { randomGuid } from '../../../simulator/hardware/disks.ts';
 import {
-  aligned,
+  alignSector,
   findPartition,
   firstFreeNumber,
   largestFree,
   lastInFree,
-  sorted,
   withChanged,
   withoutPartition,
   withPartition,
+  withSortedPartitions,
 } from '../../../simulator/os/disks/partition-edit.ts';
 import type { Process } from '../../types.ts';
 import { diskNamed } from './disk-operand.ts';
@@ -56,7 +56,7 @@ function numberOf(run: SgdiskRun, field: string | undefined): number {
 
 function create(run: SgdiskRun, number: number, start: number, end: number): void {
   const { draft, alignment } = run;
-  const firstSector = aligned(draft, start, alignment);
+  const firstSector = alignSector(draft, start, alignment);
   if (firstSector !== start) {
     run.process.out(`Information: Moved requested sector from ${start} to ${firstSector} in\n`);
     run.process.out(`order to align on ${alignment}-sector boundaries.\n`);
@@ -68,7 +68,7 @@ function create(run: SgdiskRun, number: number, start: number, end: number): voi
 }
 
 function bounds({ draft, alignment, alignsEnd }: SgdiskRun): { readonly low: number; readonly high: number } {
-  const low = aligned(draft, largestFree(draft)?.first ?? 0, alignment);
+  const low = alignSector(draft, largestFree(draft)?.first ?? 0, alignment);
   const high = lastInFree(draft, low);
   const end = Math.floor((high + 1) / alignment) * alignment - 1;
   return { low, high: alignsEnd && end > low ? end : high };
@@ -207,7 +207,7 @@ export const SGDISK_ACTIONS: Readonly<Record<string, SgdiskAction>> = {
   p: (run) => run.process.out(tableText(shownDisk(run), run.draft)),
   r: transpose,
   R: replicate,
-  s: (run) => change(run, sorted(run.draft), ''),
+  s: (run) => change(run, withSortedPartitions(run.draft), ''),
   t: setType,
   u: setGuid,
   U: (run, text) => {

@@ -1,7 +1,7 @@
 /** Reading and writing the table of a disk for sgdisk (`LoadPartitions()`, `SaveGPTData()`). */
 import { randomGuid, writeTable } from '../../../simulator/hardware/disks.ts';
 import type { Disk, PartitionTable } from '../../../simulator/hardware/types.ts';
-import { type PartitionDraft, tooBig } from '../../../simulator/os/disks/partition-edit.ts';
+import { oversizedPartitions, type PartitionDraft } from '../../../simulator/os/disks/partition-edit.ts';
 import { usableSectors, WHOLE_TABLE } from '../../../simulator/os/disks/partition-tables.ts';
 import { rereadUnlessBusy } from '../../block-devices/use.ts';
 import type { Process } from '../../types.ts';
@@ -14,7 +14,7 @@ export interface Draft extends PartitionDraft {
 const STARS = '*'.repeat(76);
 
 /** Prints gdisk's warnings about a partly damaged table. */
-function sayDamage(process: Process, { intact }: PartitionTable): void {
+function printDamage(process: Process, { intact }: PartitionTable): void {
   const [hasMain, hasBackup] = [intact.includes('main'), intact.includes('backup')];
   if (hasMain && hasBackup) {
     process.out(
@@ -40,7 +40,7 @@ export function loadTable(process: Process, disk: Disk): Draft {
     process.out('Creating new GPT entries in memory.\n');
     return { disk, diskGuid: randomGuid(process.ctx), partitions: [] };
   }
-  if (table.intact.length < WHOLE_TABLE.length) sayDamage(process, table);
+  if (table.intact.length < WHOLE_TABLE.length) printDamage(process, table);
   return { disk, diskGuid: table.diskGuid, partitions: table.partitions };
 }
 
@@ -53,7 +53,7 @@ function syncDisk(process: Process, { device }: Disk): void {
 
 /** Checks that the partitions fit on the disk, and prints the problems if not. */
 function fits(process: Process, draft: Draft): boolean {
-  const excess = tooBig(draft);
+  const excess = oversizedPartitions(draft);
   if (excess.length === 0) return true;
   const last = Math.max(...excess.map(({ firstSector, sectors }) => firstSector + sectors - 1));
   const blocks = last - usableSectors(draft.disk).last;

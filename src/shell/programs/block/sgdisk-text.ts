@@ -1,7 +1,7 @@
 /** Formats partition tables as sgdisk does (gdisk 1.0.10). */
 import type { Partition } from '../../../simulator/hardware/types.ts';
 import {
-  freeStretches,
+  freeSectorRanges,
   lastSectorOf,
   type PartitionDraft,
 } from '../../../simulator/os/disks/partition-edit.ts';
@@ -24,7 +24,7 @@ function sectorsText(sectors: number): string {
 }
 
 function freeSectors(draft: PartitionDraft): number {
-  return freeStretches(draft).reduce((sum, { first, last }) => sum + last - first + 1, 0);
+  return freeSectorRanges(draft).reduce((sum, { first, last }) => sum + last - first + 1, 0);
 }
 
 const [NAME_MAX, NAME_CUT] = [22, 19] as const;
@@ -88,7 +88,7 @@ export function detailsText(partition: Partition): string {
 
 /** Output of `-v` for a table without problems. */
 export function verifiedText(draft: PartitionDraft): string {
-  const free = freeStretches(draft);
+  const free = freeSectorRanges(draft);
   const largest = free.reduce((most, { first, last }) => Math.max(most, last - first + 1), 0);
   const all = freeSectors(draft);
   return [

@@ -1,6 +1,6 @@
 /** Parses sgdisk's arguments. Options keep their order, because they are executed in sequence. */
 import { rejectIfListed } from '../../not-simulated.ts';
-import { MISSING } from './missing-options.ts';
+import { UNSIMULATED } from './missing-options.ts';
 
 /** Letter → long name, and whether it takes an argument. */
 const OPTIONS: Readonly<Record<string, readonly [name: string, takesArgument: boolean]>> = {
@@ -39,7 +39,7 @@ export interface SgdiskOption {
   readonly argument: string;
 }
 
-export interface SgdiskWords {
+export interface SgdiskArguments {
   readonly device: string | undefined;
   readonly options: readonly SgdiskOption[];
 }
@@ -69,7 +69,7 @@ function shortOptions(word: string, rest: string[]): readonly SgdiskOption[] | u
 }
 
 /** Parses up to the first unknown option and ignores the rest, as popt does. */
-export function readWords(args: readonly string[]): SgdiskWords {
+export function parseSgdiskArguments(args: readonly string[]): SgdiskArguments {
   const rest = [...args];
   const options: SgdiskOption[] = [];
   let device: string | undefined;
@@ -80,7 +80,7 @@ export function readWords(args: readonly string[]): SgdiskWords {
     }
     const long = word.startsWith('--') ? longOption(word, rest) : undefined;
     const found = long ? [long] : word.startsWith('--') ? undefined : shortOptions(word, rest);
-    rejectIfListed(MISSING.sgdisk, word.startsWith('--') ? word : word.slice(0, 2));
+    rejectIfListed(UNSIMULATED.sgdisk, word.startsWith('--') ? word : word.slice(0, 2));
     if (!found) break;
     options.push(...found);
   }

@@ -1,17 +1,17 @@
 /** `sgdisk`: GUID partition tables from the command line (gdisk 1.0.10). */
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { Process, Program } from '../../types.ts';
 import { diskNamed } from './disk-operand.ts';
 import { PARTITION_TYPES } from './partition-type-table.ts';
 import { SGDISK_ACTIONS, type SgdiskRun } from './sgdisk-actions.ts';
 import { loadTable, saveTable } from './sgdisk-table.ts';
-import { readWords, type SgdiskOption } from './sgdisk-words.ts';
+import { parseSgdiskArguments, type SgdiskOption } from './sgdisk-words.ts';
 
 const ALIGNMENT = 2048;
 const EXIT = { usage: 1, unreadable: 2, unsaved: 4 } as const;
 
 /** Handles the options that need no device. */
-function answerAlone(process: Process, options: readonly SgdiskOption[]): void {
+function runDevicelessOptions(process: Process, options: readonly SgdiskOption[]): void {
   for (const { letter } of options) {
     if (letter === 'V') process.out('GPT fdisk (sgdisk) version 1.0.10\n\n');
     if (letter === 'L') process.out(PARTITION_TYPES.map(({ code, gdisk }) => `${code} ${gdisk}\n`).join(''));
@@ -27,7 +27,7 @@ function finish(run: SgdiskRun): number {
   return saveTable(run.process, run.draft) ? run.exitCode : EXIT.unsaved;
 }
 
-function carryOut(process: Process, path: string, options: readonly SgdiskOption[]): number {
+function executeOptions(process: Process, path: string, options: readonly SgdiskOption[]): number {
   const disk = diskNamed(process, path);
   if (!disk) {
     process.err(`Problem opening ${path} for reading! Error is 2.\nThe specified file does not exist!\n`);
@@ -54,14 +54,14 @@ function runSgdisk(process: Process): number {
     process.err('Usage: sgdisk [OPTION...] <device>\n');
     return EXIT.usage;
   }
-  const { device, options } = readWords(process.args);
-  answerAlone(process, options);
-  return device === undefined ? 0 : carryOut(process, device, options);
+  const { device, options } = parseSgdiskArguments(process.args);
+  runDevicelessOptions(process, options);
+  return device === undefined ? 0 : executeOptions(process, device, options);
 }
 
 export const sgdisk: Program = {
   name: 'sgdisk',
   directory: '/usr/sbin',
   summary: { de: 'GUID-Partitionstabellen bearbeiten', en: 'edit GUID partition tables' },
-  run: (process) => immediate(() => runSgdisk(process)),
+  run: (process) => syncProgram(() => runSgdisk(process)),
 };

@@ -3,12 +3,12 @@ import { disksOf } from '../../../simulator/hardware/disks.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { release } from '../../../simulator/os/release.ts';
 import { blockNode } from '../../block-devices/nodes.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process, Program } from '../../types.ts';
 import { formatDate } from '../core/dates.ts';
 import { declareOptions, type Options, parseOptions } from '../options.ts';
-import { MISSING } from './missing-options.ts';
+import { UNSIMULATED } from './missing-options.ts';
 import { selfTestLog, startSelfTest } from './smart-self-test.ts';
 import {
   attributesText,
@@ -97,7 +97,7 @@ function invalidArgument(options: Options): string | undefined {
 }
 
 function runSmartctl(process: Process): number {
-  const parsed = parseOptions(OPTIONS, process.args, { missing: MISSING.smartctl });
+  const parsed = parseOptions(OPTIONS, process.args, { missing: UNSIMULATED.smartctl });
   if (parsed.ok && parsed.options.has('scan')) return scan(process);
   process.out(heading(process));
   const problem = parsed.ok ? invalidArgument(parsed.options) : parsed.message.toUpperCase();
@@ -126,5 +126,5 @@ export const smartctl: Program = {
   name: 'smartctl',
   directory: '/usr/sbin',
   summary: { de: 'SMART-Werte einer Disk', en: 'show SMART data of a disk' },
-  run: (process) => immediate(() => runSmartctl(process)),
+  run: (process) => syncProgram(() => runSmartctl(process)),
 };

@@ -1,12 +1,12 @@
 /** `swapon --show`: the swap space that is in use (util-linux 2.41). */
 import { swapOf, swapsText } from '../../block-devices/swap.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, parseOptions } from '../options.ts';
 import { swapUsage } from '../processes/memory.ts';
 import { columnsTable } from './columns-table.ts';
 import { unitSize } from './human-size.ts';
-import { MISSING } from './missing-options.ts';
+import { UNSIMULATED } from './missing-options.ts';
 
 const OPTIONS = declareOptions('-s/--summary', '--show', '--noheadings', '--bytes', '-a/--all');
 const COLUMNS = [
@@ -15,7 +15,7 @@ const COLUMNS = [
   ...['SIZE', 'USED', 'PRIO'].map((name) => ({ name, isRight: true })),
 ];
 function runSwapon(process: Process): number {
-  const parsed = parseOptions(OPTIONS, process.args, { missing: MISSING.swapon });
+  const parsed = parseOptions(OPTIONS, process.args, { missing: UNSIMULATED.swapon });
   if (!parsed.ok) {
     process.err(`swapon: ${parsed.message}\nTry 'swapon --help' for more information.\n`);
     return 1;
@@ -50,5 +50,5 @@ export const swapon: Program = {
   name: 'swapon',
   directory: '/usr/sbin',
   summary: { de: 'Auslagerungsspeicher zeigen', en: 'show swap space' },
-  run: (process) => immediate(() => runSwapon(process)),
+  run: (process) => syncProgram(() => runSwapon(process)),
 };

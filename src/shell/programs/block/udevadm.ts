@@ -5,11 +5,11 @@
 import { hasReadableTable } from '../../../simulator/os/disks/partition-tables.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { type BlockNode, blockNode } from '../../block-devices/nodes.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, noteIgnored, type Options, parseOptions } from '../options.ts';
-import { MISSING } from './missing-options.ts';
+import { UNSIMULATED } from './missing-options.ts';
 
 const OPTIONS: Readonly<Record<string, readonly string[]>> = {
   settle: ['-t/--timeout=', '-E/--exit-if-exists='],
@@ -105,11 +105,11 @@ function runUdevadm(process: Process): number {
   const [verb, ...args] = process.args;
   const declared = verb === undefined ? undefined : OPTIONS[verb];
   if (!declared) {
-    rejectIfListed(MISSING.udevadm, verb ?? '');
+    rejectIfListed(UNSIMULATED.udevadm, verb ?? '');
     process.err(verb === undefined ? 'udevadm: missing command\n' : `Unknown command verb '${verb}'.\n`);
     return 1;
   }
-  const parsed = parseOptions(declareOptions(...declared), args, { missing: MISSING.udevadm });
+  const parsed = parseOptions(declareOptions(...declared), args, { missing: UNSIMULATED.udevadm });
   if (!parsed.ok) {
     process.err(`udevadm ${verb}: ${parsed.message}\n`);
     return 1;
@@ -122,5 +122,5 @@ function runUdevadm(process: Process): number {
 export const udevadm: Program = {
   name: 'udevadm',
   summary: { de: 'udev abfragen', en: 'query udev' },
-  run: (process) => immediate(() => runUdevadm(process)),
+  run: (process) => syncProgram(() => runUdevadm(process)),
 };

@@ -1,14 +1,14 @@
 /** `wipefs`: shows and erases the signatures of file systems, pools and partition tables (util-linux 2.41). */
-import { tellOverwritten } from '../../../simulator/os/disks/block-devices.ts';
+import { emitOverwritten } from '../../../simulator/os/disks/block-devices.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { type BlockNode, blockNode } from '../../block-devices/nodes.ts';
 import { isBusy, rereadUnlessBusy } from '../../block-devices/use.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, type Options, parseOptions } from '../options.ts';
 import { columnsTable, type Row } from './columns-table.ts';
-import { type Mark, marksOn } from './marks.ts';
-import { MISSING } from './missing-options.ts';
+import { type DeviceSignature, signaturesOn } from './marks.ts';
+import { UNSIMULATED } from './missing-options.ts';
 
 const OPTIONS = declareOptions(
   ...[
@@ -31,13 +31,16 @@ const COLUMNS = [
 const OFFSET_DIGITS = 8;
 
 /** Filters signatures by `--types` and `--offset`. */
-function meant(marks: readonly Mark[], options: Options): readonly Mark[] {
+function selectSignatures(
+  signatures: readonly DeviceSignature[],
+  options: Options,
+): readonly DeviceSignature[] {
   const types = options.value('types')?.split(',');
   const offset = options.value('offset');
-  return marks.filter(
-    (mark) =>
-      (types === undefined || types.includes(mark.type)) &&
-      (offset === undefined || Number(offset) === mark.offset),
+  return signatures.filter(
+    (signature) =>
+      (types === undefined || types.includes(signature.type)) &&
+      (offset === undefined || Number(offset) === signature.offset),
   );
 }
 
@@ -46,12 +49,17 @@ function refuse(process: Process, path: string, reason: string): undefined {
 }
 
 /** Opens the device. Erasing needs exclusive access, unless it is forced or a dry run. */
-function opened(process: Process, path: string, isErasing: boolean, options: Options): BlockNode | undefined {
+function openDevice(
+  process: Process,
+  path: string,
+  isErasing: boolean,
+  options: Options,
+): BlockNode | undefined {
   const { world } = process.ctx;
   const node = blockNode(world, process.host, normalise(path, process.cwd));
   if (!node) return refuse(process, path, 'No such file or directory');
-  const isAlone = !isErasing || options.has('force') || options.has('no-act');
-  if (!isAlone && isBusy(world, process.host, node.path))
+  const allowsBusy = !isErasing || options.has('force') || options.has('no-act');
+  if (!allowsBusy && isBusy(world, process.host, node.path))
     return refuse(process, path, 'Device or resource busy');
   return node;
 }
@@ -60,19 +68,19 @@ function erase(
   process: Process,
   path: string,
   node: BlockNode,
-  marks: readonly Mark[],
+  signatures: readonly DeviceSignature[],
   options: Options,
 ): void {
   const { ctx, host } = process;
-  for (const { offset, type, bytes } of marks) {
+  for (const { offset, type, bytes } of signatures) {
     const isDone = !options.has('no-act') && node.device !== undefined;
-    if (isDone) tellOverwritten(ctx, host, node.device, offset, offset + bytes.length);
+    if (isDone) emitOverwritten(ctx, host, node.device, offset, offset + bytes.length);
     if (options.has('quiet')) continue;
-    const place = offset.toString(16).padStart(OFFSET_DIGITS, '0');
+    const hexOffset = offset.toString(16).padStart(OFFSET_DIGITS, '0');
     const shown = bytes.map((byte) => byte.toString(16).padStart(2, '0')).join(' ');
-    process.out(`${path}: ${bytes.length} bytes were erased at offset 0x${place} (${type}): ${shown}\n`);
+    process.out(`${path}: ${bytes.length} bytes were erased at offset 0x${hexOffset} (${type}): ${shown}\n`);
   }
-  const hadTable = marks.some(({ type }) => type === 'gpt' || type === 'PMBR');
+  const hadTable = signatures.some(({ type }) => type === 'gpt' || type === 'PMBR');
   if (!hadTable || options.has('no-act') || !node.disk) return;
   const isRead = rereadUnlessBusy(ctx, host, node.disk.device);
   const result = isRead ? 'Success' : 'Device or resource busy';
@@ -80,9 +88,10 @@ function erase(
 }
 
 /** Only the first of the many ZFS signatures is listed. */
-function listRows(node: BlockNode, marks: readonly Mark[]): readonly Row[] {
-  const listed = marks.filter(
-    ({ type }, at) => type !== 'zfs_member' || marks.findIndex((mark) => mark.type === type) === at,
+function listRows(node: BlockNode, signatures: readonly DeviceSignature[]): readonly Row[] {
+  const listed = signatures.filter(
+    ({ type }, at) =>
+      type !== 'zfs_member' || signatures.findIndex((signature) => signature.type === type) === at,
   );
   return listed.map(({ offset, type, uuid, label }) => ({
     cells: [node.name, `0x${offset.toString(16)}`, type, uuid, label],
@@ -90,7 +99,7 @@ function listRows(node: BlockNode, marks: readonly Mark[]): readonly Row[] {
 }
 
 function runWipefs(process: Process): number {
-  const parsed = parseOptions(OPTIONS, process.args, { missing: MISSING.wipefs });
+  const parsed = parseOptions(OPTIONS, process.args, { missing: UNSIMULATED.wipefs });
   if (!parsed.ok || parsed.options.operands.length === 0) {
     const reason = parsed.ok ? 'no device specified' : parsed.message;
     process.err(`wipefs: ${reason}\nTry 'wipefs --help' for more information.\n`);
@@ -101,14 +110,14 @@ function runWipefs(process: Process): number {
   const rows: Row[] = [];
   let exitCode = 0;
   for (const path of options.operands) {
-    const node = opened(process, path, isErasing, options);
+    const node = openDevice(process, path, isErasing, options);
     if (!node) {
       exitCode = 1;
       continue;
     }
-    const marks = meant(marksOn(process.ctx.world, process.host, node), options);
-    if (isErasing) erase(process, path, node, marks, options);
-    else rows.push(...listRows(node, marks));
+    const signatures = selectSignatures(signaturesOn(process.ctx.world, process.host, node), options);
+    if (isErasing) erase(process, path, node, signatures, options);
+    else rows.push(...listRows(node, signatures));
   }
   const hasHeadings = !options.has('noheadings');
   if (rows.length > 0) process.out(columnsTable(COLUMNS, rows, { hasHeadings }));
@@ -119,5 +128,5 @@ export const wipefs: Program = {
   name: 'wipefs',
   directory: '/usr/sbin',
   summary: { de: 'Signaturen auf Geräten zeigen und löschen', en: 'show and erase signatures on devices' },
-  run: (process) => immediate(() => runWipefs(process)),
+  run: (process) => syncProgram(() => runWipefs(process)),
 };

@@ -2,7 +2,7 @@
 import type { World } from '../../../simulator/cluster.ts';
 import { findDisk } from '../../../simulator/hardware/disks.ts';
 import { groupOn } from '../../../simulator/os/disks/logical-volumes.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { Process, Program } from '../../types.ts';
 
 interface OsdVolume {
@@ -78,7 +78,7 @@ export const cephVolume: Program = {
   availability: { role: 'pve' },
   summary: { de: 'Ceph-OSDs und ihre Disks', en: 'Ceph OSDs and their disks' },
   run: (process) =>
-    immediate(() => {
+    syncProgram(() => {
       const [first, second, wanted, ...more] = process.args;
       if (first === 'lvm' && second === 'list' && more.length === 0 && !wanted?.startsWith('-'))
         return list(process, wanted);

@@ -4,11 +4,11 @@ import { setNoout } from '../../../simulator/ceph/settings.ts';
 import type { CephCluster, Pool } from '../../../simulator/ceph/types.ts';
 import type { World } from '../../../simulator/cluster.ts';
 import { Interrupted } from '../../interrupted.ts';
-import type { Process, Program, Run } from '../../types.ts';
+import type { Process, Program, ProgramRun } from '../../types.ts';
 import { connect } from './connect.ts';
 import { spaceText } from './df.ts';
-import { fillText } from './osd-df.ts';
-import { moveOsds } from './osd-move.ts';
+import { osdDfText } from './osd-df.ts';
+import { markOsds } from './osd-move.ts';
 import { checkOsds } from './osd-safety.ts';
 import { poolsText, treeText } from './osd-tables.ts';
 import { applySetting } from './pool-setting.ts';
@@ -48,8 +48,8 @@ const VIEWS: Readonly<Record<string, Show>> = {
           .map((name) => `name: ${name}, metadata pool: ${name}_metadata, data pools: [${name}_data ]\n`)
           .join(''),
   'osd crush rule dump': () => `${JSON.stringify([CRUSH_RULE], null, 4)}\n`,
-  'osd df': ({ kernel }, cluster) => fillText(cluster, kernel.nowMs, false),
-  'osd df tree': ({ kernel }, cluster) => fillText(cluster, kernel.nowMs, true),
+  'osd df': ({ kernel }, cluster) => osdDfText(cluster, kernel.nowMs, false),
+  'osd df tree': ({ kernel }, cluster) => osdDfText(cluster, kernel.nowMs, true),
   'osd ls': (_, { osds }) => osds.map(({ id }) => `${id}\n`).join(''),
   'osd stat': (world, cluster) => `${osdSummary(world, cluster, true).join('\n')}\n`,
   'osd tree': (_, cluster) => treeText(cluster),
@@ -117,7 +117,7 @@ const ACTIONS: readonly Action[] = [
   {
     pattern: /^osd (out|in) (.+)$/,
     run: (process, cluster, [, where, ids = '']) =>
-      moveOsds(process, cluster, where === 'in' ? 'in' : 'out', ids.split(' ')),
+      markOsds(process, cluster, where === 'in' ? 'in' : 'out', ids.split(' ')),
   },
   {
     pattern: /^osd (ok-to-stop|safe-to-destroy)((?: [^-\s]\S*)*)$/,
@@ -142,7 +142,7 @@ function actionOf(command: string): ((process: Process, cluster: CephCluster) =>
   return undefined;
 }
 
-function* run(process: Process): Run {
+function* run(process: Process): ProgramRun {
   const { ctx, host, args, err } = process;
   const command = args.join(' ');
   const act = actionOf(command);

@@ -5,12 +5,12 @@ import type { CephCluster } from '../../../simulator/ceph/types.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     ceph: { readonly sinceMs: number };
   }
 }
 
-const LOOK_EVERY_MS = 1000;
+const POLL_INTERVAL_MS = 1000;
 
 /** Waits for the monitors. Returns undefined after `timeoutMs`, or if the node has no ceph.conf. */
 export function* connect(
@@ -20,10 +20,10 @@ export function* connect(
   const { ctx, host } = process;
   const cluster = cephClusterOf(ctx.world, host);
   if (cluster === undefined || monitorsAnswer(ctx.world, cluster, host)) return cluster;
-  const { sinceMs } = process.memory('ceph', () => ({ kind: 'ceph', sinceMs: ctx.nowMs }));
+  const { sinceMs } = process.ensureState('ceph', () => ({ kind: 'ceph', sinceMs: ctx.nowMs }));
   while (!monitorsAnswer(ctx.world, cluster, host)) {
     if (ctx.nowMs - sinceMs >= timeoutMs) return undefined;
-    yield { for: 'event', ms: LOOK_EVERY_MS };
+    yield { for: 'event', ms: POLL_INTERVAL_MS };
   }
   return cluster;
 }

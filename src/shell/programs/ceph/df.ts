@@ -1,7 +1,7 @@
 /** `ceph df`: raw and per-pool space usage (PGMap.cc). */
 import { availableBytes, usedBytes, usedBytesByOsd } from '../../../simulator/ceph/space.ts';
 import type { CephCluster, Osd, Pool } from '../../../simulator/ceph/types.ts';
-import { bytesOf, countOf } from './numbers.ts';
+import { formatCephBytes, formatCephCount } from './numbers.ts';
 
 const DISK_TITLES = ['CLASS', 'SIZE', 'AVAIL', 'USED', 'RAW USED', '%RAW USED'];
 const POOL_TITLES = ['POOL', 'ID', 'PGS', 'STORED', 'OBJECTS', 'USED', '%USED', 'MAX AVAIL'];
@@ -28,8 +28,8 @@ function diskRow(
 ): readonly string[] {
   const whole = osds.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
   const taken = osds.reduce((sum, { id }) => sum + (usedByOsd.get(id) ?? 0), 0);
-  const used = bytesOf(taken);
-  return [name, bytesOf(whole), bytesOf(whole - taken), used, used, percentOf(taken, whole)];
+  const used = formatCephBytes(taken);
+  return [name, formatCephBytes(whole), formatCephBytes(whole - taken), used, used, percentOf(taken, whole)];
 }
 
 function diskRows(cluster: CephCluster, nowMs: number): readonly (readonly string[])[] {
@@ -47,8 +47,15 @@ function poolRow(cluster: CephCluster, pool: Pool, nowMs: number): readonly stri
   const used = usedBytes(cluster, nowMs, pool);
   const leftBytes = availableBytes(cluster, pool);
   return [
-    ...[name, String(id), String(pgCount), bytesOf(storedBytes), countOf(objects), bytesOf(used)],
-    ...[percentOf(used, used + leftBytes * size), bytesOf(leftBytes)],
+    ...[
+      name,
+      String(id),
+      String(pgCount),
+      formatCephBytes(storedBytes),
+      formatCephCount(objects),
+      formatCephBytes(used),
+    ],
+    ...[percentOf(used, used + leftBytes * size), formatCephBytes(leftBytes)],
   ];
 }
 

@@ -1,6 +1,6 @@
 /** Numbers as Ceph's programs write them (include/types.h, common/Formatter, common/ceph_time.cc). */
 
-const LONGEST = 7;
+const MAX_WIDTH = 7;
 
 function scaled(value: number, base: number, units: readonly string[]): string {
   let unit = 0;
@@ -9,15 +9,15 @@ function scaled(value: number, base: number, units: readonly string[]): string {
   const word = units[unit] ?? '';
   if (Number.isInteger(shown)) return `${shown}${word}`;
   const texts = [2, 1, 0].map((digits) => `${shown.toFixed(digits)}${word}`);
-  return texts.find((text) => text.length <= LONGEST) ?? texts.at(-1) ?? '';
+  return texts.find((text) => text.length <= MAX_WIDTH) ?? texts.at(-1) ?? '';
 }
 
 /** `3.9 GiB` */
-export function bytesOf(value: number): string {
+export function formatCephBytes(value: number): string {
   return scaled(Math.round(value), 1024, [' B', ' KiB', ' MiB', ' GiB', ' TiB', ' PiB']);
 }
 
 /** `1.02k` */
-export function countOf(value: number): string {
+export function formatCephCount(value: number): string {
   return scaled(value, 1000, ['', 'k', 'M', 'G', 'T', 'P']);
 }

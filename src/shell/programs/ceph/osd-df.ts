@@ -2,7 +2,7 @@
 import { groupStates } from '../../../simulator/ceph/groups.ts';
 import { usedBytesByOsd } from '../../../simulator/ceph/space.ts';
 import type { CephCluster, Osd } from '../../../simulator/ceph/types.ts';
-import { bytesOf } from './numbers.ts';
+import { formatCephBytes } from './numbers.ts';
 import { bucketsOf, crushTable, NAME_TITLE, reweightText, weightText } from './osd-tables.ts';
 
 const TITLES = [
@@ -10,7 +10,7 @@ const TITLES = [
   ...['%USE', 'VAR', 'PGS', 'STATUS'],
 ];
 
-interface Fill {
+interface Usage {
   readonly wholeBytes: number;
   readonly usedBytes: number;
   /** In percent. */
@@ -18,7 +18,7 @@ interface Fill {
 }
 
 /** Combined usage of these OSDs, ignoring those that are out. */
-function fillOf(osds: readonly Osd[], used: ReadonlyMap<number, number>): Fill {
+function usageOf(osds: readonly Osd[], used: ReadonlyMap<number, number>): Usage {
   const inside = osds.filter(({ isIn }) => isIn);
   const wholeBytes = inside.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
   const usedBytes = inside.reduce((sum, { id }) => sum + (used.get(id) ?? 0), 0);
@@ -26,43 +26,61 @@ function fillOf(osds: readonly Osd[], used: ReadonlyMap<number, number>): Fill {
 }
 
 /** Formats with two decimals, or as 0 below 0.01. */
-function shortly(value: number): string {
+function twoDecimals(value: number): string {
   return value < 0.01 ? '0' : value.toFixed(2);
 }
 
-function fillCells({ wholeBytes, usedBytes, share }: Fill): readonly string[] {
-  const used = bytesOf(usedBytes);
-  const none = bytesOf(0);
-  return [bytesOf(wholeBytes), used, used, none, none, bytesOf(wholeBytes - usedBytes), shortly(share)];
+function usageCells({ wholeBytes, usedBytes, share }: Usage): readonly string[] {
+  const used = formatCephBytes(usedBytes);
+  const none = formatCephBytes(0);
+  return [
+    formatCephBytes(wholeBytes),
+    used,
+    used,
+    none,
+    none,
+    formatCephBytes(wholeBytes - usedBytes),
+    twoDecimals(share),
+  ];
 }
 
 /** Output of `ceph osd df` and `ceph osd df tree`. */
-export function fillText(cluster: CephCluster, nowMs: number, isTree: boolean): string {
+export function osdDfText(cluster: CephCluster, nowMs: number, isTree: boolean): string {
   const used = usedBytesByOsd(cluster, nowMs);
-  const total = fillOf(cluster.osds, used);
-  const variance = ({ share }: Fill) => (total.share === 0 ? 1 : share / total.share);
+  const total = usageOf(cluster.osds, used);
+  const variance = ({ share }: Usage) => (total.share === 0 ? 1 : share / total.share);
   const groups = groupStates(cluster);
   const osdRow = (osd: Osd) => {
-    const own = fillOf([osd], used);
+    const own = usageOf([osd], used);
     const count = groups.filter(({ acting }) => acting.includes(osd.id)).length;
     return [
-      ...[String(osd.id), osd.deviceClass, weightText([osd]), reweightText(osd), ...fillCells(own)],
-      ...[shortly(variance(own)), String(count), osd.isUp ? 'up' : 'down'],
+      ...[String(osd.id), osd.deviceClass, weightText([osd]), reweightText(osd), ...usageCells(own)],
+      ...[twoDecimals(variance(own)), String(count), osd.isUp ? 'up' : 'down'],
       ...(isTree ? [`        osd.${osd.id}`] : []),
     ];
   };
   const { root, hosts } = bucketsOf(cluster);
   const bucketRow = ({ id, name, osds }: typeof root) => {
-    const own = fillOf(osds, used);
-    return [String(id), '', weightText(osds), '-', ...fillCells(own), shortly(variance(own)), '-', '', name];
+    const own = usageOf(osds, used);
+    return [
+      String(id),
+      '',
+      weightText(osds),
+      '-',
+      ...usageCells(own),
+      twoDecimals(variance(own)),
+      '-',
+      '',
+      name,
+    ];
   };
   const rows = hosts.flatMap((host) => [...(isTree ? [bucketRow(host)] : []), ...host.osds.map(osdRow)]);
   const table = crushTable(isTree ? [...TITLES, NAME_TITLE] : TITLES, [
     ...(isTree ? [bucketRow(root)] : []),
     ...rows,
-    ['', '', '', 'TOTAL', ...fillCells(total)],
+    ['', '', '', 'TOTAL', ...usageCells(total)],
   ]);
-  const inside = cluster.osds.filter(({ isIn }) => isIn).map((osd) => fillOf([osd], used));
+  const inside = cluster.osds.filter(({ isIn }) => isIn).map((osd) => usageOf([osd], used));
   return (
     table +
     spreadLine(
@@ -79,5 +97,5 @@ function spreadLine(factors: readonly number[], distances: readonly number[]): s
   const squares = distances.reduce((sum, distance) => sum + distance * distance, 0);
   const deviation = distances.length === 0 ? 0 : Math.sqrt(squares / distances.length);
   const [least, most] = factors.length === 0 ? [0, 0] : [Math.min(...factors), Math.max(...factors)];
-  return `MIN/MAX VAR: ${shortly(least)}/${shortly(most)}  STDDEV: ${shortly(deviation)}\n`;
+  return `MIN/MAX VAR: ${twoDecimals(least)}/${twoDecimals(most)}  STDDEV: ${twoDecimals(deviation)}\n`;
 }

@@ -1,5 +1,5 @@
 /** `ceph osd out` and `ceph osd in`. */
-import { takeIn, takeOut } from '../../../simulator/ceph/osd-changes.ts';
+import { markInManually, markOutManually } from '../../../simulator/ceph/osd-changes.ts';
 import type { CephCluster } from '../../../simulator/ceph/types.ts';
 import type { Process } from '../../types.ts';
 import { parseOsdIds } from './osd-ids.ts';
@@ -7,16 +7,16 @@ import { parseOsdIds } from './osd-ids.ts';
 const EINVAL = 22;
 
 /** Marks one OSD in or out and returns the monitors' message. */
-function moveOne({ ctx }: Process, cluster: CephCluster, where: 'in' | 'out', id: number): string {
+function markOsd({ ctx }: Process, cluster: CephCluster, where: 'in' | 'out', id: number): string {
   const osd = cluster.osds.find((other) => other.id === id);
   if (osd === undefined) return `osd.${id} does not exist. `;
   if (osd.isIn === (where === 'in')) return `osd.${id} is already ${where}. `;
-  (where === 'in' ? takeIn : takeOut)(ctx, cluster, osd);
+  (where === 'in' ? markInManually : markOutManually)(ctx, cluster, osd);
   return `marked ${where} osd.${id}. `;
 }
 
 /** Marks OSDs in or out, given as `0` or `osd.0`. Returns the exit code. */
-export function moveOsds(
+export function markOsds(
   process: Process,
   cluster: CephCluster,
   where: 'in' | 'out',
@@ -27,6 +27,6 @@ export function moveOsds(
     process.err(`Error EINVAL: Expected option value to be integer, got '${ids}'invalid osd id-1\n`);
     return EINVAL;
   }
-  process.err(`${ids.map((id) => moveOne(process, cluster, where, id)).join('')}\n`);
+  process.err(`${ids.map((id) => markOsd(process, cluster, where, id)).join('')}\n`);
   return 0;
 }

@@ -3,10 +3,10 @@ import { cephClusterOf } from '../../../simulator/ceph/config.ts';
 import { imagesOf } from '../../../simulator/ceph/images.ts';
 import type { RbdImage } from '../../../simulator/ceph/types.ts';
 import { byteLength } from '../../../simulator/os/files/content.ts';
-import type { Process, Program, Run } from '../../types.ts';
+import type { Process, Program, ProgramRun } from '../../types.ts';
 import { type OptionSpec, parseOptions } from '../options.ts';
 import { connect } from './connect.ts';
-import { bytesOf } from './numbers.ts';
+import { formatCephBytes } from './numbers.ts';
 
 /** `client_mount_timeout` */
 const TIMEOUT_MS = 300_000;
@@ -25,7 +25,7 @@ function rowsOf({
   writer,
 }: RbdImage): readonly (readonly string[])[] {
   const origin = parent === undefined ? '' : `${pool}/${parent}`;
-  const size = (bytes: string) => bytesOf(byteLength(bytes));
+  const size = (bytes: string) => formatCephBytes(byteLength(bytes));
   return [
     [name, size(content), origin, '2', '', writer ? 'excl' : ''],
     ...snapshots.map((snapshot) => [`${name}@${snapshot.name}`, size(snapshot.content), origin, '2', '', '']),
@@ -48,10 +48,10 @@ const OPTIONS: readonly OptionSpec[] = [
   { name: 'pool', short: 'p', long: 'pool', argument: 'required' },
 ];
 
-function* run(process: Process): Run {
+function* run(process: Process): ProgramRun {
   const { ctx, host, args, out, err } = process;
   const parsed = parseOptions(OPTIONS, args);
-  const [command = '', place] = parsed.ok ? parsed.options.operands : [];
+  const [command = '', poolOperand] = parsed.ok ? parsed.options.operands : [];
   if (!parsed.ok || !['ls', 'list'].includes(command)) {
     err(`rbd ${args.join(' ')}: not simulated yet\n`);
     return 1;
@@ -65,7 +65,7 @@ function* run(process: Process): Run {
     err("rbd: couldn't connect to the cluster!\n");
     return 1;
   }
-  const name = place ?? parsed.options.value('pool') ?? 'rbd';
+  const name = poolOperand ?? parsed.options.value('pool') ?? 'rbd';
   if (!cluster.pools.some((pool) => pool.name === name)) {
     err(`rbd: error opening pool '${name}': (2) No such file or directory\n`);
     err('rbd: listing images failed: (2) No such file or directory\n');

@@ -4,11 +4,11 @@ import { RECOVERY_OBJECTS_PER_SECOND } from '../../../simulator/ceph/copies.ts';
 import { offlineFileSystems } from '../../../simulator/ceph/file-system.ts';
 import { copiesText } from '../../../simulator/ceph/group-health.ts';
 import { groupStates, ioState } from '../../../simulator/ceph/groups.ts';
-import { healthChecks, healthWord } from '../../../simulator/ceph/health.ts';
-import { heardHosts } from '../../../simulator/ceph/reach.ts';
+import { healthChecks, healthStatus } from '../../../simulator/ceph/health.ts';
+import { reachableHosts } from '../../../simulator/ceph/reach.ts';
 import { totalBytes, usedBytes } from '../../../simulator/ceph/space.ts';
 import type { CephCluster, CephWorld } from '../../../simulator/ceph/types.ts';
-import { bytesOf, countOf } from './numbers.ts';
+import { formatCephBytes, formatCephCount } from './numbers.ts';
 
 const OBJECT_BYTES = 4 * 2 ** 20;
 /** Where the values of the section `data` begin. */
@@ -64,10 +64,10 @@ function volumesLine(world: CephWorld, cluster: CephCluster): string {
 
 function services(world: CephWorld, cluster: CephCluster): readonly string[] {
   const ageSince = (ms: number) => ageOf(world.kernel.nowMs - ms);
-  const servers = heardHosts(world, cluster, cluster.metadataServers).length;
+  const servers = reachableHosts(world, cluster, cluster.metadataServers).length;
   return [
     monitorLine(cluster, ageSince(cluster.quorumSinceMs)),
-    managerLine(heardHosts(world, cluster, cluster.managers), ageSince(cluster.managerSinceMs)),
+    managerLine(reachableHosts(world, cluster, cluster.managers), ageSince(cluster.managerSinceMs)),
     ...(cluster.metadataServers.length > 0 ? [metadataLine(cluster.fileSystems.length, servers)] : []),
     ...osdSummary(world, cluster, false).map((line, at) => `${at === 0 ? 'osd:' : '    '} ${line}`),
   ];
@@ -104,8 +104,8 @@ function data(world: CephWorld, cluster: CephCluster): readonly string[] {
   return [
     ...(fileSystems.length > 0 ? [volumesLine(world, cluster)] : []),
     `pools:   ${pools.length} pools, ${groups} pgs`,
-    `objects: ${countOf(sum(pools.map(({ objects }) => objects)))} objects, ${bytesOf(sum(pools.map(({ storedBytes }) => storedBytes)))}`,
-    `usage:   ${bytesOf(used)} used, ${bytesOf(whole - used)} / ${bytesOf(whole)} avail`,
+    `objects: ${formatCephCount(sum(pools.map(({ objects }) => objects)))} objects, ${formatCephBytes(sum(pools.map(({ storedBytes }) => storedBytes)))}`,
+    `usage:   ${formatCephBytes(used)} used, ${formatCephBytes(whole - used)} / ${formatCephBytes(whole)} avail`,
     `pgs:     ${first}`.trimEnd(),
     ...others.map((line) => VALUE_COLUMN.slice(4) + line),
   ];
@@ -117,9 +117,13 @@ function traffic(cluster: CephCluster): readonly string[] {
   const recovered = recovering * RECOVERY_OBJECTS_PER_SECOND;
   return [
     ...(written > 0 && ioState(cluster) === 'flows'
-      ? [`client:   ${bytesOf(written * OBJECT_BYTES)}/s wr, 0 op/s rd, ${countOf(written)} op/s wr`]
+      ? [
+          `client:   ${formatCephBytes(written * OBJECT_BYTES)}/s wr, 0 op/s rd, ${formatCephCount(written)} op/s wr`,
+        ]
       : []),
-    ...(recovered > 0 ? [`recovery: ${bytesOf(recovered * OBJECT_BYTES)}/s, ${recovered} objects/s`] : []),
+    ...(recovered > 0
+      ? [`recovery: ${formatCephBytes(recovered * OBJECT_BYTES)}/s, ${recovered} objects/s`]
+      : []),
   ];
 }
 
@@ -129,7 +133,7 @@ export function statusText(world: CephWorld, cluster: CephCluster): string {
   const summaries = checks.map(({ summary }) => `        ${summary}`);
   const io = traffic(cluster);
   return [
-    section('cluster', [`id:     ${cluster.fsid}`, `health: ${healthWord(checks)}`, ...summaries]),
+    section('cluster', [`id:     ${cluster.fsid}`, `health: ${healthStatus(checks)}`, ...summaries]),
     section('services', services(world, cluster)),
     section('data', data(world, cluster)),
     io.length > 0 ? section('io', io) : '',
@@ -140,7 +144,7 @@ export function statusText(world: CephWorld, cluster: CephCluster): string {
 export function healthText(world: CephWorld, cluster: CephCluster, isDetailed: boolean): string {
   const checks = healthChecks(world, cluster);
   if (checks.length === 0) return 'HEALTH_OK\n';
-  const first = `${healthWord(checks)} ${checks.map(({ summary }) => summary).join('; ')}\n`;
+  const first = `${healthStatus(checks)} ${checks.map(({ summary }) => summary).join('; ')}\n`;
   const details = checks.map(
     ({ code, isError, summary, details: lines }) =>
       `[${isError ? 'ERR' : 'WRN'}] ${code}: ${summary}\n${lines.map((line) => `    ${line}\n`).join('')}`,

@@ -2,16 +2,16 @@
 
 import { isEndless } from '../../devices.ts';
 import { readFile, realPath } from '../../files.ts';
-import { COST, spend } from '../../limits.ts';
-import type { MemoryOf } from '../../memory.ts';
+import { COST, chargeWork } from '../../limits.ts';
+import type { ProgramStateOf } from '../../memory.ts';
 import { charactersOf } from '../../plain-text.ts';
 import { strerror } from '../../strerror.ts';
-import type { Process, Run } from '../../types.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import type { Options } from '../options.ts';
 import { gnuProgram, warn } from './gnu.ts';
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     cat: {
       /** Index of the current file. */
       index: number;
@@ -30,9 +30,9 @@ const FLOOD_MS = 100;
 /** Numbers lines and marks their ends, keeping its state across files. */
 class LineMarker {
   readonly #options: Options;
-  readonly #memory: MemoryOf<'cat'>;
+  readonly #memory: ProgramStateOf<'cat'>;
 
-  constructor(options: Options, memory: MemoryOf<'cat'>) {
+  constructor(options: Options, memory: ProgramStateOf<'cat'>) {
     this.#options = options;
     this.#memory = memory;
   }
@@ -52,7 +52,7 @@ class LineMarker {
   }
 
   #markLine(line: string): string {
-    spend(COST.line);
+    chargeWork(COST.line);
     const options = this.#options;
     const memory = this.#memory;
     const isBlank = memory.isLineStart && line === '\n';
@@ -70,16 +70,16 @@ class LineMarker {
   }
 }
 
-function* copyInput(process: Process, marker: LineMarker): Run {
+function* copyInput(process: Process, marker: LineMarker): ProgramRun {
   for (let text = yield* process.readSome(); text !== null; text = yield* process.readSome()) {
     process.out(marker.mark(text));
   }
   return 0;
 }
 
-function* copyFile(process: Process, name: string, marker: LineMarker): Run {
+function* copyFile(process: Process, name: string, marker: LineMarker): ProgramRun {
   const path = realPath(process, name);
-  if (marker.isPlain && process.shareOut(name)) return 0;
+  if (marker.isPlain && process.cloneToStdout(name)) return 0;
   for (;;) {
     const text = readFile(process, name);
     if (!text.ok) {
@@ -88,7 +88,7 @@ function* copyFile(process: Process, name: string, marker: LineMarker): Run {
     }
     process.out(marker.mark(text.value));
     if (!path.ok || !isEndless(path.value) || !process.isTty) return 0;
-    process.forget();
+    process.discardState();
     yield { for: 'time', ms: FLOOD_MS };
   }
 }
@@ -109,7 +109,7 @@ export const cat = gnuProgram(
     ],
   },
   function* (process, options) {
-    const memory = process.memory('cat', () => ({
+    const memory = process.ensureState('cat', () => ({
       kind: 'cat',
       index: 0,
       exitCode: 0,

@@ -2,7 +2,7 @@
 import { byteLength, sliceContent } from '../../../simulator/os/files/content.ts';
 import { bytesOf } from '../../../simulator/os/files/content-bytes.ts';
 import { countLines } from '../../../simulator/os/files/content-text.ts';
-import { Failure, gnuProgram, missingOperand, warn } from './gnu.ts';
+import { GnuError, gnuProgram, missingOperand, warn } from './gnu.ts';
 import { readInput } from './input.ts';
 import { parseSize } from './sizes.ts';
 
@@ -46,7 +46,7 @@ export const cmp = gnuProgram(
     if (one === undefined) throw missingOperand('cmp', TROUBLE);
     const limited = options.value('bytes');
     const limit = limited === undefined ? Number.POSITIVE_INFINITY : parseSize(limited);
-    if (limit === undefined) throw new Failure(`invalid --bytes value '${limited}'`, TROUBLE);
+    if (limit === undefined) throw new GnuError(`invalid --bytes value '${limited}'`, TROUBLE);
     const contents: string[] = [];
     for (const [index, name] of [one, other].entries()) {
       const input = yield* readInput(process, name, index === 0);

@@ -16,16 +16,16 @@ import {
 import { strerror } from '../../strerror.ts';
 import type { Process, Program } from '../../types.ts';
 import type { Options } from '../options.ts';
-import { Failure, promptProgram, quoted, warn } from './gnu.ts';
+import { GnuError, quoted, syncGnuProgram, warn } from './gnu.ts';
 
-const MORE = (name: string) => `\nTry '${name} --help' for more information.`;
+const helpHint = (name: string) => `\nTry '${name} --help' for more information.`;
 
 interface Pair {
   readonly from: string;
   readonly to: string;
 }
 
-function lastName(path: string): string {
+function baseName(path: string): string {
   return splitPath(path.replace(/(?<=.)\/+$/, '')).name;
 }
 
@@ -35,17 +35,17 @@ function pairs(process: Process, name: string, options: Options): Pair[] {
   const operands = into === undefined ? options.operands : [...options.operands, into];
   const target = operands.at(-1);
   const sources = operands.slice(0, -1);
-  if (target === undefined) throw new Failure(`missing file operand${MORE(name)}`);
+  if (target === undefined) throw new GnuError(`missing file operand${helpHint(name)}`);
   if (sources.length === 0)
-    throw new Failure(`missing destination file operand after ${quoted(target)}${MORE(name)}`);
+    throw new GnuError(`missing destination file operand after ${quoted(target)}${helpHint(name)}`);
   const isInto = isDirectory(process, target) && !options.has('no-target-directory');
   if (!isInto && sources.length > 1)
-    throw new Failure(
+    throw new GnuError(
       `target ${quoted(target)}: ${statFile(process, target).ok ? 'Not a directory' : 'No such file or directory'}`,
     );
   return sources.map((from) => ({
     from,
-    to: isInto ? `${target.replace(/(?<=.)\/+$/, '')}/${lastName(from)}` : target,
+    to: isInto ? `${target.replace(/(?<=.)\/+$/, '')}/${baseName(from)}` : target,
   }));
 }
 
@@ -102,8 +102,8 @@ function copyOne(process: Process, pair: Pair, options: Options): boolean {
     const linked = linkFile(process, stat.value.content, to);
     if (!linked.ok) return fail(`cannot create symbolic link ${quoted(to)}: ${strerror(linked.errno)}`);
   } else {
-    const complaint = copyContent(process, pair, options);
-    if (complaint !== undefined) return fail(complaint);
+    const errorText = copyContent(process, pair, options);
+    if (errorText !== undefined) return fail(errorText);
   }
   if (options.has('verbose')) process.out(`${quoted(from)} -> ${quoted(to)}\n`);
   return true;
@@ -126,7 +126,7 @@ function copyContent(process: Process, { from, to }: Pair, options: Options): st
   return written.ok ? undefined : `error writing ${quoted(to)}: ${strerror(written.errno)}`;
 }
 
-export const cp = promptProgram(
+export const cp = syncGnuProgram(
   {
     name: 'cp',
     synopsis: '[OPTION]... SOURCE... DEST',
@@ -177,7 +177,7 @@ function moveOne(process: Process, pair: Pair, options: Options): boolean {
   return true;
 }
 
-export const mv = promptProgram(
+export const mv = syncGnuProgram(
   {
     name: 'mv',
     synopsis: '[OPTION]... SOURCE... DEST',
@@ -219,7 +219,7 @@ function linkOne(process: Process, { from, to }: Pair, options: Options): boolea
   return linked.ok;
 }
 
-export const ln: Program = promptProgram(
+export const ln: Program = syncGnuProgram(
   {
     name: 'ln',
     synopsis: '[OPTION]... TARGET LINK_NAME',
@@ -238,7 +238,7 @@ export const ln: Program = promptProgram(
     const [only] = options.operands;
     const all =
       options.operands.length === 1 && only !== undefined
-        ? [{ from: only, to: lastName(only) }]
+        ? [{ from: only, to: baseName(only) }]
         : pairs(process, 'ln', options);
     return all.map((pair) => linkOne(process, pair, options)).every(Boolean) ? 0 : 1;
   },

@@ -2,36 +2,36 @@
 
 import { byteLength, joinContent, piecesOf, sliceContent } from '../../../simulator/os/files/content.ts';
 import { expanded } from '../../../simulator/os/files/content-text.ts';
-import { COST, spend } from '../../limits.ts';
+import { COST, chargeWork } from '../../limits.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
 import type { Options } from '../options.ts';
 import { unescapeText } from '../printf.ts';
-import { Failure, gnuProgram, quoted, warn } from './gnu.ts';
+import { GnuError, gnuProgram, quoted, warn } from './gnu.ts';
 import { linesOf, readInputs } from './input.ts';
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     tr: { held: string; last: string };
   }
 }
 
 type Range = readonly [first: number, last: number];
 
-const MORE = (name: string) => `\nTry '${name} --help' for more information.`;
+const helpHint = (name: string) => `\nTry '${name} --help' for more information.`;
 
 function parseList(text: string, kind: string): Range[] {
   return text.split(/[,\s]/).map((part) => {
     const match = /^(\d*)(-?)(\d*)$/.exec(part);
     const [, first = '', dash = '', last = ''] = match ?? [];
     if (!match || (first === '' && last === ''))
-      throw new Failure(`invalid ${kind} value ${quoted(part)}${MORE('cut')}`);
+      throw new GnuError(`invalid ${kind} value ${quoted(part)}${helpHint('cut')}`);
     if (first === '0')
-      throw new Failure(
-        `${kind === 'field' ? 'fields' : 'byte/character positions'} are numbered from 1${MORE('cut')}`,
+      throw new GnuError(
+        `${kind === 'field' ? 'fields' : 'byte/character positions'} are numbered from 1${helpHint('cut')}`,
       );
     const from = first === '' ? 1 : Number(first);
     const to = dash === '' ? from : last === '' ? Number.POSITIVE_INFINITY : Number(last);
-    if (to < from) throw new Failure(`invalid decreasing range${MORE('cut')}`);
+    if (to < from) throw new GnuError(`invalid decreasing range${helpHint('cut')}`);
     return [from, to] as const;
   });
 }
@@ -72,10 +72,10 @@ export const cut = gnuProgram(
     const lists = ['bytes', 'characters', 'fields'].filter((name) => options.has(name));
     const [kind] = lists;
     if (kind === undefined)
-      throw new Failure(`you must specify a list of bytes, characters, or fields${MORE('cut')}`);
-    if (lists.length > 1) throw new Failure(`only one list may be specified${MORE('cut')}`);
+      throw new GnuError(`you must specify a list of bytes, characters, or fields${helpHint('cut')}`);
+    if (lists.length > 1) throw new GnuError(`only one list may be specified${helpHint('cut')}`);
     if ([...(options.value('delimiter') ?? 'x')].length !== 1) {
-      throw new Failure(`the delimiter must be a single character${MORE('cut')}`);
+      throw new GnuError(`the delimiter must be a single character${helpHint('cut')}`);
     }
     const ranges = parseList(
       options.value(kind) ?? '',
@@ -119,7 +119,7 @@ function expandSet(text: string): string[] {
     }
     const [from, to] = [first.codePointAt(0) ?? 0, last.codePointAt(0) ?? 0];
     if (to < from)
-      throw new Failure(
+      throw new GnuError(
         `range-endpoints of ${quoted(`${first}-${last}`)} are in reverse collating sequence order`,
       );
     for (let code = from; code <= to; code++) set.push(String.fromCodePoint(code));
@@ -136,11 +136,11 @@ function* streamText(
   process: Process,
   translate: (text: string, before: string) => string,
 ): Generator<Wait, void, Resume> {
-  const memory = process.memory('tr', () => ({ kind: 'tr', held: '', last: '' }));
+  const memory = process.ensureState('tr', () => ({ kind: 'tr', held: '', last: '' }));
   for (;;) {
     const part = yield* process.readSome(PART_BYTES);
     const text = joinContent(memory.held, part ?? '');
-    spend(byteLength(text) * 4 * COST.scannedCharacter);
+    chargeWork(byteLength(text) * 4 * COST.scannedCharacter);
     const last = piecesOf(text).at(-1);
     const cutBytes = part !== null && last?.kind === 'raw' ? last.bytes : 0;
     memory.held = sliceContent(text, byteLength(text) - cutBytes);
@@ -154,11 +154,11 @@ function* streamText(
 /** Returns a function that translates one chunk. `before` is the last character written. */
 function translator(options: Options): (text: string, before: string) => string {
   const [first, second] = options.operands;
-  if (first === undefined) throw new Failure(`missing operand${MORE('tr')}`);
+  if (first === undefined) throw new GnuError(`missing operand${helpHint('tr')}`);
   const isDeleting = options.has('delete');
   if (second === undefined && !isDeleting && !options.has('squeeze-repeats')) {
-    throw new Failure(
-      `missing operand after ${quoted(first)}\nTwo strings must be given when translating.${MORE('tr')}`,
+    throw new GnuError(
+      `missing operand after ${quoted(first)}\nTwo strings must be given when translating.${helpHint('tr')}`,
     );
   }
   const from = expandSet(first);
@@ -197,7 +197,7 @@ export const tr = gnuProgram(
   function* (process, options) {
     const translate = translator(options);
     const extra = options.operands[2];
-    if (extra !== undefined) throw new Failure(`extra operand ${quoted(extra)}${MORE('tr')}`);
+    if (extra !== undefined) throw new GnuError(`extra operand ${quoted(extra)}${helpHint('tr')}`);
     yield* streamText(process, translate);
     return 0;
   },

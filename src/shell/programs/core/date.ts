@@ -5,9 +5,9 @@ import { statFile } from '../../files.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { strerror } from '../../strerror.ts';
 import { formatDate, parseDate } from './dates.ts';
-import { extraOperand, Failure, promptProgram, quoted } from './gnu.ts';
+import { extraOperand, GnuError, quoted, syncGnuProgram } from './gnu.ts';
 
-export const date = promptProgram(
+export const date = syncGnuProgram(
   {
     name: 'date',
     synopsis: '[OPTION]... [+FORMAT]',
@@ -31,20 +31,20 @@ export const date = promptProgram(
     if (extra !== undefined) throw extraOperand('date', extra);
     if (options.has('set') && !process.container) throw new NotSimulated('--set');
     if (/%[-_0^]?\d/.test(format?.replaceAll('%%', '') ?? '')) throw new NotSimulated('with a field width');
-    if (options.has('set')) throw new Failure('cannot set date: Operation not permitted');
+    if (options.has('set')) throw new GnuError('cannot set date: Operation not permitted');
     let epochMs: number | undefined = now;
     const text = options.value('date');
     if (text !== undefined) epochMs = parseDate(process, text, now, timezone);
     if (epochMs === undefined || !Number.isFinite(epochMs) || Math.abs(epochMs) > 8e15) {
-      throw new Failure(`invalid date ${quoted(text ?? '')}`);
+      throw new GnuError(`invalid date ${quoted(text ?? '')}`);
     }
     const reference = options.value('reference');
     if (reference !== undefined) {
       const stat = statFile(process, reference);
-      if (!stat.ok) throw new Failure(`${reference}: ${strerror(stat.errno)}`);
+      if (!stat.ok) throw new GnuError(`${reference}: ${strerror(stat.errno)}`);
       epochMs = startEpochMs + stat.value.modifiedAtMs;
     }
-    if (format !== undefined && !format.startsWith('+')) throw new Failure(`invalid date ${quoted(format)}`);
+    if (format !== undefined && !format.startsWith('+')) throw new GnuError(`invalid date ${quoted(format)}`);
     const precision = options.value('iso-8601') ?? options.value('rfc-3339');
     const preset = options.has('rfc-email')
       ? '%a, %d %b %Y %H:%M:%S %z'

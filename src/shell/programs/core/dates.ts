@@ -1,6 +1,12 @@
 /** Formats and parses dates as `date` does, in a host's time zone. */
 
-import { breakDown, offsetText, timezoneOf, two, type WallTime } from '../../../simulator/os/wall-clock.ts';
+import {
+  offsetText,
+  timezoneOf,
+  toWallTime,
+  twoDigits,
+  type WallTime,
+} from '../../../simulator/os/wall-clock.ts';
 import type { Process } from '../../types.ts';
 
 const MONTHS = [
@@ -28,7 +34,7 @@ interface Moment extends WallTime {
 }
 
 function momentOf(epochMs: number, timezone: string): Moment {
-  const wall = breakDown(epochMs, timezone);
+  const wall = toWallTime(epochMs, timezone);
   const midnight = Date.UTC(wall.year, wall.month - 1, wall.day);
   return {
     ...wall,
@@ -42,7 +48,7 @@ function momentOf(epochMs: number, timezone: string): Moment {
 function isoWeek(moment: Moment): { week: number; year: number } {
   const monday = (moment.weekdayNumber + 6) % 7;
   const thursday = Date.UTC(moment.year, moment.month - 1, moment.day) + (3 - monday) * DAY_MS;
-  const year = Number(breakDown(thursday, 'UTC').year);
+  const year = Number(toWallTime(thursday, 'UTC').year);
   return { year, week: Math.floor((thursday - Date.UTC(year, 0, 1)) / DAY_MS / 7) + 1 };
 }
 
@@ -52,21 +58,21 @@ const FIELDS: Readonly<Record<string, (moment: Moment) => string>> = {
   b: (m) => (MONTHS[m.month - 1] ?? '').slice(0, 3),
   B: (m) => MONTHS[m.month - 1] ?? '',
   c: (m) => expand(m, '%a %d %b %Y %r %Z'),
-  C: (m) => two(Math.floor(m.year / 100)),
-  d: (m) => two(m.day),
+  C: (m) => twoDigits(Math.floor(m.year / 100)),
+  d: (m) => twoDigits(m.day),
   D: (m) => expand(m, '%m/%d/%y'),
   e: (m) => String(m.day).padStart(2),
   F: (m) => expand(m, '%Y-%m-%d'),
-  g: (m) => two(isoWeek(m).year % 100),
+  g: (m) => twoDigits(isoWeek(m).year % 100),
   G: (m) => String(isoWeek(m).year),
   h: (m) => (MONTHS[m.month - 1] ?? '').slice(0, 3),
-  H: (m) => two(m.hour),
-  I: (m) => two(m.hour % 12 || 12),
+  H: (m) => twoDigits(m.hour),
+  I: (m) => twoDigits(m.hour % 12 || 12),
   j: (m) => String(m.dayOfYear).padStart(3, '0'),
   k: (m) => String(m.hour).padStart(2),
   l: (m) => String(m.hour % 12 || 12).padStart(2),
-  m: (m) => two(m.month),
-  M: (m) => two(m.minute),
+  m: (m) => twoDigits(m.month),
+  M: (m) => twoDigits(m.minute),
   n: () => '\n',
   N: (m) =>
     String(((m.epochMs % 1000) + 1000) % 1000)
@@ -78,15 +84,15 @@ const FIELDS: Readonly<Record<string, (moment: Moment) => string>> = {
   r: (m) => expand(m, '%I:%M:%S %p'),
   R: (m) => expand(m, '%H:%M'),
   s: (m) => String(Math.floor(m.epochMs / 1000)),
-  S: (m) => two(m.second),
+  S: (m) => twoDigits(m.second),
   t: () => '\t',
   T: (m) => expand(m, '%H:%M:%S'),
   u: (m) => String(m.weekdayNumber || 7),
-  V: (m) => two(isoWeek(m).week),
+  V: (m) => twoDigits(isoWeek(m).week),
   w: (m) => String(m.weekdayNumber),
   x: (m) => expand(m, '%m/%d/%Y'),
   X: (m) => expand(m, '%r'),
-  y: (m) => two(m.year % 100),
+  y: (m) => twoDigits(m.year % 100),
   Y: (m) => String(m.year),
   z: (m) => offsetText(m.offsetMinutes),
   Z: (m) => m.zone,
@@ -157,8 +163,8 @@ export function parseDate(
     Number(minute),
     Number(second),
   );
-  if (breakDown(asUtc, 'UTC').day !== Number(day) || Number(minute) > 59) return undefined;
+  if (toWallTime(asUtc, 'UTC').day !== Number(day) || Number(minute) > 59) return undefined;
   if (zone !== undefined) return asUtc;
-  const offset = breakDown(asUtc, timezone ?? timezoneOf(process.ctx.world, process.host)).offsetMinutes;
+  const offset = toWallTime(asUtc, timezone ?? timezoneOf(process.ctx.world, process.host)).offsetMinutes;
   return asUtc - offset * 60_000;
 }

@@ -6,7 +6,7 @@ import { bootDisk } from '../../../simulator/guests/vm-boot.ts';
 import { vmTree } from '../../../simulator/guests/vm-files.ts';
 import { diskMounts, ext4Space, mountSpace } from '../../../simulator/os/disks/disk-file-systems.ts';
 import { rootSpace } from '../../../simulator/os/files/local-space.ts';
-import type { Bind, DiskMount } from '../../../simulator/os/types.ts';
+import type { BindMount, DiskMount } from '../../../simulator/os/types.ts';
 import { isMounted } from '../../../simulator/pmxcfs/cluster-link.ts';
 import { usedBytes } from '../../../simulator/pmxcfs/database.ts';
 import { isBelowMountPoint } from '../../../simulator/pmxcfs/paths.ts';
@@ -91,7 +91,7 @@ function containerRows(process: Process, view: ContainerView): readonly FileSyst
   });
 }
 
-function bindsOf({ ctx, host }: Process): readonly Bind[] {
+function bindsOf({ ctx, host }: Process): readonly BindMount[] {
   return ctx.world.os[host]?.binds ?? [];
 }
 

@@ -3,7 +3,7 @@ import { statFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process } from '../../types.ts';
 import { type FileSystemRow, fileSystemRows, rowOfPath } from './df-rows.ts';
-import { promptProgram, warn } from './gnu.ts';
+import { syncGnuProgram, warn } from './gnu.ts';
 import { humanSize } from './sizes.ts';
 
 const KIB = 1024;
@@ -27,7 +27,7 @@ function usedShare({ usedBytes, freeBytes }: FileSystemRow): string {
   return all === 0 ? '-' : `${Math.ceil((usedBytes / all) * 100)}%`;
 }
 
-export const df = promptProgram(
+export const df = syncGnuProgram(
   {
     name: 'df',
     synopsis: '[OPTION]... [FILE]...',

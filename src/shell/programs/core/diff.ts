@@ -4,7 +4,7 @@ import { statFile } from '../../files.ts';
 import type { Process } from '../../types.ts';
 import type { Options } from '../options.ts';
 import { formatDate } from './dates.ts';
-import { Failure, gnuProgram, warn } from './gnu.ts';
+import { GnuError, gnuProgram, warn } from './gnu.ts';
 import { linesOf, readInput } from './input.ts';
 
 /** Lines `fromA`…`toA` of the first file became `fromB`…`toB` of the second; ends exclusive, from 0. */
@@ -15,8 +15,8 @@ interface Hunk {
   readonly toB: number;
 }
 
-const TROUBLE = 2;
-const BINARY_LOOKED_AT = 32_768;
+const EXIT_TROUBLE = 2;
+const BINARY_PROBE_LENGTH = 32_768;
 const CONTEXT_LINES = 3;
 /** Above this many line pairs, everything between the common prefix and suffix counts as one change. */
 const PAIRS_MAX = 4_000_000;
@@ -71,7 +71,7 @@ function normalRange(from: number, to: number): string {
   return to - from === 1 ? String(to) : `${from + 1},${to}`;
 }
 
-function normal(a: readonly string[], b: readonly string[], hunks: readonly Hunk[]): string {
+function formatNormal(a: readonly string[], b: readonly string[], hunks: readonly Hunk[]): string {
   return hunks
     .map(({ fromA, toA, fromB, toB }) => {
       const kind = fromA === toA ? 'a' : fromB === toB ? 'd' : 'c';
@@ -88,7 +88,7 @@ function unifiedRange(from: number, to: number): string {
   return count === 1 ? String(from + 1) : `${count === 0 ? from : from + 1},${count}`;
 }
 
-function unified(a: readonly string[], b: readonly string[], hunks: readonly Hunk[]): string {
+function formatUnified(a: readonly string[], b: readonly string[], hunks: readonly Hunk[]): string {
   const groups: Hunk[][] = [];
   for (const hunk of hunks) {
     const last = groups.at(-1);
@@ -134,7 +134,7 @@ function unifiedGroup(a: readonly string[], b: readonly string[], group: readonl
  * stored, is always binary.
  */
 function isBinary(text: string): boolean {
-  return isBulk(text) || text.slice(0, BINARY_LOOKED_AT).includes('\0');
+  return isBulk(text) || text.slice(0, BINARY_PROBE_LENGTH).includes('\0');
 }
 
 function compareBinary(
@@ -148,7 +148,7 @@ function compareBinary(
   if (isEqual) return 0;
   const kind = options.has('brief') ? 'Files' : 'Binary files';
   process.out(`${kind} ${one} and ${other} differ\n`);
-  return options.has('brief') ? 1 : TROUBLE;
+  return options.has('brief') ? 1 : EXIT_TROUBLE;
 }
 
 export const diff = gnuProgram(
@@ -156,7 +156,7 @@ export const diff = gnuProgram(
     name: 'diff',
     synopsis: '[OPTION]... FILES',
     summary: { de: 'zwei Dateien vergleichen', en: 'compare two files' },
-    usageExitCode: TROUBLE,
+    usageExitCode: EXIT_TROUBLE,
     options: [
       '-b/--ignore-space-change',
       '-i/--ignore-case',
@@ -170,17 +170,20 @@ export const diff = gnuProgram(
   function* (process, options) {
     const [one, other, extra] = options.operands;
     if (one === undefined)
-      throw new Failure(
+      throw new GnuError(
         "missing operand after 'diff'\ndiff: Try 'diff --help' for more information.",
-        TROUBLE,
+        EXIT_TROUBLE,
       );
     if (other === undefined)
-      throw new Failure(
+      throw new GnuError(
         `missing operand after '${one}'\ndiff: Try 'diff --help' for more information.`,
-        TROUBLE,
+        EXIT_TROUBLE,
       );
     if (extra !== undefined)
-      throw new Failure(`extra operand '${extra}'\ndiff: Try 'diff --help' for more information.`, TROUBLE);
+      throw new GnuError(
+        `extra operand '${extra}'\ndiff: Try 'diff --help' for more information.`,
+        EXIT_TROUBLE,
+      );
     const texts: string[] = [];
     for (const name of [one, other]) {
       const input = yield* readInput(process, name);
@@ -188,7 +191,7 @@ export const diff = gnuProgram(
       else warn(process, 'diff', `${name}: ${input.reason}`);
     }
     const [textA, textB] = texts;
-    if (textA === undefined || textB === undefined) return TROUBLE;
+    if (textA === undefined || textB === undefined) return EXIT_TROUBLE;
     if (isBinary(textA) || isBinary(textB))
       return compareBinary(process, options, [one, other], textA === textB);
     const [a, b] = [linesOf(textA), linesOf(textB)];
@@ -214,8 +217,8 @@ export const diff = gnuProgram(
           process.ctx.world.kernel.startEpochMs + (stat.ok ? stat.value.modifiedAtMs : process.ctx.nowMs);
         return `${mark} ${name}\t${formatDate(process, epochMs, '%F %T.%N %z')}\n`;
       };
-      process.out(heading('---', one) + heading('+++', other) + unified(a, b, hunks));
-    } else process.out(normal(a, b, hunks));
+      process.out(heading('---', one) + heading('+++', other) + formatUnified(a, b, hunks));
+    } else process.out(formatNormal(a, b, hunks));
     return 1;
   },
 );

@@ -4,7 +4,7 @@ import { contentSha1 } from '../../../simulator/os/hashes/sha1.ts';
 import { contentSha256 } from '../../../simulator/os/hashes/sha256.ts';
 import type { Process, Program, Resume, Wait } from '../../types.ts';
 import type { Options } from '../options.ts';
-import { Failure, gnuProgram, warn } from './gnu.ts';
+import { GnuError, gnuProgram, warn } from './gnu.ts';
 import { linesOf, readInput } from './input.ts';
 
 /** A program and the digest it computes. */
@@ -42,12 +42,12 @@ function* printSums(process: Process, digest: Digest, options: Options, names: r
   return exitCode;
 }
 
-interface Listed {
+interface ChecksumEntry {
   readonly sum: string;
   readonly name: string;
 }
 
-function parseLine({ tag, hexDigits }: Digest, line: string): Listed | undefined {
+function parseLine({ tag, hexDigits }: Digest, line: string): ChecksumEntry | undefined {
   const match =
     /^\\?(?<sum>[0-9a-f]+) [ *](?<name>.+)$/i.exec(line) ??
     /^\\?(?<tag>\w+) \((?<name>.+)\) = (?<sum>[0-9a-f]+)$/i.exec(line);
@@ -72,39 +72,39 @@ function* checkOne(
   process: Process,
   digest: Digest,
   options: Options,
-  { sum, name }: Listed,
+  { sum, name }: ChecksumEntry,
   tally: Tally,
 ): Generator<Wait, void, Resume> {
   const input = yield* readInput(process, name);
-  const tell = (verdict: string) => {
-    const isTold = !options.has('status') && !(options.has('quiet') && verdict === 'OK');
-    if (isTold) process.out(`${name}: ${verdict}\n`);
+  const printResult = (verdict: string) => {
+    const isPrinted = !options.has('status') && !(options.has('quiet') && verdict === 'OK');
+    if (isPrinted) process.out(`${name}: ${verdict}\n`);
   };
   if (!('text' in input)) {
     if (options.has('ignore-missing') && input.reason === 'No such file or directory') return;
     warn(process, digest.program, `${name}: ${input.reason}`);
     tally.unread++;
-    tell('FAILED open or read');
+    printResult('FAILED open or read');
     return;
   }
   const isEqual = digest.sum(input.text) === sum;
   if (isEqual) tally.good++;
   else tally.wrong++;
-  tell(isEqual ? 'OK' : 'FAILED');
+  printResult(isEqual ? 'OK' : 'FAILED');
 }
 
-function count(number: number, one: string, several: string): string {
+function countWarning(number: number, one: string, several: string): string {
   return `WARNING: ${number} ${number === 1 ? one : several}`;
 }
 
 function warnings({ malformed, unread, wrong }: Tally): string[] {
   const lines: string[] = [];
   if (malformed > 0)
-    lines.push(count(malformed, 'line is improperly formatted', 'lines are improperly formatted'));
+    lines.push(countWarning(malformed, 'line is improperly formatted', 'lines are improperly formatted'));
   if (unread > 0)
-    lines.push(count(unread, 'listed file could not be read', 'listed files could not be read'));
+    lines.push(countWarning(unread, 'listed file could not be read', 'listed files could not be read'));
   if (wrong > 0)
-    lines.push(count(wrong, 'computed checksum did NOT match', 'computed checksums did NOT match'));
+    lines.push(countWarning(wrong, 'computed checksum did NOT match', 'computed checksums did NOT match'));
   return lines;
 }
 
@@ -146,7 +146,7 @@ function* checkList(process: Process, digest: Digest, options: Options, list: st
   return tally.unread > 0 || tally.wrong > 0 || isStrict ? 1 : 0;
 }
 
-const ONLY_CHECKING = ['ignore-missing', 'quiet', 'status', 'strict', 'warn'] as const;
+const CHECK_ONLY_OPTIONS = ['ignore-missing', 'quiet', 'status', 'strict', 'warn'] as const;
 
 function digestProgram(digest: Digest): Program {
   const { program } = digest;
@@ -171,9 +171,9 @@ function digestProgram(digest: Digest): Program {
     function* (process, options) {
       const names = options.operands.length === 0 ? ['-'] : options.operands;
       if (!options.has('check')) {
-        const misplaced = ONLY_CHECKING.find((name) => options.has(name));
+        const misplaced = CHECK_ONLY_OPTIONS.find((name) => options.has(name));
         if (misplaced !== undefined)
-          throw new Failure(
+          throw new GnuError(
             `the --${misplaced} option is meaningful only when verifying checksums\nTry '${program} --help' for more information.`,
           );
         return yield* printSums(process, digest, options, names);

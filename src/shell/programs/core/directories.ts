@@ -11,7 +11,7 @@ import {
 } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process } from '../../types.ts';
-import { Failure, missingOperand, promptProgram, quoted, warn } from './gnu.ts';
+import { GnuError, missingOperand, quoted, syncGnuProgram, warn } from './gnu.ts';
 
 /** Adds typographic quotes, which coreutils uses where a name is not meant to be pasted into a shell. */
 function curly(name: string): string {
@@ -33,7 +33,7 @@ function makePath(process: Process, path: string, isVerbose: boolean): boolean {
   return true;
 }
 
-export const mkdir = promptProgram(
+export const mkdir = syncGnuProgram(
   {
     name: 'mkdir',
     synopsis: '[OPTION]... DIRECTORY...',
@@ -43,7 +43,7 @@ export const mkdir = promptProgram(
   (process, options) => {
     if (options.operands.length === 0) throw missingOperand('mkdir');
     const mode = options.value('mode');
-    if (mode !== undefined && !/^[0-7]{3,4}$/.test(mode)) throw new Failure(`invalid mode ${curly(mode)}`);
+    if (mode !== undefined && !/^[0-7]{3,4}$/.test(mode)) throw new GnuError(`invalid mode ${curly(mode)}`);
     let exitCode = 0;
     for (const path of options.operands) {
       const isVerbose = options.has('verbose');
@@ -64,7 +64,7 @@ export const mkdir = promptProgram(
   },
 );
 
-export const rmdir = promptProgram(
+export const rmdir = syncGnuProgram(
   {
     name: 'rmdir',
     synopsis: '[OPTION]... DIRECTORY...',
@@ -92,7 +92,7 @@ export const rmdir = promptProgram(
   },
 );
 
-export const touch = promptProgram(
+export const touch = syncGnuProgram(
   {
     name: 'touch',
     synopsis: '[OPTION]... FILE...',
@@ -104,7 +104,7 @@ export const touch = promptProgram(
   },
   (process, options) => {
     if (options.operands.length === 0)
-      throw new Failure("missing file operand\nTry 'touch --help' for more information.");
+      throw new GnuError("missing file operand\nTry 'touch --help' for more information.");
     let exitCode = 0;
     for (const path of options.operands) {
       const exists = statFile(process, path).ok;

@@ -1,24 +1,24 @@
 /** Parses a `find` expression into the tests and actions that run on each file. */
 import type { FileStat } from '../../../simulator/os/types.ts';
 import { listDirectory, removeFile, splitPath, statFile } from '../../files.ts';
-import { besides } from '../../interrupted.ts';
+import { withSharedInterrupt } from '../../interrupted.ts';
 import { matches } from '../../language/patterns.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
-import { Failure, quoted, warn } from './gnu.ts';
+import { GnuError, quoted, warn } from './gnu.ts';
 import { modeText } from './listing.ts';
-import { MISSING } from './missing-options.ts';
+import { UNSIMULATED } from './missing-options.ts';
 import { shellQuoted } from './shell-quote.ts';
 import { parseSize } from './sizes.ts';
 
-export interface Found {
+export interface FoundFile {
   readonly path: string;
   readonly stat: FileStat;
   readonly depth: number;
 }
 
-type Test = (process: Process, found: Found) => Generator<Wait, boolean, Resume>;
+type Test = (process: Process, found: FoundFile) => Generator<Wait, boolean, Resume>;
 
 export interface Expression {
   readonly test: Test;
@@ -26,14 +26,14 @@ export interface Expression {
 }
 
 /** `-mindepth` and `-maxdepth`. */
-export interface Limits {
+export interface DepthLimits {
   min: number;
   max: number;
 }
 
 const NO_WAITS: readonly never[] = [];
 
-function simple(check: (found: Found, process: Process) => boolean): Test {
+function syncTest(check: (found: FoundFile, process: Process) => boolean): Test {
   return function* (process, found) {
     yield* NO_WAITS;
     return check(found, process);
@@ -49,7 +49,7 @@ function comparison(
   const mark = /^[-+]/.exec(text)?.[0] ?? '';
   const wanted = unit(text.slice(mark.length));
   if (wanted === undefined || Number.isNaN(wanted))
-    throw new Failure(`invalid argument \`${text}' to \`${name}'`);
+    throw new GnuError(`invalid argument \`${text}' to \`${name}'`);
   return (value) => (mark === '+' ? value > wanted : mark === '-' ? value < wanted : value === wanted);
 }
 
@@ -57,20 +57,20 @@ function number(digits: string): number | undefined {
   return /^\d+$/.test(digits) ? Number(digits) : undefined;
 }
 
-function isNamed(pattern: string, ignoresCase: boolean, whole: boolean): Test {
+function nameTest(pattern: string, ignoresCase: boolean, whole: boolean): Test {
   const fold = (text: string) => (ignoresCase ? text.toLowerCase() : text);
   const field = [{ text: fold(pattern), isQuoted: false }];
-  return simple(({ path }) =>
+  return syncTest(({ path }) =>
     matches(field, fold(whole ? path : path === '/' ? '/' : splitPath(path.replace(/\/+$/, '')).name)),
   );
 }
 
 export class FindParser {
   readonly #words: readonly string[];
-  readonly #limits: Limits;
+  readonly #limits: DepthLimits;
   #at = 0;
 
-  constructor(words: readonly string[], limits: Limits) {
+  constructor(words: readonly string[], limits: DepthLimits) {
     this.#words = words;
     this.#limits = limits;
   }
@@ -79,7 +79,7 @@ export class FindParser {
     if (this.#words.length === 0) return undefined;
     const expression = this.#or();
     const rest = this.#words[this.#at];
-    if (rest !== undefined) throw new Failure("invalid expression; you have too many ')'");
+    if (rest !== undefined) throw new GnuError("invalid expression; you have too many ')'");
     return expression;
   }
 
@@ -132,17 +132,19 @@ export class FindParser {
 
   #argument(name: string): string {
     const word = this.#words[this.#at++];
-    if (word === undefined) throw new Failure(`missing argument to \`${name}'`);
+    if (word === undefined) throw new GnuError(`missing argument to \`${name}'`);
     return word;
   }
 
   #primary(): Expression {
     const name = this.#words[this.#at++];
-    if (name === undefined) throw new Failure('expected an expression after the operator');
+    if (name === undefined) throw new GnuError('expected an expression after the operator');
     if (name === '(') {
       const inner = this.#or();
       if (!this.#accept(')'))
-        throw new Failure("invalid expression; I was expecting to find a ')' somewhere but did not see one.");
+        throw new GnuError(
+          "invalid expression; I was expecting to find a ')' somewhere but did not see one.",
+        );
       return inner;
     }
     const action = this.#action(name);
@@ -152,13 +154,13 @@ export class FindParser {
 
   #action(name: string): Test | undefined {
     if (name === '-print' || name === '-print0') {
-      return simple(({ path }, process) => {
+      return syncTest(({ path }, process) => {
         process.out(path + (name === '-print' ? '\n' : '\0'));
         return true;
       });
     }
     if (name === '-ls') {
-      return simple(({ path, stat }, process) => {
+      return syncTest(({ path, stat }, process) => {
         process.out(
           `${String(stat.inode).padStart(9)} ${String(Math.ceil(stat.sizeBytes / 4096) * 4).padStart(6)} ${modeText(stat)} ${String(stat.links).padStart(3)} ${stat.owner} ${stat.group} ${String(stat.sizeBytes).padStart(8)} ${path}\n`,
         );
@@ -166,7 +168,7 @@ export class FindParser {
       });
     }
     if (name === '-delete') {
-      return simple(({ path }, process) => {
+      return syncTest(({ path }, process) => {
         const removed = removeFile(process, path);
         if (!removed.ok) warn(process, 'find', `cannot delete ${quoted(path)}: ${strerror(removed.errno)}`);
         return removed.ok;
@@ -181,7 +183,7 @@ export class FindParser {
       words.push(word);
     return function* (process, { path }) {
       const line = words.map((word) => shellQuoted(word.replaceAll('{}', path))).join(' ');
-      return (yield* besides(process.spawn(process.host, line))) === 0;
+      return (yield* withSharedInterrupt(process.spawn(process.host, line))) === 0;
     };
   }
 
@@ -189,41 +191,41 @@ export class FindParser {
     switch (name) {
       case '-name':
       case '-iname':
-        return isNamed(this.#argument(name), name === '-iname', false);
+        return nameTest(this.#argument(name), name === '-iname', false);
       case '-path':
       case '-wholename':
       case '-ipath':
-        return isNamed(this.#argument(name), name === '-ipath', true);
+        return nameTest(this.#argument(name), name === '-ipath', true);
       case '-type': {
         const letter = this.#argument(name);
         const kind = { f: 'file', d: 'directory', l: 'symlink' }[letter];
-        if (!/^[bcdpfls]$/.test(letter)) throw new Failure(`Unknown argument to -type: ${letter.charAt(0)}`);
-        return simple(({ stat }) => stat.kind === kind);
+        if (!/^[bcdpfls]$/.test(letter)) throw new GnuError(`Unknown argument to -type: ${letter.charAt(0)}`);
+        return syncTest(({ stat }) => stat.kind === kind);
       }
       case '-size': {
         const text = this.#argument(name);
         const unit = parseSize(`1${/[cwbkMG]$/.exec(text)?.[0] ?? 'b'}`) ?? 512;
         const fits = comparison(text.replace(/[cwbkMG]$/, ''), number, name);
-        return simple(({ stat }) => fits(Math.ceil(stat.sizeBytes / unit)));
+        return syncTest(({ stat }) => fits(Math.ceil(stat.sizeBytes / unit)));
       }
       case '-mmin':
       case '-mtime': {
         const fits = comparison(this.#argument(name), number, name);
         const unit = name === '-mmin' ? 60_000 : 86_400_000;
-        return simple(({ stat }, process) => {
+        return syncTest(({ stat }, process) => {
           const age = (process.ctx.nowMs - stat.modifiedAtMs) / unit;
           return fits(name === '-mmin' ? Math.ceil(age) : Math.floor(age));
         });
       }
       case '-newer': {
         const other = this.#argument(name);
-        return simple(({ stat }, process) => {
+        return syncTest(({ stat }, process) => {
           const reference = statFile(process, other);
           return reference.ok && stat.modifiedAtMs > reference.value.modifiedAtMs;
         });
       }
       case '-empty':
-        return simple(({ path, stat }, process) => {
+        return syncTest(({ path, stat }, process) => {
           const names = stat.kind === 'directory' ? listDirectory(process, path) : undefined;
           return names ? names.ok && names.value.length === 0 : stat.sizeBytes === 0;
         });
@@ -231,23 +233,23 @@ export class FindParser {
       case '-mindepth': {
         const text = this.#argument(name);
         if (!/^\d+$/.test(text))
-          throw new Failure(
+          throw new GnuError(
             `Expected a positive decimal integer argument to ${name}, but got ${quoted(text)}`,
           );
         this.#limits[name === '-maxdepth' ? 'max' : 'min'] = Number(text);
-        return simple(() => true);
+        return syncTest(() => true);
       }
       case '-true':
       case '-depth':
       case '-xdev':
       case '-mount':
-        return simple(() => true);
+        return syncTest(() => true);
       case '-false':
-        return simple(() => false);
+        return syncTest(() => false);
       default:
-        if (!name.startsWith('-')) throw new Failure(`paths must precede expression: \`${name}'`);
-        rejectIfListed(MISSING.find ?? '', name);
-        throw new Failure(`unknown predicate \`${name}'`);
+        if (!name.startsWith('-')) throw new GnuError(`paths must precede expression: \`${name}'`);
+        rejectIfListed(UNSIMULATED.find ?? '', name);
+        throw new GnuError(`unknown predicate \`${name}'`);
     }
   }
 }

@@ -1,11 +1,16 @@
 /** `find` */
 import { listDirectory, statFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
-import type { Process, Program, Run } from '../../types.ts';
-import { type Expression, FindParser, type Found, type Limits } from './find-expression.ts';
-import { Failure, warn } from './gnu.ts';
+import type { Process, Program, ProgramRun } from '../../types.ts';
+import { type DepthLimits, type Expression, FindParser, type FoundFile } from './find-expression.ts';
+import { GnuError, warn } from './gnu.ts';
 
-function* visit(process: Process, found: Found, expression: Expression | undefined, limits: Limits): Run {
+function* visit(
+  process: Process,
+  found: FoundFile,
+  expression: Expression | undefined,
+  limits: DepthLimits,
+): ProgramRun {
   const { path, stat, depth } = found;
   if (depth >= limits.min) {
     const isTrue = expression ? yield* expression.test(process, found) : true;
@@ -43,7 +48,7 @@ export const find: Program = {
       }
       return exitCode;
     } catch (error) {
-      if (!(error instanceof Failure)) throw error;
+      if (!(error instanceof GnuError)) throw error;
       warn(process, 'find', error.message);
       return error.exitCode;
     }

@@ -1,10 +1,10 @@
 /** Shared scaffolding for GNU programs: option parsing, `--help`, `--version` and error reporting. */
 
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { isListed, NotSimulated } from '../../not-simulated.ts';
-import type { Process, Program, Run } from '../../types.ts';
+import type { Process, Program, ProgramRun } from '../../types.ts';
 import { declareOptions, noteIgnored, type Options, parseOptions } from '../options.ts';
-import { IGNORED, MISSING } from './missing-options.ts';
+import { IGNORED, UNSIMULATED } from './missing-options.ts';
 
 export interface GnuDeclaration {
   readonly name: string;
@@ -32,7 +32,7 @@ const OTHER_PACKAGES = `
   arc* awk cmp diff dmesg find free grep hostname last less lscpu more sed update-initramfs uptime w xargs zarc*`;
 
 /** An error with an exit code. Throw it anywhere in a program; `gnuProgram` prints it. */
-export class Failure extends Error {
+export class GnuError extends Error {
   readonly exitCode: number;
 
   constructor(message: string, exitCode = 1) {
@@ -57,11 +57,11 @@ function usage(declaration: GnuDeclaration): string {
   return `Usage: ${declaration.name} ${declaration.synopsis}\n${declaration.help ?? ''}${list}`;
 }
 
-function* guarded(declaration: GnuDeclaration, process: Process, run: () => Run): Run {
+function* catchGnuError(declaration: GnuDeclaration, process: Process, run: () => ProgramRun): ProgramRun {
   try {
     return yield* run();
   } catch (error) {
-    if (!(error instanceof Failure)) throw error;
+    if (!(error instanceof GnuError)) throw error;
     if (error.message !== '') warn(process, declaration.name, error.message);
     return error.exitCode;
   }
@@ -70,9 +70,9 @@ function* guarded(declaration: GnuDeclaration, process: Process, run: () => Run)
 /** Defines a program whose options are parsed before it runs. */
 export function gnuProgram(
   declaration: GnuDeclaration,
-  run: (process: Process, options: Options) => Run,
+  run: (process: Process, options: Options) => ProgramRun,
 ): Program {
-  const { name, stopsAtOperand, missing = MISSING[name] } = declaration;
+  const { name, stopsAtOperand, missing = UNSIMULATED[name] } = declaration;
   const specs = declareOptions(...(declaration.options ?? []), '--help', '--version');
   return {
     name,
@@ -83,20 +83,20 @@ export function gnuProgram(
     run(process) {
       const parsed = parseOptions(specs, process.args, { stopsAtOperand, missing });
       if (!parsed.ok) {
-        return immediate(() => {
+        return syncProgram(() => {
           process.err(`${name}: ${parsed.message}\nTry '${name} --help' for more information.\n`);
           return declaration.usageExitCode ?? 1;
         });
       }
       const { options } = parsed;
       if (options.has('help') || options.has('version')) {
-        return immediate(() => {
+        return syncProgram(() => {
           if (!options.has('help') && isListed(OTHER_PACKAGES, name)) throw new NotSimulated('--version');
           process.out(options.has('help') ? usage(declaration) : `${name} (GNU coreutils) 9.7\n`);
           return 0;
         });
       }
-      return guarded(declaration, process, function* () {
+      return catchGnuError(declaration, process, function* () {
         const exitCode = yield* run(process, options);
         // At the end, so that a resumed program does not print the note twice.
         noteIgnored(process, options, IGNORED[name] ?? '');
@@ -107,20 +107,20 @@ export function gnuProgram(
 }
 
 /** Like `gnuProgram`, for a program that never waits. */
-export function promptProgram(
+export function syncGnuProgram(
   declaration: GnuDeclaration,
   act: (process: Process, options: Options) => number,
 ): Program {
-  return gnuProgram(declaration, (process, options) => immediate(() => act(process, options)));
+  return gnuProgram(declaration, (process, options) => syncProgram(() => act(process, options)));
 }
 
 /** Creates GNU's error for too few operands. */
-export function missingOperand(name: string, exitCode = 1): Failure {
-  return new Failure(`missing operand\nTry '${name} --help' for more information.`, exitCode);
+export function missingOperand(name: string, exitCode = 1): GnuError {
+  return new GnuError(`missing operand\nTry '${name} --help' for more information.`, exitCode);
 }
 
-export function extraOperand(name: string, operand: string, exitCode = 1): Failure {
-  return new Failure(
+export function extraOperand(name: string, operand: string, exitCode = 1): GnuError {
+  return new GnuError(
     `extra operand ${quoted(operand)}\nTry '${name} --help' for more information.`,
     exitCode,
   );

@@ -1,20 +1,20 @@
 /** `grep` */
 
 import { listDirectory, statFile } from '../../files.ts';
-import type { MemoryOf } from '../../memory.ts';
+import type { ProgramStateOf } from '../../memory.ts';
 import { compileRegex } from '../../regex/compile.ts';
 import { allMatches, replaceMatches } from '../../regex/matches.ts';
 import type { Match, Regex } from '../../regex/types.ts';
-import type { Process, Resume, Run, Wait } from '../../types.ts';
+import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import type { Options } from '../options.ts';
-import { Failure, gnuProgram, warn } from './gnu.ts';
+import { GnuError, gnuProgram, warn } from './gnu.ts';
 import { linesOf, readInput } from './input.ts';
 
-const TROUBLE = 2;
+const EXIT_TROUBLE = 2;
 const HIGHLIGHT = ['\x1b[01;31m\x1b[K', '\x1b[m\x1b[K'] as const;
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     /** Progress through the input. */
     grep: {
       number: number;
@@ -29,7 +29,7 @@ declare module '../../memory.ts' {
   }
 }
 
-function newMemory(): MemoryOf<'grep'> {
+function initialState(): ProgramStateOf<'grep'> {
   return { kind: 'grep', number: 0, count: 0, held: [], following: 0, lastNumber: 0 };
 }
 
@@ -39,12 +39,12 @@ interface Search {
   readonly before: number;
   readonly after: number;
   readonly maximum: number;
-  readonly isNamed: boolean;
+  readonly printsFileName: boolean;
 }
 
 function contextLength(options: Options, name: string): number {
   const text = options.value(name) ?? options.value('context') ?? '0';
-  if (!/^\d+$/.test(text)) throw new Failure(`${text}: invalid context length argument`, TROUBLE);
+  if (!/^\d+$/.test(text)) throw new GnuError(`${text}: invalid context length argument`, EXIT_TROUBLE);
   return Number(text);
 }
 
@@ -64,7 +64,7 @@ function compilePatterns(options: Options, texts: readonly string[]): Regex[] {
         word: options.has('word-regexp'),
         line: options.has('line-regexp'),
       });
-      if (typeof pattern === 'string') throw new Failure(pattern, TROUBLE);
+      if (typeof pattern === 'string') throw new GnuError(pattern, EXIT_TROUBLE);
       return pattern;
     });
 }
@@ -82,7 +82,10 @@ function isSelected(search: Search, line: string): boolean {
 
 function prefix(search: Search, name: string, number: number, mark: string): string {
   const shown = name === '-' ? '(standard input)' : name;
-  return (search.isNamed ? shown + mark : '') + (search.options.has('line-number') ? `${number}${mark}` : '');
+  return (
+    (search.printsFileName ? shown + mark : '') +
+    (search.options.has('line-number') ? `${number}${mark}` : '')
+  );
 }
 
 /** The line as `--color` shows it. */
@@ -102,9 +105,9 @@ class LinePrinter {
   readonly #process: Process;
   readonly #search: Search;
   readonly #name: string;
-  readonly #memory: MemoryOf<'grep'>;
+  readonly #memory: ProgramStateOf<'grep'>;
 
-  constructor(process: Process, search: Search, name: string, memory = newMemory()) {
+  constructor(process: Process, search: Search, name: string, memory = initialState()) {
     this.#memory = memory;
     this.#process = process;
     this.#search = search;
@@ -150,7 +153,7 @@ function report(process: Process, search: Search, name: string, count: number): 
   const { options } = search;
   if (options.has('quiet')) return;
   const shown = name === '-' ? '(standard input)' : name;
-  if (options.has('count')) process.out(`${search.isNamed ? `${shown}:` : ''}${count}\n`);
+  if (options.has('count')) process.out(`${search.printsFileName ? `${shown}:` : ''}${count}\n`);
   else if (options.has('files-with-matches') && count > 0) process.out(`${shown}\n`);
   else if (options.has('files-without-match') && count === 0) process.out(`${shown}\n`);
 }
@@ -174,7 +177,7 @@ function searchLines(process: Process, search: Search, name: string, lines: read
 }
 
 /** Searches standard input line by line, so that matches in a followed log appear immediately. */
-function* searchInput(process: Process, search: Search, memory: MemoryOf<'grep'>): Run {
+function* searchInput(process: Process, search: Search, memory: ProgramStateOf<'grep'>): ProgramRun {
   const printer = new LinePrinter(process, search, '-', memory);
   for (let line = yield* process.readLine(); line !== null; line = yield* process.readLine()) {
     memory.number++;
@@ -187,7 +190,7 @@ function* searchInput(process: Process, search: Search, memory: MemoryOf<'grep'>
     if (!isSilent(search)) printer.selected(memory.number, line);
     if (memory.count >= search.maximum) break;
   }
-  process.forget();
+  process.discardState();
   report(process, search, '-', memory.count);
   return memory.count;
 }
@@ -210,7 +213,7 @@ function* searchFile(
   isFirst: boolean,
 ): Generator<Wait, number | undefined, Resume> {
   if (name === '-') {
-    const memory = isFirst ? process.memory('grep', newMemory) : newMemory();
+    const memory = isFirst ? process.ensureState('grep', initialState) : initialState();
     return yield* searchInput(process, search, memory);
   }
   const input = yield* readInput(process, name);
@@ -233,7 +236,7 @@ function searchOf(options: Options, operands: string[]): Search {
     before: contextLength(options, 'before-context'),
     after: contextLength(options, 'after-context'),
     maximum: maximum === undefined ? Number.POSITIVE_INFINITY : Number.parseInt(maximum, 10) || 0,
-    isNamed: naming === undefined ? operands.length > 1 || isRecursive : naming === 'with-filename',
+    printsFileName: naming === undefined ? operands.length > 1 || isRecursive : naming === 'with-filename',
   };
 }
 
@@ -242,7 +245,7 @@ export const grep = gnuProgram(
     name: 'grep',
     synopsis: '[OPTION]... PATTERNS [FILE]...',
     summary: { de: 'Zeilen suchen, die auf ein Muster passen', en: 'print lines that match patterns' },
-    usageExitCode: TROUBLE,
+    usageExitCode: EXIT_TROUBLE,
     options: [
       '-A/--after-context=',
       '-B/--before-context=',
@@ -277,7 +280,7 @@ export const grep = gnuProgram(
     const operands = [...options.operands];
     if (operands.length === 0 && options.values('regexp').length === 0) {
       process.err("Usage: grep [OPTION]... PATTERNS [FILE]...\nTry 'grep --help' for more information.\n");
-      return TROUBLE;
+      return EXIT_TROUBLE;
     }
     const search = searchOf(options, operands);
     const isRecursive = options.has('recursive') || options.has('R');
@@ -296,6 +299,6 @@ export const grep = gnuProgram(
       total += count ?? 0;
       if (total > 0 && options.has('quiet')) return 0;
     }
-    return hasFailed ? TROUBLE : total > 0 ? 0 : 1;
+    return hasFailed ? EXIT_TROUBLE : total > 0 ? 0 : 1;
   },
 );

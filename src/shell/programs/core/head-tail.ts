@@ -3,16 +3,16 @@ import { byteLength, sliceContent } from '../../../simulator/os/files/content.ts
 import { bytesOf } from '../../../simulator/os/files/content-bytes.ts';
 import { countLines, splitLines } from '../../../simulator/os/files/content-text.ts';
 import { readFile, statFile } from '../../files.ts';
-import type { MemoryOf } from '../../memory.ts';
+import type { ProgramStateOf } from '../../memory.ts';
 import { strerror } from '../../strerror.ts';
-import type { Process, Program, Resume, Run, Wait } from '../../types.ts';
+import type { Process, Program, ProgramRun, Resume, Wait } from '../../types.ts';
 import type { Options } from '../options.ts';
-import { Failure, gnuProgram, quoted, warn } from './gnu.ts';
+import { GnuError, gnuProgram, quoted, warn } from './gnu.ts';
 import { readInput } from './input.ts';
 import { parseSize } from './sizes.ts';
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     /** Number of lines or bytes of standard input printed so far. */
     head: { printed: number };
     /** `-f`: how much of each file has been seen, and which one was printed last. */
@@ -41,12 +41,12 @@ function amountOf(options: Options): Amount {
   const text = options.value(unit) ?? String(DEFAULT_LINES);
   const sign = /^[-+]/.exec(text)?.[0] ?? '';
   const count = parseSize(text.slice(sign.length));
-  if (count === undefined) throw new Failure(`invalid number of ${unit}: ${quoted(text)}`);
+  if (count === undefined) throw new GnuError(`invalid number of ${unit}: ${quoted(text)}`);
   return { unit, count, sign };
 }
 
 /** Rewrites the obsolete form `-5` to `-n 5`. */
-function withOldForm(args: readonly string[]): readonly string[] {
+function expandObsoleteCount(args: readonly string[]): readonly string[] {
   const first = args[0] ?? '';
   const match = /^-(\d+)$/.exec(first);
   return match?.[1] === undefined ? args : ['-n', match[1], ...args.slice(1)];
@@ -80,7 +80,7 @@ function lastPart(text: string, { unit, count, sign }: Amount): string {
 /** Reads the first lines or bytes of standard input without waiting for the rest. */
 function* headOfInput(process: Process, amount: Amount, isFirst: boolean): Generator<Wait, string, Resume> {
   if (amount.sign === '-') return firstPart(yield* process.readAll(), amount);
-  const memory = isFirst ? process.memory('head', () => ({ kind: 'head', printed: 0 })) : { printed: 0 };
+  const memory = isFirst ? process.ensureState('head', () => ({ kind: 'head', printed: 0 })) : { printed: 0 };
   while (memory.printed < amount.count) {
     const isBytes = amount.unit === 'bytes';
     const left = amount.count - memory.printed;
@@ -91,24 +91,27 @@ function* headOfInput(process: Process, amount: Amount, isFirst: boolean): Gener
     process.out(isChunk ? sliceContent(text, 0, left) : `${text}\n`);
     memory.printed += isBytes ? byteLength(text) : isChunk ? countLines(text) : 1;
   }
-  process.forget();
+  process.discardState();
   return '';
 }
 
-function heading(process: Process, name: string, isFirst: boolean): void {
+function printHeading(process: Process, name: string, isFirst: boolean): void {
   process.out(`${isFirst ? '' : '\n'}==> ${name === '-' ? 'standard input' : name} <==\n`);
 }
 
-function isTitled(options: Options): boolean {
+function printsHeadings(options: Options): boolean {
   const choice = options.last('quiet', 'verbose');
   return choice === undefined ? options.operands.length > 1 : choice === 'verbose';
 }
 
-function oldForm(program: Program): Program {
-  return { ...program, run: (process) => program.run({ ...process, args: withOldForm(process.args) }) };
+function withObsoleteCount(program: Program): Program {
+  return {
+    ...program,
+    run: (process) => program.run({ ...process, args: expandObsoleteCount(process.args) }),
+  };
 }
 
-export const head = oldForm(
+export const head = withObsoleteCount(
   gnuProgram(
     {
       name: 'head',
@@ -120,10 +123,10 @@ export const head = oldForm(
       const amount = amountOf(options);
       let exitCode = 0;
       for (const [index, name] of (options.operands.length === 0 ? ['-'] : options.operands).entries()) {
-        if (isTitled(options) && (name === '-' || statFile(process, name).ok))
-          heading(process, name, index === 0);
+        if (printsHeadings(options) && (name === '-' || statFile(process, name).ok))
+          printHeading(process, name, index === 0);
         if (name === '-') {
-          process.out(yield* headOfInput(process, amount, index === 0 && !isTitled(options)));
+          process.out(yield* headOfInput(process, amount, index === 0 && !printsHeadings(options)));
           continue;
         }
         const text = readFile(process, name);
@@ -146,7 +149,7 @@ function contentOf(process: Process, name: string): string {
 }
 
 /** Prints data as it is appended to the files, until Ctrl-C. */
-function* follow(process: Process, isTitledOutput: boolean, memory: MemoryOf<'tail'>): Run {
+function* follow(process: Process, isTitledOutput: boolean, memory: ProgramStateOf<'tail'>): ProgramRun {
   for (;;) {
     yield { for: 'event', ms: FOLLOW_MS };
     for (const file of memory.files) {
@@ -156,7 +159,7 @@ function* follow(process: Process, isTitledOutput: boolean, memory: MemoryOf<'ta
       const more = sliceContent(text, length < file.length ? 0 : file.length);
       file.length = length;
       if (more === '') continue;
-      if (isTitledOutput && memory.last !== file.name) heading(process, file.name, false);
+      if (isTitledOutput && memory.last !== file.name) printHeading(process, file.name, false);
       memory.last = file.name;
       process.out(more);
     }
@@ -164,12 +167,12 @@ function* follow(process: Process, isTitledOutput: boolean, memory: MemoryOf<'ta
 }
 
 /** Records the files' current lengths as the starting point for `-f`. */
-function newMemory(process: Process, names: readonly string[]): MemoryOf<'tail'> {
+function initialFollowState(process: Process, names: readonly string[]): ProgramStateOf<'tail'> {
   const files = names.map((name) => ({ name, length: byteLength(contentOf(process, name)) }));
   return { kind: 'tail', files, last: names.at(-1) ?? '' };
 }
 
-export const tail = oldForm(
+export const tail = withObsoleteCount(
   gnuProgram(
     {
       name: 'tail',
@@ -186,8 +189,8 @@ export const tail = oldForm(
       ],
     },
     function* (process, options) {
-      const followed = process.recall('tail');
-      if (followed) return yield* follow(process, isTitled(options), followed);
+      const followed = process.savedState('tail');
+      if (followed) return yield* follow(process, printsHeadings(options), followed);
       const amount = amountOf(options);
       const names = options.operands.length === 0 ? ['-'] : options.operands;
       const shown: string[] = [];
@@ -195,7 +198,7 @@ export const tail = oldForm(
       for (const [index, name] of names.entries()) {
         const input = yield* readInput(process, name, index === 0);
         if ('text' in input) {
-          if (isTitled(options)) heading(process, name, shown.length === 0);
+          if (printsHeadings(options)) printHeading(process, name, shown.length === 0);
           shown.push(name);
           process.out(lastPart(input.text, amount));
         } else {
@@ -214,8 +217,8 @@ export const tail = oldForm(
         if (exitCode !== 0) warn(process, 'tail', 'no files remaining');
         return exitCode;
       }
-      const memory = process.memory('tail', () => newMemory(process, files));
-      return yield* follow(process, isTitled(options), memory);
+      const memory = process.ensureState('tail', () => initialFollowState(process, files));
+      return yield* follow(process, printsHeadings(options), memory);
     },
   ),
 );

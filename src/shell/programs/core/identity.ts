@@ -12,9 +12,9 @@ import { NotSimulated } from '../../not-simulated.ts';
 import { isRequestSession } from '../../requests.ts';
 import type { Process, Program } from '../../types.ts';
 import { formatDate } from './dates.ts';
-import { extraOperand, Failure, promptProgram, quoted } from './gnu.ts';
+import { extraOperand, GnuError, quoted, syncGnuProgram } from './gnu.ts';
 
-export const whoami = promptProgram(
+export const whoami = syncGnuProgram(
   {
     name: 'whoami',
     synopsis: '',
@@ -27,7 +27,7 @@ export const whoami = promptProgram(
   },
 );
 
-export const id = promptProgram(
+export const id = syncGnuProgram(
   {
     name: 'id',
     synopsis: '[OPTION]... [USER]...',
@@ -39,7 +39,7 @@ export const id = promptProgram(
     if (user !== 'root' && user !== '0') {
       const passwd = readFile(process, '/etc/passwd');
       const isKnown = passwd.ok && passwd.value.split('\n').some((line) => line.startsWith(`${user}:`));
-      throw isKnown ? new NotSimulated(user) : new Failure(`${quoted(user)}: no such user`);
+      throw isKnown ? new NotSimulated(user) : new GnuError(`${quoted(user)}: no such user`);
     }
     const isShort = options.has('user') || options.has('group') || options.has('groups');
     process.out(
@@ -49,7 +49,7 @@ export const id = promptProgram(
   },
 );
 
-export const uname = promptProgram(
+export const uname = syncGnuProgram(
   {
     name: 'uname',
     synopsis: '[OPTION]...',
@@ -101,8 +101,8 @@ function fullName(process: Process, name: string): string {
 
 /** Sets the host name until the next boot. */
 function setHostname(process: Process, name: string): number {
-  if (!isHostName(name)) throw new Failure('the specified hostname is invalid');
-  if (process.container) throw new Failure('you must be root to change the host name');
+  if (!isHostName(name)) throw new GnuError('the specified hostname is invalid');
+  if (process.container) throw new GnuError('you must be root to change the host name');
   const os = process.ctx.world.os[process.host];
   if (os) os.hostname = name;
   return 0;
@@ -110,7 +110,7 @@ function setHostname(process: Process, name: string): number {
 
 function resolvedAddresses({ ctx, host }: Process, name: string): string {
   const addresses = hostsAddresses(ctx.world, host, name);
-  if (addresses.length === 0) throw new Failure('Name or service not known');
+  if (addresses.length === 0) throw new GnuError('Name or service not known');
   return addresses.join(' ');
 }
 
@@ -130,7 +130,7 @@ function processorsOf({ ctx: { world }, host, container }: Process): number {
   return cores === undefined && !container.isVm ? PROCESSORS : Number(cores ?? 1) * Number(sockets);
 }
 
-export const hostname: Program = promptProgram(
+export const hostname: Program = syncGnuProgram(
   {
     name: 'hostname',
     synopsis: '[OPTION]... [NAME]',
@@ -210,7 +210,7 @@ export function uptimeLine(process: Process): string {
   return ` ${clock} up ${uptimeText(nowMs - upSinceMs)},  ${users} ${noun},  load average: 0.08, 0.03, 0.01\n`;
 }
 
-export const uptime = promptProgram(
+export const uptime = syncGnuProgram(
   {
     name: 'uptime',
     synopsis: '[OPTION]...',
@@ -227,7 +227,7 @@ export const uptime = promptProgram(
   },
 );
 
-export const nproc = promptProgram(
+export const nproc = syncGnuProgram(
   {
     name: 'nproc',
     synopsis: '[OPTION]...',

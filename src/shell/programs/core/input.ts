@@ -1,7 +1,7 @@
 /** Reading the files a program is given, or standard input when there are none. */
 
 import { readFile } from '../../files.ts';
-import { COST, spend } from '../../limits.ts';
+import { COST, chargeWork } from '../../limits.ts';
 import { charactersOf } from '../../plain-text.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
@@ -23,10 +23,10 @@ export interface ReadFailure {
  * Reads all of standard input and lets the program be resumed while it waits. Only for programs that have so far done
  * nothing but parse their arguments.
  */
-export function* readFirst(process: Process): Generator<Wait, string, Resume> {
-  process.memory('begun', () => ({ kind: 'begun' }));
+export function* readStdinResumably(process: Process): Generator<Wait, string, Resume> {
+  process.ensureState('begun', () => ({ kind: 'begun' }));
   const text = yield* process.readAll();
-  process.forget();
+  process.discardState();
   return text;
 }
 
@@ -39,7 +39,7 @@ export function* readInput(
   name: string,
   isFirst = false,
 ): Generator<Wait, InputText | ReadFailure, Resume> {
-  if (name === '-') return { name, text: yield* isFirst ? readFirst(process) : process.readAll() };
+  if (name === '-') return { name, text: yield* isFirst ? readStdinResumably(process) : process.readAll() };
   const text = readFile(process, name);
   if (text.ok) return { name, text: text.value };
   return { name, reason: strerror(text.errno), isDirectory: text.errno === 'EISDIR' };
@@ -52,13 +52,13 @@ export function* readInput(
 export function* readInputs(
   process: Process,
   names: readonly string[],
-  complain: (failure: ReadFailure) => void,
+  onError: (failure: ReadFailure) => void,
 ): Generator<Wait, InputText[], Resume> {
   const inputs: InputText[] = [];
   for (const [index, name] of (names.length === 0 ? ['-'] : names).entries()) {
     const input = yield* readInput(process, name, index === 0);
     if ('text' in input) inputs.push(input);
-    else complain(input);
+    else onError(input);
   }
   return inputs;
 }
@@ -67,7 +67,7 @@ export function* readInputs(
 export function linesOf(text: string): string[] {
   if (text === '') return [];
   const lines = charactersOf(text).split('\n');
-  spend(lines.length * COST.word);
+  chargeWork(lines.length * COST.word);
   if (lines.at(-1) === '') lines.pop();
   return lines;
 }

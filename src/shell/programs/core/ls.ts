@@ -7,7 +7,7 @@ import type { Process } from '../../types.ts';
 import type { Options } from '../options.ts';
 import { collate } from './collation.ts';
 import { inColumns } from './columns.ts';
-import { promptProgram, quoted, warn } from './gnu.ts';
+import { quoted, syncGnuProgram, warn } from './gnu.ts';
 import { listingDate, modeText } from './listing.ts';
 import { humanSize } from './sizes.ts';
 
@@ -144,7 +144,7 @@ function showDirectory(process: Process, path: string, options: Options, isNamed
   return true;
 }
 
-export const ls = promptProgram(
+export const ls = syncGnuProgram(
   {
     name: 'ls',
     synopsis: '[OPTION]... [FILE]...',
@@ -176,8 +176,8 @@ export const ls = promptProgram(
     const files: Entry[] = [];
     const directories: string[] = [];
     for (const name of options.operands.length === 0 ? ['.'] : options.operands) {
-      const isAsItIs = ['l', 'directory', 'classify'].some((option) => options.has(option));
-      const followed = statFile(process, name, !isAsItIs);
+      const showsLinkItself = ['l', 'directory', 'classify'].some((option) => options.has(option));
+      const followed = statFile(process, name, !showsLinkItself);
       const stat = followed.ok ? followed : statFile(process, name, false);
       if (!stat.ok) {
         warn(process, 'ls', `cannot access ${quoted(name)}: ${strerror(stat.errno)}`);

@@ -1,6 +1,6 @@
 /** Options and subcommands that the real programs have and the simulator lacks. See `expandNames`. */
 
-export const MISSING: Readonly<Record<string, string>> = {
+export const UNSIMULATED: Readonly<Record<string, string>> = {
   awk: '-W',
   cat: '-etu',
   chmod: '-cf --changes --no-preserve-root --preserve-root --quiet --reference --silent',

@@ -1,10 +1,10 @@
 /** The pagers `less` and `more`. */
-import type { MemoryOf } from '../../memory.ts';
+import type { ProgramStateOf } from '../../memory.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process, Program, Resume, Wait } from '../../types.ts';
 import { nextKeys } from '../guest/raw-keys.ts';
 import type { Options } from '../options.ts';
-import { Failure, gnuProgram, warn } from './gnu.ts';
+import { GnuError, gnuProgram, warn } from './gnu.ts';
 import { linesOf, readInputs } from './input.ts';
 
 /** The pager's position in a text. */
@@ -19,7 +19,7 @@ interface Position {
 }
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     pager: {
       readonly texts: readonly { readonly text: string; readonly label: string }[];
       /** Which text is being read. */
@@ -52,7 +52,7 @@ function textOf(lines: readonly string[]): string {
 }
 
 /** Clears the status line, on which the cursor is. */
-const CLEAR_FOOT = '\r\u001b[K';
+const CLEAR_STATUS_LINE = '\r\u001b[K';
 /** Matches one key or a whole search command. */
 const KEYS = /\/[^\r]*\r?|\p{Cc}\[\d*[A-Z~]|./gsu;
 const QUIT = new Set(['q', 'Q', '\u0003']);
@@ -67,7 +67,7 @@ function stepOf(key: string, rows: number): number | undefined {
 }
 
 /** Applies a key: moves the position, or puts an error in the status line. */
-function follow(at: Position, key: string, lines: readonly string[], rows: number, end: number): void {
+function handleKey(at: Position, key: string, lines: readonly string[], rows: number, end: number): void {
   const last = Math.max(0, lines.length - rows);
   const step = stepOf(key, rows);
   at.label = '';
@@ -89,23 +89,23 @@ function follow(at: Position, key: string, lines: readonly string[], rows: numbe
 function* page(process: Process, lines: readonly string[], at: Position): Generator<Wait, void, Resume> {
   const rows = Math.max(1, process.rows - 1);
   const endOf = (start: number) => pageEnd(lines, start, process, rows);
-  const foot = () => {
+  const statusLine = () => {
     if (at.search !== '') return at.search;
     return at.label || (endOf(at.start) >= lines.length ? '(END)' : ':');
   };
-  if (!at.isShown) process.out(textOf(lines.slice(at.start, endOf(at.start))) + foot());
+  if (!at.isShown) process.out(textOf(lines.slice(at.start, endOf(at.start))) + statusLine());
   at.isShown = true;
   for (;;) {
     const typed = yield* nextKeys();
     for (const key of (at.search + (typed ?? 'q')).match(KEYS) ?? []) {
-      process.out(CLEAR_FOOT);
+      process.out(CLEAR_STATUS_LINE);
       if (QUIT.has(key)) return;
       at.search = key.startsWith('/') && !key.endsWith('\r') ? key : '';
       const { start } = at;
       const end = endOf(start);
-      if (at.search === '') follow(at, key, lines, rows, end);
+      if (at.search === '') handleKey(at, key, lines, rows, end);
       const isFurther = at.start >= start && at.start <= end;
-      process.out(textOf(lines.slice(isFurther ? end : at.start, endOf(at.start))) + foot());
+      process.out(textOf(lines.slice(isFurther ? end : at.start, endOf(at.start))) + statusLine());
     }
   }
 }
@@ -115,7 +115,7 @@ function* open(
   process: Process,
   program: string,
   options: Options,
-): Generator<Wait, MemoryOf<'pager'>, Resume> {
+): Generator<Wait, ProgramStateOf<'pager'>, Resume> {
   let exitCode = 0;
   const inputs = yield* readInputs(process, options.operands, ({ name, reason, isDirectory }) => {
     if (isDirectory) process.err(`${name} is a directory\n`);
@@ -124,7 +124,7 @@ function* open(
     exitCode = 1;
   });
   const texts = inputs.map(({ name, text }) => ({ text, label: name === '-' ? '' : name }));
-  return process.memory('pager', () => ({ kind: 'pager', texts, index: 0, at: null, exitCode }));
+  return process.ensureState('pager', () => ({ kind: 'pager', texts, index: 0, at: null, exitCode }));
 }
 
 function pager(name: string, summary: Program['summary']): Program {
@@ -137,10 +137,10 @@ function pager(name: string, summary: Program['summary']): Program {
     },
     function* (process, options) {
       if (options.operands.length === 0 && !process.hasPipedInput) {
-        throw new Failure(name === 'less' ? 'Missing filename ("less --help" for help)' : 'bad usage', 1);
+        throw new GnuError(name === 'less' ? 'Missing filename ("less --help" for help)' : 'bad usage', 1);
       }
       rejectIfListed('+*', options.operands[0] ?? '');
-      const memory = process.recall('pager') ?? (yield* open(process, name, options));
+      const memory = process.savedState('pager') ?? (yield* open(process, name, options));
       for (; memory.index < memory.texts.length; memory.index++) {
         const { text, label } = memory.texts[memory.index] ?? { text: '', label: '' };
         const lines = linesOf(text);

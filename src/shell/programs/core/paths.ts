@@ -2,13 +2,13 @@
 import { parentOf } from '../../../simulator/os/files/paths.ts';
 import { realPath, statFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
-import { extraOperand, missingOperand, promptProgram, warn } from './gnu.ts';
+import { extraOperand, missingOperand, syncGnuProgram, warn } from './gnu.ts';
 
 function stripSlashes(path: string): string {
   return path.replace(/(?<=.)\/+$/, '');
 }
 
-export const basename = promptProgram(
+export const basename = syncGnuProgram(
   {
     name: 'basename',
     synopsis: 'NAME [SUFFIX]',
@@ -31,7 +31,7 @@ export const basename = promptProgram(
   },
 );
 
-export const dirname = promptProgram(
+export const dirname = syncGnuProgram(
   {
     name: 'dirname',
     synopsis: '[OPTION] NAME...',
@@ -48,7 +48,7 @@ export const dirname = promptProgram(
   },
 );
 
-export const readlink = promptProgram(
+export const readlink = syncGnuProgram(
   {
     name: 'readlink',
     synopsis: '[OPTION]... FILE...',
@@ -86,7 +86,7 @@ export const readlink = promptProgram(
   },
 );
 
-export const realpath = promptProgram(
+export const realpath = syncGnuProgram(
   {
     name: 'realpath',
     synopsis: '[OPTION]... FILE...',

@@ -3,18 +3,18 @@
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { listDirectory, removeFile, statFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
-import type { Process, Run } from '../../types.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import type { Options } from '../options.ts';
 import { gnuProgram, missingOperand, quoted, warn } from './gnu.ts';
 
 /** Prompts if `-i` is in effect. Returns 1 to go ahead and 0 to skip the file. */
-function* isAgreed(process: Process, options: Options, question: string): Run {
+function* confirmRemoval(process: Process, options: Options, question: string): ProgramRun {
   if (!options.has('interactive') || options.has('force')) return 1;
   const answer = yield* process.ask(`rm: ${question} `);
   return /^\s*[yY]/.test(answer ?? '') ? 1 : 0;
 }
 
-function* removeTree(process: Process, path: string, options: Options): Run {
+function* removeTree(process: Process, path: string, options: Options): ProgramRun {
   const names = listDirectory(process, path);
   let exitCode = 0;
   for (const name of names.ok ? names.value : []) {
@@ -24,7 +24,7 @@ function* removeTree(process: Process, path: string, options: Options): Run {
   return exitCode;
 }
 
-function refusal(process: Process, path: string, options: Options): string | undefined {
+function validateRemoval(process: Process, path: string, options: Options): string | undefined {
   const last = path.replace(/\/+$/, '').split('/').at(-1);
   if (last === '.' || last === '..')
     return `refusing to remove '.' or '..' directory: skipping ${quoted(path)}`;
@@ -34,7 +34,7 @@ function refusal(process: Process, path: string, options: Options): string | und
   return undefined;
 }
 
-function* removeOne(process: Process, path: string, options: Options): Run {
+function* removeOne(process: Process, path: string, options: Options): ProgramRun {
   const fail = (text: string) => {
     warn(process, 'rm', text);
     return 1;
@@ -47,10 +47,10 @@ function* removeOne(process: Process, path: string, options: Options): Run {
   const isDirectory = stat.value.kind === 'directory';
   if (isDirectory && !options.has('recursive') && !options.has('dir'))
     return fail(`cannot remove ${quoted(path)}: Is a directory`);
-  const reason = refusal(process, path, options);
+  const reason = validateRemoval(process, path, options);
   if (reason !== undefined) return fail(reason);
   const what = isDirectory ? 'directory' : stat.value.sizeBytes === 0 ? 'regular empty file' : 'regular file';
-  if ((yield* isAgreed(process, options, `remove ${what} ${quoted(path)}?`)) === 0) return 0;
+  if ((yield* confirmRemoval(process, options, `remove ${what} ${quoted(path)}?`)) === 0) return 0;
   if (isDirectory && options.has('recursive') && (yield* removeTree(process, path, options)) !== 0) return 1;
   const removed = removeFile(process, path);
   if (!removed.ok) return fail(`cannot remove ${quoted(path)}: ${strerror(removed.errno)}`);

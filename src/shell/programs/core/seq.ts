@@ -3,19 +3,19 @@ import { checkTextLength, LimitExceeded } from '../../limits.ts';
 import type { Process, Program, Resume, Wait } from '../../types.ts';
 import type { Options } from '../options.ts';
 import { formatPrintf } from '../printf.ts';
-import { Failure, gnuProgram, missingOperand, quoted } from './gnu.ts';
+import { GnuError, gnuProgram, missingOperand, quoted } from './gnu.ts';
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     /** Count of numbers and of characters written so far. */
     seq: { written: number; length: number };
   }
 }
 
 /** Numbers written per chunk. Chunks are smaller on a terminal, so that Ctrl-C takes effect promptly. */
-const PIECE = { file: 200_000, terminal: 500 } as const;
+const CHUNK_SIZE = { file: 200_000, terminal: 500 } as const;
 /** Simulated time per chunk. */
-const PIECE_MS = 4;
+const CHUNK_MS = 4;
 
 interface Sequence {
   readonly first: number;
@@ -24,13 +24,13 @@ interface Sequence {
   readonly textOf: (value: number) => string;
 }
 
-function complaint(text: string): Failure {
-  return new Failure(`${text}\nTry 'seq --help' for more information.`);
+function usageError(text: string): GnuError {
+  return new GnuError(`${text}\nTry 'seq --help' for more information.`);
 }
 
 function numberOf(word: string): number {
   if (!/^[-+]?(\d+\.?\d*|\.\d+)$/.test(word)) {
-    throw complaint(`invalid floating point argument: ${quoted(word)}`);
+    throw usageError(`invalid floating point argument: ${quoted(word)}`);
   }
   return Number(word);
 }
@@ -40,15 +40,15 @@ function padded(text: string, width: number): string {
   return text.startsWith('-') ? `-${text.slice(1).padStart(width - 1, '0')}` : text.padStart(width, '0');
 }
 
-/** @throws Failure if the operands do not describe a valid sequence */
+/** @throws GnuError if the operands do not describe a valid sequence */
 function sequenceOf(options: Options): Sequence {
   const words = options.operands;
   if (words.length === 0) throw missingOperand('seq');
-  if (words.length > 3) throw complaint(`extra operand ${quoted(words[3] ?? '')}`);
+  if (words.length > 3) throw usageError(`extra operand ${quoted(words[3] ?? '')}`);
   const last = numberOf(words.at(-1) ?? '');
   const first = words.length > 1 ? numberOf(words[0] ?? '') : 1;
   const step = words.length > 2 ? numberOf(words[1] ?? '') : 1;
-  if (step === 0) throw complaint(`invalid Zero increment value: ${quoted(words[1] ?? '')}`);
+  if (step === 0) throw usageError(`invalid Zero increment value: ${quoted(words[1] ?? '')}`);
   const count = Math.max(0, Math.floor((last - first) / step + 1e-9) + 1);
   const places = Math.max(...words.slice(0, 2).map((word) => word.split('.')[1]?.length ?? 0));
   const plain = (value: number) =>
@@ -66,8 +66,8 @@ function* write(
   { first, step, count, textOf }: Sequence,
   separator: string,
 ): Generator<Wait, void, Resume> {
-  const atOnce = process.isTty ? PIECE.terminal : PIECE.file;
-  const memory = process.memory('seq', () => ({ kind: 'seq', written: 0, length: 0 }));
+  const atOnce = process.isTty ? CHUNK_SIZE.terminal : CHUNK_SIZE.file;
+  const memory = process.ensureState('seq', () => ({ kind: 'seq', written: 0, length: 0 }));
   while (memory.written < count) {
     const from = memory.written;
     const texts = Array.from({ length: Math.min(atOnce, count - from) }, (_, at) => {
@@ -82,7 +82,7 @@ function* write(
     const isLast = memory.written === count;
     process.out(texts.join(separator) + (isLast ? '\n' : separator));
     if (isLast) return;
-    yield process.hasPipedOutput ? { for: 'condition', isMet: () => true } : { for: 'time', ms: PIECE_MS };
+    yield process.hasPipedOutput ? { for: 'condition', isMet: () => true } : { for: 'time', ms: CHUNK_MS };
   }
 }
 

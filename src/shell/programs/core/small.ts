@@ -2,23 +2,23 @@
 
 import { byteLength, repeatedContent } from '../../../simulator/os/files/content.ts';
 import { writeFile } from '../../files.ts';
-import type { MemoryOf } from '../../memory.ts';
+import type { ProgramStateOf } from '../../memory.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process } from '../../types.ts';
 import type { Options } from '../options.ts';
-import { spanMs } from './durations.ts';
-import { Failure, gnuProgram, missingOperand, promptProgram, quoted, warn } from './gnu.ts';
+import { parseSleepDuration } from './durations.ts';
+import { GnuError, gnuProgram, missingOperand, quoted, syncGnuProgram, warn } from './gnu.ts';
 import { shellQuoted } from './shell-quote.ts';
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     tee: { readonly files: readonly string[]; exitCode: number };
   }
 }
 
 const CLEAR_SCREEN = '\x1b[H\x1b[2J\x1b[3J';
 
-export const clear = promptProgram(
+export const clear = syncGnuProgram(
   { name: 'clear', synopsis: '', summary: { de: 'Bildschirm leeren', en: 'clear the screen' } },
   (process) => {
     process.out(CLEAR_SCREEN);
@@ -31,12 +31,12 @@ export const sleep = gnuProgram(
   function* (process, options) {
     if (options.operands.length === 0) throw missingOperand('sleep');
     const spans = options.operands.map((text) => {
-      const ms = spanMs(text);
+      const ms = parseSleepDuration(text);
       if (ms === undefined)
-        throw new Failure(`invalid time interval ${quoted(text)}\nTry 'sleep --help' for more information.`);
+        throw new GnuError(`invalid time interval ${quoted(text)}\nTry 'sleep --help' for more information.`);
       return ms;
     });
-    process.memory('begun', () => ({ kind: 'begun' }));
+    process.ensureState('begun', () => ({ kind: 'begun' }));
     yield { for: 'time', ms: spans.reduce((sum, ms) => sum + ms, 0) };
     return 0;
   },
@@ -60,8 +60,8 @@ export const yes = gnuProgram(
   function* (process, options) {
     const text = `${options.operands.join(' ') || 'y'}\n`;
     const piece = process.isTty ? text : repeatedContent(text, wholeLines(text));
-    let isResumed = process.recall('begun') !== undefined;
-    process.memory('begun', () => ({ kind: 'begun' }));
+    let isResumed = process.savedState('begun') !== undefined;
+    process.ensureState('begun', () => ({ kind: 'begun' }));
     for (;;) {
       if (!isResumed) process.out(piece);
       isResumed = false;
@@ -72,7 +72,7 @@ export const yes = gnuProgram(
 );
 
 /** Opens the output files of `tee`, truncating them unless `-a` is given. Prints an error for each unwritable file. */
-function openCopies(process: Process, options: Options): MemoryOf<'tee'> {
+function openTeeFiles(process: Process, options: Options): ProgramStateOf<'tee'> {
   let exitCode = 0;
   const files = options.operands.filter((name) => {
     const opened = writeFile(process, name, '', options.has('append'));
@@ -92,7 +92,7 @@ export const tee = gnuProgram(
     options: ['-a/--append', '-i/--ignore-interrupts'],
   },
   function* (process, options) {
-    const memory = process.memory('tee', () => openCopies(process, options));
+    const memory = process.ensureState('tee', () => openTeeFiles(process, options));
     for (let text = yield* process.readSome(); text !== null; text = yield* process.readSome()) {
       process.out(text);
       for (const name of memory.files) {
@@ -131,12 +131,12 @@ export const env = gnuProgram(
       );
       return 0;
     }
-    process.memory('begun', () => ({ kind: 'begun' }));
+    process.ensureState('begun', () => ({ kind: 'begun' }));
     return yield* process.spawn(process.host, words.map(shellQuoted).join(' '), { env: variables });
   },
 );
 
-export const printenv = promptProgram(
+export const printenv = syncGnuProgram(
   {
     name: 'printenv',
     synopsis: '[VARIABLE]...',

@@ -3,7 +3,7 @@ import { writeFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
 import type { Options } from '../options.ts';
 import { collate } from './collation.ts';
-import { extraOperand, Failure, gnuProgram, quoted } from './gnu.ts';
+import { extraOperand, GnuError, gnuProgram, quoted } from './gnu.ts';
 import { linesOf, readInput, readInputs } from './input.ts';
 
 interface Key {
@@ -13,11 +13,12 @@ interface Key {
   readonly flags: string;
 }
 
-const TROUBLE = 2;
+const EXIT_TROUBLE = 2;
 
 function parseKey(text: string): Key {
   const match = /^(\d+)(?:\.(\d+))?([bdfghiMnrRV]*)(?:,(\d+)(?:\.\d+)?([bdfghiMnrRV]*))?$/.exec(text);
-  if (!match || match[1] === '0') throw new Failure(`invalid field specification ${quoted(text)}`, TROUBLE);
+  if (!match || match[1] === '0')
+    throw new GnuError(`invalid field specification ${quoted(text)}`, EXIT_TROUBLE);
   return {
     first: Number(match[1]),
     firstChar: Number(match[2] ?? 1),
@@ -113,7 +114,7 @@ export const sort = gnuProgram(
     name: 'sort',
     synopsis: '[OPTION]... [FILE]...',
     summary: { de: 'Zeilen sortieren', en: 'sort lines of text' },
-    usageExitCode: TROUBLE,
+    usageExitCode: EXIT_TROUBLE,
     options: [
       '-b/--ignore-leading-blanks',
       '-c/--check',
@@ -135,16 +136,16 @@ export const sort = gnuProgram(
   function* (process, options) {
     const compare = comparer(options);
     const inputs = yield* readInputs(process, options.operands, ({ name, reason, isDirectory }) => {
-      throw new Failure(
+      throw new GnuError(
         isDirectory ? `read failed: ${name}: ${reason}` : `cannot read: ${name}: ${reason}`,
-        TROUBLE,
+        EXIT_TROUBLE,
       );
     });
     const lines = inputs.flatMap((input) => linesOf(input.text));
     if (options.has('check')) {
       const index = lines.findIndex((line, at) => at > 0 && compare(lines[at - 1] ?? '', line) > 0);
       if (index < 0) return 0;
-      throw new Failure(`${inputs[0]?.name ?? '-'}:${index + 1}: disorder: ${lines[index]}`);
+      throw new GnuError(`${inputs[0]?.name ?? '-'}:${index + 1}: disorder: ${lines[index]}`);
     }
     lines.sort(compare);
     const kept = options.has('unique')
@@ -155,7 +156,7 @@ export const sort = gnuProgram(
     if (output === undefined) process.out(text);
     else {
       const written = writeFile(process, output, text);
-      if (!written.ok) throw new Failure(`open failed: ${output}: ${strerror(written.errno)}`, TROUBLE);
+      if (!written.ok) throw new GnuError(`open failed: ${output}: ${strerror(written.errno)}`, EXIT_TROUBLE);
     }
     return 0;
   },
@@ -182,7 +183,7 @@ export const uniq = gnuProgram(
     if (extra !== undefined) throw extraOperand('uniq', extra);
     const input = yield* readInput(process, name, true);
     if (!('text' in input))
-      throw new Failure(input.isDirectory ? `error reading ${quoted(name)}` : `${name}: ${input.reason}`);
+      throw new GnuError(input.isDirectory ? `error reading ${quoted(name)}` : `${name}: ${input.reason}`);
     const skipped = Number(options.value('skip-fields') ?? 0);
     const keyOf = (line: string) => {
       const rest = line.replace(new RegExp(`^(?:\\s*\\S+){0,${skipped || 0}}`), '');
@@ -215,7 +216,7 @@ export const uniq = gnuProgram(
     if (output === undefined) process.out(text);
     else {
       const written = writeFile(process, output, text);
-      if (!written.ok) throw new Failure(`${output}: ${strerror(written.errno)}`);
+      if (!written.ok) throw new GnuError(`${output}: ${strerror(written.errno)}`);
     }
     return 0;
   },

@@ -6,7 +6,7 @@ import { strerror } from '../../strerror.ts';
 import type { Process } from '../../types.ts';
 import type { Options } from '../options.ts';
 import { formatDate } from './dates.ts';
-import { Failure, missingOperand, promptProgram, quoted, warn } from './gnu.ts';
+import { GnuError, missingOperand, quoted, syncGnuProgram, warn } from './gnu.ts';
 import { modeText } from './listing.ts';
 import { humanSize, parseSize } from './sizes.ts';
 
@@ -78,7 +78,7 @@ function longStat(fields: Record<string, string>, shown: string): string {
   );
 }
 
-export const stat = promptProgram(
+export const stat = syncGnuProgram(
   {
     name: 'stat',
     synopsis: '[OPTION]... FILE...',
@@ -135,7 +135,7 @@ function measure(
 }
 
 /** Returns the size formatter that the options select: human-readable, or a count of blocks. */
-function sizeWriter(options: Options): (bytes: number) => string {
+function sizeFormatter(options: Options): (bytes: number) => string {
   const unit = options.last('block-size', 'bytes', 'human-readable', 'k', 'm');
   if (unit === 'human-readable') return humanSize;
   const given = options.value('block-size') ?? '';
@@ -145,11 +145,12 @@ function sizeWriter(options: Options): (bytes: number) => string {
     m: 2 ** 20,
   };
   const block = unit === 'block-size' || unit === 'bytes' || unit === 'm' ? blockBytes[unit] : 1024;
-  if (block === undefined || block === 0) throw new Failure(`invalid --block-size argument ${quoted(given)}`);
+  if (block === undefined || block === 0)
+    throw new GnuError(`invalid --block-size argument ${quoted(given)}`);
   return (bytes) => String(Math.ceil(bytes / block));
 }
 
-export const du = promptProgram(
+export const du = syncGnuProgram(
   {
     name: 'du',
     synopsis: '[OPTION]... [FILE]...',
@@ -173,8 +174,8 @@ export const du = promptProgram(
       ? 0
       : Number(options.value('max-depth') ?? Number.POSITIVE_INFINITY);
     if (Number.isNaN(maximum))
-      throw new Failure(`invalid maximum depth ${quoted(options.value('max-depth') ?? '')}`);
-    const size = sizeWriter(options);
+      throw new GnuError(`invalid maximum depth ${quoted(options.value('max-depth') ?? '')}`);
+    const size = sizeFormatter(options);
     const isApparent = options.has('apparent-size') || options.has('bytes');
     const bytesOf = (stat: FileStat) => (isApparent ? stat.sizeBytes : blocks(stat) * 512);
     let exitCode = 0;
@@ -196,7 +197,7 @@ export const du = promptProgram(
   },
 );
 
-export const truncate = promptProgram(
+export const truncate = syncGnuProgram(
   {
     name: 'truncate',
     synopsis: 'OPTION... FILE...',
@@ -206,14 +207,14 @@ export const truncate = promptProgram(
   (process, options) => {
     const text = options.value('size');
     if (text === undefined)
-      throw new Failure(
+      throw new GnuError(
         "you must specify either '--size' or '--reference'\nTry 'truncate --help' for more information.",
       );
     const mark = /^[-+<>/%]/.exec(text)?.[0] ?? '';
     const wanted = parseSize(text.slice(mark.length));
-    if (wanted === undefined) throw new Failure(`Invalid number: ${quoted(text)}`);
+    if (wanted === undefined) throw new GnuError(`Invalid number: ${quoted(text)}`);
     if (options.operands.length === 0)
-      throw new Failure("missing file operand\nTry 'truncate --help' for more information.");
+      throw new GnuError("missing file operand\nTry 'truncate --help' for more information.");
     let exitCode = 0;
     for (const name of options.operands) {
       const found = statFile(process, name);
@@ -259,7 +260,7 @@ function parseMode(text: string, before: number): number | undefined {
   return mode;
 }
 
-export const chmod = promptProgram(
+export const chmod = syncGnuProgram(
   {
     name: 'chmod',
     synopsis: '[OPTION]... MODE[,MODE]... FILE...',
@@ -270,13 +271,13 @@ export const chmod = promptProgram(
     const [mode, ...names] = options.operands;
     if (mode === undefined) throw missingOperand('chmod');
     if (names.length === 0)
-      throw new Failure(`missing operand after ${quoted(mode)}\nTry 'chmod --help' for more information.`);
+      throw new GnuError(`missing operand after ${quoted(mode)}\nTry 'chmod --help' for more information.`);
     let exitCode = 0;
     for (const name of names) {
       const found = statFile(process, name);
       const wanted = parseMode(mode, found.ok ? found.value.mode : 0);
       if (wanted === undefined)
-        throw new Failure(`invalid mode: ${quoted(mode)}\nTry 'chmod --help' for more information.`);
+        throw new GnuError(`invalid mode: ${quoted(mode)}\nTry 'chmod --help' for more information.`);
       const changed = found.ok ? changeMode(process, name, wanted) : found;
       if (changed.ok) continue;
       warn(

@@ -3,9 +3,9 @@ import { importedPools } from '../../../simulator/zfs/pool-state.ts';
 import { syncPool } from '../../../simulator/zfs/txg.ts';
 import { statFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
-import { promptProgram, quoted, warn } from './gnu.ts';
+import { quoted, syncGnuProgram, warn } from './gnu.ts';
 
-export const sync = promptProgram(
+export const sync = syncGnuProgram(
   {
     name: 'sync',
     synopsis: '[OPTION] [FILE]...',

@@ -1,12 +1,12 @@
 /** `timeout`: runs a command with a time limit. */
-import type { MemoryOf } from '../../memory.ts';
-import type { Process, Resume, Run, Wait } from '../../types.ts';
-import { spanMs } from './durations.ts';
-import { Failure, gnuProgram, missingOperand, quoted } from './gnu.ts';
+import type { ProgramStateOf } from '../../memory.ts';
+import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
+import { parseSleepDuration } from './durations.ts';
+import { GnuError, gnuProgram, missingOperand, quoted } from './gnu.ts';
 import { shellQuoted } from './shell-quote.ts';
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     timeout: { readonly untilMs: number };
   }
 }
@@ -14,16 +14,20 @@ declare module '../../memory.ts' {
 const TIMED_OUT = 124;
 const CANNOT_START = 125;
 /** Polling interval for a condition that the command is waiting on, when no event occurs. */
-const LOOK_EVERY_MS = 100;
+const POLL_MS = 100;
 
 /** Caps a wait of the command at the remaining time. */
-function shortened(wait: Wait, leftMs: number): Wait {
+function capWait(wait: Wait, leftMs: number): Wait {
   if (wait.for === 'time') return { ...wait, ms: Math.min(wait.ms, leftMs) };
   if (wait.for === 'event') return { ...wait, ms: Math.min(wait.ms ?? leftMs, leftMs) };
   return wait;
 }
 
-function* limited(process: Process, { untilMs }: MemoryOf<'timeout'>, run: Run): Run {
+function* runWithDeadline(
+  process: Process,
+  { untilMs }: ProgramStateOf<'timeout'>,
+  run: ProgramRun,
+): ProgramRun {
   try {
     for (let step = run.next(); ; ) {
       if (step.done) return step.value;
@@ -32,13 +36,13 @@ function* limited(process: Process, { untilMs }: MemoryOf<'timeout'>, run: Run):
       if (leftMs <= 0) return TIMED_OUT;
       if (wait.for === 'condition' && !wait.isMet()) {
         const { from } = wait;
-        yield { ...(from ? { from } : {}), for: 'event', ms: Math.min(leftMs, LOOK_EVERY_MS) };
+        yield { ...(from ? { from } : {}), for: 'event', ms: Math.min(leftMs, POLL_MS) };
         if (!wait.isMet()) continue;
       }
       const isCutShort = wait.for === 'time' && wait.ms > leftMs;
       let resume: Resume;
       try {
-        resume = yield shortened(wait, leftMs);
+        resume = yield capWait(wait, leftMs);
       } catch (error) {
         step = run.throw(error);
         continue;
@@ -62,15 +66,19 @@ export const timeout = gnuProgram(
   function* (process, options) {
     const [span, ...words] = options.operands;
     if (span === undefined || words.length === 0) throw missingOperand('timeout', CANNOT_START);
-    const ms = spanMs(span);
+    const ms = parseSleepDuration(span);
     if (ms === undefined)
-      throw new Failure(
+      throw new GnuError(
         `invalid time interval ${quoted(span)}\nTry 'timeout --help' for more information.`,
         CANNOT_START,
       );
     // A duration of 0 means no limit.
     const untilMs = ms === 0 ? Number.MAX_SAFE_INTEGER : process.ctx.nowMs + ms;
-    const memory = process.memory('timeout', () => ({ kind: 'timeout', untilMs }));
-    return yield* limited(process, memory, process.spawn(process.host, words.map(shellQuoted).join(' ')));
+    const memory = process.ensureState('timeout', () => ({ kind: 'timeout', untilMs }));
+    return yield* runWithDeadline(
+      process,
+      memory,
+      process.spawn(process.host, words.map(shellQuoted).join(' ')),
+    );
   },
 );

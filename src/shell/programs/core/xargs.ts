@@ -1,9 +1,9 @@
 /** `xargs` */
 
-import { besides } from '../../interrupted.ts';
+import { withSharedInterrupt } from '../../interrupted.ts';
 import { checkWordCount } from '../../limits.ts';
-import { Failure, gnuProgram } from './gnu.ts';
-import { readFirst } from './input.ts';
+import { GnuError, gnuProgram } from './gnu.ts';
+import { readStdinResumably } from './input.ts';
 import { shellQuoted } from './shell-quote.ts';
 
 /** Splits the input at whitespace, honouring quotes and backslashes. */
@@ -21,8 +21,8 @@ function wordsOf(text: string): string[] {
 function count(text: string | undefined, name: string): number {
   if (text === undefined) return Number.POSITIVE_INFINITY;
   const value = Number(text);
-  if (!/^\d+$/.test(text)) throw new Failure(`invalid number "${text}" for -${name} option`);
-  if (value < 1) throw new Failure(`value ${text} for -${name} option should be >= 1`);
+  if (!/^\d+$/.test(text)) throw new GnuError(`invalid number "${text}" for -${name} option`);
+  if (value < 1) throw new GnuError(`value ${text} for -${name} option should be >= 1`);
   return value;
 }
 
@@ -49,7 +49,7 @@ export const xargs = gnuProgram(
       options.value('max-args') ?? options.value('max-lines'),
       options.has('max-args') ? 'n' : 'L',
     );
-    const text = yield* readFirst(process);
+    const text = yield* readStdinResumably(process);
     const delimiter = options.has('null') ? '\0' : options.value('delimiter')?.replace('\\n', '\n');
     const byLine = placeholder !== undefined || options.has('max-lines');
     const words =
@@ -75,7 +75,7 @@ export const xargs = gnuProgram(
     for (const call of calls) {
       const line = call.map(shellQuoted).join(' ');
       if (options.has('verbose')) process.err(`${line}\n`);
-      const code = yield* besides(process.spawn(process.host, line));
+      const code = yield* withSharedInterrupt(process.spawn(process.host, line));
       if (code === 127 || code === 126) return code;
       if (code !== 0) exitCode = 123;
     }

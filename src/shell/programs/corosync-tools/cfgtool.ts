@@ -4,7 +4,7 @@ import type { ConfiguredNode, LinkView } from '../../../simulator/quorum/types.t
 import { corosyncConfig, linkViews, quorumView } from '../../../simulator/quorum/views.ts';
 import { withIgnoredSettings } from '../../ignored-settings.ts';
 import type { Process } from '../../types.ts';
-import { isGiven, lastValue, shortOptions } from './short-options.ts';
+import { isGiven, lastValue, parseShortOptions } from './short-options.ts';
 
 const OPTIONS = [
   { key: 'status', short: 's' },
@@ -93,7 +93,7 @@ function kill(process: Process, nodeId: string): number {
 
 /** Runs `corosync-cfgtool` and returns its exit status. */
 export function runCfgtool(process: Process, args: readonly string[]): number {
-  const parsed = shortOptions('corosync-cfgtool', OPTIONS, args);
+  const parsed = parseShortOptions('corosync-cfgtool', OPTIONS, args);
   if (!parsed.ok) {
     process.err(`${parsed.message}\n`);
     process.out(USAGE);

@@ -1,7 +1,7 @@
 import { consensusMs, tokenMs } from '../../../simulator/quorum/timing.ts';
 import type { QuorumView } from '../../../simulator/quorum/types.ts';
 import { corosyncConfig, quorumView } from '../../../simulator/quorum/views.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import type { Process, Program } from '../../types.ts';
 
@@ -114,7 +114,7 @@ export const corosyncCmapctl: Program = {
   directory: '/usr/sbin',
   availability: { packageName: 'corosync' },
   summary: { de: 'Werte, mit denen corosync läuft', en: 'Show corosync runtime values' },
-  run: (process) => immediate(() => run(process)),
+  run: (process) => syncProgram(() => run(process)),
   manual: `NAME
        corosync-cmapctl - configuration and run-time values of corosync
 

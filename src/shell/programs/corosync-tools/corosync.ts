@@ -5,11 +5,11 @@ import { ignoredCorosyncSettings } from '../../../simulator/quorum/config-keys.t
 import { quorumView } from '../../../simulator/quorum/views.ts';
 import { readFile } from '../../files.ts';
 import { printIgnored } from '../../ignored-settings.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { strerror } from '../../strerror.ts';
-import type { Process, Program, Run } from '../../types.ts';
-import { isGiven, lastValue, shortOptions } from './short-options.ts';
+import type { Process, Program, ProgramRun } from '../../types.ts';
+import { isGiven, lastValue, parseShortOptions } from './short-options.ts';
 
 const OPTIONS = [
   { key: 'config', short: 'c', argument: 'required' },
@@ -28,7 +28,7 @@ const USAGE = `usage:
 
 const EXIT_BAD_CONFIG = 8;
 const EXIT_ALREADY_RUNNING = 18;
-const LOOK_EVERY_MS = 1000;
+const POLL_MS = 1000;
 
 /** Prints a corosync log line to standard error. */
 function log(process: Process, level: string, text: string): void {
@@ -38,7 +38,7 @@ function log(process: Process, level: string, text: string): void {
   process.err(`${time} ${level.padEnd(7)} [MAIN  ] ${text}\n`);
 }
 
-function refuse(process: Process, found: Extract<ConfigCheck, { ok: false }>): number {
+function reportConfigError(process: Process, found: Extract<ConfigCheck, { ok: false }>): number {
   if (found.isParserError) {
     process.err(`${found.error}\n`);
     return found.status;
@@ -55,17 +55,18 @@ function test(process: Process, path = CONFIG_PATH): number {
     return EXIT_BAD_CONFIG;
   }
   const found = checkConfig(process.ctx.world, process.host, file.value);
-  if (!found.ok) return refuse(process, { ...found, error: found.error.replace(CONFIG_PATH, () => path) });
+  if (!found.ok)
+    return reportConfigError(process, { ...found, error: found.error.replace(CONFIG_PATH, () => path) });
   printIgnored(process, ignoredCorosyncSettings(found.root));
   log(process, 'notice', 'Corosync Cluster Engine exiting normally');
   return 0;
 }
 
 /** Starts corosync on this host. Returns an exit code on failure, otherwise undefined. */
-function startHere(process: Process): number | undefined {
+function startDaemon(process: Process): number | undefined {
   const { ctx, host } = process;
   const found = checkConfig(ctx.world, host);
-  if (!found.ok) return refuse(process, found);
+  if (!found.ok) return reportConfigError(process, found);
   if (quorumView(ctx.world, host) !== undefined) {
     log(process, 'error', 'Another Corosync instance is already running.');
     log(process, 'error', 'Corosync Cluster Engine exiting with status 18 at main.c:1590.');
@@ -76,16 +77,16 @@ function startHere(process: Process): number | undefined {
 }
 
 /** `corosync -f`: runs until the daemon stops or the user interrupts it. */
-function* runInForeground(process: Process): Run {
+function* runInForeground(process: Process): ProgramRun {
   const { ctx, host } = process;
   const isActive = () => ctx.world.os[host]?.units.corosync?.active === 'active';
-  const isResumed = process.recall('begun') !== undefined;
-  const refusal = isResumed ? undefined : startHere(process);
+  const isResumed = process.savedState('begun') !== undefined;
+  const refusal = isResumed ? undefined : startDaemon(process);
   if (refusal !== undefined) return refusal;
-  process.memory('begun', () => ({ kind: 'begun' }));
+  process.ensureState('begun', () => ({ kind: 'begun' }));
   try {
     for (let goesOn = isResumed || isActive(); goesOn; goesOn = isActive()) {
-      yield { for: 'event', ms: LOOK_EVERY_MS };
+      yield { for: 'event', ms: POLL_MS };
     }
     return 0;
   } finally {
@@ -98,13 +99,13 @@ function version({ ctx, host }: Process): string {
   return `Corosync Cluster Engine, version '${installed.replace(/-.*/, '')}'\n`;
 }
 
-function run(process: Process): Run {
-  const parsed = shortOptions('corosync', OPTIONS, process.args);
+function run(process: Process): ProgramRun {
+  const parsed = parseShortOptions('corosync', OPTIONS, process.args);
   const isTest = parsed.ok && isGiven(parsed.uses, 'test');
   if (parsed.ok && !isTest && isGiven(parsed.uses, 'config')) throw new NotSimulated('-c without -t');
   return parsed.ok && isGiven(parsed.uses, 'foreground') && !isTest
     ? runInForeground(process)
-    : immediate(() => {
+    : syncProgram(() => {
         if (!parsed.ok) {
           process.err(`${parsed.message}\n${USAGE}`);
           return 1;

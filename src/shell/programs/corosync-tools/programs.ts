@@ -1,4 +1,4 @@
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { Program } from '../../types.ts';
 import { runCfgtool } from './cfgtool.ts';
 import { corosyncCmapctl } from './cmapctl.ts';
@@ -16,7 +16,7 @@ const corosyncCfgtool: Program = {
     de: 'Links von corosync zeigen, Konfiguration neu laden',
     en: 'Show corosync links, reload its configuration',
   },
-  run: (process) => immediate(() => runCfgtool(process, process.args)),
+  run: (process) => syncProgram(() => runCfgtool(process, process.args)),
   manual: `NAME
        corosync-cfgtool - links and configuration of the running corosync
 
@@ -39,7 +39,7 @@ const corosyncQuorumtool: Program = {
   directory: '/usr/sbin',
   availability: { packageName: 'corosync' },
   summary: { de: 'Stimmen, Quorum und Mitglieder zeigen', en: 'Show votes, quorum and members' },
-  run: (process) => immediate(() => runQuorumtool(process, process.args)),
+  run: (process) => syncProgram(() => runQuorumtool(process, process.args)),
   manual: `NAME
        corosync-quorumtool - ask corosync about votes and members
 

@@ -1,7 +1,7 @@
 import { type QdeviceView, qdeviceView } from '../../../simulator/quorum/views.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { Process, Program } from '../../types.ts';
-import { isGiven, shortOptions } from './short-options.ts';
+import { isGiven, parseShortOptions } from './short-options.ts';
 
 const OPTIONS = [
   { key: 'status', short: 's' },
@@ -34,7 +34,7 @@ function renderDevice(view: QdeviceView): string {
 }
 
 function run(process: Process): number {
-  const parsed = shortOptions('corosync-qdevice-tool', OPTIONS, process.args);
+  const parsed = parseShortOptions('corosync-qdevice-tool', OPTIONS, process.args);
   if (!parsed.ok) {
     process.err(`${parsed.message}\n${USAGE}`);
     return 1;
@@ -62,7 +62,7 @@ export const corosyncQdeviceTool: Program = {
     de: 'QDevice dieses Nodes: Verbindung zu qnetd',
     en: 'QDevice of this node: its connection to qnetd',
   },
-  run: (process) => immediate(() => run(process)),
+  run: (process) => syncProgram(() => run(process)),
   manual: `NAME
        corosync-qdevice-tool - state of the quorum device of this node
 

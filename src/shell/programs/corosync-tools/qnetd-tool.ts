@@ -1,8 +1,8 @@
 import { type QnetdView, qnetdView } from '../../../simulator/quorum/views.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { Process, Program } from '../../types.ts';
 import { ALGORITHM_NAMES, tieBreakerText } from './qdevice-tool.ts';
-import { isGiven, shortOptions } from './short-options.ts';
+import { isGiven, parseShortOptions } from './short-options.ts';
 
 const OPTIONS = [
   { key: 'list', short: 'l' },
@@ -62,7 +62,7 @@ function renderStatus({ port, clusters }: QnetdView): string {
 }
 
 function run(process: Process): number {
-  const parsed = shortOptions('corosync-qnetd-tool', OPTIONS, process.args);
+  const parsed = parseShortOptions('corosync-qnetd-tool', OPTIONS, process.args);
   if (!parsed.ok) {
     process.err(`${parsed.message}\n${USAGE}`);
     return 1;
@@ -97,7 +97,7 @@ export const corosyncQnetdTool: Program = {
     de: 'QDevice-Host: verbundene Cluster und ihre Stimmen',
     en: 'QDevice host: connected clusters and their votes',
   },
-  run: (process) => immediate(() => run(process)),
+  run: (process) => syncProgram(() => run(process)),
   manual: `NAME
        corosync-qnetd-tool - what the witness knows of its clusters
 

@@ -4,7 +4,7 @@ import type { QuorumView } from '../../../simulator/quorum/types.ts';
 import { quorumView } from '../../../simulator/quorum/views.ts';
 import type { Process } from '../../types.ts';
 import { renderMembers, renderStatus, type StatusStyle } from './quorum-status.ts';
-import { isGiven, lastValue, shortOptions } from './short-options.ts';
+import { isGiven, lastValue, parseShortOptions } from './short-options.ts';
 
 const OPTIONS = [
   { key: 'status', short: 's' },
@@ -72,7 +72,7 @@ function changeVotes(process: Process, view: QuorumView, votes: string, node: st
 
 /** Runs `corosync-quorumtool` and returns its exit status. */
 export function runQuorumtool(process: Process, args: readonly string[]): number {
-  const parsed = shortOptions('corosync-quorumtool', OPTIONS, args);
+  const parsed = parseShortOptions('corosync-quorumtool', OPTIONS, args);
   if (!parsed.ok) {
     process.err(`${parsed.message}\n`);
     process.out(USAGE);

@@ -2,7 +2,7 @@
 import { rejectIfListed } from '../../not-simulated.ts';
 
 /** Options of the real tools that are not simulated. */
-const MISSING: Readonly<Record<string, string>> = {
+const UNSIMULATED: Readonly<Record<string, string>> = {
   corosync: '-PRpr',
   'corosync-cfgtool': '-HLabi',
   'corosync-qdevice-tool': '-v',
@@ -27,7 +27,7 @@ export type ShortOptions<K extends string> =
   | { readonly ok: false; readonly message: string };
 
 /** Parses the options of a command line. Like the real tools, it ignores other arguments. */
-export function shortOptions<const K extends string>(
+export function parseShortOptions<const K extends string>(
   program: string,
   declared: readonly ShortOption<K>[],
   args: readonly string[],
@@ -39,7 +39,7 @@ export function shortOptions<const K extends string>(
     for (let at = 1; at < word.length; at++) {
       const letter = word.charAt(at);
       const option = declared.find((candidate) => candidate.short === letter);
-      if (option === undefined) rejectIfListed(MISSING[program] ?? '', `-${letter}`);
+      if (option === undefined) rejectIfListed(UNSIMULATED[program] ?? '', `-${letter}`);
       if (option === undefined) return { ok: false, message: `${program}: invalid option -- '${letter}'` };
       if (option.argument === undefined) {
         uses.push({ key: option.key });

@@ -1,24 +1,24 @@
 /** The read-only subcommands `status`, `config` and `pending` of `qm` and `pct`. */
-import type { GuestConfig, GuestText } from '../../../simulator/guests/config-text.ts';
+import type { GuestConfig, GuestConfigFile } from '../../../simulator/guests/config-text.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
-import { comingConfig } from '../../../simulator/guests/vm-changes.ts';
+import { configAfterPending } from '../../../simulator/guests/vm-changes.ts';
 import { encodeText } from '../../../simulator/os/files/encoded-text.ts';
 import { readList } from '../../../simulator/pmxcfs/section-config.ts';
 import { currentStatus } from '../../api/guest-status.ts';
 import { type ApiObject, type ApiValue, isObject } from '../../api/schema.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
-import { requireGuest, requireText, vmidArgument } from './words.ts';
+import { requireConfigFile, requireGuest, vmidArgument } from './words.ts';
 
 export function statusOf({ ctx, host }: Process, vmid: string): 'running' | 'stopped' {
   return runningGuest(ctx.world, host, vmid) === undefined ? 'stopped' : 'running';
 }
 
 /** Like `statusOf`, but also reports `paused`, which only a query to QEMU reveals. */
-export function askedStatusOf(process: Process, vmid: string): 'running' | 'stopped' | 'paused' {
+export function detailedStatusOf(process: Process, vmid: string): 'running' | 'stopped' | 'paused' {
   const { ctx, host } = process;
   return runningGuest(ctx.world, host, vmid)?.isPaused ? 'paused' : statusOf(process, vmid);
 }
@@ -31,26 +31,31 @@ function configLines(config: GuestConfig): string {
     .join('');
 }
 
-interface Moment {
+interface ConfigSelection {
   readonly snapshot?: string;
   /** `1` omits pending changes, which take effect at the next start. */
   readonly current?: string;
 }
 
-function showConfig(process: Process, kind: GuestKind, vmid: string, { snapshot, current }: Moment): number {
-  const text = requireText(process, kind, vmid);
-  const now = current === '1' ? text.config : comingConfig(text, vmid);
+function showConfig(
+  process: Process,
+  kind: GuestKind,
+  vmid: string,
+  { snapshot, current }: ConfigSelection,
+): number {
+  const text = requireConfigFile(process, kind, vmid);
+  const now = current === '1' ? text.config : configAfterPending(text, vmid);
   const shown = snapshot === undefined ? now : text.snapshots[snapshot];
   process.out(configLines(shown ?? fail(`snapshot '${snapshot}' does not exist`)));
   return 0;
 }
 
 /** Formats one setting with its current and pending values (upstream `format_pending`). */
-function pendingLines({ config, pending = {} }: GuestText, key: string, isGoing: boolean): string {
+function pendingLines({ config, pending = {} }: GuestConfigFile, key: string, isDeleted: boolean): string {
   const [now, next] = [config[key], pending[key]].map(
     (value) => value && (key === 'description' ? encodeText(value) : value),
   );
-  if (now !== undefined && isGoing) return `del ${key}: ${now}\n`;
+  if (now !== undefined && isDeleted) return `del ${key}: ${now}\n`;
   return [
     ...(now === undefined ? [] : [`cur ${key}: ${now}\n`]),
     ...(next === undefined ? [] : [`new ${key}: ${next}\n`]),
@@ -58,11 +63,11 @@ function pendingLines({ config, pending = {} }: GuestText, key: string, isGoing:
 }
 
 function showPending(process: Process, kind: GuestKind, vmid: string): number {
-  const text = requireText(process, kind, vmid);
+  const text = requireConfigFile(process, kind, vmid);
   const { delete: list, ...pending } = text.pending ?? {};
-  const going = readList(list).map((word) => word.replace(/^!/, ''));
+  const deletedKeys = readList(list).map((word) => word.replace(/^!/, ''));
   const keys = [...new Set([...Object.keys(text.config), ...Object.keys(pending)])].sort();
-  for (const key of keys) process.out(pendingLines(text, key, going.includes(key)));
+  for (const key of keys) process.out(pendingLines(text, key, deletedKeys.includes(key)));
   return 0;
 }
 
@@ -75,7 +80,7 @@ export function pendingChangesCommand(kind: GuestKind): CommandDeclaration {
     options: [],
     description: `Show the configuration of a ${kind.noun} with the changes that wait for its next start.`,
     run: (process, { text: { vmid = '' } }) =>
-      catchFailure(process, () => immediate(() => showPending(process, kind, vmid))),
+      catchPveError(process, () => syncProgram(() => showPending(process, kind, vmid))),
   };
 }
 
@@ -95,7 +100,7 @@ function showStatus(process: Process, kind: GuestKind, vmid: string, isVerbose: 
   const { ctx, host, out } = process;
   requireGuest(process, kind, vmid);
   if (!isVerbose) {
-    out(`status: ${askedStatusOf(process, vmid)}\n`);
+    out(`status: ${detailedStatusOf(process, vmid)}\n`);
     return 0;
   }
   // CPU usage needs two samples, so the CLI tools omit it.
@@ -113,7 +118,7 @@ export function statusCommand(kind: GuestKind): CommandDeclaration {
     options: [{ name: 'verbose', type: 'boolean', description: 'Tell everything.' }],
     description: `Show whether a ${kind.noun} runs.`,
     run: (process, { text: { vmid = '', verbose } }) =>
-      catchFailure(process, () => immediate(() => showStatus(process, kind, vmid, verbose === '1'))),
+      catchPveError(process, () => syncProgram(() => showStatus(process, kind, vmid, verbose === '1'))),
   };
 }
 
@@ -128,7 +133,7 @@ export function configCommand(kind: GuestKind): CommandDeclaration {
       { name: 'snapshot', type: 'string', maxLength: 40, description: 'As it was at this snapshot.' },
     ],
     description: `Show the configuration of a ${kind.noun}.`,
-    run: (process, { text: { vmid = '', ...moment } }) =>
-      catchFailure(process, () => immediate(() => showConfig(process, kind, vmid, moment))),
+    run: (process, { text: { vmid = '', ...selection } }) =>
+      catchPveError(process, () => syncProgram(() => showConfig(process, kind, vmid, selection))),
   };
 }

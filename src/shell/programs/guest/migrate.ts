@@ -5,23 +5,19 @@ import { cancelMigration } from '../../../simulator/migration/finish.ts';
 import { migrationOf } from '../../../simulator/migration/say.ts';
 import { startMigration } from '../../../simulator/migration/steps.ts';
 import { migrationRefusalText } from '../../../simulator/migration/texts.ts';
-import type { MigrationOrder, Way } from '../../../simulator/migration/types.ts';
+import type { MigrationMode, MigrationRequest } from '../../../simulator/migration/types.ts';
 import { addressIn } from '../../../simulator/replication/traffic.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
-import { clusterNodes, refuseBadNodeName } from '../../pve-cli/cluster-nodes.ts';
-import {
-  type CommandDeclaration,
-  type OptionDeclaration,
-  refuseUnlessIn,
-} from '../../pve-cli/declaration.ts';
-import { catchFailure, fail, failParameter } from '../../pve-cli/failure.ts';
-import { pendingOption } from '../../pve-cli/pending.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
+import { clusterNodes, validateNodeName } from '../../pve-cli/cluster-nodes.ts';
+import { type CommandDeclaration, enumValidator, type OptionDeclaration } from '../../pve-cli/declaration.ts';
+import { catchPveError, fail, failParameter } from '../../pve-cli/failure.ts';
+import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { bwlimitOption } from './bandwidth.ts';
-import { handToHa, isHaManaged, requireGuest, requireQuorum, vmidArgument } from './words.ts';
+import { isHaManaged, requireGuest, requireQuorum, runHaManager, vmidArgument } from './words.ts';
 
-const LOOK_MS = 100;
+const POLL_MS = 100;
 const KIB = 1024;
 /** Maximum time that a migration waits for a running replication job. */
 const LOCK_MS = 10_000;
@@ -32,7 +28,12 @@ type Options = Readonly<Record<string, string | undefined>>;
  * Chooses live, offline or restart migration.
  * @throws Failure if the guest is running and the options do not allow that
  */
-function wayOf(process: Process, { type }: GuestKind, vmid: string, options: Options): Way {
+function migrationModeOf(
+  process: Process,
+  { type }: GuestKind,
+  vmid: string,
+  options: Options,
+): MigrationMode {
   const isRunning = runningGuest(process.ctx.world, process.host, vmid) !== undefined;
   const isOnline = options.online === '1';
   if (type === 'qemu') {
@@ -50,18 +51,18 @@ function wayOf(process: Process, { type }: GuestKind, vmid: string, options: Opt
 }
 
 /** Starts the migration, after waiting for any running replication job. */
-function* begin({ ctx, host }: Process, kind: GuestKind, order: MigrationOrder): Run {
-  for (let waitedMs = 0; ; waitedMs += LOOK_MS) {
+function* begin({ ctx, host }: Process, kind: GuestKind, order: MigrationRequest): ProgramRun {
+  for (let waitedMs = 0; ; waitedMs += POLL_MS) {
     const refusal = startMigration(ctx, host, order);
     if (refusal === undefined) return 0;
     const isFinal = refusal.rule !== 'migration.replicating' || waitedMs >= LOCK_MS;
     if (isFinal) fail(migrationRefusalText(host, kind, order.vmid, refusal));
-    yield { for: 'time', ms: LOOK_MS };
+    yield { for: 'time', ms: POLL_MS };
   }
 }
 
 /** Starts the migration and prints its log until it ends. Interrupting the command cancels the migration. */
-function* follow(process: Process, kind: GuestKind, order: MigrationOrder): Run {
+function* follow(process: Process, kind: GuestKind, order: MigrationRequest): ProgramRun {
   const { ctx, host, out } = process;
   yield* begin(process, kind, order);
   let shown = 0;
@@ -77,34 +78,40 @@ function* follow(process: Process, kind: GuestKind, order: MigrationOrder): Run 
       shown = migration.lines.length;
       if (migration.result === 'ok') return 0;
       if (migration.result !== undefined) fail(migration.result.error);
-      yield { for: 'time', ms: LOOK_MS };
+      yield { for: 'time', ms: POLL_MS };
     }
   } finally {
     cancelMigration(ctx, host, order.vmid);
   }
 }
 
-function* migrate(process: Process, kind: GuestKind, vmid: string, target: string, options: Options): Run {
+function* migrate(
+  process: Process,
+  kind: GuestKind,
+  vmid: string,
+  target: string,
+  options: Options,
+): ProgramRun {
   const { ctx, host } = process;
   if (target === process.host) failParameter('target', 'target is local node.');
   yield* waitForDelivery(ctx, host);
   requireQuorum(process);
   if (!clusterNodes(process).includes(target)) fail(`no such cluster node '${target}'`);
   requireGuest(process, kind, vmid);
-  const way = wayOf(process, kind, vmid, options);
+  const mode = migrationModeOf(process, kind, vmid, options);
   if (isHaManaged(process, kind, vmid)) {
     process.out(`Requesting HA migration for ${kind.noun} ${vmid} to node ${target}\n`);
-    return yield* handToHa(process, `migrate ${kind.service}:${vmid} ${target}`);
+    return yield* runHaManager(process, `migrate ${kind.service}:${vmid} ${target}`);
   }
   const { targetstorage: storage, migration_type: type, migration_network: network, bwlimit } = options;
   if (network !== undefined && addressIn(ctx.world, target, network) === undefined)
     fail(`could not get migration ip: no IP address configured on local node for network '${network}'`);
-  if (storage !== undefined && storage !== '1' && way !== 'live')
+  if (storage !== undefined && storage !== '1' && mode !== 'live')
     fail('copying disks to another storage while the VM is off: not simulated yet');
   const order = {
     vmid,
     target,
-    way,
+    mode,
     ...(storage === undefined || storage === '1' ? {} : { targetStorage: storage }),
     ...(type === undefined ? {} : { isInsecure: type === 'insecure' }),
     ...(network === undefined ? {} : { network }),
@@ -115,7 +122,7 @@ function* migrate(process: Process, kind: GuestKind, vmid: string, target: strin
     ...(options.timeout === undefined ? {} : { timeoutS: Number(options.timeout) }),
   };
   const task = kind.type === 'qemu' ? 'qmigrate' : 'vzmigrate';
-  return yield* asTask(process, { tool: kind.tool, type: task, id: vmid }, (worker) =>
+  return yield* runAsTask(process, { tool: kind.tool, type: task, id: vmid }, (worker) =>
     follow(worker, kind, order),
   );
 }
@@ -136,7 +143,7 @@ const VM_OPTIONS: readonly OptionDeclaration[] = [
   {
     name: 'migration_type',
     type: 'string',
-    refuse: refuseUnlessIn(['secure', 'insecure']),
+    refuse: enumValidator(['secure', 'insecure']),
     description: 'secure: through ssh; insecure: unencrypted, and faster.',
   },
   { name: 'online', type: 'boolean', description: 'While it runs.' },
@@ -156,7 +163,7 @@ const VM_OPTIONS: readonly OptionDeclaration[] = [
 
 const CONTAINER_OPTIONS: readonly OptionDeclaration[] = [
   bwlimitOption,
-  pendingOption('target-storage'),
+  unsimulatedOption('target-storage'),
   { name: 'online', type: 'boolean', description: 'While it runs: not possible yet.' },
   { name: 'restart', type: 'boolean', description: 'End a running container here and start it there.' },
   {
@@ -176,7 +183,7 @@ export function migrateCommand(kind: GuestKind): CommandDeclaration {
       {
         name: 'target',
         type: 'string',
-        refuse: refuseBadNodeName,
+        refuse: validateNodeName,
         candidates: (process) => clusterNodes(process).filter((name) => name !== process.host),
         description: 'Node it goes to.',
       },
@@ -184,6 +191,6 @@ export function migrateCommand(kind: GuestKind): CommandDeclaration {
     options: kind.type === 'qemu' ? VM_OPTIONS : CONTAINER_OPTIONS,
     description: `Move a ${kind.noun === 'VM' ? 'VM' : 'container'} to another node.`,
     run: (process, { text }) =>
-      catchFailure(process, () => migrate(process, kind, text.vmid ?? '', text.target ?? '', text)),
+      catchPveError(process, () => migrate(process, kind, text.vmid ?? '', text.target ?? '', text)),
   };
 }

@@ -5,7 +5,7 @@ import { userConfigOf } from '../../access/rows.ts';
 import { formatUserConfig, USER_CFG } from '../../access/user-config.ts';
 import type { OptionDeclaration } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/failure.ts';
-import type { Process, Run } from '../../types.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 
 export const poolOption: OptionDeclaration = {
   name: 'pool',
@@ -28,7 +28,12 @@ function join({ ctx, host }: Process, vmid: string, name: string): void {
  * Creates a guest with `make` and adds it to the pool, if one is given.
  * @throws Failure if the pool does not exist
  */
-export function* intoPool(process: Process, vmid: string, pool: string | undefined, make: () => Run): Run {
+export function* createInPool(
+  process: Process,
+  vmid: string,
+  pool: string | undefined,
+  make: () => ProgramRun,
+): ProgramRun {
   const { pools } = userConfigOf(process.ctx.world, process.host);
   if (pool !== undefined && !pools[pool]) {
     fail(`403 Permission check failed (pool '${pool}' does not exist)`);

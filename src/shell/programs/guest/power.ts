@@ -2,18 +2,18 @@
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import { endTask } from '../../../simulator/tasks/tasks.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import { idleOption, pendingOption } from '../../pve-cli/pending.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
-import { askedStatusOf } from './look.ts';
-import { isRunning, shutDownHere, startHere, stopHere, until } from './running.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { ignoredOption, unsimulatedOption } from '../../pve-cli/pending.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
+import { detailedStatusOf } from './look.ts';
+import { isRunning, shutDownLocalGuest, startLocalGuest, stopLocalGuest, until } from './running.ts';
 import {
-  handToHa,
   isHaManaged,
   requireGuest,
   requireQuorum,
   requireUnlocked,
+  runHaManager,
   vmidArgument,
 } from './words.ts';
 
@@ -22,7 +22,7 @@ const SHUTDOWN_TIMEOUT_S = 60;
 const LOCK_TIMEOUT_S = 10;
 
 /** The local guest that a command acts on, and the process that runs the command. */
-interface Subject {
+interface PowerRequest {
   readonly process: Process;
   readonly kind: GuestKind;
   readonly vmid: string;
@@ -34,47 +34,55 @@ interface Subject {
  * Runs an action as a task, after checking that the guest is not locked. A container with the `mounted` lock may
  * still start and stop.
  */
-function task(subject: Subject, what: string, run: (inTask: Subject) => Run): Run {
+function runPowerTask(
+  subject: PowerRequest,
+  action: string,
+  run: (inTask: PowerRequest) => ProgramRun,
+): ProgramRun {
   const { process, kind, vmid, ignoresLock } = subject;
-  return asTask(process, { tool: kind.tool, type: `${kind.task}${what}`, id: vmid }, (worker) => {
+  return runAsTask(process, { tool: kind.tool, type: `${kind.task}${action}`, id: vmid }, (worker) => {
     const isMounted = kind.type === 'lxc' && requireGuest(worker, kind, vmid).lock === 'mounted';
-    if (ignoresLock || (isMounted && /^(?:start|stop)$/.test(what))) requireGuest(worker, kind, vmid);
+    if (ignoresLock || (isMounted && /^(?:start|stop)$/.test(action))) requireGuest(worker, kind, vmid);
     else requireUnlocked(worker, kind, vmid);
     return run({ ...subject, process: worker });
   });
 }
 
 /** Delegates the action to the HA manager, which executes it in its next rounds on the guest's node. */
-function request({ process, kind, vmid }: Subject, what: 'start' | 'stop', words: string): Run {
-  return asTask(process, { tool: kind.tool, type: `ha${what}`, id: vmid }, (worker) => {
-    worker.out(`Requesting HA ${what} for ${kind.noun} ${vmid}\n`);
-    return handToHa(worker, words);
+function requestFromHa(
+  { process, kind, vmid }: PowerRequest,
+  action: 'start' | 'stop',
+  words: string,
+): ProgramRun {
+  return runAsTask(process, { tool: kind.tool, type: `ha${action}`, id: vmid }, (worker) => {
+    worker.out(`Requesting HA ${action} for ${kind.noun} ${vmid}\n`);
+    return runHaManager(worker, words);
   });
 }
 
 /**
  * The error message for a shutdown timeout. For containers it reports the failure of the external command `lxc-stop`.
  */
-function timeoutText({ kind, vmid }: Subject, timeoutS: number): string {
+function timeoutText({ kind, vmid }: PowerRequest, timeoutS: number): string {
   return kind.type === 'qemu'
     ? 'VM quit/powerdown failed - got timeout'
     : `command 'lxc-stop -n ${vmid} --nokill --timeout ${timeoutS}' failed: exit code 1`;
 }
 
-function* shutDown(subject: Subject, timeoutS: number, isForced: boolean): Run {
+function* shutDown(subject: PowerRequest, timeoutS: number, isForced: boolean): ProgramRun {
   const { process, vmid } = subject;
-  if (askedStatusOf(process, vmid) === 'paused') {
+  if (detailedStatusOf(process, vmid) === 'paused') {
     if (!isForced) fail('VM is paused - cannot shutdown');
     process.err('VM is paused - stop instead of shutdown\n');
-    return yield* stopHere(process, vmid);
+    return yield* stopLocalGuest(process, vmid);
   }
-  if (yield* shutDownHere(process, vmid, timeoutS)) return 0;
-  return isForced ? yield* stopHere(process, vmid) : fail(timeoutText(subject, timeoutS));
+  if (yield* shutDownLocalGuest(process, vmid, timeoutS)) return 0;
+  return isForced ? yield* stopLocalGuest(process, vmid) : fail(timeoutText(subject, timeoutS));
 }
 
-function* restart(subject: Subject, timeoutS: number): Run {
+function* restart(subject: PowerRequest, timeoutS: number): ProgramRun {
   yield* shutDown(subject, timeoutS, false);
-  return yield* startHere(subject.process, subject.kind, subject.vmid);
+  return yield* startLocalGuest(subject.process, subject.kind, subject.vmid);
 }
 
 /**
@@ -82,28 +90,28 @@ function* restart(subject: Subject, timeoutS: number): Run {
  * to the task.
  * @throws Failure
  */
-function requireState(subject: Subject, isWanted: boolean): void {
+function requireState(subject: PowerRequest, mustBeRunning: boolean): void {
   const { process, kind, vmid } = subject;
-  if (kind.type === 'qemu' || isRunning(process, vmid) === isWanted) return;
+  if (kind.type === 'qemu' || isRunning(process, vmid) === mustBeRunning) return;
   requireGuest(process, kind, vmid);
-  fail(`${kind.noun} ${vmid} ${isWanted ? 'not' : 'already'} running`);
+  fail(`${kind.noun} ${vmid} ${mustBeRunning ? 'not' : 'already'} running`);
 }
 
-function start(subject: Subject): Run {
+function start(subject: PowerRequest): ProgramRun {
   const { process, kind, vmid } = subject;
   requireState(subject, false);
   requireQuorum(process);
   if (isHaManaged(process, kind, vmid))
-    return request(subject, 'start', `set ${kind.service}:${vmid} --state started`);
-  return task(subject, 'start', (inTask) => {
+    return requestFromHa(subject, 'start', `set ${kind.service}:${vmid} --state started`);
+  return runPowerTask(subject, 'start', (inTask) => {
     const isTemplate = requireGuest(inTask.process, kind, vmid).template === '1';
     if (isTemplate) fail(`you can't start a ${kind.type === 'qemu' ? 'vm' : 'CT'} if it's a template`);
-    return startHere(inTask.process, kind, vmid);
+    return startLocalGuest(inTask.process, kind, vmid);
   });
 }
 
 /** A running shutdown holds the lock of a VM until it ends or is overruled. */
-function* stopAfterShutdown({ process, kind, vmid }: Subject, overrules: boolean): Run {
+function* stopAfterShutdown({ process, kind, vmid }: PowerRequest, overrules: boolean): ProgramRun {
   const { ctx, host } = process;
   const shutdowns = () =>
     (ctx.world.tasks[host] ?? []).filter(({ upid }) => upid.includes(`:${kind.task}shutdown:${vmid}:`));
@@ -114,34 +122,36 @@ function* stopAfterShutdown({ process, kind, vmid }: Subject, overrules: boolean
       fail(`can't lock file '/var/lock/qemu-server/lock-${vmid}.conf' - got timeout`);
     process.err(' OK\n');
   }
-  return yield* stopHere(process, vmid);
+  return yield* stopLocalGuest(process, vmid);
 }
 
-function stop(subject: Subject, { text }: Parameters): Run {
+function stop(subject: PowerRequest, { text }: Parameters): ProgramRun {
   const { process, kind, vmid } = subject;
   requireState(subject, true);
   if (isHaManaged(process, kind, vmid))
-    return request(subject, 'stop', `crm-command stop ${kind.service}:${vmid} 0`);
-  return task(subject, 'stop', (inTask) => stopAfterShutdown(inTask, text['overrule-shutdown'] === '1'));
+    return requestFromHa(subject, 'stop', `crm-command stop ${kind.service}:${vmid} 0`);
+  return runPowerTask(subject, 'stop', (inTask) =>
+    stopAfterShutdown(inTask, text['overrule-shutdown'] === '1'),
+  );
 }
 
-function shutdown(subject: Subject, { text }: Parameters): Run {
+function shutdown(subject: PowerRequest, { text }: Parameters): ProgramRun {
   const { process, kind, vmid } = subject;
   requireState(subject, true);
   const timeoutS = Number(text.timeout ?? SHUTDOWN_TIMEOUT_S);
   if (isHaManaged(process, kind, vmid))
-    return request(subject, 'stop', `crm-command stop ${kind.service}:${vmid} ${timeoutS}`);
-  return task(subject, 'shutdown', (inTask) => shutDown(inTask, timeoutS, text.forceStop === '1'));
+    return requestFromHa(subject, 'stop', `crm-command stop ${kind.service}:${vmid} ${timeoutS}`);
+  return runPowerTask(subject, 'shutdown', (inTask) => shutDown(inTask, timeoutS, text.forceStop === '1'));
 }
 
-function reboot(subject: Subject, { text }: Parameters): Run {
+function reboot(subject: PowerRequest, { text }: Parameters): ProgramRun {
   const { process, vmid } = subject;
   if (!isRunning(process, vmid)) {
     requireGuest(process, subject.kind, vmid);
     fail(`VM ${vmid} not running`);
   }
   const timeoutS = Number(text.timeout ?? SHUTDOWN_TIMEOUT_S);
-  return task(subject, 'reboot', (inTask) => restart(inTask, timeoutS));
+  return runPowerTask(subject, 'reboot', (inTask) => restart(inTask, timeoutS));
 }
 
 const timeout: OptionDeclaration = {
@@ -163,7 +173,7 @@ export function powerCommands(kind: GuestKind): readonly CommandDeclaration[] {
     word: string,
     description: string,
     options: readonly OptionDeclaration[],
-    run: (subject: Subject, parameters: Parameters) => Run,
+    run: (subject: PowerRequest, parameters: Parameters) => ProgramRun,
   ): CommandDeclaration => ({
     words: [word],
     implementedBy: kind.type === 'qemu' ? 'PVE::API2::Qemu' : 'PVE::API2::LXC::Status',
@@ -171,7 +181,7 @@ export function powerCommands(kind: GuestKind): readonly CommandDeclaration[] {
     options,
     description,
     run: (process, parameters) =>
-      catchFailure(process, () => {
+      catchPveError(process, () => {
         const { vmid = '', skiplock } = parameters.text;
         return run({ process, kind, vmid, ignoresLock: skiplock === '1' }, parameters);
       }),
@@ -194,15 +204,15 @@ export function powerCommands(kind: GuestKind): readonly CommandDeclaration[] {
         'targetstorage',
       ]
     : [];
-  const ending = isVm ? [idleOption('keepActive')] : [];
+  const ending = isVm ? [ignoredOption('keepActive')] : [];
   return [
     command(
       'start',
       `Start a ${kind.noun}.`,
       [
         ...hard,
-        ...starting.map((name) => pendingOption(name)),
-        ...(isVm ? [] : [pendingOption('debug', 'boolean')]),
+        ...starting.map((name) => unsimulatedOption(name)),
+        ...(isVm ? [] : [unsimulatedOption('debug', 'boolean')]),
       ],
       start,
     ),

@@ -3,12 +3,12 @@ import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import { jobsOf, writeJobs } from '../../../simulator/replication/jobs.ts';
 import { fail } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
-import { underLock } from '../ha-manager/ha-lock.ts';
+import { withHaLock } from '../ha-manager/ha-lock.ts';
 import { removeResource } from '../ha-manager/remove-resource.ts';
 import { isHaConfigured } from './words.ts';
 
 /** @throws Failure if an HA resource or a replication job refers to the guest */
-export function requireUnrelated(process: Process, kind: GuestKind, vmid: string): void {
+export function requireUnreferenced(process: Process, kind: GuestKind, vmid: string): void {
   if (isHaConfigured(process, kind, vmid)) {
     fail(`unable to remove ${kind.noun} ${vmid} - used in HA resources and purge parameter not set.`);
   }
@@ -17,13 +17,13 @@ export function requireUnrelated(process: Process, kind: GuestKind, vmid: string
 }
 
 /** Removes the guest's replication jobs and HA resource. */
-export function purgeRelations(process: Process, kind: GuestKind, vmid: string): void {
+export function purgeReferences(process: Process, kind: GuestKind, vmid: string): void {
   const { ctx, host, out } = process;
   out(`purging ${kind.noun} ${vmid} from related configurations..\n`);
   const jobs = jobsOf(ctx.world, host);
   const others = jobs.filter(({ guest }) => guest !== vmid);
   if (others.length < jobs.length) writeJobs(ctx, host, others);
   if (!isHaConfigured(process, kind, vmid)) return;
-  underLock(process, undefined, () => removeResource(process, `${kind.service}:${vmid}`, true));
+  withHaLock(process, undefined, () => removeResource(process, `${kind.service}:${vmid}`, true));
   out(`NOTE: removed ${kind.noun} ${vmid} from HA resource configuration.\n`);
 }

@@ -4,15 +4,15 @@
  */
 
 import { clusterGuests } from '../../../simulator/guests/config.ts';
-import { readOptions } from '../../../simulator/guests/disks.ts';
+import { parseDeviceOptions } from '../../../simulator/guests/disks.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import { resolveName } from '../../../simulator/os/network/names.ts';
 import { runningPmxcfs } from '../../../simulator/pmxcfs/cluster-link.ts';
 import { entryAt } from '../../../simulator/pmxcfs/database.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail, failParameter } from '../../pve-cli/failure.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail, failParameter } from '../../pve-cli/failure.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { webFailure } from '../network/connecting.ts';
 import { reach } from '../network/reach.ts';
 import { webFingerprint } from '../pvecm/certificate.ts';
@@ -22,14 +22,14 @@ const PORT = '8006';
 const KEYS = ['apitoken', 'fingerprint', 'host', 'port'];
 
 /** Validates `host=…,apitoken=…`. Returns an error message with one line per invalid property. */
-function refuseEndpoint(text: string, name: string): string | undefined {
-  const given = readOptions(text);
-  const strange = Object.keys(given).filter((key) => !KEYS.includes(key));
+function validateEndpoint(text: string, name: string): string | undefined {
+  const given = parseDeviceOptions(text);
+  const unknownKeys = Object.keys(given).filter((key) => !KEYS.includes(key));
   const lines = [
     ...['apitoken', 'host'].flatMap((key) =>
       given[key] === undefined ? [`${name}.${key}: property is missing and it is not optional`] : [],
     ),
-    ...strange.map(
+    ...unknownKeys.map(
       (key) =>
         `${name}.${key}: property is not defined in schema and the schema does not allow additional properties`,
     ),
@@ -57,9 +57,9 @@ function requireToken({ ctx }: Process, host: string, apitoken: string): void {
   if (line !== `${user}!${token} ${secret}`) fail('401 invalid token value!');
 }
 
-function* migrate(process: Process, kind: GuestKind, { text }: Parameters): Run {
+function* migrate(process: Process, kind: GuestKind, { text }: Parameters): ProgramRun {
   const { vmid = '', 'target-vmid': target = vmid, 'target-endpoint': endpoint = '' } = text;
-  const { host: server = '', port = PORT, fingerprint, apitoken = '' } = readOptions(endpoint);
+  const { host: server = '', port = PORT, fingerprint, apitoken = '' } = parseDeviceOptions(endpoint);
   const host = port === PORT ? webHost(process, server) : undefined;
   if (host === undefined) return fail(yield* webFailure(process, server, port));
   if (fingerprint?.toUpperCase() !== webFingerprint(process.ctx.world, host)) {
@@ -69,10 +69,12 @@ function* migrate(process: Process, kind: GuestKind, { text }: Parameters): Run 
   if (clusterGuests(process.ctx.world, host).some((guest) => guest.vmid === target)) {
     failParameter('target_vmid', `Guest with ID '${target}' already exists on remote cluster`);
   }
-  return yield* immediate(() => fail(`${kind.tool} remote-migrate into its own cluster: not simulated yet`));
+  return yield* syncProgram(() =>
+    fail(`${kind.tool} remote-migrate into its own cluster: not simulated yet`),
+  );
 }
 
-const word = (name: string, description: string): OptionDeclaration => ({
+const stringOption = (name: string, description: string): OptionDeclaration => ({
   name,
   type: 'string',
   description,
@@ -93,8 +95,11 @@ export function remoteMigrateCommand(kind: GuestKind): CommandDeclaration {
       vmidArgument(kind),
       { ...vmidArgument(kind), name: 'target-vmid', isOptional: true, description: 'Its number there.' },
       {
-        ...word('target-endpoint', 'The other side: host=…,apitoken=USER!TOKEN=SECRET,fingerprint=….'),
-        refuse: refuseEndpoint,
+        ...stringOption(
+          'target-endpoint',
+          'The other side: host=…,apitoken=USER!TOKEN=SECRET,fingerprint=….',
+        ),
+        refuse: validateEndpoint,
       },
     ],
     options: [
@@ -102,11 +107,11 @@ export function remoteMigrateCommand(kind: GuestKind): CommandDeclaration {
       { name: 'delete', type: 'boolean', description: 'Remove it here then.' },
       { name: 'online', type: 'boolean', description: 'While it runs.' },
       ...(isContainer ? restart : []),
-      { ...word('target-bridge', 'Bridge of its cards there.'), isRequired: true },
-      { ...word('target-storage', 'Where its disks go there.'), isRequired: true },
+      { ...stringOption('target-bridge', 'Bridge of its cards there.'), isRequired: true },
+      { ...stringOption('target-storage', 'Where its disks go there.'), isRequired: true },
       ...(isContainer ? timeout : []),
     ],
     description: 'Move it to another cluster.',
-    run: (process, parameters) => catchFailure(process, () => migrate(process, kind, parameters)),
+    run: (process, parameters) => catchPveError(process, () => migrate(process, kind, parameters)),
   };
 }

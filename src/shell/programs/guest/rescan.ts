@@ -8,8 +8,8 @@ import type { Volume } from '../../../simulator/storage/types.ts';
 import { volumesOf } from '../../../simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
-import type { Process, Run } from '../../types.ts';
-import { ownGuests, requireUnlocked, writeGuest } from './words.ts';
+import type { Process, ProgramRun } from '../../types.ts';
+import { localVmids, requireUnlocked, writeGuest } from './words.ts';
 
 export interface Rescan {
   readonly kind: GuestKind;
@@ -19,7 +19,7 @@ export interface Rescan {
   readonly update: (
     config: GuestConfig,
     volumes: readonly Volume[],
-    say: (line: string) => void,
+    log: (line: string) => void,
   ) => GuestConfig;
   /** The prefix of each output line about a guest. */
   readonly prefix: (vmid: string) => string;
@@ -29,20 +29,20 @@ export interface Rescan {
 export function withUnreferenced(
   config: GuestConfig,
   volumes: readonly Volume[],
-  say: (volume: string, key: string) => void,
+  log: (volume: string, key: string) => void,
 ): GuestConfig {
   let next = config;
   const named = new Set(guestDisks(config).map(({ volume }) => volume));
   for (const { id } of volumes.filter((volume) => !named.has(volume.id))) {
     const unused = withUnused(next, id);
-    say(id, unused.key);
+    log(id, unused.key);
     next = unused.config;
   }
   return next;
 }
 
 /** Brings the settings of one guest, or of all on this node, up to date with the storages. */
-export function* rescanGuests(process: Process, { text }: Parameters, rescan: Rescan): Run {
+export function* rescanGuests(process: Process, { text }: Parameters, rescan: Rescan): ProgramRun {
   const { ctx, host, out } = process;
   const { kind, content, update, prefix } = rescan;
   const isDry = text.dryrun === '1';
@@ -52,7 +52,7 @@ export function* rescanGuests(process: Process, { text }: Parameters, rescan: Re
   const volumes = storagesOf(ctx.world, host)
     .flatMap((storage) => volumesOf(ctx.world, host, storage))
     .filter((volume) => volume.content === content);
-  for (const vmid of text.vmid === undefined ? ownGuests(process, kind) : [text.vmid]) {
+  for (const vmid of text.vmid === undefined ? localVmids(process, kind) : [text.vmid]) {
     const config = requireUnlocked(process, kind, vmid);
     const own = volumes.filter((volume) => volume.vmid === vmid);
     const next = update(config, own, (line) => out(`${prefix(vmid)}${line}\n`));

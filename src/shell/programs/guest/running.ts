@@ -1,6 +1,6 @@
 /** Starts and stops guests from a task worker, waiting for completion. */
 import { cloudInitDrive } from '../../../simulator/guests/cloud-init.ts';
-import { GENERATING } from '../../../simulator/guests/cloud-init-drive.ts';
+import { GENERATING_ISO_MESSAGE } from '../../../simulator/guests/cloud-init-drive.ts';
 import { guestConfig } from '../../../simulator/guests/config.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import {
@@ -12,12 +12,12 @@ import {
 } from '../../../simulator/guests/lifecycle.ts';
 import { guestRefusalText } from '../../../simulator/guests/texts.ts';
 import { fail } from '../../pve-cli/failure.ts';
-import type { Process, Resume, Run, Wait } from '../../types.ts';
+import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 
-const LOOK_MS = 100;
+const POLL_MS = 100;
 const SECOND_MS = 1000;
 /** A generous upper bound for starting or killing a guest's process, in seconds. */
-const PATIENCE_S = 60;
+const START_STOP_TIMEOUT_S = 60;
 
 /** Does this host run the guest? */
 export function isRunning({ ctx, host }: Pick<Process, 'ctx' | 'host'>, vmid: string): boolean {
@@ -26,9 +26,9 @@ export function isRunning({ ctx, host }: Pick<Process, 'ctx' | 'host'>, vmid: st
 
 /** Polls until `isDone` is true or the time limit expires. Returns whether it became true. */
 export function* until(isDone: () => boolean, limitS: number): Generator<Wait, boolean, Resume> {
-  for (let waitedMs = 0; waitedMs < limitS * SECOND_MS; waitedMs += LOOK_MS) {
+  for (let waitedMs = 0; waitedMs < limitS * SECOND_MS; waitedMs += POLL_MS) {
     if (isDone()) return true;
-    yield { for: 'time', ms: LOOK_MS };
+    yield { for: 'time', ms: POLL_MS };
   }
   return isDone();
 }
@@ -48,7 +48,7 @@ function* startOnceReady({ ctx, host }: Process, vmid: string): Generator<Wait, 
  * Starts a guest on this node.
  * @throws Failure with the reason why it cannot start
  */
-export function* startHere(process: Process, kind: GuestKind, vmid: string): Run {
+export function* startLocalGuest(process: Process, kind: GuestKind, vmid: string): ProgramRun {
   const { ctx, host } = process;
   const result = yield* startOnceReady(process, vmid);
   if (!result.ok) {
@@ -57,20 +57,20 @@ export function* startHere(process: Process, kind: GuestKind, vmid: string): Run
     fail(guestRefusalText(host, kind, vmid, result));
   }
   const config = kind.type === 'qemu' ? guestConfig(ctx.world, host, 'qemu', vmid) : undefined;
-  if (config && cloudInitDrive(config)) process.out(GENERATING);
-  yield* until(() => runningGuest(ctx.world, host, vmid)?.phase !== 'starting', PATIENCE_S);
+  if (config && cloudInitDrive(config)) process.out(GENERATING_ISO_MESSAGE);
+  yield* until(() => runningGuest(ctx.world, host, vmid)?.phase !== 'starting', START_STOP_TIMEOUT_S);
   return 0;
 }
 
 /** Stops a guest immediately. Does nothing if it is not running. */
-export function* stopHere(process: Process, vmid: string): Run {
+export function* stopLocalGuest(process: Process, vmid: string): ProgramRun {
   stopGuest(process.ctx, process.host, vmid);
-  yield* until(() => !isRunning(process, vmid), PATIENCE_S);
+  yield* until(() => !isRunning(process, vmid), START_STOP_TIMEOUT_S);
   return 0;
 }
 
 /** Requests a clean shutdown. Returns whether the guest stopped in time. */
-export function* shutDownHere(
+export function* shutDownLocalGuest(
   process: Process,
   vmid: string,
   timeoutS: number,

@@ -1,5 +1,5 @@
 /** `snapshot`, `rollback`, `delsnapshot` and `listsnapshot` of `qm` and `pct`. */
-import type { GuestConfig, GuestText } from '../../../simulator/guests/config-text.ts';
+import type { GuestConfig, GuestConfigFile } from '../../../simulator/guests/config-text.ts';
 import { attachedDisks, guestDisks } from '../../../simulator/guests/disks.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import {
@@ -15,13 +15,13 @@ import { clockText, dateText, type WallTime, wallTime } from '../../../simulator
 import { jobWithoutSnapshot } from '../../../simulator/replication/volumes.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Resume, Run, Wait } from '../../types.ts';
-import { startHere, stopHere } from './running.ts';
-import { requireGuest, requireText, requireUnlocked, vmidArgument, writeText } from './words.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
+import { startLocalGuest, stopLocalGuest } from './running.ts';
+import { requireConfigFile, requireGuest, requireUnlocked, vmidArgument, writeConfigFile } from './words.ts';
 
 const SECOND_MS = 1000;
 
@@ -34,7 +34,7 @@ function refusalText(refusal: SnapshotRefusal): string {
     : `snapshot '${refusal.name}' does not exist`;
 }
 
-interface Subject {
+interface SnapshotTarget {
   readonly kind: GuestKind;
   readonly vmid: string;
   readonly name: string;
@@ -44,11 +44,15 @@ interface Subject {
  * Locks the guest and returns its configuration file as it was before locking.
  * @throws Failure if it is already locked
  */
-function* lock(worker: Process, { kind, vmid }: Subject, reason: string): Generator<Wait, GuestText, Resume> {
+function* lock(
+  worker: Process,
+  { kind, vmid }: SnapshotTarget,
+  reason: string,
+): Generator<Wait, GuestConfigFile, Resume> {
   yield* waitForDelivery(worker.ctx, worker.host);
   const config = requireUnlocked(worker, kind, vmid);
-  const before = requireText(worker, kind, vmid);
-  writeText(worker, kind, vmid, { ...before, config: { ...config, lock: reason } });
+  const before = requireConfigFile(worker, kind, vmid);
+  writeConfigFile(worker, kind, vmid, { ...before, config: { ...config, lock: reason } });
   return before;
 }
 
@@ -56,12 +60,17 @@ function* lock(worker: Process, { kind, vmid }: Subject, reason: string): Genera
  * Writes the resulting configuration file. This releases the lock, unless the operation failed partway.
  * @throws Failure
  */
-function finish(worker: Process, { kind, vmid }: Subject, before: GuestText, result: SnapshotResult): void {
-  writeText(worker, kind, vmid, result.ok ? { ...before, ...result.text } : (result.left ?? before));
+function finish(
+  worker: Process,
+  { kind, vmid }: SnapshotTarget,
+  before: GuestConfigFile,
+  result: SnapshotResult,
+): void {
+  writeConfigFile(worker, kind, vmid, result.ok ? { ...before, ...result.text } : (result.left ?? before));
   if (!result.ok) fail(refusalText(result.refusal));
 }
 
-function* take(worker: Process, subject: Subject, { text }: Parameters): Run {
+function* take(worker: Process, subject: SnapshotTarget, { text }: Parameters): ProgramRun {
   const { kind, name } = subject;
   if (name === 'current') fail("unable to use snapshot name 'current' (reserved name)");
   if (text.vmstate === '1') fail('qm snapshot --vmstate: not simulated yet');
@@ -85,11 +94,11 @@ function* take(worker: Process, subject: Subject, { text }: Parameters): Run {
   return 0;
 }
 
-function* remove(worker: Process, subject: Subject, { text }: Parameters): Run {
+function* remove(worker: Process, subject: SnapshotTarget, { text }: Parameters): ProgramRun {
   const { ctx, host } = worker;
   const { kind, vmid, name } = subject;
   const isForced = text.force === '1';
-  const snapshot = requireText(worker, kind, vmid).snapshots[name] ?? {};
+  const snapshot = requireConfigFile(worker, kind, vmid).snapshots[name] ?? {};
   const volumes = attachedDisks(snapshot).map(({ volume }) => volume);
   const job = isForced ? undefined : jobWithoutSnapshot(ctx.world, host, { vmid, type: kind.type }, volumes);
   if (job) fail(`snapshot '${name}' needed by replication job '${job.id}' - run replication first`);
@@ -101,19 +110,19 @@ function* remove(worker: Process, subject: Subject, { text }: Parameters): Run {
 }
 
 /** Rolls back to a snapshot. A running guest is stopped first and is restarted only with `--start`. */
-function* goBack(worker: Process, subject: Subject, { text }: Parameters): Run {
+function* rollBack(worker: Process, subject: SnapshotTarget, { text }: Parameters): ProgramRun {
   const { ctx, host } = worker;
   const { kind, vmid, name } = subject;
-  const refusal = rollbackRefusal(ctx.world, host, requireText(worker, kind, vmid), name);
+  const refusal = rollbackRefusal(ctx.world, host, requireConfigFile(worker, kind, vmid), name);
   if (refusal) fail(refusalText(refusal));
   const before = yield* lock(worker, subject, 'rollback');
   const removed = clearRollbackPath(ctx, host, before, name);
   for (const snapshot of removed) worker.err(`WARN: removing replication snapshot '${snapshot}'\n`);
   if (removed.length > 0)
     worker.err(`WARN: you shouldn't remove '${name}' before running the next replication!\n`);
-  yield* stopHere(worker, vmid);
+  yield* stopLocalGuest(worker, vmid);
   finish(worker, subject, before, rollBackGuest(ctx, host, before, name));
-  return text.start === '1' ? yield* startHere(worker, kind, vmid) : 0;
+  return text.start === '1' ? yield* startLocalGuest(worker, kind, vmid) : 0;
 }
 
 /** Sorts oldest first. The current state has no `snaptime` and comes last. */
@@ -122,7 +131,7 @@ function byTime([, a]: readonly [string, GuestConfig], [, b]: readonly [string, 
 }
 
 /** `2026-11-22 07:00:12` */
-function momentText(time: WallTime): string {
+function timestampText(time: WallTime): string {
   return `${dateText(time)} ${clockText(time)}`;
 }
 
@@ -140,7 +149,7 @@ function treeLines(
     .toSorted(byTime)
     .map(([name, { snaptime, description = 'no-description' }]) => {
       const atMs = Number(snaptime) * SECOND_MS - world.kernel.startEpochMs;
-      const time = snaptime === undefined ? '' : momentText(wallTime(world, process.host, atMs));
+      const time = snaptime === undefined ? '' : timestampText(wallTime(world, process.host, atMs));
       const note = description.split('\n')[0] ?? '';
       const line = `${prefix} ${name.padEnd(30 - prefix.length)} ${time.padEnd(23)} ${note}\n`;
       return line + treeLines(process, all, name, ` ${prefix}`);
@@ -149,7 +158,7 @@ function treeLines(
 }
 
 function list(process: Process, kind: GuestKind, vmid: string): number {
-  const { config, snapshots } = requireText(process, kind, vmid);
+  const { config, snapshots } = requireConfigFile(process, kind, vmid);
   const now = {
     ...(config.parent === undefined ? {} : { parent: config.parent }),
     description: 'You are here!',
@@ -158,7 +167,7 @@ function list(process: Process, kind: GuestKind, vmid: string): number {
   return 0;
 }
 
-function refuseBadName(name: string): string | undefined {
+function validateSnapshotName(name: string): string | undefined {
   return /^[a-z][\w-]+$/i.test(name) ? undefined : `invalid format - invalid configuration ID '${name}'`;
 }
 
@@ -169,14 +178,14 @@ export function snapshotCommands(kind: GuestKind): readonly CommandDeclaration[]
     name: 'snapname',
     type: 'string',
     maxLength: 40,
-    refuse: refuseBadName,
+    refuse: validateSnapshotName,
     description: 'Name of the snapshot.',
   } as const;
   const command = (
     word: string,
     description: string,
     options: readonly OptionDeclaration[],
-    run: (worker: Process, subject: Subject, parameters: Parameters) => Run,
+    run: (worker: Process, subject: SnapshotTarget, parameters: Parameters) => ProgramRun,
   ): CommandDeclaration => ({
     words: [word],
     implementedBy,
@@ -184,10 +193,10 @@ export function snapshotCommands(kind: GuestKind): readonly CommandDeclaration[]
     options,
     description,
     run: (process, parameters) =>
-      catchFailure(process, () => {
+      catchPveError(process, () => {
         const { vmid = '', snapname: name = '' } = parameters.text;
         const task = { tool: kind.tool, type: `${kind.task}${word}`, id: vmid };
-        return asTask(process, task, (worker) => run(worker, { kind, vmid, name }, parameters));
+        return runAsTask(process, task, (worker) => run(worker, { kind, vmid, name }, parameters));
       }),
   });
   const notes: OptionDeclaration = { name: 'description', type: 'string', description: 'Notes.' };
@@ -198,7 +207,7 @@ export function snapshotCommands(kind: GuestKind): readonly CommandDeclaration[]
       'rollback',
       'Go back to a snapshot.',
       [{ name: 'start', type: 'boolean', description: 'Start it then.' }],
-      goBack,
+      rollBack,
     ),
     command(
       'delsnapshot',
@@ -213,7 +222,7 @@ export function snapshotCommands(kind: GuestKind): readonly CommandDeclaration[]
       options: [],
       description: 'Show the snapshots as a tree.',
       run: (process, { text }) =>
-        catchFailure(process, () => immediate(() => list(process, kind, text.vmid ?? ''))),
+        catchPveError(process, () => syncProgram(() => list(process, kind, text.vmid ?? ''))),
     },
   ];
 }

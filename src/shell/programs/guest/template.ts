@@ -1,41 +1,41 @@
 /** `qm template` and `pct template`: convert a guest into a template for cloning. */
 
-import { attachedDisks, writeDisk } from '../../../simulator/guests/disks.ts';
+import { attachedDisks, formatDiskEntry } from '../../../simulator/guests/disks.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import { makeBase } from '../../../simulator/storage/base-volume.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import { pendingOption } from '../../pve-cli/pending.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { isRunning } from './running.ts';
-import { requireText, requireUnlocked, vmidArgument, writeGuest } from './words.ts';
+import { requireConfigFile, requireUnlocked, vmidArgument, writeGuest } from './words.ts';
 
-function* convert(worker: Process, kind: GuestKind, vmid: string): Run {
+function* convert(worker: Process, kind: GuestKind, vmid: string): ProgramRun {
   yield* waitForDelivery(worker.ctx, worker.host);
   const config = requireUnlocked(worker, kind, vmid);
   const disks = attachedDisks(config).map(({ key, volume, options }) => {
     const base = makeBase(worker.ctx, worker.host, volume);
     return [
       key,
-      base.ok ? writeDisk({ volume: base.value, options }) : fail(storageRefusalText(base.refusal)),
+      base.ok ? formatDiskEntry({ volume: base.value, options }) : fail(storageRefusalText(base.refusal)),
     ];
   });
   writeGuest(worker, kind, vmid, { ...config, ...Object.fromEntries(disks), template: '1' });
   return 0;
 }
 
-function template(process: Process, kind: GuestKind, vmid: string): Run {
-  const { config, snapshots } = requireText(process, kind, vmid);
+function template(process: Process, kind: GuestKind, vmid: string): ProgramRun {
+  const { config, snapshots } = requireConfigFile(process, kind, vmid);
   requireUnlocked(process, kind, vmid);
   if (Object.keys(snapshots).length > 0)
     fail(`unable to create template, because ${kind.noun} contains snapshots`);
   if (config.template === '1') fail("you can't convert a template to a template");
   if (isRunning(process, vmid))
     fail(`you can't convert a ${kind.noun} to template if the ${kind.noun} is running`);
-  return asTask(process, { tool: kind.tool, type: `${kind.task}template`, id: vmid }, (worker) =>
+  return runAsTask(process, { tool: kind.tool, type: `${kind.task}template`, id: vmid }, (worker) =>
     convert(worker, kind, vmid),
   );
 }
@@ -46,8 +46,8 @@ export function templateCommand(kind: GuestKind): CommandDeclaration {
     words: ['template'],
     implementedBy: kind.type === 'qemu' ? 'PVE::API2::Qemu' : 'PVE::API2::LXC',
     arguments: [vmidArgument(kind)],
-    options: kind.type === 'qemu' ? [pendingOption('disk')] : [],
+    options: kind.type === 'qemu' ? [unsimulatedOption('disk')] : [],
     description: `Make a template of a ${kind.noun}.`,
-    run: (process, { text: { vmid = '' } }) => catchFailure(process, () => template(process, kind, vmid)),
+    run: (process, { text: { vmid = '' } }) => catchPveError(process, () => template(process, kind, vmid)),
   };
 }

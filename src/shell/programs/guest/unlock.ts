@@ -2,11 +2,11 @@
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure } from '../../pve-cli/failure.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError } from '../../pve-cli/failure.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { requireGuest, vmidArgument, writeGuest } from './words.ts';
 
-function* unlock(process: Process, kind: GuestKind, vmid: string): Run {
+function* unlock(process: Process, kind: GuestKind, vmid: string): ProgramRun {
   yield* waitForDelivery(process.ctx, process.host);
   const { lock: _, ...config } = requireGuest(process, kind, vmid);
   writeGuest(process, kind, vmid, config);
@@ -21,6 +21,6 @@ export function unlockCommand(kind: GuestKind): CommandDeclaration {
     arguments: [vmidArgument(kind)],
     options: [],
     description: `Take away the lock of a ${kind.noun}.`,
-    run: (process, { text: { vmid = '' } }) => catchFailure(process, () => unlock(process, kind, vmid)),
+    run: (process, { text: { vmid = '' } }) => catchPveError(process, () => unlock(process, kind, vmid)),
   };
 }

@@ -4,15 +4,15 @@ import { compileRules } from '../../../simulator/ha/rules/compile.ts';
 import type { CompiledRules } from '../../../simulator/ha/rules/types.ts';
 import type { MoveKind } from '../../../simulator/ha/types.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
-import { clusterNodes, refuseBadNodeName } from '../../pve-cli/cluster-nodes.ts';
-import { type CommandDeclaration, refuseUnlessIn } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import type { Process, Run } from '../../types.ts';
-import { underLock } from './ha-lock.ts';
-import { knownSids, refuseInError, requireManaged, resolveSid } from './resource-words.ts';
+import { clusterNodes, validateNodeName } from '../../pve-cli/cluster-nodes.ts';
+import { type CommandDeclaration, enumValidator } from '../../pve-cli/declaration.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import type { Process, ProgramRun } from '../../types.ts';
+import { withHaLock } from './ha-lock.ts';
+import { knownSids, requireManaged, requireNoErrorState, resolveSid } from './resource-words.ts';
 import { allRules } from './rule-words.ts';
 
-const OWNER = 'PVE::API2::HA::Resources';
+const API_MODULE = 'PVE::API2::HA::Resources';
 
 const sidArgument = {
   name: 'sid',
@@ -25,15 +25,15 @@ const sidArgument = {
 const nodeArgument = {
   name: 'node',
   type: 'string',
-  refuse: refuseBadNodeName,
+  refuse: validateNodeName,
   candidates: clusterNodes,
   description: 'Name of a node.',
 } as const;
 
-function* queue(process: Process, command: string): Run {
+function* queue(process: Process, command: string): ProgramRun {
   const { ctx, host } = process;
   yield* waitForDelivery(ctx, host);
-  return underLock(process, undefined, () => queueCommand(ctx, host, command));
+  return withHaLock(process, undefined, () => queueCommand(ctx, host, command));
 }
 
 function rulesOf(process: Process): CompiledRules {
@@ -50,10 +50,10 @@ function blockers(process: Process, { apart }: CompiledRules, sid: string, node:
     );
 }
 
-function* move(process: Process, kind: MoveKind, typed: string, node: string): Run {
+function* move(process: Process, kind: MoveKind, typed: string, node: string): ProgramRun {
   const sid = resolveSid(process, typed);
   requireManaged(process, sid);
-  refuseInError(process, sid);
+  requireNoErrorState(process, sid);
   const rules = rulesOf(process);
   const inTheWay = blockers(process, rules, sid, node);
   if (inTheWay.length > 0) {
@@ -70,7 +70,7 @@ function* move(process: Process, kind: MoveKind, typed: string, node: string): R
 function moveCommand(kind: MoveKind): CommandDeclaration {
   return {
     words: ['crm-command', kind],
-    implementedBy: OWNER,
+    implementedBy: API_MODULE,
     arguments: [sidArgument, nodeArgument],
     options: [],
     description:
@@ -78,7 +78,7 @@ function moveCommand(kind: MoveKind): CommandDeclaration {
         ? 'Move a guest to another node while it runs.'
         : 'Stop a guest and start it on another node.',
     run: (process, { text }) =>
-      catchFailure(process, () => move(process, kind, text.sid ?? '', text.node ?? '')),
+      catchPveError(process, () => move(process, kind, text.sid ?? '', text.node ?? '')),
   };
 }
 
@@ -91,7 +91,7 @@ function maintenanceCommand(verb: 'enable' | 'disable'): CommandDeclaration {
     options: [],
     description: verb === 'enable' ? 'Move all services off a node.' : 'Take a node back into service.',
     run: (process, { text }) =>
-      catchFailure(process, () => {
+      catchPveError(process, () => {
         const { node = '' } = text;
         if (!clusterNodes(process).includes(node)) fail(`no such cluster node '${node}'`);
         return queue(process, `${verb}-node-maintenance ${node}`);
@@ -116,10 +116,10 @@ export const crmCommands: readonly CommandDeclaration[] = [
     options: [],
     description: 'Stop a service.',
     run: (process, { text }) =>
-      catchFailure(process, function* () {
+      catchPveError(process, function* () {
         const sid = resolveSid(process, text.sid ?? '');
         requireManaged(process, sid);
-        refuseInError(process, sid);
+        requireNoErrorState(process, sid);
         return yield* queue(process, `stop ${sid} ${text.timeout ?? ''}`);
       }),
   },
@@ -132,7 +132,7 @@ export const crmCommands: readonly CommandDeclaration[] = [
         name: 'resource-mode',
         type: 'string',
         valueText: '<freeze|ignore>',
-        refuse: refuseUnlessIn(MODES),
+        refuse: enumValidator(MODES),
         candidates: () => MODES,
         description: 'What becomes of the services meanwhile.',
       },
@@ -140,7 +140,7 @@ export const crmCommands: readonly CommandDeclaration[] = [
     options: [],
     description: 'Let HA go to sleep in the whole cluster, for work on the network.',
     run: (process, { text }) =>
-      catchFailure(process, () => queue(process, `disarm-ha ${text['resource-mode'] ?? ''}`)),
+      catchPveError(process, () => queue(process, `disarm-ha ${text['resource-mode'] ?? ''}`)),
   },
   {
     words: ['crm-command', 'arm-ha'],
@@ -149,6 +149,6 @@ export const crmCommands: readonly CommandDeclaration[] = [
     arguments: [],
     options: [],
     description: 'Wake HA up again.',
-    run: (process) => catchFailure(process, () => queue(process, 'arm-ha')),
+    run: (process) => catchPveError(process, () => queue(process, 'arm-ha')),
   },
 ];

@@ -7,24 +7,24 @@ import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
 import type { Section } from '../../../simulator/pmxcfs/section-config.ts';
 import { groupSections, requireGroups } from '../../api/ha-rules.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
-import type { Process, Run } from '../../types.ts';
-import { underLock } from './ha-lock.ts';
-import { readAll } from './resource-words.ts';
-import { NODES_OPTION, oldGroups, refuseBadId } from './rule-words.ts';
+import type { Process, ProgramRun } from '../../types.ts';
+import { withHaLock } from './ha-lock.ts';
+import { readHaResources } from './resource-words.ts';
+import { NODES_OPTION, oldGroups, validateHaConfigId } from './rule-words.ts';
 
-const OWNER = 'PVE::API2::HA::Groups';
+const API_MODULE = 'PVE::API2::HA::Groups';
 
-type Where = Pick<Process, 'ctx' | 'host'>;
+type HostContext = Pick<Process, 'ctx' | 'host'>;
 
 const groupArgument = {
   name: 'group',
   type: 'string',
-  refuse: refuseBadId,
-  candidates: (where: Where) => oldGroups(where).map(({ id }) => id),
+  refuse: validateHaConfigId,
+  candidates: (where: HostContext) => oldGroups(where).map(({ id }) => id),
   description: 'Name of the group.',
 } as const;
 
@@ -42,31 +42,31 @@ function* edit(
   process: Process,
   verb: 'create' | 'update' | 'delete',
   change: (sections: readonly Section[]) => readonly Section[],
-): Run {
+): ProgramRun {
   const { ctx, host } = process;
   yield* waitForDelivery(ctx, host);
   requireGroups(ctx.world, host, verb);
   if (verb === 'create' && !isWritable(ctx.world, host)) fail('cluster not ready - no quorum?');
-  return underLock(process, `${verb} ha group failed`, () =>
+  return withHaLock(process, `${verb} ha group failed`, () =>
     writeText(ctx, host, GROUPS, formatRuleSections(change(groupSections(ctx.world, host)))),
   );
 }
 
-function add(process: Process, { text: { group = '', ...properties } }: Parameters): Run {
+function add(process: Process, { text: { group = '', ...properties } }: Parameters): ProgramRun {
   return edit(process, 'create', (sections) => {
     if (sections.some(({ id }) => id === group)) fail(`ha group ID '${group}' already defined`);
     return [...sections, { type: 'group', id: group, properties }];
   });
 }
 
-function set(process: Process, { text }: Parameters): Run {
+function set(process: Process, { text }: Parameters): ProgramRun {
   const { group = '', delete: unset = '', ...settings } = text;
   const gone = splitList(unset);
   return edit(process, 'update', (sections) => {
     if (!sections.some(({ id }) => id === group)) fail(`no such ha group '${group}'`);
-    const stranger = gone.find((name) => !SETTINGS.some((option) => option.name === name));
-    if (stranger === 'nodes') fail("unable to delete required option 'nodes'");
-    if (stranger !== undefined) fail(`no such option '${stranger}'`);
+    const unknownOption = gone.find((name) => !SETTINGS.some((option) => option.name === name));
+    if (unknownOption === 'nodes') fail("unable to delete required option 'nodes'");
+    if (unknownOption !== undefined) fail(`no such option '${unknownOption}'`);
     return sections.map((section) => {
       if (section.id !== group) return section;
       const all = Object.entries({ ...section.properties, ...settings });
@@ -75,9 +75,11 @@ function set(process: Process, { text }: Parameters): Run {
   });
 }
 
-function remove(process: Process, { text: { group = '' } }: Parameters): Run {
+function remove(process: Process, { text: { group = '' } }: Parameters): ProgramRun {
   return edit(process, 'delete', (sections) => {
-    const user = readAll(process.ctx, process.host).find(({ properties }) => properties.group === group);
+    const user = readHaResources(process.ctx, process.host).find(
+      ({ properties }) => properties.group === group,
+    );
     if (user !== undefined) fail(`ha group is used by service '${user.sid}'`);
     return sections.filter(({ id }) => id !== group);
   });
@@ -93,15 +95,15 @@ function show({ ctx, host, out }: Process): number {
 export const groupCommands: readonly CommandDeclaration[] = [
   {
     words: ['groupadd'],
-    implementedBy: OWNER,
+    implementedBy: API_MODULE,
     arguments: [groupArgument],
     options: [...SETTINGS, { ...NODES_OPTION, isRequired: true }],
     description: 'Make a group of nodes that services may name as theirs.',
-    run: (process, parameters) => catchFailure(process, () => add(process, parameters)),
+    run: (process, parameters) => catchPveError(process, () => add(process, parameters)),
   },
   {
     words: ['groupset'],
-    implementedBy: OWNER,
+    implementedBy: API_MODULE,
     arguments: [groupArgument],
     options: [
       ...SETTINGS,
@@ -109,22 +111,22 @@ export const groupCommands: readonly CommandDeclaration[] = [
       { name: 'delete', type: 'string', isList: true, description: 'Settings to take away.' },
     ],
     description: 'Change a group.',
-    run: (process, parameters) => catchFailure(process, () => set(process, parameters)),
+    run: (process, parameters) => catchPveError(process, () => set(process, parameters)),
   },
   {
     words: ['groupremove'],
-    implementedBy: OWNER,
+    implementedBy: API_MODULE,
     arguments: [groupArgument],
     options: [],
     description: 'Take a group away that no service names.',
-    run: (process, parameters) => catchFailure(process, () => remove(process, parameters)),
+    run: (process, parameters) => catchPveError(process, () => remove(process, parameters)),
   },
   {
     words: ['groupconfig'],
-    implementedBy: OWNER,
+    implementedBy: API_MODULE,
     arguments: [],
     options: [],
     description: 'Show the groups as configured.',
-    run: (process) => catchFailure(process, () => immediate(() => show(process))),
+    run: (process) => catchPveError(process, () => syncProgram(() => show(process))),
   },
 ];

@@ -7,6 +7,6 @@ import type { Process } from '../../types.ts';
  * @param errorPrefix precedes any error message, for example `create resource failed`
  * @throws Failure if `act` fails or the lock cannot be acquired for lack of quorum
  */
-export function underLock(process: Process, what: string | undefined, act: () => void): number {
-  return underClusterLock(process, 'domain-ha', what, act);
+export function withHaLock(process: Process, errorPrefix: string | undefined, act: () => void): number {
+  return underClusterLock(process, 'domain-ha', errorPrefix, act);
 }

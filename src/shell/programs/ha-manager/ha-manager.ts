@@ -1,6 +1,6 @@
 import { clusterState } from '../../../simulator/ha/live/status.ts';
 import { haStatusRows } from '../../api/ha.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { withAliases } from '../../pve-cli/declaration.ts';
 import { prettyJson } from '../../pve-cli/perl-json.ts';
 import { type ToolProgram, toolProgram } from '../../pve-cli/tool.ts';
@@ -33,7 +33,7 @@ export const haManager: ToolProgram = toolProgram(
           { name: 'verbose', type: 'boolean', description: 'All that the daemons wrote too, as JSON.' },
         ],
         description: 'Show quorum, master, local resource managers and services.',
-        run: (process, { text }) => immediate(() => showStatus(process, text.verbose === '1')),
+        run: (process, { text }) => syncProgram(() => showStatus(process, text.verbose === '1')),
       },
     ],
   },

@@ -1,7 +1,7 @@
 /** Removes a resource from HA management. */
 import { splitList } from '../../pve-cli/parameters.ts';
 import type { Process } from '../../types.ts';
-import { readAll, writeAll } from './resource-words.ts';
+import { readHaResources, writeHaResources } from './resource-words.ts';
 import { ruleSections, writeRules } from './rule-words.ts';
 
 /** Removes a resource from all rules and deletes rules that become empty. */
@@ -21,7 +21,7 @@ function purgeRules(process: Process, sid: string): void {
 /** Removes a resource and, with `hasToPurge`, its entries in rules. The caller must hold the HA lock. */
 export function removeResource(process: Process, sid: string, hasToPurge: boolean): void {
   const { ctx, host } = process;
-  const others = readAll(ctx, host).filter((one) => one.sid !== sid);
-  writeAll(ctx, host, others);
+  const others = readHaResources(ctx, host).filter((one) => one.sid !== sid);
+  writeHaResources(ctx, host, others);
   if (hasToPurge) purgeRules(process, sid);
 }

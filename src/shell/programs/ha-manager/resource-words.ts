@@ -3,7 +3,7 @@ import { findGuest } from '../../../simulator/guests/config.ts';
 import { RESOURCES, readManagerStatus, readText, writeText } from '../../../simulator/ha/live/files.ts';
 import { formatResources, type Resource, readResources } from '../../../simulator/ha/live/resources.ts';
 import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
-import { type OptionDeclaration, refuseUnlessIn } from '../../pve-cli/declaration.ts';
+import { enumValidator, type OptionDeclaration } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/failure.ts';
 import type { Process, ShellContext } from '../../types.ts';
 
@@ -19,7 +19,7 @@ export const RESOURCE_OPTIONS: readonly OptionDeclaration[] = [
     name: 'state',
     type: 'string',
     valueText: '<started|stopped|enabled|disabled|ignored>',
-    refuse: refuseUnlessIn(STATES),
+    refuse: enumValidator(STATES),
     candidates: () => STATES,
     description: 'Wanted state.',
   },
@@ -46,24 +46,24 @@ export function resolveSid({ ctx, host }: Pick<Process, 'ctx' | 'host'>, typed: 
 }
 
 /** Reads the HA resources from this node's copy of the configuration. */
-export function readAll({ world }: Pick<ShellContext, 'world'>, host: string): Resource[] {
+export function readHaResources({ world }: Pick<ShellContext, 'world'>, host: string): Resource[] {
   return readResources(readText(world, host, RESOURCES) ?? '');
 }
 
-export function writeAll(ctx: ShellContext, host: string, resources: readonly Resource[]): void {
+export function writeHaResources(ctx: ShellContext, host: string, resources: readonly Resource[]): void {
   writeText(ctx, host, RESOURCES, formatResources(resources));
 }
 
 /** @throws Failure if the resource is not managed by HA or its state is `ignored` */
 export function requireManaged({ ctx, host }: Pick<Process, 'ctx' | 'host'>, sid: string): void {
-  const resource = readAll(ctx, host).find((one) => one.sid === sid);
+  const resource = readHaResources(ctx, host).find((one) => one.sid === sid);
   if (resource === undefined || resource.properties.state === 'ignored') {
     fail(`resource '${sid}' is not HA managed`);
   }
 }
 
 /** @throws Failure if the service is in the error state and the requested state is not `disabled` */
-export function refuseInError(
+export function requireNoErrorState(
   { ctx, host }: Pick<Process, 'ctx' | 'host'>,
   sid: string,
   state?: string,

@@ -2,38 +2,34 @@
 import { clusterGuests, findGuest } from '../../../simulator/guests/config.ts';
 import type { Resource } from '../../../simulator/ha/live/resources.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
-import { areGroupsRules } from '../../api/ha-rules.ts';
+import { areGroupsMigrated } from '../../api/ha-rules.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
-import { immediate } from '../../immediate.ts';
-import {
-  type CommandDeclaration,
-  type OptionDeclaration,
-  refuseUnlessIn,
-} from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
+import { syncProgram } from '../../immediate.ts';
+import { type CommandDeclaration, enumValidator, type OptionDeclaration } from '../../pve-cli/declaration.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
-import type { Process, Run } from '../../types.ts';
-import { underLock } from './ha-lock.ts';
+import type { Process, ProgramRun } from '../../types.ts';
+import { withHaLock } from './ha-lock.ts';
 import { removeResource } from './remove-resource.ts';
 import {
   knownSids,
   RESOURCE_OPTIONS,
-  readAll,
-  refuseInError,
+  readHaResources,
+  requireNoErrorState,
   resolveSid,
-  writeAll,
+  writeHaResources,
 } from './resource-words.ts';
 import { oldGroups } from './rule-words.ts';
 
 type Settings = Readonly<Record<string, string>>;
 
-const OWNER = 'PVE::API2::HA::Resources';
+const API_MODULE = 'PVE::API2::HA::Resources';
 const TYPES = ['ct', 'vm'];
 const TYPE_OPTION: OptionDeclaration = {
   name: 'type',
   type: 'string',
   valueText: '<ct | vm>',
-  refuse: refuseUnlessIn(TYPES),
+  refuse: enumValidator(TYPES),
   candidates: () => TYPES,
   description: 'Type of the resource.',
 };
@@ -67,12 +63,12 @@ function requireGuest(process: Process, sid: string): void {
 /** @throws Failure if the group does not exist or groups have been migrated to rules */
 function requireGroup(process: Process, name: string | undefined): void {
   if (name === undefined) return;
-  if (areGroupsRules(process.ctx.world, process.host))
+  if (areGroupsMigrated(process.ctx.world, process.host))
     fail("invalid parameter 'group': ha groups have been migrated to rules");
   if (!oldGroups(process).some(({ id }) => id === name)) fail(`HA group '${name}' does not exist`);
 }
 
-function* add(process: Process, typed: string, { type, ...settings }: Settings): Run {
+function* add(process: Process, typed: string, { type, ...settings }: Settings): ProgramRun {
   const { ctx, host } = process;
   yield* waitForDelivery(ctx, host);
   if (!isWritable(ctx.world, host)) fail('cluster not ready - no quorum?');
@@ -80,10 +76,10 @@ function* add(process: Process, typed: string, { type, ...settings }: Settings):
   if (type !== undefined && !sid.startsWith(`${type}:`)) fail('types does not match');
   requireGuest(process, sid);
   requireGroup(process, settings.group);
-  return underLock(process, 'create resource failed', () => {
-    const resources = readAll(ctx, host);
+  return withHaLock(process, 'create resource failed', () => {
+    const resources = readHaResources(ctx, host);
     if (resources.some((one) => one.sid === sid)) fail(`resource ID '${sid}' already defined`);
-    writeAll(ctx, host, [...resources, { sid, properties: settings }]);
+    writeHaResources(ctx, host, [...resources, { sid, properties: settings }]);
   });
 }
 
@@ -91,39 +87,39 @@ function* add(process: Process, typed: string, { type, ...settings }: Settings):
  * Applies new and deleted settings.
  * @throws Failure if `--delete` names an unknown option
  */
-function changed(before: Settings, { delete: typed = '', ...settings }: Settings): Settings {
+function applySettings(before: Settings, { delete: typed = '', ...settings }: Settings): Settings {
   const toDelete = splitList(typed);
-  const stranger = toDelete.find((name) => !RESOURCE_OPTIONS.some((option) => option.name === name));
-  if (stranger !== undefined) fail(`no such option '${stranger}'`);
+  const unknownOption = toDelete.find((name) => !RESOURCE_OPTIONS.some((option) => option.name === name));
+  if (unknownOption !== undefined) fail(`no such option '${unknownOption}'`);
   const all = Object.entries({ ...before, ...settings });
   return Object.fromEntries(all.filter(([name]) => !toDelete.includes(name)));
 }
 
-function* set(process: Process, typed: string, settings: Settings): Run {
+function* set(process: Process, typed: string, settings: Settings): ProgramRun {
   const { ctx, host } = process;
   yield* waitForDelivery(ctx, host);
   const sid = resolveSid(process, typed);
   requireGroup(process, settings.group);
-  refuseInError(process, sid, settings.state);
-  return underLock(process, 'update resources config failed', () => {
-    const resources = readAll(ctx, host);
+  requireNoErrorState(process, sid, settings.state);
+  return withHaLock(process, 'update resources config failed', () => {
+    const resources = readHaResources(ctx, host);
     if (!resources.some((one) => one.sid === sid)) fail(`no such resource '${sid}'`);
     const update = (one: Resource) =>
-      one.sid === sid ? { sid, properties: changed(one.properties, settings) } : one;
-    writeAll(ctx, host, resources.map(update));
+      one.sid === sid ? { sid, properties: applySettings(one.properties, settings) } : one;
+    writeHaResources(ctx, host, resources.map(update));
   });
 }
 
-function* remove(process: Process, typed: string, hasToPurge: boolean): Run {
+function* remove(process: Process, typed: string, hasToPurge: boolean): ProgramRun {
   const { ctx, host } = process;
   yield* waitForDelivery(ctx, host);
   const sid = resolveSid(process, typed);
   if (!knownSids(process).includes(sid)) fail(`cannot delete service '${sid}', not HA managed!`);
-  return underLock(process, 'delete resource failed', () => removeResource(process, sid, hasToPurge));
+  return withHaLock(process, 'delete resource failed', () => removeResource(process, sid, hasToPurge));
 }
 
 function showConfig({ ctx, host, out }: Process, type = ''): number {
-  const sorted = readAll(ctx, host)
+  const sorted = readHaResources(ctx, host)
     .filter(({ sid }) => sid.startsWith(type))
     .sort((a, b) => (a.sid < b.sid ? -1 : 1));
   for (const { sid, properties } of sorted) {
@@ -143,26 +139,26 @@ function settingsOf({ sid: _, ...settings }: Readonly<Record<string, string>>): 
 export const resourceCommands: readonly CommandDeclaration[] = [
   {
     words: ['add'],
-    implementedBy: OWNER,
+    implementedBy: API_MODULE,
     arguments: [{ ...sidArgument, candidates: candidatesToAdd }],
     options: [...RESOURCE_OPTIONS, TYPE_OPTION],
     description: 'Make a guest highly available.',
-    run: (process, { text }) => catchFailure(process, () => add(process, text.sid ?? '', settingsOf(text))),
+    run: (process, { text }) => catchPveError(process, () => add(process, text.sid ?? '', settingsOf(text))),
   },
   {
     words: ['set'],
-    implementedBy: OWNER,
+    implementedBy: API_MODULE,
     arguments: [{ ...sidArgument, candidates: knownSids }],
     options: [
       ...RESOURCE_OPTIONS,
       { name: 'delete', type: 'string', isList: true, description: 'Settings to take away.' },
     ],
     description: 'Change settings of a resource.',
-    run: (process, { text }) => catchFailure(process, () => set(process, text.sid ?? '', settingsOf(text))),
+    run: (process, { text }) => catchPveError(process, () => set(process, text.sid ?? '', settingsOf(text))),
   },
   {
     words: ['remove'],
-    implementedBy: OWNER,
+    implementedBy: API_MODULE,
     arguments: [{ ...sidArgument, candidates: knownSids }],
     options: [
       {
@@ -174,14 +170,14 @@ export const resourceCommands: readonly CommandDeclaration[] = [
     ],
     description: 'Leave a guest to itself again.',
     run: (process, { text }) =>
-      catchFailure(process, () => remove(process, text.sid ?? '', text.purge !== '0')),
+      catchPveError(process, () => remove(process, text.sid ?? '', text.purge !== '0')),
   },
   {
     words: ['config'],
-    implementedBy: OWNER,
+    implementedBy: API_MODULE,
     arguments: [],
     options: [{ ...TYPE_OPTION, description: 'Those of this type only.' }],
     description: 'Show the resources as configured.',
-    run: (process, { text }) => immediate(() => showConfig(process, text.type)),
+    run: (process, { text }) => syncProgram(() => showConfig(process, text.type)),
   },
 ];

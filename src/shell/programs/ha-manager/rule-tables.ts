@@ -1,8 +1,8 @@
 /** `ha-manager rules list` and `rules config`. */
 import type { Rule } from '../../../simulator/ha/rules/types.ts';
 import type { Returns } from '../../api/schema.ts';
-import { immediate } from '../../immediate.ts';
-import { type CommandDeclaration, type Parameters, refuseUnlessIn } from '../../pve-cli/declaration.ts';
+import { syncProgram } from '../../immediate.ts';
+import { type CommandDeclaration, enumValidator, type Parameters } from '../../pve-cli/declaration.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
 import type { Process } from '../../types.ts';
 import { knownSids } from './resource-words.ts';
@@ -54,14 +54,14 @@ function tableCommand(word: string, description: string, columns: readonly strin
         name: 'type',
         type: 'string',
         valueText: '<node-affinity | resource-affinity>',
-        refuse: refuseUnlessIn(RULE_TYPES),
+        refuse: enumValidator(RULE_TYPES),
         description: 'Those of this type only.',
       },
     ],
     hasFormatOptions: true,
     description,
     run: (process, parameters) =>
-      immediate(() => printResult(process, parameters, RULES, rowsOf(process, parameters), { columns })),
+      syncProgram(() => printResult(process, parameters, RULES, rowsOf(process, parameters), { columns })),
   };
 }
 

@@ -8,18 +8,18 @@ import { readGroups, readRules } from '../../../simulator/ha/rules/parse.ts';
 import type { DroppedRule, Group, Rule } from '../../../simulator/ha/rules/types.ts';
 import { readSections, type Section } from '../../../simulator/pmxcfs/section-config.ts';
 import { clusterNodes } from '../../pve-cli/cluster-nodes.ts';
-import { type OptionDeclaration, refuseUnlessIn } from '../../pve-cli/declaration.ts';
+import { enumValidator, type OptionDeclaration } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
 import { knownSids } from './resource-words.ts';
 
-type Where = Pick<Process, 'ctx' | 'host'>;
+type HostContext = Pick<Process, 'ctx' | 'host'>;
 
 export const RULE_TYPES: readonly Rule['type'][] = ['node-affinity', 'resource-affinity'];
 const AFFINITIES = ['negative', 'positive'];
 
 /** Options specific to each rule type. */
-export const OWN_OPTIONS: Readonly<Record<Rule['type'], readonly string[]>> = {
+export const TYPE_SPECIFIC_OPTIONS: Readonly<Record<Rule['type'], readonly string[]>> = {
   'node-affinity': ['nodes', 'strict'],
   'resource-affinity': ['affinity'],
 };
@@ -29,7 +29,7 @@ const RESOURCE_ID = /^[a-z]+:\S+$/;
 const NODE_WITH_PRIORITY = /^[a-zA-Z0-9]([a-zA-Z0-9-]*[a-zA-Z0-9])?(:\d+)?$/;
 
 /** Validates the name of a rule or group. Returns an error message if it is invalid. */
-export function refuseBadId(id: string): string | undefined {
+export function validateHaConfigId(id: string): string | undefined {
   return RULE_ID.test(id) ? undefined : `invalid format - invalid configuration ID '${id}'`;
 }
 
@@ -37,7 +37,7 @@ export const ruleTypeArgument = {
   name: 'type',
   type: 'string',
   valueText: '<node-affinity | resource-affinity>',
-  refuse: refuseUnlessIn(RULE_TYPES),
+  refuse: enumValidator(RULE_TYPES),
   candidates: () => RULE_TYPES,
   description: 'Whether it ties resources to nodes or to each other.',
 } as const;
@@ -45,7 +45,7 @@ export const ruleTypeArgument = {
 export const ruleArgument = {
   name: 'rule',
   type: 'string',
-  refuse: refuseBadId,
+  refuse: validateHaConfigId,
   candidates: knownRules,
   description: 'Name of the rule.',
 } as const;
@@ -77,7 +77,7 @@ const FURTHER_OPTIONS: readonly OptionDeclaration[] = [
     name: 'affinity',
     type: 'string',
     valueText: '<negative | positive>',
-    refuse: refuseUnlessIn(AFFINITIES),
+    refuse: enumValidator(AFFINITIES),
     description: 'positive keeps the resources together, negative apart.',
   },
   { name: 'comment', type: 'string', maxLength: 4096, description: 'A note.' },
@@ -97,27 +97,27 @@ export const SET_OPTIONS: readonly OptionDeclaration[] = [
   { name: 'delete', type: 'string', isList: true, description: 'Settings to take away.' },
 ];
 
-function textOf({ ctx, host }: Where, path: string): string {
+function textOf({ ctx, host }: HostContext, path: string): string {
   return readText(ctx.world, host, path) ?? '';
 }
 
 /** The sections of this host's copy of `rules.cfg`. */
-export function ruleSections(where: Where): Section[] {
+export function ruleSections(where: HostContext): Section[] {
   return readSections(textOf(where, RULES));
 }
 
 /** Ids of the rules, for completion. */
-function knownRules(where: Where): string[] {
+function knownRules(where: HostContext): string[] {
   return ruleSections(where).map(({ id }) => id);
 }
 
 /** Groups of Proxmox VE 8 that the manager has not turned into rules yet. */
-export function oldGroups(where: Where): readonly Group[] {
+export function oldGroups(where: HostContext): readonly Group[] {
   return readGroups(textOf(where, GROUPS));
 }
 
 /** All rules, including those derived from legacy groups. */
-export function allRules(where: Where): Rule[] {
+export function allRules(where: HostContext): Rule[] {
   const { ctx, host } = where;
   return [
     ...readRules(textOf(where, RULES)),
@@ -126,12 +126,12 @@ export function allRules(where: Where): Rule[] {
 }
 
 /** The rules that cannot be satisfied in this cluster, with the reasons. */
-export function droppedRules(where: Where, rules: readonly Rule[]): readonly DroppedRule[] {
+export function droppedRules(where: HostContext, rules: readonly Rule[]): readonly DroppedRule[] {
   return compileRules(rules, clusterNodes(where)).dropped;
 }
 
 /** @throws Failure if the rule `id` cannot be satisfied */
-function requireFeasible(where: Where, sections: readonly Section[], id: string): void {
+function requireFeasible(where: HostContext, sections: readonly Section[], id: string): void {
   const reasons = droppedRules(where, readRules(formatRuleSections(sections)))
     .filter(({ rule }) => rule === id)
     .map(({ reason }) => reason);
@@ -139,15 +139,15 @@ function requireFeasible(where: Where, sections: readonly Section[], id: string)
 }
 
 /** @throws Failure if a resource is not configured or a node is not in the cluster */
-function requireKnown(where: Where, { properties }: Section): void {
+function requireKnown(where: HostContext, { properties }: Section): void {
   const [rule] = readRules(formatRuleSections([{ type: 'node-affinity', id: 'new', properties }]));
   const sids = knownSids(where);
   const unmanaged = (rule?.resources ?? []).filter((sid) => !sids.includes(sid));
   if (unmanaged.length > 0) fail(`cannot use unmanaged resource(s) ${unmanaged.join(', ')}.`);
   const nodes = rule?.type === 'node-affinity' ? Object.keys(rule.nodes).sort() : [];
   const members = clusterNodes(where);
-  const strangers = nodes.filter((node) => !members.includes(node));
-  if (strangers.length > 0) fail(`cannot use non-existant node(s) ${strangers.join(', ')}.`);
+  const unknownNodes = nodes.filter((node) => !members.includes(node));
+  if (unknownNodes.length > 0) fail(`cannot use non-existant node(s) ${unknownNodes.join(', ')}.`);
 }
 
 /**

@@ -5,47 +5,47 @@ import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
 import type { Section } from '../../../simulator/pmxcfs/section-config.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
-import type { Process, Run } from '../../types.ts';
-import { underLock } from './ha-lock.ts';
+import type { Process, ProgramRun } from '../../types.ts';
+import { withHaLock } from './ha-lock.ts';
 import {
   ADD_OPTIONS,
-  OWN_OPTIONS,
   oldGroups,
   RULE_TYPES,
   ruleArgument,
   ruleSections,
   ruleTypeArgument,
   SET_OPTIONS,
+  TYPE_SPECIFIC_OPTIONS,
   writeRule,
   writeRules,
 } from './rule-words.ts';
 
-const OWNER = 'PVE::API2::HA::Rules';
+const API_MODULE = 'PVE::API2::HA::Rules';
 
 /** The parsed arguments of a rule command. `type` has already been validated. */
-interface Typed {
+interface RuleArguments {
   readonly type: Rule['type'];
   readonly id: string;
   readonly properties: Readonly<Record<string, string>>;
   readonly toDelete: readonly string[];
 }
 
-function typedOf({ text }: Parameters): Typed {
+function ruleArgumentsOf({ text }: Parameters): RuleArguments {
   const { type: word, rule: id = '', delete: removed = '', ...properties } = text;
   const type = word === 'resource-affinity' ? word : 'node-affinity';
   return { type, id, properties, toDelete: splitList(removed) };
 }
 
-function* add(process: Process, { type, id, properties }: Typed): Run {
+function* add(process: Process, { type, id, properties }: RuleArguments): ProgramRun {
   const { ctx, host } = process;
   yield* waitForDelivery(ctx, host);
   if (!isWritable(ctx.world, host)) fail('cluster not ready - no quorum?');
   if (oldGroups(process).length > 0) fail('cannot create ha rule: ha groups have not been migrated yet');
   const missing = REQUIRED_PROPERTIES[type].find((name) => properties[name] === undefined);
   if (missing !== undefined) fail(`missing value for required option '${missing}'`);
-  return underLock(process, 'create ha rule failed', () => {
+  return withHaLock(process, 'create ha rule failed', () => {
     const sections = ruleSections(process);
     if (sections.some((section) => section.id === id)) fail(`HA rule '${id}' already defined`);
     const added = { type, id, properties };
@@ -54,24 +54,29 @@ function* add(process: Process, { type, id, properties }: Typed): Run {
 }
 
 /** @throws Failure if one of the properties cannot be deleted */
-function requireDeletable(type: Rule['type'], { toDelete, properties }: Typed): void {
+function requireDeletable(type: Rule['type'], { toDelete, properties }: RuleArguments): void {
   for (const name of toDelete) {
-    const isKnown = [...REQUIRED_PROPERTIES[type], ...OWN_OPTIONS[type], 'comment', 'disable'].includes(name);
+    const isKnown = [
+      ...REQUIRED_PROPERTIES[type],
+      ...TYPE_SPECIFIC_OPTIONS[type],
+      'comment',
+      'disable',
+    ].includes(name);
     if (!isKnown) fail(`no such option '${name}'`);
     if (REQUIRED_PROPERTIES[type].includes(name)) fail(`unable to delete required option '${name}'`);
     if (properties[name] !== undefined) fail(`cannot set and delete property '${name}' at the same time!`);
   }
 }
 
-function changedSection(section: Section, { properties, toDelete }: Typed): Section {
+function changedSection(section: Section, { properties, toDelete }: RuleArguments): Section {
   const kept = Object.entries(section.properties).filter(([name]) => !toDelete.includes(name));
   return { ...section, properties: { ...Object.fromEntries(kept), ...properties } };
 }
 
-function* set(process: Process, typed: Typed): Run {
+function* set(process: Process, typed: RuleArguments): ProgramRun {
   yield* waitForDelivery(process.ctx, process.host);
   if (oldGroups(process).length > 0) fail('cannot update ha rule: ha groups have not been migrated yet');
-  return underLock(process, 'update HA rules failed', () => {
+  return withHaLock(process, 'update HA rules failed', () => {
     const sections = ruleSections(process);
     const section = sections.find(({ id }) => id === typed.id);
     if (section === undefined) return fail(`HA rule '${typed.id}' does not exist`);
@@ -83,9 +88,9 @@ function* set(process: Process, typed: Typed): Run {
   });
 }
 
-function* remove(process: Process, id: string): Run {
+function* remove(process: Process, id: string): ProgramRun {
   yield* waitForDelivery(process.ctx, process.host);
-  return underLock(process, 'delete ha rule failed', () =>
+  return withHaLock(process, 'delete ha rule failed', () =>
     writeRules(
       process,
       ruleSections(process).filter((section) => section.id !== id),
@@ -94,9 +99,11 @@ function* remove(process: Process, id: string): Run {
 }
 
 /** Returns an error for each option that belongs only to the other rule type. */
-function refuseStrangers({ type, properties }: Typed): readonly string[] {
-  const strange = RULE_TYPES.filter((other) => other !== type).flatMap((other) => OWN_OPTIONS[other]);
-  return strange
+function validateOptionsForType({ type, properties }: RuleArguments): readonly string[] {
+  const foreignOptions = RULE_TYPES.filter((other) => other !== type).flatMap(
+    (other) => TYPE_SPECIFIC_OPTIONS[other],
+  );
+  return foreignOptions
     .filter((name) => properties[name] !== undefined)
     .map(
       (name) =>
@@ -107,16 +114,16 @@ function refuseStrangers({ type, properties }: Typed): readonly string[] {
 function changeCommand(
   verb: 'add' | 'set',
   description: string,
-  change: (process: Process, typed: Typed) => Run,
+  change: (process: Process, typed: RuleArguments) => ProgramRun,
 ): CommandDeclaration {
   return {
     words: ['rules', verb],
-    implementedBy: OWNER,
+    implementedBy: API_MODULE,
     arguments: [ruleTypeArgument, verb === 'add' ? { ...ruleArgument, candidates: () => [] } : ruleArgument],
     options: verb === 'add' ? ADD_OPTIONS : SET_OPTIONS,
     description,
-    verifyTogether: (parameters) => refuseStrangers(typedOf(parameters)),
-    run: (process, parameters) => catchFailure(process, () => change(process, typedOf(parameters))),
+    verifyTogether: (parameters) => validateOptionsForType(ruleArgumentsOf(parameters)),
+    run: (process, parameters) => catchPveError(process, () => change(process, ruleArgumentsOf(parameters))),
   };
 }
 
@@ -125,10 +132,10 @@ export const ruleCommands: readonly CommandDeclaration[] = [
   changeCommand('set', 'Change a rule.', set),
   {
     words: ['rules', 'remove'],
-    implementedBy: OWNER,
+    implementedBy: API_MODULE,
     arguments: [ruleArgument],
     options: [],
     description: 'Delete a rule.',
-    run: (process, { text }) => catchFailure(process, () => remove(process, text.rule ?? '')),
+    run: (process, { text }) => catchPveError(process, () => remove(process, text.rule ?? '')),
   },
 ];

@@ -1,14 +1,14 @@
 /** User input to LVM programs: sizes, extents and confirmation prompts. */
 import type { Process, Resume, Wait } from '../../types.ts';
 import { declareOptions, type Options } from '../options.ts';
-import type { Member } from './members.ts';
+import type { PhysicalVolume } from './members.ts';
 import { lvmSize } from './size.ts';
 
 const MIB = 2 ** 20;
 const UNITS = 'bskmgtpe';
 
 /** Options shared by the commands that make changes. `--yes` and `--force` skip confirmation. */
-export const YES = declareOptions('-y/--yes', '-f/--force', '-v/--verbose', '-q/--quiet');
+export const CHANGE_OPTIONS = declareOptions('-y/--yes', '-f/--force', '-v/--verbose', '-q/--quiet');
 
 /** Parses `10G` or `512` (MiB by default) into bytes. Returns undefined if the size is invalid. */
 function sizeOf(text: string): number | undefined {
@@ -20,7 +20,7 @@ function sizeOf(text: string): number | undefined {
 }
 
 /** `100%FREE`, `50%VG`, or a number of extents. */
-function extentsOf(text: string, { bytes, usedBytes, group }: Member): number | undefined {
+function extentsOf(text: string, { bytes, usedBytes, group }: PhysicalVolume): number | undefined {
   const [, number = '', share] = /^(\d+)(?:%(FREE|VG|PVS))?$/i.exec(text) ?? [];
   if (number === '') return undefined;
   if (share === undefined) return Number(number);
@@ -32,7 +32,11 @@ function extentsOf(text: string, { bytes, usedBytes, group }: Member): number | 
  * The size requested with `-L` or `-l` in bytes, rounded up to whole extents. Prints an error and returns undefined
  * if it is invalid.
  */
-export function askedBytes(process: Process, options: Options, member: Member): number | undefined {
+export function requestedBytes(
+  process: Process,
+  options: Options,
+  member: PhysicalVolume,
+): number | undefined {
   const { extentBytes } = member.group;
   const [size, extents] = [options.value('size'), options.value('extents')];
   const bytes = size === undefined ? undefined : sizeOf(size.replace(/^[+-]/, ''));
@@ -55,7 +59,7 @@ export function askedBytes(process: Process, options: Options, member: Member): 
 }
 
 /** Prompts until the user answers yes or no. `--yes` and `--force` confirm without a prompt. */
-export function* isMeant(
+export function* confirmAction(
   process: Process,
   options: Options,
   question: string,

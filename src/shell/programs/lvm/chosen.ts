@@ -3,19 +3,19 @@ import { mapperPath } from '../../../simulator/os/disks/logical-volumes.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { blockNode } from '../../block-devices/nodes.ts';
 import type { Process } from '../../types.ts';
-import type { Kind, ReportRow } from './fields.ts';
-import { type Member, membersOf } from './members.ts';
+import type { ReportKind, ReportRow } from './fields.ts';
+import { type PhysicalVolume, physicalVolumesOf } from './members.ts';
 
 /** LVM's exit codes for an invalid command line and for a failed operation. */
 export const EXIT = { usage: 3, failed: 5 } as const;
 
-export interface Chosen {
+export interface RowSelection {
   readonly rows: readonly ReportRow[];
   readonly exitCode: number;
 }
 
 /** One report row for each logical volume of a group. */
-export function volumeRows(member: Member): readonly ReportRow[] {
+export function volumeRows(member: PhysicalVolume): readonly ReportRow[] {
   return member.group.volumes.map((volume) => ({ ...member, volume }));
 }
 
@@ -24,7 +24,7 @@ function noGroup(process: Process, name: string): readonly ReportRow[] {
   return [];
 }
 
-function byDevice(process: Process, members: readonly Member[], typed: string): readonly ReportRow[] {
+function byDevice(process: Process, members: readonly PhysicalVolume[], typed: string): readonly ReportRow[] {
   const node = blockNode(process.ctx.world, process.host, normalise(typed, process.cwd));
   const found = members.filter(({ path }) => path === node?.path);
   if (found.length === 0)
@@ -32,7 +32,7 @@ function byDevice(process: Process, members: readonly Member[], typed: string): 
   return found;
 }
 
-function byVolume(process: Process, members: readonly Member[], typed: string): readonly ReportRow[] {
+function byVolume(process: Process, members: readonly PhysicalVolume[], typed: string): readonly ReportRow[] {
   const rows = members.flatMap(volumeRows);
   const found = rows.filter(({ group, volume }) => {
     const name = `${group.name}/${volume?.name}`;
@@ -46,7 +46,7 @@ function byVolume(process: Process, members: readonly Member[], typed: string): 
   return [];
 }
 
-function byGroup(process: Process, members: readonly Member[], typed: string): readonly ReportRow[] {
+function byGroup(process: Process, members: readonly PhysicalVolume[], typed: string): readonly ReportRow[] {
   const name = typed.replace(/^\/dev\//, '');
   const found = members.filter(({ group }) => group.name === name);
   return found.length > 0 ? found : noGroup(process, name);
@@ -58,8 +58,8 @@ const FIND = { pv: byDevice, vg: byGroup, lv: byVolume } as const;
  * Returns the rows that the operands name, or all rows without operands. Prints an error for each name that is not
  * found.
  */
-export function chosenRows(process: Process, kind: Kind, operands: readonly string[]): Chosen {
-  const members = membersOf(process.ctx.world, process.host);
+export function selectRows(process: Process, kind: ReportKind, operands: readonly string[]): RowSelection {
+  const members = physicalVolumesOf(process.ctx.world, process.host);
   const groups = members.filter(({ group }) => group.name !== '');
   const all = { pv: members, vg: groups, lv: groups.flatMap(volumeRows) };
   if (operands.length === 0) return { rows: all[kind], exitCode: 0 };

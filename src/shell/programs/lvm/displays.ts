@@ -3,18 +3,18 @@ import { blockNode } from '../../block-devices/nodes.ts';
 import type { Process, Program } from '../../types.ts';
 import { formatDate } from '../core/dates.ts';
 import { declareOptions, type Options } from '../options.ts';
-import { chosenRows } from './chosen.ts';
-import type { Kind, ReportRow } from './fields.ts';
-import { lvmProgram } from './program.ts';
-import { lvmSize, USUAL } from './size.ts';
+import { selectRows } from './chosen.ts';
+import type { ReportKind, ReportRow } from './fields.ts';
+import { syncLvmProgram } from './program.ts';
+import { DEFAULT_SIZE_STYLE, lvmSize } from './size.ts';
 
 type Line = readonly [name: string, value: string | number];
 
 function size(bytes: number): string {
-  return lvmSize(bytes, { ...USUAL, isLong: true });
+  return lvmSize(bytes, { ...DEFAULT_SIZE_STYLE, isLong: true });
 }
 
-function memberLines({ group, path, deviceBytes, bytes, usedBytes }: ReportRow): readonly Line[] {
+function physicalVolumeLines({ group, path, deviceBytes, bytes, usedBytes }: ReportRow): readonly Line[] {
   const free = (bytes - usedBytes) / group.extentBytes;
   return [
     ['PV Name', path],
@@ -88,14 +88,14 @@ function volumeLines({ group, volume }: ReportRow, process: Process): readonly L
 }
 
 const DISPLAYS = {
-  pv: { title: 'Physical volume', width: 21, lines: memberLines },
+  pv: { title: 'Physical volume', width: 21, lines: physicalVolumeLines },
   vg: { title: 'Volume group', width: 21, lines: groupLines },
   lv: { title: 'Logical volume', width: 22, lines: volumeLines },
 } as const;
 
-function show(process: Process, kind: Kind, options: Options): number {
+function show(process: Process, kind: ReportKind, options: Options): number {
   const { title, width, lines } = DISPLAYS[kind];
-  const { rows, exitCode } = chosenRows(process, kind, options.operands);
+  const { rows, exitCode } = selectRows(process, kind, options.operands);
   for (const row of rows) {
     const text = lines(row, process).map(([label, value]) => `  ${label.padEnd(width)} ${value}\n`);
     process.out(`  --- ${title} ---\n${text.join('')}   \n`);
@@ -103,9 +103,9 @@ function show(process: Process, kind: Kind, options: Options): number {
   return exitCode;
 }
 
-function program(kind: Kind, summary: Program['summary']): Program {
+function program(kind: ReportKind, summary: Program['summary']): Program {
   const options = declareOptions('-v/--verbose');
-  return lvmProgram(`${kind}display`, summary, options, (process, given) => show(process, kind, given));
+  return syncLvmProgram(`${kind}display`, summary, options, (process, given) => show(process, kind, given));
 }
 
 export const pvdisplay = program('pv', {

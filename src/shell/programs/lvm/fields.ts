@@ -1,10 +1,10 @@
 /** The columns of LVM reports on physical volumes, volume groups and logical volumes. */
 import type { LogicalVolume } from '../../../simulator/hardware/types.ts';
 import { mapperPath } from '../../../simulator/os/disks/logical-volumes.ts';
-import type { Member } from './members.ts';
+import type { PhysicalVolume } from './members.ts';
 import { lvmSize, type SizeStyle } from './size.ts';
 
-export interface ReportRow extends Member {
+export interface ReportRow extends PhysicalVolume {
   /** Set only in reports that list logical volumes. */
   readonly volume?: LogicalVolume;
 }
@@ -13,7 +13,7 @@ export interface Field {
   readonly heading: string;
   readonly isRight?: boolean;
   /** Minimum column width. */
-  readonly leastWidth?: number;
+  readonly minWidth?: number;
   readonly value: (row: ReportRow, style: SizeStyle) => string;
 }
 
@@ -35,7 +35,7 @@ function ofVolume(heading: string, value: (volume: LogicalVolume, row: ReportRow
 
 /** A column that is always empty because it applies to thin pools, snapshots or mirrors, which are not simulated. */
 function empty(heading: string, leastWidth = 0): Field {
-  return { ...text(heading, () => ''), leastWidth };
+  return { ...text(heading, () => ''), minWidth: leastWidth };
 }
 
 function extents(bytes: number, { group }: ReportRow): number {
@@ -86,7 +86,7 @@ export const FIELDS: Readonly<Record<string, Field>> = {
 };
 
 /** The default columns of `pvs`, `vgs` and `lvs`. */
-export const USUAL_FIELDS = {
+export const DEFAULT_FIELDS = {
   pv: ['pv_name', 'vg_name', 'pv_fmt', 'pv_attr', 'pv_size', 'pv_free'],
   vg: ['vg_name', 'pv_count', 'lv_count', 'snap_count', 'vg_attr', 'vg_size', 'vg_free'],
   lv: [
@@ -95,10 +95,10 @@ export const USUAL_FIELDS = {
   ],
 } as const;
 
-export type Kind = keyof typeof USUAL_FIELDS;
+export type ReportKind = keyof typeof DEFAULT_FIELDS;
 
 /** Resolves a field name, which may omit the report's prefix (`size` for `lv_size`). */
-export function fieldName(kind: Kind, typed: string): string | undefined {
+export function fieldName(kind: ReportKind, typed: string): string | undefined {
   const name = typed.toLowerCase();
   return [name, `${kind}_${name}`, `vg_${name}`].find((each) => Object.hasOwn(FIELDS, each));
 }

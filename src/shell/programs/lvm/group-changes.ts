@@ -5,15 +5,15 @@ import { dropGroup, makeGroup, removeLogicalVolume } from '../../../simulator/os
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { blockNode } from '../../block-devices/nodes.ts';
 import { isBusy } from '../../block-devices/use.ts';
-import type { Process, Resume, Run, Wait } from '../../types.ts';
+import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import type { Options } from '../options.ts';
-import { isMeant, YES } from './asked.ts';
-import { chosenRows, EXIT } from './chosen.ts';
-import { type Member, membersOf } from './members.ts';
+import { CHANGE_OPTIONS, confirmAction } from './asked.ts';
+import { EXIT, selectRows } from './chosen.ts';
+import { type PhysicalVolume, physicalVolumesOf } from './members.ts';
 import { lvmCommand } from './program.ts';
 
-function memberAt({ ctx, host }: Process, path: string): Member | undefined {
-  return membersOf(ctx.world, host).find((member) => member.path === path);
+function physicalVolumeAt({ ctx, host }: Process, path: string): PhysicalVolume | undefined {
+  return physicalVolumesOf(ctx.world, host).find((member) => member.path === path);
 }
 
 /** Returns the device if LVM can use it. Asks for confirmation to wipe an existing signature. */
@@ -39,7 +39,7 @@ function* takeDevice(
   const { contents } = node;
   if (contents && contents.type !== 'LVM2_member') {
     const question = `WARNING: ${contents.type} signature detected on ${node.path}. Wipe it?`;
-    if (!(yield* isMeant(process, options, question))) {
+    if (!(yield* confirmAction(process, options, question))) {
       err(`  Aborted wiping of ${contents.type}.\n  1 existing signature left on the device.\n`);
       return undefined;
     }
@@ -48,14 +48,14 @@ function* takeDevice(
   return node.device;
 }
 
-function* createMembers(process: Process, options: Options): Run {
+function* createPhysicalVolumes(process: Process, options: Options): ProgramRun {
   if (options.operands.length === 0) {
     process.err('  Please enter a physical volume path.\n');
     return EXIT.usage;
   }
   let exitCode = 0;
   for (const typed of options.operands) {
-    const member = memberAt(process, typed);
+    const member = physicalVolumeAt(process, typed);
     if (member && member.group.name !== '') {
       process.err(
         `  Can't initialize physical volume "${typed}" of volume group "${member.group.name}" without -ff\n  ${typed}: physical volume not initialized.\n`,
@@ -72,8 +72,8 @@ function* createMembers(process: Process, options: Options): Run {
   return exitCode;
 }
 
-function* removeMembers(process: Process, options: Options): Run {
-  const { rows, exitCode } = chosenRows(process, 'pv', options.operands);
+function* removePhysicalVolumes(process: Process, options: Options): ProgramRun {
+  const { rows, exitCode } = selectRows(process, 'pv', options.operands);
   let result = options.operands.length === 0 ? EXIT.usage : exitCode;
   for (const { path, group } of options.operands.length === 0 ? [] : rows) {
     const device = blockNode(process.ctx.world, process.host, path)?.device?.disk;
@@ -92,7 +92,7 @@ function* removeMembers(process: Process, options: Options): Run {
   return result;
 }
 
-function* createGroup(process: Process, options: Options): Run {
+function* createGroup(process: Process, options: Options): ProgramRun {
   const { ctx, host, out, err } = process;
   const [name = '', typed, ...more] = options.operands;
   if (typed === undefined) {
@@ -107,11 +107,11 @@ function* createGroup(process: Process, options: Options): Run {
     err('  vgcreate: groups on several disks: not simulated yet\n');
     return EXIT.usage;
   }
-  if (membersOf(ctx.world, host).some(({ group }) => group.name === name)) {
+  if (physicalVolumesOf(ctx.world, host).some(({ group }) => group.name === name)) {
     err(`  A volume group called ${name} already exists.\n`);
     return EXIT.failed;
   }
-  const member = memberAt(process, typed);
+  const member = physicalVolumeAt(process, typed);
   if (member && member.group.name !== '') {
     err(
       `  Physical volume '${typed}' is already in volume group '${member.group.name}'\n  Unable to add physical volume '${typed}' to volume group '${name}'\n`,
@@ -126,10 +126,10 @@ function* createGroup(process: Process, options: Options): Run {
   return 0;
 }
 
-function* removeGroup(process: Process, options: Options): Run {
+function* removeGroup(process: Process, options: Options): ProgramRun {
   const { ctx, host, out, err } = process;
   const [name = ''] = options.operands;
-  const [row] = name === '' ? [] : chosenRows(process, 'vg', [name]).rows;
+  const [row] = name === '' ? [] : selectRows(process, 'vg', [name]).rows;
   if (!row) return name === '' ? EXIT.usage : EXIT.failed;
   const { group, path } = row;
   const device = blockNode(ctx.world, host, path)?.device;
@@ -138,7 +138,7 @@ function* removeGroup(process: Process, options: Options): Run {
   );
   const count = group.volumes.length;
   const question = `Do you really want to remove volume group "${name}" containing ${count} logical volumes?`;
-  if (count > 0 && !(yield* isMeant(process, options, question))) return EXIT.failed;
+  if (count > 0 && !(yield* confirmAction(process, options, question))) return EXIT.failed;
   if (inUse || !device) {
     err(`  Logical volume ${name}/${inUse?.name} contains a filesystem in use.\n`);
     return EXIT.failed;
@@ -155,27 +155,27 @@ function* removeGroup(process: Process, options: Options): Run {
 export const pvcreate = lvmCommand(
   'pvcreate',
   { de: 'Disk für LVM vorbereiten', en: 'prepare a disk for LVM' },
-  YES,
-  createMembers,
+  CHANGE_OPTIONS,
+  createPhysicalVolumes,
 );
 
 export const pvremove = lvmCommand(
   'pvremove',
   { de: 'LVM-Label von einer Disk entfernen', en: 'remove the LVM label from a disk' },
-  YES,
-  removeMembers,
+  CHANGE_OPTIONS,
+  removePhysicalVolumes,
 );
 
 export const vgcreate = lvmCommand(
   'vgcreate',
   { de: 'Volume Group anlegen', en: 'create a volume group' },
-  YES,
+  CHANGE_OPTIONS,
   createGroup,
 );
 
 export const vgremove = lvmCommand(
   'vgremove',
   { de: 'Volume Group löschen', en: 'remove a volume group' },
-  YES,
+  CHANGE_OPTIONS,
   removeGroup,
 );

@@ -6,7 +6,7 @@ import { SECTOR } from '../../../simulator/os/disks/block-devices.ts';
 import { diskMounts } from '../../../simulator/os/disks/disk-file-systems.ts';
 import { groupOn, mapperPath } from '../../../simulator/os/disks/logical-volumes.ts';
 
-export interface Member {
+export interface PhysicalVolume {
   readonly group: VolumeGroup;
   /** `/dev/nvme0n1p3`, `/dev/sdb` */
   readonly path: string;
@@ -20,7 +20,10 @@ export interface Member {
 }
 
 /** Path and size of the group's disk or partition. Undefined if the partition no longer exists. */
-function placeOf(disk: Disk, { partition }: VolumeGroup): Pick<Member, 'path' | 'deviceBytes'> | undefined {
+function backingDeviceOf(
+  disk: Disk,
+  { partition }: VolumeGroup,
+): Pick<PhysicalVolume, 'path' | 'deviceBytes'> | undefined {
   if (partition === undefined) return { path: `/dev/${disk.device}`, deviceBytes: disk.sizeBytes };
   const found = disk.partitions?.find(({ number }) => number === partition);
   const path = `/dev/${partitionName(disk.device, partition)}`;
@@ -28,18 +31,18 @@ function placeOf(disk: Disk, { partition }: VolumeGroup): Pick<Member, 'path' | 
 }
 
 /** The physical volumes of a host, sorted by path. */
-export function membersOf(world: World, host: string): readonly Member[] {
-  const members = disksOf(world, host).flatMap((disk): Member[] => {
+export function physicalVolumesOf(world: World, host: string): readonly PhysicalVolume[] {
+  const members = disksOf(world, host).flatMap((disk): PhysicalVolume[] => {
     const group = disk.isPulled ? undefined : groupOn(disk);
-    const place = group && placeOf(disk, group);
-    if (!place) return [];
+    const backingDevice = group && backingDeviceOf(disk, group);
+    if (!backingDevice) return [];
     const usedBytes = group.volumes.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
     const { root, swap } = world.hardware.hosts[host]?.systemDisk ?? {};
     const used = [root, swap, ...diskMounts(world, host).map(({ source }) => source)];
     const open = group.volumes
       .map(({ name }) => name)
       .filter((name) => disk.isOsd || used.includes(mapperPath(group, name)));
-    return [{ group, ...place, bytes: group.extents * group.extentBytes, usedBytes, open }];
+    return [{ group, ...backingDevice, bytes: group.extents * group.extentBytes, usedBytes, open }];
   });
   return members.sort((a, b) => (a.path < b.path ? -1 : 1));
 }

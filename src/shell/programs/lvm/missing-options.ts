@@ -1,10 +1,10 @@
 /** Options and subcommands that the real programs have and the simulator lacks. See `expandNames`. */
 
-export const MISSING_IN_ALL = `
+export const UNSIMULATED_IN_ALL = `
     --commandprofile --config --debug --devices --devicesfile --driverloaded --help --journal --lockopt
     --longhelp --nohints --nolocking --profile --test --version`;
 
-export const MISSING: Readonly<Record<string, string>> = {
+export const UNSIMULATED: Readonly<Record<string, string>> = {
   lvcreate: `
     -ACHIKMRWZacdhijkmprt --activate --addtag --alloc --autobackup --cache --cachedevice
     --cachemetadataformat --cachemode --cachepolicy --cachepool --cachesettings --cachesize --cachevol

@@ -1,16 +1,16 @@
 /** Factories for LVM programs, which share their install directory and option parsing. */
-import { immediate } from '../../immediate.ts';
-import type { Process, Program, Run } from '../../types.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Process, Program, ProgramRun } from '../../types.ts';
 import { type OptionSpec, type Options, parseOptions } from '../options.ts';
 import { EXIT } from './chosen.ts';
-import { MISSING, MISSING_IN_ALL } from './missing-options.ts';
+import { UNSIMULATED, UNSIMULATED_IN_ALL } from './missing-options.ts';
 
 /** Defines an LVM program that can wait, for example at a confirmation prompt. */
 export function lvmCommand(
   name: string,
   summary: Program['summary'],
   declared: readonly OptionSpec[],
-  run: (process: Process, options: Options) => Run,
+  run: (process: Process, options: Options) => ProgramRun,
 ): Program {
   return {
     name,
@@ -19,7 +19,7 @@ export function lvmCommand(
     summary,
     *run(process) {
       const parsed = parseOptions(declared, process.args, {
-        missing: `${MISSING_IN_ALL} ${MISSING[name] ?? ''}`,
+        missing: `${UNSIMULATED_IN_ALL} ${UNSIMULATED[name] ?? ''}`,
       });
       if (parsed.ok) return yield* run(process, parsed.options);
       process.err(`${name}: ${parsed.message}\n  Error during parsing of command line.\n`);
@@ -29,11 +29,11 @@ export function lvmCommand(
 }
 
 /** Defines an LVM program that never waits. `run` returns the exit code. */
-export function lvmProgram(
+export function syncLvmProgram(
   name: string,
   summary: Program['summary'],
   declared: readonly OptionSpec[],
   run: (process: Process, options: Options) => number,
 ): Program {
-  return lvmCommand(name, summary, declared, (process, options) => immediate(() => run(process, options)));
+  return lvmCommand(name, summary, declared, (process, options) => syncProgram(() => run(process, options)));
 }

@@ -3,10 +3,10 @@
 import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, type Options } from '../options.ts';
-import { chosenRows, EXIT, volumeRows } from './chosen.ts';
-import { FIELDS, fieldName, type Kind, type ReportRow, USUAL_FIELDS } from './fields.ts';
-import { lvmProgram } from './program.ts';
-import { isUnit, type SizeStyle, USUAL } from './size.ts';
+import { EXIT, selectRows, volumeRows } from './chosen.ts';
+import { DEFAULT_FIELDS, FIELDS, fieldName, type ReportKind, type ReportRow } from './fields.ts';
+import { syncLvmProgram } from './program.ts';
+import { DEFAULT_SIZE_STYLE, isUnit, type SizeStyle } from './size.ts';
 
 const OPTIONS = declareOptions(
   ...[
@@ -21,11 +21,11 @@ const OPTIONS = declareOptions(
 );
 
 /** Real options that are not simulated, because the reports are too short to need them. */
-const PENDING = declareOptions('-O/--sort=', '-S/--select=', '-v/--verbose', '--segments');
+const UNSIMULATED = declareOptions('-O/--sort=', '-S/--select=', '-v/--verbose', '--segments');
 
 /** Resolves the `-o` field names. Prints an error and returns undefined if one is unknown. */
-function fieldsOf(process: Process, kind: Kind, options: Options): readonly string[] | undefined {
-  let names: readonly string[] = USUAL_FIELDS[kind];
+function fieldsOf(process: Process, kind: ReportKind, options: Options): readonly string[] | undefined {
+  let names: readonly string[] = DEFAULT_FIELDS[kind];
   for (const list of options.values('options')) {
     const typed = list.replace(/^\+/, '').split(',');
     const found = typed.map((name) => fieldName(kind, name));
@@ -45,11 +45,11 @@ function fieldsOf(process: Process, kind: Kind, options: Options): readonly stri
 }
 
 function styleOf(options: Options): SizeStyle {
-  return { unit: options.value('units') ?? USUAL.unit, hasSuffix: !options.has('nosuffix') };
+  return { unit: options.value('units') ?? DEFAULT_SIZE_STYLE.unit, hasSuffix: !options.has('nosuffix') };
 }
 
 /** Output for `--reportformat json`, with LVM's line breaks. */
-function jsonText(kind: Kind, names: readonly string[], cells: readonly (readonly string[])[]): string {
+function jsonText(kind: ReportKind, names: readonly string[], cells: readonly (readonly string[])[]): string {
   const rows = cells.map((row) => {
     const pairs = row.map((cell, at) => `${JSON.stringify(names[at])}:${JSON.stringify(cell)}`);
     return `                  {${pairs.join(', ')}}`;
@@ -70,7 +70,7 @@ function tableText(
   const separator = options.value('separator');
   if (separator !== undefined) return lines.map((line) => `  ${line.join(separator)}\n`).join('');
   const widths = names.map((name, at) =>
-    Math.max(FIELDS[name]?.leastWidth ?? 0, ...lines.map((line) => (line[at] ?? '').length)),
+    Math.max(FIELDS[name]?.minWidth ?? 0, ...lines.map((line) => (line[at] ?? '').length)),
   );
   const padded = (line: readonly string[]) =>
     line.map((cell, at) => {
@@ -87,14 +87,14 @@ function rowsFor(rows: readonly ReportRow[], names: readonly string[]): readonly
 }
 
 /** LVM's sort order: physical volumes by device, everything else by group and volume. */
-function sortKey(kind: Kind, { path, group, volume }: ReportRow): string {
+function sortKey(kind: ReportKind, { path, group, volume }: ReportRow): string {
   return `${kind === 'pv' ? path : group.name} ${volume?.name ?? ''}`;
 }
 
-function report(process: Process, kind: Kind, options: Options): number {
+function report(process: Process, kind: ReportKind, options: Options): number {
   const names = fieldsOf(process, kind, options);
   if (!names) return EXIT.failed;
-  const { rows, exitCode } = chosenRows(process, kind, options.operands);
+  const { rows, exitCode } = selectRows(process, kind, options.operands);
   const style = styleOf(options);
   const cells = rowsFor(rows, names)
     .toSorted((a, b) => (sortKey(kind, a) < sortKey(kind, b) ? -1 : 1))
@@ -104,18 +104,18 @@ function report(process: Process, kind: Kind, options: Options): number {
   return exitCode;
 }
 
-function run(process: Process, name: string, kind: Kind, options: Options): number {
-  const pending = PENDING.find((option) => options.has(option.name));
+function run(process: Process, name: string, kind: ReportKind, options: Options): number {
+  const unsimulated = UNSIMULATED.find((option) => options.has(option.name));
   const units = options.value('units');
-  if (pending) process.err(`  ${name}: --${pending.name}: not simulated yet\n`);
+  if (unsimulated) process.err(`  ${name}: --${unsimulated.name}: not simulated yet\n`);
   else if (units !== undefined && !isUnit(units)) process.err('  Invalid units specification\n');
   else return report(process, kind, options);
   return EXIT.usage;
 }
 
-function program(kind: Kind, summary: Program['summary']): Program {
+function program(kind: ReportKind, summary: Program['summary']): Program {
   const name = `${kind}s`;
-  return lvmProgram(name, summary, [...OPTIONS, ...PENDING], (process, options) =>
+  return syncLvmProgram(name, summary, [...OPTIONS, ...UNSIMULATED], (process, options) =>
     run(process, name, kind, options),
   );
 }

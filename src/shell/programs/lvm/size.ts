@@ -11,7 +11,7 @@ export interface SizeStyle {
   readonly hasSuffix?: boolean;
 }
 
-export const USUAL: SizeStyle = { unit: 'r' };
+export const DEFAULT_SIZE_STYLE: SizeStyle = { unit: 'r' };
 
 const LETTERS = 'bkmgtpe';
 
@@ -33,7 +33,7 @@ function longSuffix(letter: string): string {
   return letter.toLowerCase() === 'b' ? ' B ' : ` ${letter.toUpperCase()}${isDecimal ? '' : 'i'}B`;
 }
 
-function fittingSize(bytes: number, { unit, isLong }: SizeStyle): string {
+function autoScaledSize(bytes: number, { unit, isLong }: SizeStyle): string {
   const isDecimal = unit === unit.toUpperCase();
   const step = isDecimal ? 1000 : 1024;
   let exponent = 0;
@@ -50,7 +50,7 @@ function fittingSize(bytes: number, { unit, isLong }: SizeStyle): string {
 export function lvmSize(bytes: number, style: SizeStyle): string {
   const { unit, isLong, hasSuffix = true } = style;
   const one = unitBytes(unit);
-  if (one === undefined) return bytes === 0 ? `0${isLong ? '   ' : ' '}` : fittingSize(bytes, style);
+  if (one === undefined) return bytes === 0 ? `0${isLong ? '   ' : ' '}` : autoScaledSize(bytes, style);
   const isWhole = /^[bs]$/i.test(unit);
   const letter = isWhole ? unit.toUpperCase() : unit;
   const suffix = hasSuffix ? (isLong ? longSuffix(letter) : letter) : '';

@@ -9,12 +9,12 @@ import {
   resizeLogicalVolume,
 } from '../../../simulator/os/disks/volume-edit.ts';
 import { blockNode } from '../../block-devices/nodes.ts';
-import { immediate } from '../../immediate.ts';
-import type { Process, Run } from '../../types.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { declareOptions, type Options } from '../options.ts';
-import { askedBytes, isMeant, YES } from './asked.ts';
-import { chosenRows, EXIT } from './chosen.ts';
-import { type Member, membersOf } from './members.ts';
+import { CHANGE_OPTIONS, confirmAction, requestedBytes } from './asked.ts';
+import { EXIT, selectRows } from './chosen.ts';
+import { type PhysicalVolume, physicalVolumesOf } from './members.ts';
 import { lvmCommand } from './program.ts';
 import { lvmSize } from './size.ts';
 
@@ -22,20 +22,20 @@ const THIN = declareOptions('-T/--thin', '--thinpool=', '-V/--virtualsize=', '-s
 const SIZES = declareOptions('-L/--size=', '-l/--extents=');
 
 /** Error for free space that is sufficient but not contiguous. Real LVM would allocate several segments. */
-const PIECES = 'volumes in several pieces: not simulated yet';
+const FRAGMENTED_MESSAGE = 'volumes in several pieces: not simulated yet';
 
 function longSize(bytes: number): string {
   return lvmSize(bytes, { unit: 'r', isLong: true });
 }
 
 /** Offset of the group's first extent on its disk. */
-function firstOf({ ctx, host }: Process, { path }: Member): number {
+function firstExtentOf({ ctx, host }: Process, { path }: PhysicalVolume): number {
   const device = blockNode(ctx.world, host, path)?.device?.disk ?? '';
   const disk = findDisk(ctx.world, host, device);
   return disk?.group ? firstExtent(disk, disk.group) : 0;
 }
 
-function freeName({ group }: Member): string {
+function freeName({ group }: PhysicalVolume): string {
   let number = 0;
   while (group.volumes.some(({ name }) => name === `lvol${number}`)) number++;
   return `lvol${number}`;
@@ -52,10 +52,10 @@ function create(process: Process, options: Options): number {
     err('  Please provide a volume group name\n');
     return EXIT.usage;
   }
-  const [member] = chosenRows(process, 'vg', [name]).rows;
+  const [member] = selectRows(process, 'vg', [name]).rows;
   if (!member) return EXIT.failed;
   const { group, bytes, usedBytes } = member;
-  const asked = askedBytes(process, options, member);
+  const asked = requestedBytes(process, options, member);
   if (asked === undefined) return EXIT.usage;
   const own = options.value('name') ?? freeName(member);
   if (group.volumes.some((volume) => volume.name === own)) {
@@ -66,11 +66,11 @@ function create(process: Process, options: Options): number {
   const isMade = makeVolume(ctx, host, group, {
     name: own,
     sizeBytes: asked,
-    first: firstOf(process, member),
+    first: firstExtentOf(process, member),
   });
   if (!isMade) {
-    const noRoom = `Volume group "${group.name}" has insufficient free space (${free} extents): ${wanted} required.`;
-    err(`  ${free >= wanted ? PIECES : noRoom}\n`);
+    const noSpaceMessage = `Volume group "${group.name}" has insufficient free space (${free} extents): ${wanted} required.`;
+    err(`  ${free >= wanted ? FRAGMENTED_MESSAGE : noSpaceMessage}\n`);
     return EXIT.failed;
   }
   out(`  Logical volume "${own}" created.\n`);
@@ -78,15 +78,19 @@ function create(process: Process, options: Options): number {
 }
 
 /** Returns the end of LVM's error message if the volume is used by swap, an OSD or a mount, otherwise undefined. */
-function useOf({ ctx, host }: Process, { group }: Member, { name }: LogicalVolume): string | undefined {
+function inUseMessage(
+  { ctx, host }: Process,
+  { group }: PhysicalVolume,
+  { name }: LogicalVolume,
+): string | undefined {
   const node = blockNode(ctx.world, host, `/dev/${group.name}/${name}`);
   if (node?.mountPoints.includes('[SWAP]')) return 'in use.';
   if (node?.contents?.type === 'ceph_bluestore') return 'in use.';
   return node && node.mountPoints.length > 0 ? 'contains a filesystem in use.' : undefined;
 }
 
-function* remove(process: Process, options: Options): Run {
-  const { rows, exitCode } = chosenRows(process, 'lv', options.operands);
+function* remove(process: Process, options: Options): ProgramRun {
+  const { rows, exitCode } = selectRows(process, 'lv', options.operands);
   if (options.operands.length === 0) {
     process.err('  Please enter one or more logical volume paths\n');
     return EXIT.usage;
@@ -96,10 +100,10 @@ function* remove(process: Process, options: Options): Run {
     const { volume, group } = row;
     if (!volume) continue;
     const name = `${group.name}/${volume.name}`;
-    const use = useOf(process, row, volume);
+    const use = inUseMessage(process, row, volume);
     const question = `Do you really want to remove active logical volume ${name}?`;
     if (use !== undefined) process.err(`  Logical volume ${name} ${use}\n`);
-    else if (yield* isMeant(process, options, question)) {
+    else if (yield* confirmAction(process, options, question)) {
       removeLogicalVolume(process.ctx, process.host, group, volume.name);
       process.out(`  Logical volume "${volume.name}" successfully removed.\n`);
       continue;
@@ -112,10 +116,10 @@ function* remove(process: Process, options: Options): Run {
 /** `-L +5G` adds, `-L 20G` sets. */
 function resize(process: Process, options: Options): number {
   const { ctx, host, out, err } = process;
-  const [row] = chosenRows(process, 'lv', options.operands.slice(0, 1)).rows;
+  const [row] = selectRows(process, 'lv', options.operands.slice(0, 1)).rows;
   if (!row?.volume) return EXIT.failed;
   const { volume, group } = row;
-  const asked = askedBytes(process, options, row);
+  const asked = requestedBytes(process, options, row);
   if (asked === undefined) return EXIT.usage;
   const isMore = (options.value('size') ?? options.value('extents') ?? '').startsWith('+');
   const sizeBytes = isMore ? volume.sizeBytes + asked : asked;
@@ -127,11 +131,11 @@ function resize(process: Process, options: Options): number {
     );
     return EXIT.failed;
   }
-  const first = firstOf(process, row);
+  const first = firstExtentOf(process, row);
   if (!resizeLogicalVolume(ctx, host, group, { name: volume.name, sizeBytes, first })) {
     const [needed, free] = [count(sizeBytes - volume.sizeBytes), count(row.bytes - row.usedBytes)];
-    const noRoom = `Insufficient free space: ${needed} extents needed, but only ${free} available`;
-    err(`  ${free >= needed ? PIECES : noRoom}\n`);
+    const noSpaceMessage = `Insufficient free space: ${needed} extents needed, but only ${free} available`;
+    err(`  ${free >= needed ? FRAGMENTED_MESSAGE : noSpaceMessage}\n`);
     return EXIT.failed;
   }
   const size = (bytes: number) => `${longSize(bytes)} (${count(bytes)} extents)`;
@@ -143,11 +147,11 @@ function resize(process: Process, options: Options): number {
 function rename(process: Process, options: Options): number {
   const [first = '', second = '', third] = options.operands;
   const [from, to] = third === undefined ? [first, second] : [`${first}/${second}`, third];
-  const [row] = chosenRows(process, 'lv', [from]).rows;
+  const [row] = selectRows(process, 'lv', [from]).rows;
   if (!row?.volume || to === '') return to === '' ? EXIT.usage : EXIT.failed;
   const next = to.replace(/^.*\//, '');
   if (
-    membersOf(process.ctx.world, process.host).some(
+    physicalVolumesOf(process.ctx.world, process.host).some(
       ({ group }) => group === row.group && group.volumes.some(({ name }) => name === next),
     )
   ) {
@@ -162,27 +166,27 @@ function rename(process: Process, options: Options): number {
 export const lvcreate = lvmCommand(
   'lvcreate',
   { de: 'logisches Volume anlegen', en: 'create a logical volume' },
-  [...SIZES, ...THIN, ...declareOptions('-n/--name='), ...YES],
-  (process, options) => immediate(() => create(process, options)),
+  [...SIZES, ...THIN, ...declareOptions('-n/--name='), ...CHANGE_OPTIONS],
+  (process, options) => syncProgram(() => create(process, options)),
 );
 
 export const lvremove = lvmCommand(
   'lvremove',
   { de: 'logisches Volume löschen', en: 'remove a logical volume' },
-  YES,
+  CHANGE_OPTIONS,
   remove,
 );
 
 export const lvextend = lvmCommand(
   'lvextend',
   { de: 'logisches Volume vergrößern', en: 'extend a logical volume' },
-  [...SIZES, ...YES],
-  (process, options) => immediate(() => resize(process, options)),
+  [...SIZES, ...CHANGE_OPTIONS],
+  (process, options) => syncProgram(() => resize(process, options)),
 );
 
 export const lvrename = lvmCommand(
   'lvrename',
   { de: 'logisches Volume umbenennen', en: 'rename a logical volume' },
-  YES,
-  (process, options) => immediate(() => rename(process, options)),
+  CHANGE_OPTIONS,
+  (process, options) => syncProgram(() => rename(process, options)),
 );

@@ -3,12 +3,12 @@
 import type { Key } from '../../lineeditor/key.ts';
 import { EMPTY_LINE, wordEnd, wordStart } from '../../lineeditor/line.ts';
 import type { Process } from '../../types.ts';
-import { type Editor, type Size, say, textRows } from './editor.ts';
+import { type Editor, type Size, showMessage, textRows } from './editor.ts';
 import { writeOut } from './files.ts';
-import { askFileName, leave } from './questions.ts';
+import { askFileName, requestExit } from './questions.ts';
 import { findText } from './search.ts';
 import {
-  beside,
+  adjacentPosition,
   columnAt,
   insertText,
   lineAt,
@@ -16,8 +16,8 @@ import {
   moveTo,
   redo,
   removeBetween,
-  type Spot,
   type TextBuffer,
+  type TextPosition,
   takeBetween,
   undo,
 } from './text-buffer.ts';
@@ -25,7 +25,7 @@ import {
 type Command = (editor: Editor, size: Size, process: Process) => void;
 
 function step(buffer: TextBuffer, isForward: boolean): void {
-  const to = beside(buffer, isForward);
+  const to = adjacentPosition(buffer, isForward);
   if (to) moveTo(buffer, to.row, to.index);
 }
 
@@ -42,17 +42,17 @@ function page(direction: 1 | -1): Command {
 
 function erase(isForward: boolean): Command {
   return ({ buffer }) => {
-    const other = beside(buffer, isForward);
+    const other = adjacentPosition(buffer, isForward);
     if (other === undefined) return;
     if (isForward) removeBetween(buffer, buffer.cursor, other);
     else removeBetween(buffer, other, buffer.cursor);
   };
 }
 
-function cutBetween(editor: Editor, from: Spot, to: Spot): void {
+function cutBetween(editor: Editor, from: TextPosition, to: TextPosition): void {
   editor.message = '';
   if (from.row === to.row && from.index === to.index) {
-    say(editor, 'Nothing was cut');
+    showMessage(editor, 'Nothing was cut');
     return;
   }
   editor.cut = (editor.isCutting ? editor.cut : '') + takeBetween(editor.buffer, from, to);
@@ -68,15 +68,15 @@ function cutLine(editor: Editor): void {
 
 function paste(editor: Editor): void {
   editor.message = '';
-  if (editor.cut === '') say(editor, 'Cutbuffer is empty');
+  if (editor.cut === '') showMessage(editor, 'Cutbuffer is empty');
   else insertText(editor.buffer, editor.cut, 'paste');
 }
 
-function share(part: number, whole: number): number {
+function percentOf(part: number, whole: number): number {
   return Math.floor((100 * part) / Math.max(1, whole));
 }
 
-function tellPlace(editor: Editor): void {
+function showCursorPosition(editor: Editor): void {
   const { buffer } = editor;
   const { lines, cursor } = buffer;
   const line = lineAt(buffer, cursor.row);
@@ -87,12 +87,12 @@ function tellPlace(editor: Editor): void {
   const all = count(lines) - 1;
   const wide = (value: number, like: number) => String(value).padStart(Math.max(2, String(like).length));
   const percent = (value: number, width: number) => `${String(value).padStart(width)}%`;
-  say(
+  showMessage(
     editor,
     [
-      `line ${wide(cursor.row + 1, lines.length)}/${lines.length} (${percent(share(cursor.row + 1, lines.length), 2)})`,
-      `col ${wide(column, 10)}/${String(columns).padStart(2)} (${percent(share(column, columns), 3)})`,
-      `char ${wide(at, all)}/${all} (${percent(share(at, all), 2)})`,
+      `line ${wide(cursor.row + 1, lines.length)}/${lines.length} (${percent(percentOf(cursor.row + 1, lines.length), 2)})`,
+      `col ${wide(column, 10)}/${String(columns).padStart(2)} (${percent(percentOf(column, columns), 3)})`,
+      `char ${wide(at, all)}/${all} (${percent(percentOf(at, all), 2)})`,
     ].join(', '),
   );
 }
@@ -113,7 +113,7 @@ const find: Command = (editor) => {
   editor.question = { kind: 'search', line: EMPTY_LINE };
 };
 const findNext: Command = (editor) => {
-  if (editor.sought === '') say(editor, 'No current search pattern');
+  if (editor.sought === '') showMessage(editor, 'No current search pattern');
   else findText(editor, editor.sought);
 };
 const goToLine: Command = (editor) => {
@@ -150,7 +150,7 @@ const CTRL: Readonly<Record<string, Command>> = {
     moveTo(buffer, buffer.cursor.row, wordEnd(lineAt(buffer, buffer.cursor.row), buffer.cursor.index)),
   k: cutLine,
   u: paste,
-  c: tellPlace,
+  c: showCursorPosition,
   f: find,
   w: find,
   _: goToLine,
@@ -165,7 +165,7 @@ const CTRL: Readonly<Record<string, Command>> = {
   l: (editor) => {
     editor.shown = null;
   },
-  x: leave,
+  x: requestExit,
 };
 
 const ALT: Readonly<Record<string, Command>> = {
@@ -177,11 +177,11 @@ const ALT: Readonly<Record<string, Command>> = {
   t: (editor) => cutBetween(editor, editor.buffer.cursor, { row: editor.buffer.lines.length - 1, index: 0 }),
   u: (editor) => {
     const undone = undo(editor.buffer);
-    say(editor, undone ? `Undid ${undone}` : 'Nothing to undo');
+    showMessage(editor, undone ? `Undid ${undone}` : 'Nothing to undo');
   },
   e: (editor) => {
     const redone = redo(editor.buffer);
-    say(editor, redone ? `Redid ${redone}` : 'Nothing to redo');
+    showMessage(editor, redone ? `Redid ${redone}` : 'Nothing to redo');
   },
 };
 

@@ -1,6 +1,6 @@
 /** A read-only view of a running nano, for pages that show its buffer in a separate text field. */
 import type { Frame } from '../../frames.ts';
-import { isMemory } from '../../memory.ts';
+import { isProgramState } from '../../memory.ts';
 import type { ShellWorld } from '../../types.ts';
 import type { Editor } from './editor.ts';
 import { questionText } from './question-text.ts';
@@ -17,10 +17,10 @@ export interface EditorView {
 }
 
 function editorIn(world: Readonly<ShellWorld>, session: string): Editor | undefined {
-  for (const strand of world.shell.strands) {
-    if (strand.session !== session || !strand.isForeground) continue;
-    for (let frame: Frame | undefined = strand.root ?? undefined; frame; frame = frame.inner) {
-      if (frame.kind === 'program' && isMemory(frame.memory, 'nano')) return frame.memory;
+  for (const coroutine of world.shell.coroutines) {
+    if (coroutine.session !== session || !coroutine.isForeground) continue;
+    for (let frame: Frame | undefined = coroutine.root ?? undefined; frame; frame = frame.inner) {
+      if (frame.kind === 'program' && isProgramState(frame.memory, 'nano')) return frame.memory;
     }
   }
   return undefined;

@@ -34,7 +34,7 @@ export interface Editor {
 }
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     nano: Editor;
   }
 }
@@ -47,24 +47,24 @@ export interface Size {
 /** Number of key presses after which a message is cleared. */
 const MESSAGE_KEYS = 20;
 /** Minimum terminal height for showing the shortcut list. */
-const ROWS_WITH_KEYS = 6;
+const MIN_ROWS_FOR_SHORTCUTS = 6;
 
-export function say(editor: Editor, message: string): void {
+export function showMessage(editor: Editor, message: string): void {
   editor.message = message;
   editor.messageKeys = MESSAGE_KEYS;
 }
 
-export function hasKeys({ rows }: Size): boolean {
-  return rows >= ROWS_WITH_KEYS;
+export function showsShortcuts({ rows }: Size): boolean {
+  return rows >= MIN_ROWS_FOR_SHORTCUTS;
 }
 
 /** Rows that show text. */
 export function textRows(size: Size): number {
-  return Math.max(1, size.rows - (hasKeys(size) ? 4 : 2));
+  return Math.max(1, size.rows - (showsShortcuts(size) ? 4 : 2));
 }
 
 /** Scrolls the cursor into view: by one line if it is just off screen, otherwise by centring it. */
-export function follow(editor: Editor, size: Size): void {
+export function scrollToCursor(editor: Editor, size: Size): void {
   const rows = textRows(size);
   const { row } = editor.buffer.cursor;
   const bottom = editor.top + rows - 1;

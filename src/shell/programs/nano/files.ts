@@ -4,7 +4,7 @@ import type { Errno } from '../../../simulator/os/types.ts';
 import { isDirectory, readFile, splitPath, statFile, writeFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process } from '../../types.ts';
-import { type Editor, say } from './editor.ts';
+import { type Editor, showMessage } from './editor.ts';
 import { bufferOf, insertText, lineCount, markSaved, textOf } from './text-buffer.ts';
 
 function linesText(count: number): string {
@@ -46,12 +46,12 @@ export function writeOut(process: Process, editor: Editor, name: string): boolea
   const { buffer } = editor;
   const written = writeFile(process, name, textOf(buffer));
   if (!written.ok) {
-    say(editor, failed('writing', name, written.errno).message);
+    showMessage(editor, failed('writing', name, written.errno).message);
     return false;
   }
   editor.fileName = name;
   markSaved(buffer);
-  say(editor, `Wrote ${linesText(lineCount(buffer))}`);
+  showMessage(editor, `Wrote ${linesText(lineCount(buffer))}`);
   return true;
 }
 
@@ -60,5 +60,5 @@ export function insertFile(process: Process, editor: Editor, name: string): void
   const { text, message } = openFile(process, name);
   const isMissing = !fileExists(process, name);
   if (text !== '') insertText(editor.buffer, text, 'insertion');
-  say(editor, isMissing ? `File "${name}" not found` : message);
+  showMessage(editor, isMissing ? `File "${name}" not found` : message);
 }

@@ -4,15 +4,15 @@
  */
 
 import type { Key } from '../../lineeditor/key.ts';
-import { typedIn } from '../../lineeditor/typed-keys.ts';
+import { parseTerminalInput } from '../../lineeditor/typed-keys.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
-import type { Process, Program, Run } from '../../types.ts';
+import type { Process, Program, ProgramRun } from '../../types.ts';
 import { commandFor } from './commands.ts';
-import { type Editor, follow, type Size, say } from './editor.ts';
+import { type Editor, type Size, scrollToCursor, showMessage } from './editor.ts';
 import { openFile } from './files.ts';
 import { helpTexts } from './help.ts';
 import { answer, answerText } from './questions.ts';
-import { draw, FORMER_SCREEN, OWN_SCREEN } from './screen.ts';
+import { draw, ENTER_ALTERNATE_SCREEN, LEAVE_ALTERNATE_SCREEN } from './screen.ts';
 import { bufferOf, insertText, moveTo } from './text-buffer.ts';
 
 /** The terminal's current size, which may have changed since the program started. */
@@ -36,7 +36,7 @@ function newEditor(process: Process, name: string, line: string | undefined): Ed
     hasEnded: false,
     shown: null,
   };
-  say(editor, message);
+  showMessage(editor, message);
   if (line !== undefined) moveTo(editor.buffer, Number(line) - 1, 0);
   return editor;
 }
@@ -52,9 +52,9 @@ function pressKey(process: Process, editor: Editor, key: Key): void {
     editor.isCutting = wasCutting && key.ctrl && key.name === 'k';
     const command = commandFor(key);
     if (command) command(editor, size, process);
-    else say(editor, 'This key is not simulated');
+    else showMessage(editor, 'This key is not simulated');
   }
-  follow(editor, size);
+  scrollToCursor(editor, size);
 }
 
 function typeText(process: Process, editor: Editor, text: string): void {
@@ -63,13 +63,13 @@ function typeText(process: Process, editor: Editor, text: string): void {
   else {
     editor.isCutting = false;
     insertText(editor.buffer, text, text === '\n' ? 'line break' : 'addition');
-    follow(editor, sizeOf(process));
+    scrollToCursor(editor, sizeOf(process));
   }
 }
 
 /** Handles raw terminal input. Enter and Tab are inserted as text unless a prompt is open. */
-function take(process: Process, editor: Editor, data: string): void {
-  for (const typed of typedIn(data)) {
+function handleInput(process: Process, editor: Editor, data: string): void {
+  for (const typed of parseTerminalInput(data)) {
     if (editor.hasEnded) return;
     const key = typed.kind === 'key' ? typed.key : undefined;
     const isBare = key !== undefined && !key.ctrl && !key.alt && editor.question === null;
@@ -80,27 +80,27 @@ function take(process: Process, editor: Editor, data: string): void {
   }
 }
 
-function* edit(process: Process, name: string, line: string | undefined): Run {
+function* edit(process: Process, name: string, line: string | undefined): ProgramRun {
   const help = helpTexts[process.session.readerLang].split('\n');
-  let editor = process.recall('nano');
+  let editor = process.savedState('nano');
   if (editor === undefined) {
-    editor = process.memory('nano', () => ({ kind: 'nano', ...newEditor(process, name, line) }));
-    process.out(OWN_SCREEN + draw(editor, sizeOf(process), help));
+    editor = process.ensureState('nano', () => ({ kind: 'nano', ...newEditor(process, name, line) }));
+    process.out(ENTER_ALTERNATE_SCREEN + draw(editor, sizeOf(process), help));
   }
   try {
     while (!editor.hasEnded) {
       const data = (yield { for: 'line', isRaw: true, fromKeyboard: true })?.line ?? null;
       if (data === null) return 1;
-      take(process, editor, data);
+      handleInput(process, editor, data);
       process.out(draw(editor, sizeOf(process), help));
     }
     return 0;
   } finally {
-    process.out(FORMER_SCREEN);
+    process.out(LEAVE_ALTERNATE_SCREEN);
   }
 }
 
-function* run(process: Process): Run {
+function* run(process: Process): ProgramRun {
   const words = process.args.filter((word) => !word.startsWith('-'));
   const unknown = process.args.find((word) => word.startsWith('-'));
   if (unknown !== undefined) {

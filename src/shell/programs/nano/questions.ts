@@ -3,15 +3,15 @@ import { editFor } from '../../lineeditor/edits.ts';
 import type { Key } from '../../lineeditor/key.ts';
 import { EMPTY_LINE, insert, withText } from '../../lineeditor/line.ts';
 import type { Process } from '../../types.ts';
-import { type Editor, type Question, say } from './editor.ts';
+import { type Editor, type Question, showMessage } from './editor.ts';
 import { fileExists, insertFile, writeOut } from './files.ts';
 import { findText } from './search.ts';
 import { isModified, moveTo } from './text-buffer.ts';
 
-type Typed = Extract<Question, { line: unknown }>;
-type Choice = Exclude<Question, Typed>;
+type TextQuestion = Extract<Question, { line: unknown }>;
+type YesNoQuestion = Exclude<Question, TextQuestion>;
 
-function isTyped(question: Question): question is Typed {
+function isTextQuestion(question: Question): question is TextQuestion {
   return 'line' in question;
 }
 
@@ -20,7 +20,7 @@ export function askFileName(editor: Editor, isLeaving: boolean, name = editor.fi
 }
 
 /** Ctrl-X: exits immediately if the buffer is unmodified, otherwise asks whether to save. */
-export function leave(editor: Editor): void {
+export function requestExit(editor: Editor): void {
   if (isModified(editor.buffer)) editor.question = { kind: 'save-modified' };
   else editor.hasEnded = true;
 }
@@ -42,7 +42,7 @@ function takeName(process: Process, editor: Editor, name: string, isLeaving: boo
 function takeLineNumber(editor: Editor, text: string): void {
   const [, row, column = '1'] = /^\s*(-?\d+)?\s*(?:[,.]\s*(\d+))?\s*$/.exec(text) ?? [];
   if (text.trim() === '') cancel(editor);
-  else if (row === undefined || Number(row) === 0) say(editor, 'Invalid line or column number');
+  else if (row === undefined || Number(row) === 0) showMessage(editor, 'Invalid line or column number');
   else {
     const wanted = Number(row);
     moveTo(editor.buffer, wanted < 0 ? editor.buffer.lines.length + wanted : wanted - 1, Number(column) - 1);
@@ -51,7 +51,7 @@ function takeLineNumber(editor: Editor, text: string): void {
   }
 }
 
-function takeText(process: Process, editor: Editor, question: Typed): void {
+function takeText(process: Process, editor: Editor, question: TextQuestion): void {
   const { text } = question.line;
   editor.question = null;
   editor.message = '';
@@ -73,27 +73,27 @@ function takeText(process: Process, editor: Editor, question: Typed): void {
   }
 }
 
-function takeYes(process: Process, editor: Editor, question: Choice): void {
+function takeYes(process: Process, editor: Editor, question: YesNoQuestion): void {
   if (question.kind === 'save-modified') askFileName(editor, true);
   else if (question.kind === 'other-name' && fileExists(process, question.name))
     editor.question = { ...question, kind: 'overwrite' };
   else write(process, editor, question.name, question.isLeaving);
 }
 
-function takeNo(editor: Editor, question: Choice): void {
+function takeNo(editor: Editor, question: YesNoQuestion): void {
   if (question.kind === 'save-modified') editor.hasEnded = true;
   else askFileName(editor, question.isLeaving, question.name);
 }
 
 function cancel(editor: Editor): void {
   editor.question = null;
-  say(editor, 'Cancelled');
+  showMessage(editor, 'Cancelled');
 }
 
 /** Handles a key while a prompt is open. */
 export function answer(process: Process, editor: Editor, question: Question, key: Key): void {
   if (key.ctrl && key.name === 'c') cancel(editor);
-  else if (isTyped(question)) {
+  else if (isTextQuestion(question)) {
     if (key.name === 'Enter') takeText(process, editor, question);
     else question.line = (editFor(key) ?? ((line) => line))(question.line);
   } else if (/^y$/i.test(key.name)) takeYes(process, editor, question);
@@ -102,6 +102,6 @@ export function answer(process: Process, editor: Editor, question: Question, key
 
 /** Handles typed text while a prompt is open. */
 export function answerText(process: Process, editor: Editor, question: Question, text: string): void {
-  if (isTyped(question)) question.line = insert(question.line, text);
+  if (isTextQuestion(question)) question.line = insert(question.line, text);
   else answer(process, editor, question, { name: text.slice(0, 1), ctrl: false, alt: false });
 }

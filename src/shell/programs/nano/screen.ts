@@ -1,5 +1,5 @@
 /** Renders nano's screen: title bar, text, status line and shortcut list. */
-import { type Editor, hasKeys, type Size, textRows } from './editor.ts';
+import { type Editor, type Size, showsShortcuts, textRows } from './editor.ts';
 import { questionText } from './question-text.ts';
 import { columnAt, isModified, lineAt, shownLine } from './text-buffer.ts';
 
@@ -8,8 +8,8 @@ const CSI = `${ESC}[`;
 const VERSION = 'GNU nano 8.4';
 
 /** Escape sequences that enter and leave the terminal's alternate screen. */
-export const OWN_SCREEN = `${CSI}?1049h`;
-export const FORMER_SCREEN = `${CSI}?1049l`;
+export const ENTER_ALTERNATE_SCREEN = `${CSI}?1049h`;
+export const LEAVE_ALTERNATE_SCREEN = `${CSI}?1049l`;
 
 const reverse = (text: string) => (text === '' ? '' : `${CSI}7m${text}${CSI}m`);
 
@@ -24,8 +24,8 @@ function title(editor: Editor, columns: number): string {
     const before = `  ${VERSION} ${' '.repeat(Math.floor(free / 2))}${name}`;
     return `${before.padEnd(columns - right + 1)}${state}`.padEnd(columns);
   }
-  const room = columns - (state === '' ? 0 : state.length + 1);
-  const shown = name.length <= room ? name : `...${name.slice(name.length - room + 3)}`;
+  const nameWidth = columns - (state === '' ? 0 : state.length + 1);
+  const shown = name.length <= nameWidth ? name : `...${name.slice(name.length - nameWidth + 3)}`;
   return `${shown.padEnd(columns - state.length)}${state}`.slice(0, columns);
 }
 
@@ -118,7 +118,7 @@ function screenRows(editor: Editor, size: Size, help: readonly string[]): string
   const rows = Array.from({ length: textRows(size) }, (_, at) =>
     editor.isHelpShown ? (help[at] ?? '') : textRow(editor, editor.top + at, columns),
   );
-  const keys = hasKeys(size) ? keyRows(editor, columns) : [];
+  const keys = showsShortcuts(size) ? keyRows(editor, columns) : [];
   return [reverse(title(editor, columns)), ...rows, messageRow(editor, columns), ...keys];
 }
 

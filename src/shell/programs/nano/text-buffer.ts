@@ -2,7 +2,7 @@
 import { after, before } from '../../lineeditor/line.ts';
 
 /** A position between two characters. */
-export interface Spot {
+export interface TextPosition {
   readonly row: number;
   /** Index into the line, not a column of the screen. */
   readonly index: number;
@@ -16,15 +16,15 @@ interface Change {
   readonly row: number;
   readonly removed: readonly string[];
   added: readonly string[];
-  readonly from: Spot;
-  to: Spot;
+  readonly from: TextPosition;
+  to: TextPosition;
   readonly kind: ChangeKind;
 }
 
 export interface TextBuffer {
   /** Lines without line feeds. The last entry is the empty text after the final line feed. */
   lines: string[];
-  cursor: Spot;
+  cursor: TextPosition;
   /** The screen column that Up and Down try to preserve. */
   column: number;
   changes: Change[];
@@ -107,9 +107,12 @@ export function moveLines(buffer: TextBuffer, count: number): void {
 }
 
 /** The position one character after or before the cursor. Undefined at either end of the text. */
-export function beside({ lines, cursor: { row, index } }: TextBuffer, isBehind: boolean): Spot | undefined {
+export function adjacentPosition(
+  { lines, cursor: { row, index } }: TextBuffer,
+  isForward: boolean,
+): TextPosition | undefined {
   const line = lines[row] ?? '';
-  if (isBehind) {
+  if (isForward) {
     if (index < line.length) return { row, index: after(line, index) };
     return row + 1 < lines.length ? { row: row + 1, index: 0 } : undefined;
   }
@@ -137,7 +140,7 @@ function change(
   row: number,
   count: number,
   lines: readonly string[],
-  to: Spot,
+  to: TextPosition,
   kind: ChangeKind,
 ): void {
   const isAtEnd = row + count === buffer.lines.length;
@@ -170,19 +173,19 @@ export function insertText(buffer: TextBuffer, text: string, kind: ChangeKind = 
 /** Removes the text between two positions. `from` must not come after `to`. */
 export function removeBetween(
   buffer: TextBuffer,
-  from: Spot,
-  to: Spot,
+  from: TextPosition,
+  to: TextPosition,
   kind: ChangeKind = from.row === to.row ? 'deletion' : 'line join',
 ): void {
   const joined = lineAt(buffer, from.row).slice(0, from.index) + lineAt(buffer, to.row).slice(to.index);
   // The empty line at the end of the text cannot be joined to the one before it.
-  const isNothing = kind === 'line join' && to.row === buffer.lines.length - 1 && from.index > 0;
-  if (isNothing) moveTo(buffer, from.row, from.index);
+  const isNoOp = kind === 'line join' && to.row === buffer.lines.length - 1 && from.index > 0;
+  if (isNoOp) moveTo(buffer, from.row, from.index);
   else change(buffer, from.row, to.row - from.row + 1, [joined], from, kind);
 }
 
 /** Cuts the text between two positions and returns it. */
-export function takeBetween(buffer: TextBuffer, from: Spot, to: Spot): string {
+export function takeBetween(buffer: TextBuffer, from: TextPosition, to: TextPosition): string {
   const lines = buffer.lines.slice(from.row, to.row + 1);
   const behind = lineAt(buffer, to.row).length - to.index;
   const text = lines.join('\n');

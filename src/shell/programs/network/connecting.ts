@@ -8,10 +8,10 @@ const NO_ROUTE_MS = 3100;
 const SILENCE_MS = 10_000;
 
 /** `refused` means that the host is up; `silent` means a timeout. */
-export type Outcome = 'refused' | 'unreachable' | 'silent';
+export type ConnectFailure = 'refused' | 'unreachable' | 'silent';
 
 /** Attempts a connection and returns how it failed, after the delay that a real client would see. */
-export function* connectTo({ ctx, host }: Process, address: string): Generator<Wait, Outcome, Resume> {
+export function* connectTo({ ctx, host }: Process, address: string): Generator<Wait, ConnectFailure, Resume> {
   const { kind } = reach(ctx.world, host, address);
   if (kind === 'answers') return 'refused';
   const isSilent = kind === 'silent';
@@ -19,7 +19,7 @@ export function* connectTo({ ctx, host }: Process, address: string): Generator<W
   return isSilent ? 'silent' : 'unreachable';
 }
 
-const REASONS: Readonly<Record<Outcome, string>> = {
+const REASONS: Readonly<Record<ConnectFailure, string>> = {
   refused: 'Connection refused',
   unreachable: 'No route to host',
   silent: 'Connection timed out',

@@ -1,10 +1,10 @@
 /** `ethtool`: link, speed and driver of a network interface. */
 import { NIC_DRIVER, NIC_SPEED_MBIT, pciAddress } from '../../../simulator/hardware/network-card.ts';
 import { release } from '../../../simulator/os/release.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process, Program } from '../../types.ts';
-import { MISSING } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/missing-options.ts';
 import { wholeWords } from '../system/whole-words.ts';
 import { type InterfaceView, interfacesOf } from './interfaces.ts';
 
@@ -65,7 +65,7 @@ function run(process: Process): number {
   const wantsDriver = ['-i', '--driver'].includes(process.args[0] ?? '');
   const [name, ...extra] = process.args.slice(wantsDriver ? 1 : 0);
   if (name === undefined || name.startsWith('-') || extra.length > 0) {
-    if (name !== undefined) rejectIfListed(MISSING.ethtool, name);
+    if (name !== undefined) rejectIfListed(UNSIMULATED.ethtool, name);
     process.err('ethtool: bad command line argument(s)\nFor more information run ethtool -h\n');
     return 1;
   }
@@ -88,6 +88,6 @@ export const ethtool: Program = {
     de: 'Link, Geschwindigkeit und Treiber einer Netzkarte',
     en: "a network card's link, speed and driver",
   },
-  run: (process) => immediate(() => run(process)),
+  run: (process) => syncProgram(() => run(process)),
   complete: ({ ctx, host }) => wholeWords(interfacesOf(ctx.world, host).map(({ name }) => name)),
 };

@@ -2,10 +2,10 @@
 
 import { parseIpv4 } from '../../../simulator/hardware/ipv4.ts';
 import { nameOfAddress, resolveName } from '../../../simulator/os/network/names.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process, Program } from '../../types.ts';
-import { MISSING } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/missing-options.ts';
 import { wholeWords } from '../system/whole-words.ts';
 
 const NOT_FOUND = 2;
@@ -43,15 +43,15 @@ function runGetent(process: Process): number {
     );
     return USAGE_ERROR;
   }
-  const look = Object.hasOwn(DATABASES, database) ? DATABASES[database] : undefined;
-  if (look === undefined) {
-    rejectIfListed(MISSING.getent, database);
+  const lookUp = Object.hasOwn(DATABASES, database) ? DATABASES[database] : undefined;
+  if (lookUp === undefined) {
+    rejectIfListed(UNSIMULATED.getent, database);
     process.err(
       `Unknown database: ${database}\nTry 'getent --help' or 'getent --usage' for more information.\n`,
     );
     return USAGE_ERROR;
   }
-  const lines = keys.map((key) => look(process, key));
+  const lines = keys.map((key) => lookUp(process, key));
   for (const line of lines) process.out(line ?? '');
   return lines.every((line) => line !== undefined) ? 0 : NOT_FOUND;
 }
@@ -59,7 +59,7 @@ function runGetent(process: Process): number {
 export const getent: Program = {
   name: 'getent',
   summary: { de: 'Namen und Konten nachschlagen', en: 'look up names and accounts' },
-  run: (process) => immediate(() => runGetent(process)),
+  run: (process) => syncProgram(() => runGetent(process)),
   complete: (process, words) =>
     wholeWords(words.length <= 2 ? Object.keys(DATABASES) : Object.keys(process.ctx.world.os)),
 };

@@ -9,7 +9,7 @@ import {
   stopNetworking,
 } from '../../../simulator/os/network/networking.ts';
 import { printIgnored } from '../../ignored-settings.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { Process, Program } from '../../types.ts';
 import type { Options } from '../options.ts';
 import { declareOptions, parseOptions } from '../options.ts';
@@ -18,7 +18,7 @@ import { cardOf } from './interfaces.ts';
 type Tool = 'ifreload' | 'ifup' | 'ifdown';
 
 const OPTIONS = declareOptions('-a/--all', '-s/--syntax-check', '-n/--no-act', '-f/--force');
-const MISSING =
+const UNSIMULATED =
   '-CVXcdhilmptuv --{help,version,verbose,debug,currently-up,allow,exclude,interfaces,with-depends,syslog,use-current-config,diff}';
 
 function takeDown({ ctx, host }: Process, names: readonly string[] | undefined): void {
@@ -48,7 +48,7 @@ function apply(process: Process, tool: Tool, options: Options): number {
 }
 
 function run(process: Process, tool: Tool): number {
-  const parsed = parseOptions(OPTIONS, process.args, { missing: MISSING });
+  const parsed = parseOptions(OPTIONS, process.args, { missing: UNSIMULATED });
   const takesNames = tool !== 'ifreload';
   if (takesNames && parsed.ok && parsed.options.has('all') && parsed.options.operands.length > 0) {
     process.err("error: '-a' option and interface list are mutually exclusive\n");
@@ -69,7 +69,7 @@ function program(name: Tool, summary: Program['summary']): Program {
     summary,
     directory: '/usr/sbin',
     ...(name === 'ifreload' ? { availability: { role: 'pve' } } : {}),
-    run: (process) => immediate(() => run(process, name)),
+    run: (process) => syncProgram(() => run(process, name)),
     manual: `NAME
        ${name} - ${summary.en}
 

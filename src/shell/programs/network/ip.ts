@@ -1,10 +1,10 @@
 /** `ip`: addresses, links, routes and neighbours of a host. */
 
 import { setNicUp } from '../../../simulator/hardware/power.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { NotSimulated, rejectIfListed } from '../../not-simulated.ts';
 import type { ContainerView, Process, Program } from '../../types.ts';
-import { MISSING } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/missing-options.ts';
 import { wholeWords } from '../system/whole-words.ts';
 import { networkAddress } from './address.ts';
 import { cardsOf, guestInterfaces } from './guest-interfaces.ts';
@@ -211,7 +211,7 @@ function runIp(process: Process): number {
   const { options, rest, unknown } = readOptions(process.args);
   const [word, ...words] = rest;
   if (unknown !== undefined) {
-    rejectIfListed(MISSING.ip, unknown.replace(/^--/, '-'));
+    rejectIfListed(UNSIMULATED.ip, unknown.replace(/^--/, '-'));
     process.err(`Option "${unknown}" is unknown, try "ip -help".\n`);
     return 255;
   }
@@ -221,7 +221,7 @@ function runIp(process: Process): number {
   }
   const object = findObject(word);
   if (object) return perform(process, object, words, options);
-  rejectIfListed(MISSING.ip, word);
+  rejectIfListed(UNSIMULATED.ip, word);
   process.err(`Object "${word}" is unknown, try "ip help".\n`);
   return 1;
 }
@@ -230,7 +230,7 @@ export const ip: Program = {
   name: 'ip',
   directory: '/usr/sbin',
   summary: { de: 'Adressen, Netzkarten und Routen zeigen', en: 'show addresses, network cards and routes' },
-  run: (process) => immediate(() => runIp(process)),
+  run: (process) => syncProgram(() => runIp(process)),
   complete: (process, words) => completeIp(process, words),
 };
 

@@ -2,11 +2,11 @@
 import { cephClusterOf } from '../../../simulator/ceph/config.ts';
 import { parseIpv4 } from '../../../simulator/hardware/ipv4.ts';
 import { nameOfAddress, resolveName } from '../../../simulator/os/network/names.ts';
-import { COST, spend } from '../../limits.ts';
+import { COST, chargeWork } from '../../limits.ts';
 import { NotSimulated } from '../../not-simulated.ts';
-import type { Process, Program, Run } from '../../types.ts';
+import type { Process, Program, ProgramRun } from '../../types.ts';
 import { declareOptions, type Options, parseOptions } from '../options.ts';
-import { MISSING } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/missing-options.ts';
 import { wholeWords } from '../system/whole-words.ts';
 import { listenersOf } from './listeners.ts';
 import { reach } from './reach.ts';
@@ -18,7 +18,7 @@ interface Probe {
 }
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     /** `done` counts the ports already scanned; `probe` is the attempt in progress. */
     nc: {
       readonly address: string;
@@ -76,15 +76,15 @@ function isOpen(
 function probePort(process: Process, address: string, port: number, options: Options): Probe {
   const isUdp = options.has('u');
   const waitMs = Number.parseInt(options.value('w') ?? '0', 10) * 1000;
-  const fate = reach(process.ctx.world, process.host, address);
-  if (fate.kind === 'no-route') return { error: 'Network is unreachable', ms: 0 };
-  if (fate.kind === 'answers') {
-    const error = isOpen(process, fate.host, address, port, isUdp) ? '' : REFUSED;
-    return { error, ms: (isUdp && waitMs) || 2 * fate.oneWayMs };
+  const reachability = reach(process.ctx.world, process.host, address);
+  if (reachability.kind === 'no-route') return { error: 'Network is unreachable', ms: 0 };
+  if (reachability.kind === 'answers') {
+    const error = isOpen(process, reachability.host, address, port, isUdp) ? '' : REFUSED;
+    return { error, ms: (isUdp && waitMs) || 2 * reachability.oneWayMs };
   }
   if (isUdp) return { error: '', ms: waitMs || UDP_WAIT_MS };
   const probe =
-    fate.kind === 'silent'
+    reachability.kind === 'silent'
       ? { error: TIMED_OUT, ms: TCP_TIMEOUT_MS }
       : { error: 'No route to host', ms: NO_ROUTE_MS };
   return waitMs > 0 && waitMs < probe.ms ? { error: TIMED_OUT, ms: waitMs } : probe;
@@ -98,7 +98,7 @@ function portsOf(word: string): number[] {
     return port;
   });
   const count = Math.max(1, high - low + 1);
-  spend(count * COST.step, 'too many ports for one command');
+  chargeWork(count * COST.step, 'too many ports for one command');
   return Array.from({ length: count }, (_, index) => low + count - 1 - index);
 }
 
@@ -115,7 +115,7 @@ function lookUp({ ctx: { world }, host, err }: Process, typed: string, options: 
   return { address, name: known ?? (isNumeric ? '(UNKNOWN)' : typed) };
 }
 
-function* scan(process: Process, options: Options): Run {
+function* scan(process: Process, options: Options): ProgramRun {
   const [target, ...words] = options.operands;
   const wait = options.value('w');
   if (wait !== undefined && !(Number.parseInt(wait, 10) > 0)) throw new Refusal(`invalid wait-time ${wait}`);
@@ -123,12 +123,12 @@ function* scan(process: Process, options: Options): Run {
   if (target === undefined) throw new Refusal('no destination');
   const ports = words.flatMap(portsOf);
   const hasRange = ports.length > words.length;
-  const isChatty =
+  const isVeryVerbose =
     process.args
       .filter((word) => word.startsWith('-'))
       .join('')
       .split('v').length > 2;
-  const memory = process.memory('nc', () => ({
+  const memory = process.ensureState('nc', () => ({
     kind: 'nc',
     ...lookUp(process, target, options),
     done: 0,
@@ -141,11 +141,11 @@ function* scan(process: Process, options: Options): Run {
     const { error, ms } = memory.probe;
     if (ms > 0) yield { for: 'time', ms };
     const peer = `${memory.name} [${memory.address}] ${port} (${SERVICES[port] ?? '?'})`;
-    if (options.has('v') && (error !== REFUSED || !hasRange || isChatty))
+    if (options.has('v') && (error !== REFUSED || !hasRange || isVeryVerbose))
       process.err(`${peer} ${error ? `: ${error}` : 'open'}\n`);
     Object.assign(memory, { done: memory.done + 1, probe: null, exitCode: error && !hasRange ? 1 : 0 });
   }
-  if (isChatty) process.err(' sent 0, rcvd 0\n');
+  if (isVeryVerbose) process.err(' sent 0, rcvd 0\n');
   return memory.exitCode;
 }
 
@@ -153,7 +153,7 @@ export const nc: Program = {
   name: 'nc',
   summary: { de: 'prüfen, ob ein Port erreichbar ist', en: 'check whether a port can be reached' },
   *run(process) {
-    const parsed = parseOptions(OPTIONS, process.args, { missing: MISSING.nc });
+    const parsed = parseOptions(OPTIONS, process.args, { missing: UNSIMULATED.nc });
     try {
       if (!parsed.ok) throw new Refusal(`nc: ${parsed.message}\nnc -h for help`);
       return yield* scan(process, parsed.options);

@@ -4,17 +4,17 @@ import { parseIpv4 } from '../../../simulator/hardware/ipv4.ts';
 import type { Nic } from '../../../simulator/hardware/types.ts';
 import { nameOfAddress, resolveName } from '../../../simulator/os/network/names.ts';
 import { Interrupted } from '../../interrupted.ts';
-import type { MemoryOf } from '../../memory.ts';
+import type { ProgramStateOf } from '../../memory.ts';
 import { NotSimulated } from '../../not-simulated.ts';
-import type { Process, Program, Resume, Run, Wait } from '../../types.ts';
+import type { Process, Program, ProgramRun, Resume, Wait } from '../../types.ts';
 import { type Options, parseOptions } from '../options.ts';
-import { MISSING } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/missing-options.ts';
 import { interfacesOf } from './interfaces.ts';
 import { addTrip, noTrips, type RoundTrips, receivedLine, statistics } from './ping-text.ts';
-import { type Reach, reach } from './reach.ts';
+import { type Reachability, reach } from './reach.ts';
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     ping: {
       readonly address: string;
       /** The interface selected with `-I`. */
@@ -52,7 +52,7 @@ const OPTIONS = [
   { name: 'outstanding', short: 'O' },
 ] as const;
 
-interface PingCall {
+interface PingArguments {
   readonly target: string;
   readonly address: string;
   readonly count: number;
@@ -88,7 +88,7 @@ For more details see ping(8).
 `;
 
 /** The kernel gives up ARP resolution after three requests, one second apart. */
-const ADDRESS_QUESTIONS_MS = 3_050;
+const ARP_TIMEOUT_MS = 3_050;
 
 class Refusal extends Error {
   readonly exitCode: number;
@@ -119,8 +119,8 @@ function seconds(text: string | undefined, fallbackMs: number): number {
 function sourceNic(process: Process, name: string | undefined): Nic | undefined {
   if (name === undefined) return undefined;
   const own = interfacesOf(process.ctx.world, process.host);
-  const kept = process.recall('ping')?.through;
-  if (kept) return own.find((candidate) => candidate.nic?.name === kept)?.nic;
+  const saved = process.savedState('ping')?.through;
+  if (saved) return own.find((candidate) => candidate.nic?.name === saved)?.nic;
   const found = own.find((candidate) => candidate.name === name || candidate.nic?.address === name);
   if (found?.nic) return found.nic;
   throw parseIpv4(name) === undefined
@@ -128,14 +128,14 @@ function sourceNic(process: Process, name: string | undefined): Nic | undefined 
     : new Refusal('ping: bind: Cannot assign requested address', 2);
 }
 
-function readCall(process: Process, options: Options): PingCall {
+function parseArguments(process: Process, options: Options): PingArguments {
   const target = options.operands.at(-1);
   if (target === undefined) throw new Refusal('ping: usage error: Destination address required', 1);
   const intervalMs = seconds(options.value('interval'), 1000);
   const through = sourceNic(process, options.value('source'));
   if (/^[\da-f]*:[\da-f]*:/i.test(target)) throw new NotSimulated('over IPv6');
-  const kept = process.recall('ping')?.address;
-  const address = kept ?? resolveName(process.ctx.world, process.host, target);
+  const saved = process.savedState('ping')?.address;
+  const address = saved ?? resolveName(process.ctx.world, process.host, target);
   const call = {
     target,
     count: wholeNumber(options.value('count'), Number.POSITIVE_INFINITY, 1, Number.MAX_SAFE_INTEGER),
@@ -150,7 +150,7 @@ function readCall(process: Process, options: Options): PingCall {
     showsOutstanding: options.has('outstanding'),
   };
   if (address === undefined) throw new Refusal(`ping: ${target}: Name or service not known`, 2);
-  if (!kept && reach(process.ctx.world, process.host, address, through).kind === 'no-route') {
+  if (!saved && reach(process.ctx.world, process.host, address, through).kind === 'no-route') {
     throw new Refusal('ping: connect: Network is unreachable', 2);
   }
   return { ...call, address };
@@ -164,7 +164,7 @@ function roundTripMs(process: Process, oneWayMs: number, isLocal: boolean): numb
   return 2 * oneWayMs + thousandths / 1000;
 }
 
-function newMemory(process: Process, call: PingCall): MemoryOf<'ping'> {
+function initialState(process: Process, call: PingArguments): ProgramStateOf<'ping'> {
   return {
     kind: 'ping',
     address: call.address,
@@ -185,10 +185,10 @@ function newMemory(process: Process, call: PingCall): MemoryOf<'ping'> {
 
 class PingRun {
   readonly process: Process;
-  readonly call: PingCall;
-  readonly memory: MemoryOf<'ping'>;
+  readonly call: PingArguments;
+  readonly memory: ProgramStateOf<'ping'>;
 
-  constructor(process: Process, call: PingCall, memory: MemoryOf<'ping'>) {
+  constructor(process: Process, call: PingArguments, memory: ProgramStateOf<'ping'>) {
     this.process = process;
     this.call = call;
     this.memory = memory;
@@ -222,8 +222,8 @@ class PingRun {
     if (memory.step !== 'linger') {
       if (memory.trips.count >= memory.sent) return;
       const isUnreachable = this.#reach().kind === 'unreachable';
-      const patienceMs = isUnreachable ? Math.min(call.timeoutMs, ADDRESS_QUESTIONS_MS) : call.timeoutMs;
-      const untilMs = Math.min(process.ctx.nowMs + patienceMs, memory.startMs + call.deadlineMs);
+      const lingerMs = isUnreachable ? Math.min(call.timeoutMs, ARP_TIMEOUT_MS) : call.timeoutMs;
+      const untilMs = Math.min(process.ctx.nowMs + lingerMs, memory.startMs + call.deadlineMs);
       memory.waitMs = untilMs - process.ctx.nowMs;
       memory.step = 'linger';
     }
@@ -238,11 +238,11 @@ class PingRun {
   }
 
   /** Checks reachability now and records which address would report a failure. */
-  #reach(): Reach {
+  #reach(): Reachability {
     const { process, call, memory } = this;
-    const fate = reach(process.ctx.world, process.host, call.address, call.through);
-    memory.reporter = fate.kind === 'unreachable' ? fate.source : null;
-    return fate;
+    const reachability = reach(process.ctx.world, process.host, call.address, call.through);
+    memory.reporter = reachability.kind === 'unreachable' ? reachability.source : null;
+    return reachability;
   }
 
   #send(): void {
@@ -250,11 +250,11 @@ class PingRun {
     memory.sent++;
     memory.lastSentMs = process.ctx.nowMs;
     memory.step = 'decide';
-    const fate = this.#reach();
-    if (fate.kind === 'answers') {
-      memory.tripMs = roundTripMs(process, fate.oneWayMs, fate.isLocal);
+    const reachability = this.#reach();
+    if (reachability.kind === 'answers') {
+      memory.tripMs = roundTripMs(process, reachability.oneWayMs, reachability.isLocal);
       if (memory.tripMs <= call.timeoutMs) memory.step = 'receive';
-    } else if (fate.kind === 'unreachable') memory.unreachable.push(process.ctx.nowMs);
+    } else if (reachability.kind === 'unreachable') memory.unreachable.push(process.ctx.nowMs);
     else if (call.showsOutstanding && memory.sent > 1) {
       this.print(`no answer yet for icmp_seq=${memory.sent - 1}\n`);
     }
@@ -273,7 +273,7 @@ class PingRun {
     const { memory, call } = this;
     const now = this.process.ctx.nowMs;
     const firstMs = memory.unreachable[0] ?? now;
-    if (memory.reporter === null || now - firstMs < ADDRESS_QUESTIONS_MS - 60) return;
+    if (memory.reporter === null || now - firstMs < ARP_TIMEOUT_MS - 60) return;
     const first = memory.sent - memory.unreachable.length + 1;
     // The kernel gives up on the first request just after the next one has been sent.
     const next = memory.sent < call.count ? 1 : 0;
@@ -294,8 +294,8 @@ function finish({ process, call, memory }: PingRun): number {
 }
 
 /** Sends until the count, the deadline or Ctrl-C, then always prints the statistics. */
-function* pingOnAndOn(process: Process, call: PingCall): Run {
-  if (!process.recall('ping')) {
+function* pingLoop(process: Process, call: PingArguments): ProgramRun {
+  if (!process.savedState('ping')) {
     const from = call.through ? ` from ${call.through.address} ${call.source}:` : '';
     process.out(
       `PING ${call.target} (${call.address})${from} ${call.sizeBytes}(${call.sizeBytes + 28}) bytes of data.\n`,
@@ -304,7 +304,7 @@ function* pingOnAndOn(process: Process, call: PingCall): Run {
   const run = new PingRun(
     process,
     call,
-    process.memory('ping', () => newMemory(process, call)),
+    process.ensureState('ping', () => initialState(process, call)),
   );
   try {
     while (!run.isDone()) yield* run.round();
@@ -320,13 +320,13 @@ export const ping: Program = {
   name: 'ping',
   summary: { de: 'prüfen, ob eine Adresse antwortet', en: 'check whether an address answers' },
   *run(process) {
-    const parsed = parseOptions(OPTIONS, process.args, { missing: MISSING.ping });
+    const parsed = parseOptions(OPTIONS, process.args, { missing: UNSIMULATED.ping });
     if (!parsed.ok) {
       process.err(`ping: ${parsed.message}\n${USAGE}`);
       return 2;
     }
     try {
-      return yield* pingOnAndOn(process, readCall(process, parsed.options));
+      return yield* pingLoop(process, parseArguments(process, parsed.options));
     } catch (refusal) {
       if (!(refusal instanceof Refusal)) throw refusal;
       process.err(`${refusal.message}\n`);

@@ -10,7 +10,7 @@ import {
 } from '../../../simulator/hardware/reachability.ts';
 import type { Host, Nic } from '../../../simulator/hardware/types.ts';
 
-export type Reach =
+export type Reachability =
   /** A reply arrives. `oneWayMs` is the network latency. */
   | { readonly kind: 'answers'; readonly host: string; readonly oneWayMs: number; readonly isLocal: boolean }
   /** No host on the link answers ARP, so the local kernel reports the error. */
@@ -47,7 +47,7 @@ function isOwnAddress(host: Host | undefined, address: string): boolean {
 }
 
 /** Traces a packet from `host` to an IPv4 address and back, in the current state of the network. */
-export function reach(world: World, host: string, address: string, through?: Nic): Reach {
+export function reach(world: World, host: string, address: string, through?: Nic): Reachability {
   const machine = world.hardware.hosts[host];
   if (parseIpv4(address) === undefined || !machine) return { kind: 'no-route' };
   if (isOwnAddress(machine, address)) return { kind: 'answers', host, oneWayMs: 0, isLocal: true };
@@ -62,6 +62,6 @@ export function reach(world: World, host: string, address: string, through?: Nic
   return { kind: 'answers', host: target.host, oneWayMs: latencyMs(world, nic.network), isLocal: false };
 }
 
-function unreachable(nic: Nic): Reach {
+function unreachable(nic: Nic): Reachability {
   return { kind: 'unreachable', source: nic.address };
 }

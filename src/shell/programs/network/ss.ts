@@ -1,10 +1,10 @@
 /** `ss`: lists listening sockets, derived from the running units. */
 
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, parseOptions } from '../options.ts';
-import { MISSING } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/missing-options.ts';
 import { processName } from '../systemd/unit-facts.ts';
 import { type Listener, listenersOf } from './listeners.ts';
 
@@ -68,7 +68,7 @@ function print(process: Process, rows: readonly Row[], hasHeader: boolean, hasKi
 }
 
 function runSs(process: Process): number {
-  const parsed = parseOptions(OPTIONS, process.args, { missing: MISSING.ss });
+  const parsed = parseOptions(OPTIONS, process.args, { missing: UNSIMULATED.ss });
   if (!parsed.ok) {
     process.err(`ss: ${parsed.message}\n${USAGE}`);
     return 255;
@@ -92,6 +92,6 @@ function runSs(process: Process): number {
 export const ss: Program = {
   name: 'ss',
   summary: { de: 'offene Netzwerk-Ports zeigen', en: 'show open network ports' },
-  run: (process) => immediate(() => runSs(process)),
+  run: (process) => syncProgram(() => runSs(process)),
   complete: () => [],
 };

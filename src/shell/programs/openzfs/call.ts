@@ -5,7 +5,7 @@ import type { PropertyList, SubcommandShape, ToolShape } from './shape.ts';
 import { usageText } from './usage.ts';
 
 /** Thrown to end a command from anywhere, like exit(3). */
-export class CommandEnd extends Error {
+export class CommandExit extends Error {
   readonly exitCode: number;
 
   constructor(exitCode: number) {
@@ -17,16 +17,16 @@ export class CommandEnd extends Error {
 /** The exit status for a usage error. */
 const USAGE_EXIT = 2;
 
-export type Handlers = Readonly<Record<string, (value: string) => void>>;
+export type OptionHandlers = Readonly<Record<string, (value: string) => void>>;
 
 /** Overrides for a subcommand whose getopt error messages differ from the default. */
-export interface Complaints {
+export interface OptionErrorStyle {
   readonly missing?: string;
   /** Report the whole argument for an unknown long option, which has no option letter. */
   readonly namesWord?: boolean;
 }
 
-export class Call {
+export class Invocation {
   readonly tool: ToolShape;
   readonly subcommand: SubcommandShape;
   readonly process: Process;
@@ -63,48 +63,48 @@ export class Call {
   usage(message?: string): never {
     if (message !== undefined) this.err(message);
     this.process.err(usageText(this.tool, this.subcommand, this.properties));
-    throw new CommandEnd(USAGE_EXIT);
+    throw new CommandExit(USAGE_EXIT);
   }
 
   /** Exits without a message. */
   end(exitCode: number): never {
-    throw new CommandEnd(exitCode);
+    throw new CommandExit(exitCode);
   }
 
   /** Prints an error and exits. */
   fail(message: string, exitCode = 1): never {
     this.err(message);
-    throw new CommandEnd(exitCode);
+    throw new CommandExit(exitCode);
   }
 
   /** Parses the options, calling `handlers` for each in order. An invalid option ends the command. */
-  options(handlers: Handlers = {}, complaints: Complaints = {}): Given {
+  options(handlers: OptionHandlers = {}, errorStyle: OptionErrorStyle = {}): ParsedArgs {
     const given: { key: string; value: string }[] = [];
     const uses = readOptions(this.subcommand.options, this.args);
     for (let step = uses.next(); ; step = uses.next()) {
-      if (step.done === true) return new Given(given, step.value);
+      if (step.done === true) return new ParsedArgs(given, step.value);
       const use = step.value;
-      if (use.kind !== 'option') this.#complain(use, complaints);
+      if (use.kind !== 'option') this.#rejectOption(use, errorStyle);
       given.push(use);
       handlers[use.key]?.(use.value);
     }
   }
 
-  #complain(use: Exclude<OptionUse, { kind: 'option' }>, complaints: Complaints): never {
+  #rejectOption(use: Exclude<OptionUse, { kind: 'option' }>, errorStyle: OptionErrorStyle): never {
     if (use.kind === 'missing') {
-      this.usage(complaints.missing ?? `missing argument for '${use.letter}' option`);
+      this.usage(errorStyle.missing ?? `missing argument for '${use.letter}' option`);
     }
-    const what = use.letter === '' ? (complaints.namesWord === true ? use.word : '\0') : use.letter;
+    const what = use.letter === '' ? (errorStyle.namesWord === true ? use.word : '\0') : use.letter;
     this.usage(`invalid option '${what}'`);
   }
 }
 
 /** The parsed options, in command-line order, and the operands. */
-export class Given {
+export class ParsedArgs {
   readonly uses: readonly { readonly key: string; readonly value: string }[];
   readonly operands: readonly string[];
 
-  constructor(uses: Given['uses'], operands: readonly string[]) {
+  constructor(uses: ParsedArgs['uses'], operands: readonly string[]) {
     this.uses = uses;
     this.operands = operands;
   }

@@ -14,7 +14,7 @@ export interface Column {
   readonly isFixed: boolean;
 }
 
-interface Described {
+interface PropertyDescription {
   readonly name: string;
   readonly header: string;
   readonly type: 'number' | 'text' | 'index';
@@ -25,30 +25,30 @@ interface Described {
 /** Width of the longest human-readable number, such as `20.4M`. */
 const NUMBER_WIDTH = 5;
 
-function leastWidth({ header, type, words }: Described): number {
+function minWidth({ header, type, words }: PropertyDescription): number {
   if (type === 'number') return Math.max(header.length, NUMBER_WIDTH);
   return Math.max(header.length, ...(type === 'index' ? (words ?? []).map((word) => word.length) : []));
 }
 
 /** The column of a native property. */
-export function nativeColumn(property: Described): Column {
+export function nativeColumn(property: PropertyDescription): Column {
   const { name, header, type } = property;
   return {
     name,
     heading: header,
     isRight: type === 'number',
-    width: leastWidth(property),
+    width: minWidth(property),
     isFixed: type === 'index' || (type === 'number' && property.isFlexible !== true),
   };
 }
 
 /** The column of a non-native property, such as a user property. */
-export function freeColumn(name: string, isRight = false): Column {
+export function customColumn(name: string, isRight = false): Column {
   return { name, heading: name.toUpperCase(), isRight, width: name.length, isFixed: false };
 }
 
 /** Widens columns to fit their values. With `isLiteral` (exact numbers), fixed columns grow too. */
-export function grownColumns(
+export function fitColumns(
   columns: readonly Column[],
   rows: readonly (readonly string[])[],
   isLiteral: boolean,

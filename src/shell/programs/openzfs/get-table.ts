@@ -49,7 +49,7 @@ function widthsOf(columns: readonly Column[], nameWidth: number): Readonly<Recor
  * @param columns one per property, as wide as its widest value
  * @param nameWidth length of the longest object name
  */
-export function getTable(
+export function formatGetTable(
   rows: readonly GetRow[],
   columns: readonly Column[],
   nameWidth: number,

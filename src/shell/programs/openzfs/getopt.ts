@@ -16,7 +16,7 @@ export interface OptionTable {
   /** Long options. If absent, `--word` is not parsed as a long option. */
   readonly long?: readonly LongOption[];
   /** Distinguishes a missing argument from an unknown option, like a leading `:` in getopt notation. */
-  readonly tellsMissing?: boolean;
+  readonly reportsMissingValue?: boolean;
 }
 
 export type OptionUse =
@@ -32,7 +32,7 @@ function letterOf(key: string): string {
 
 function missing(table: OptionTable, key: string, word: string): OptionUse {
   const letter = letterOf(key);
-  return table.tellsMissing === true ? { kind: 'missing', letter } : { kind: 'unknown', letter, word };
+  return table.reportsMissingValue === true ? { kind: 'missing', letter } : { kind: 'unknown', letter, word };
 }
 
 function* shortOptions(table: OptionTable, word: string, rest: string[]): Generator<OptionUse> {

@@ -1,4 +1,4 @@
-import type { Call } from './call.ts';
+import type { Invocation } from './call.ts';
 
 /** The `[interval [count]]` of a repeating listing and the remaining operands. A `count` of 0 repeats forever. */
 export interface Repetition {
@@ -11,14 +11,14 @@ function isNumber(word: string | undefined): word is string {
   return word !== undefined && /^[0-9.]+$/.test(word);
 }
 
-function secondsOf(call: Call, word: string): number {
+function secondsOf(call: Invocation, word: string): number {
   const seconds = Number(word);
   if (seconds === 0) call.usage('interval cannot be zero');
   return seconds;
 }
 
 /** Takes `[interval [count]]` from the end of the operands. */
-export function takeInterval(call: Call, operands: readonly string[]): Repetition {
+export function takeInterval(call: Invocation, operands: readonly string[]): Repetition {
   const rest = [...operands];
   const last = rest.at(-1);
   if (!isNumber(last) || Number.isNaN(Number(last))) return { operands: rest, seconds: 0, count: 0 };

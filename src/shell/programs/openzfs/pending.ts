@@ -1,6 +1,6 @@
-import type { Call } from './call.ts';
+import type { Invocation } from './call.ts';
 
 /** Fails the command with "not simulated yet". */
-export function pending(call: Call): never {
+export function failUnsimulated(call: Invocation): never {
   return call.fail(`${call.tool.name} ${call.subcommand.name}: not simulated yet`);
 }

@@ -2,16 +2,16 @@
 
 import { isAtLeast } from '../../../simulator/zfs/features.ts';
 import { zfsOf } from '../../../simulator/zfs/pool-state.ts';
-import { catchUp } from '../../../simulator/zfs/steady-writes.ts';
-import { immediate } from '../../immediate.ts';
+import { catchUpWorkloads } from '../../../simulator/zfs/steady-writes.ts';
+import { syncProgram } from '../../immediate.ts';
 import { NotSimulated } from '../../not-simulated.ts';
-import type { Completion, Process, Program, Run } from '../../types.ts';
-import { Call, CommandEnd } from './call.ts';
+import type { Completion, Process, Program, ProgramRun } from '../../types.ts';
+import { CommandExit, Invocation } from './call.ts';
 import type { Subcommand, Tool } from './declaration.ts';
 import { inVersion } from './older-versions.ts';
 import { usageText } from './usage.ts';
 import { openZfsRelease } from './version.ts';
-import { withWrittenGroups } from './written-group.ts';
+import { withTxgWait } from './written-group.ts';
 
 /** The exit status that results from `return (-1)` in C. */
 const FAILED = 255;
@@ -31,7 +31,7 @@ function findSubcommand(tool: Tool, name: string): Subcommand | undefined {
   );
 }
 
-function* help(tool: Tool, process: Process): Run {
+function* help(tool: Tool, process: Process): ProgramRun {
   const topic = process.args[1];
   const isSelf = topic === undefined || topic === tool.name;
   const page = isSelf ? tool.name : `${tool.name}${TOPICS.includes(topic) ? '' : '-'}${topic}`;
@@ -42,11 +42,11 @@ function* help(tool: Tool, process: Process): Run {
   return FAILED;
 }
 
-function* runSubcommand(subcommand: Subcommand, call: Call): Run {
+function* runSubcommand(subcommand: Subcommand, call: Invocation): ProgramRun {
   try {
-    return yield* withWrittenGroups(call.process, () => subcommand.run(call));
+    return yield* withTxgWait(call.process, () => subcommand.run(call));
   } catch (end) {
-    if (end instanceof CommandEnd) return end.exitCode;
+    if (end instanceof CommandExit) return end.exitCode;
     throw end;
   }
 }
@@ -65,18 +65,18 @@ function rejectSystemChange({ ctx, host, args }: Process): void {
   if (needsFiles.test(args.join(' '))) throw new NotSimulated(`${args[0]} on the root file system`);
 }
 
-function runTool(tool: Tool, process: Process): Run {
-  catchUp(process.ctx, process.host);
+function runTool(tool: Tool, process: Process): ProgramRun {
+  catchUpWorkloads(process.ctx, process.host);
   rejectSystemChange(process);
   const [name, ...args] = process.args;
   if (name === '-?' || name === '--help') {
-    return immediate(() => {
+    return syncProgram(() => {
       process.out(usageText(tool));
       return 0;
     });
   }
   if (name === '-V' || name === '--version') {
-    return immediate(() => {
+    return syncProgram(() => {
       const { user, kernel } = openZfsRelease(process);
       process.out(`${user}\n${kernel}\n`);
       return 0;
@@ -84,10 +84,11 @@ function runTool(tool: Tool, process: Process): Run {
   }
   if (name === 'help') return help(tool, process);
   const subcommand = name === undefined ? undefined : findSubcommand(tool, name);
-  if (subcommand !== undefined) return runSubcommand(subcommand, new Call(tool, subcommand, process, args));
+  if (subcommand !== undefined)
+    return runSubcommand(subcommand, new Invocation(tool, subcommand, process, args));
   const set = name?.includes('=') === true ? findSubcommand(tool, 'set') : undefined;
-  if (set !== undefined) return runSubcommand(set, new Call(tool, set, process, process.args));
-  return immediate(() => unrecognized(tool, process, name));
+  if (set !== undefined) return runSubcommand(set, new Invocation(tool, set, process, process.args));
+  return syncProgram(() => unrecognized(tool, process, name));
 }
 
 function completions(texts: readonly string[], typed: string): readonly Completion[] {

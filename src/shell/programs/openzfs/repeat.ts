@@ -1,9 +1,9 @@
 /** Repeats a listing at an interval until the count is reached or the user interrupts it. */
-import type { Process, Run } from '../../types.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import type { Repetition } from './intervals.ts';
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     'openzfs.rounds': {
       /** Number of rounds printed so far. */
       rounds: number;
@@ -19,13 +19,13 @@ export interface Round {
 }
 
 /** Calls `show` once per round with the zero-based round number. */
-export function* repeatedly(
+export function* repeatListing(
   process: Process,
   { seconds, count }: Repetition,
   show: (round: number) => Round,
-): Run {
+): ProgramRun {
   if (seconds === 0) return show(0).exitCode;
-  const memory = process.memory('openzfs.rounds', () => ({
+  const memory = process.ensureState('openzfs.rounds', () => ({
     kind: 'openzfs.rounds',
     rounds: 0,
     isPausing: false,

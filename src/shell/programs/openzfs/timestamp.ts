@@ -2,12 +2,12 @@
 
 import { clockText, epochMsOf, wallTime } from '../../../simulator/os/wall-clock.ts';
 import type { Process } from '../../types.ts';
-import type { Call } from './call.ts';
+import type { Invocation } from './call.ts';
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
 /** Ends the command with its usage text unless the value starts with `u` or `d`. */
-export function checkTimestamp(call: Call, value: string): void {
+export function checkTimestamp(call: Invocation, value: string): void {
   if (!/^[ud]/.test(value)) call.usage();
 }
 

@@ -1,4 +1,4 @@
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { Subcommand } from './declaration.ts';
 import { jsonText, outputVersion } from './json.ts';
 import { openZfsRelease } from './version.ts';
@@ -8,7 +8,7 @@ export const versionCommand: Subcommand = {
   synopsis: ['version [-j]'],
   options: { short: 'j', long: [{ name: 'json', key: 'j' }] },
   run: (call) =>
-    immediate(() => {
+    syncProgram(() => {
       const given = call.options();
       if (given.operands.length > 0) call.usage('too many arguments');
       const { user, kernel } = openZfsRelease(call.process);

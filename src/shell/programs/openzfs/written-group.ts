@@ -4,13 +4,13 @@
  */
 import { importedPools, poolByGuid } from '../../../simulator/zfs/pool-state.ts';
 import type { Pool, Scan } from '../../../simulator/zfs/types.ts';
-import type { Process, Run } from '../../types.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 
 /** Minimum scan time per txg, unless the scan finishes first (`zfs_scrub_min_time_ms`, `zfs_resilver_min_time_ms`). */
-const LEAST_MS: Readonly<Record<Scan['function'], number>> = { scrub: 1000, resilver: 3000 };
+const MIN_SCAN_MS: Readonly<Record<Scan['function'], number>> = { scrub: 1000, resilver: 3000 };
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     'openzfs.written': {
       readonly exitCode: number;
       /** The pools that delay the command, each with the latest time at which the wait ends. */
@@ -19,31 +19,34 @@ declare module '../../memory.ts' {
   }
 }
 
-function scanAtWork({ scan }: Pool): Scan | undefined {
+function activeScan({ scan }: Pool): Scan | undefined {
   return scan?.state === 'running' && scan.progress.bytesPerSecond > 0 ? scan : undefined;
 }
 
-function heldUp({ ctx, host }: Process): readonly { readonly guid: string; readonly untilMs: number }[] {
+function poolsToWaitFor({
+  ctx,
+  host,
+}: Process): readonly { readonly guid: string; readonly untilMs: number }[] {
   return importedPools(ctx.world, host).flatMap((pool) => {
-    const scan = pool.writtenAtMs === ctx.nowMs ? scanAtWork(pool) : undefined;
-    return scan ? [{ guid: pool.guid, untilMs: ctx.nowMs + LEAST_MS[scan.function] }] : [];
+    const scan = pool.writtenAtMs === ctx.nowMs ? activeScan(pool) : undefined;
+    return scan ? [{ guid: pool.guid, untilMs: ctx.nowMs + MIN_SCAN_MS[scan.function] }] : [];
   });
 }
 
 /** Runs a command, then waits for the transaction groups that it synced on completion. */
-export function* withWrittenGroups(process: Process, run: () => Run): Run {
+export function* withTxgWait(process: Process, run: () => ProgramRun): ProgramRun {
   const { ctx, host } = process;
-  let memory = process.recall('openzfs.written');
+  let memory = process.savedState('openzfs.written');
   if (!memory) {
     const exitCode = yield* run();
-    const pools = heldUp(process);
+    const pools = poolsToWaitFor(process);
     if (pools.length === 0) return exitCode;
-    memory = process.memory('openzfs.written', () => ({ kind: 'openzfs.written', exitCode, pools }));
+    memory = process.ensureState('openzfs.written', () => ({ kind: 'openzfs.written', exitCode, pools }));
   }
   for (const { guid, untilMs } of memory.pools) {
     const isWaiting = () => {
       const pool = poolByGuid(ctx.world, host, guid);
-      return pool !== undefined && ctx.nowMs < untilMs && scanAtWork(pool) !== undefined;
+      return pool !== undefined && ctx.nowMs < untilMs && activeScan(pool) !== undefined;
     };
     while (isWaiting()) yield { for: 'event', ms: untilMs - ctx.nowMs };
   }

@@ -2,14 +2,14 @@
 import { contentOfBytes } from '../../../simulator/os/files/content.ts';
 import { setHostId } from '../../../simulator/zfs/host-id.ts';
 import { statFile, writeFile } from '../../files.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, parseOptions } from '../options.ts';
 
 const OPTIONS = declareOptions('-f', '-h', '-o=');
 const FILE = '/etc/hostid';
-const MOST = 0xffffffff;
+const MAX_HOST_ID = 0xffffffff;
 
 const USAGE = `Usage: zgenhostid [-fh] [-o path] [value]
 
@@ -29,8 +29,8 @@ function fileContent(hostId: number): string {
 }
 
 function writeHostId(process: Process, path: string, value: number): number {
-  const drawn = () => process.ctx.randomInt('zfs.hostid', 1, 0x7fffffff);
-  const hostId = value === 0 ? drawn() : value;
+  const randomHostId = () => process.ctx.randomInt('zfs.hostid', 1, 0x7fffffff);
+  const hostId = value === 0 ? randomHostId() : value;
   const written = writeFile(process, path, fileContent(hostId));
   if (!written.ok) {
     process.err(`${path}: ${strerror(written.errno)}\n`);
@@ -53,7 +53,7 @@ function runZgenhostid(process: Process): number {
   }
   const [typed = '0'] = options.operands;
   const value = /^(0x)?[0-9a-f]+$/i.test(typed) ? Number.parseInt(typed, 16) : 0;
-  if (value > MOST) {
+  if (value > MAX_HOST_ID) {
     process.err(`Numerical result out of range\n${USAGE}`);
     return 1;
   }
@@ -70,5 +70,5 @@ export const zgenhostid: Program = {
   directory: '/usr/sbin',
   availability: { packageName: 'zfsutils-linux' },
   summary: { de: 'Host-ID für ZFS setzen', en: 'set the host ID for ZFS' },
-  run: (process) => immediate(() => runZgenhostid(process)),
+  run: (process) => syncProgram(() => runZgenhostid(process)),
 };

@@ -4,27 +4,27 @@
  */
 import { CT } from '../../../simulator/guests/kinds.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { isRunning } from '../guest/running.ts';
 import { requireGuest, requireUnlocked, vmidArgument } from '../guest/words.ts';
 
-const LOOK_MS = 300;
+const ATTEMPT_MS = 300;
 
-function checkpoint(process: Process, vmid: string, isSuspended: boolean): Run {
+function checkpoint(process: Process, vmid: string, isSuspend: boolean): ProgramRun {
   requireGuest(process, CT, vmid);
-  if (isRunning(process, vmid) !== isSuspended) fail(`CT ${vmid} ${isSuspended ? 'not' : 'already'} running`);
-  const type = isSuspended ? 'vzsuspend' : 'vzresume';
-  return asTask(process, { tool: CT.tool, type, id: vmid }, function* (worker) {
-    if (isSuspended) requireUnlocked(worker, CT, vmid);
-    yield { for: 'time', ms: LOOK_MS };
-    const words = `-n ${vmid} ${isSuspended ? '-s' : '-r --foreground'} -D /var/lib/vz/dump`;
+  if (isRunning(process, vmid) !== isSuspend) fail(`CT ${vmid} ${isSuspend ? 'not' : 'already'} running`);
+  const type = isSuspend ? 'vzsuspend' : 'vzresume';
+  return runAsTask(process, { tool: CT.tool, type, id: vmid }, function* (worker) {
+    if (isSuspend) requireUnlocked(worker, CT, vmid);
+    yield { for: 'time', ms: ATTEMPT_MS };
+    const words = `-n ${vmid} ${isSuspend ? '-s' : '-r --foreground'} -D /var/lib/vz/dump`;
     return fail(`command 'lxc-checkpoint ${words}' failed: exit code 1`);
   });
 }
 
-function command(word: string, description: string, isSuspended: boolean): CommandDeclaration {
+function command(word: string, description: string, isSuspend: boolean): CommandDeclaration {
   return {
     words: [word],
     implementedBy: 'PVE::API2::LXC::Status',
@@ -32,7 +32,7 @@ function command(word: string, description: string, isSuspended: boolean): Comma
     options: [],
     description,
     run: (process, { text: { vmid = '' } }) =>
-      catchFailure(process, () => checkpoint(process, vmid, isSuspended)),
+      catchPveError(process, () => checkpoint(process, vmid, isSuspend)),
   };
 }
 

@@ -1,7 +1,7 @@
 /** `pct clone`: creates a full or linked clone of a container. */
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
 import { filesOfDisk } from '../../../simulator/guests/container-disk.ts';
-import { attachedDisks, type GuestDisk, writeDisk } from '../../../simulator/guests/disks.ts';
+import { attachedDisks, formatDiskEntry, type GuestDisk } from '../../../simulator/guests/disks.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
 import { newMacAddress } from '../../../simulator/guests/network-card.ts';
 import { cloneBase } from '../../../simulator/storage/base-volume.ts';
@@ -12,17 +12,17 @@ import { storageOf } from '../../../simulator/storage/volume-id.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { writeFile } from '../../files.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, Failure, fail } from '../../pve-cli/failure.ts';
-import { pendingOption } from '../../pve-cli/pending.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail, PveError } from '../../pve-cli/failure.ts';
+import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { bwlimitOption, copyLimit } from '../guest/bandwidth.ts';
-import { intoPool, poolOption } from '../guest/pool.ts';
+import { createInPool, poolOption } from '../guest/pool.ts';
 import { isRunning } from '../guest/running.ts';
 import {
+  requireConfigFile,
   requireFreeVmid,
   requireQuorum,
-  requireText,
   requireUnlocked,
   vmidArgument,
   writeGuest,
@@ -44,7 +44,7 @@ function copiedSettings({ ctx, host }: Process, config: GuestConfig): GuestConfi
   return Object.fromEntries(settings);
 }
 
-interface Copy {
+interface CloneOptions {
   readonly vmid: string;
   readonly hostname: string;
   readonly snapshot: string | undefined;
@@ -61,9 +61,9 @@ function linkedCopy({ ctx, host }: Process, volume: VolumeId, vmid: string): Vol
 
 /**
  * Creates a full or linked clone of a disk and returns its configuration value.
- * @throws Failure
+ * @throws PveError
  */
-function copyDisk(worker: Process, disk: GuestDisk, copy: Copy): string {
+function copyDisk(worker: Process, disk: GuestDisk, copy: CloneOptions): string {
   const { ctx, host } = worker;
   const { volume, options, key } = disk;
   const found = openDisk(ctx.world, host, volume, copy.snapshot);
@@ -73,13 +73,18 @@ function copyDisk(worker: Process, disk: GuestDisk, copy: Copy): string {
   const made = copy.isLinked
     ? linkedCopy(worker, volume, copy.vmid)
     : newContainerDisk(worker, wanted, filesOfDisk(ctx.world, host, volume, copy.snapshot));
-  const text = writeDisk({ volume: made, options });
+  const text = formatDiskEntry({ volume: made, options });
   const container = key === 'rootfs' ? containerView(worker, copy.vmid, { rootfs: text }) : undefined;
   if (container) writeFile({ ctx, host, container, cwd: '/' }, '/etc/hostname', `${copy.hostname}\n`);
   return text;
 }
 
-function* cloneHere(worker: Process, source: GuestConfig, copy: Copy, description: string | undefined): Run {
+function* runCloneTask(
+  worker: Process,
+  source: GuestConfig,
+  copy: CloneOptions,
+  description: string | undefined,
+): ProgramRun {
   const { lock: _, template: _template, ...settings } = copiedSettings(worker, source);
   const notes: GuestConfig = description === undefined ? {} : { description: `${description}\n` };
   const config = { ...settings, hostname: copy.hostname, ...notes };
@@ -93,15 +98,15 @@ function* cloneHere(worker: Process, source: GuestConfig, copy: Copy, descriptio
     try {
       disks[disk.key] = copyDisk(worker, disk, copy);
     } catch (error) {
-      throw error instanceof Failure ? new Failure(`clone failed: ${error.message}`) : error;
+      throw error instanceof PveError ? new PveError(`clone failed: ${error.message}`) : error;
     }
   }
   writeGuest(worker, CT, copy.vmid, { ...config, ...disks });
   return 0;
 }
 
-/** @throws Failure if the container cannot be cloned with these options */
-function requireCopyable(process: Process, from: string, source: GuestConfig, copy: Copy): void {
+/** @throws PveError if the container cannot be cloned with these options */
+function requireCopyable(process: Process, from: string, source: GuestConfig, copy: CloneOptions): void {
   if (copy.isLinked) {
     if (copy.storage !== undefined) fail("parameter 'storage' not allowed for linked clones");
     const [disk] = attachedDisks(source);
@@ -111,25 +116,25 @@ function requireCopyable(process: Process, from: string, source: GuestConfig, co
   }
 }
 
-function* clone(process: Process, { text }: Parameters): Run {
+function* clone(process: Process, { text }: Parameters): ProgramRun {
   const { vmid: from = '', newid: vmid = '', snapname: snapshot, storage, description } = text;
   yield* waitForDelivery(process.ctx, process.host);
   requireQuorum(process);
   const config = requireUnlocked(process, CT, from);
   requireFreeVmid(process, CT, vmid);
-  const { snapshots } = requireText(process, CT, from);
+  const { snapshots } = requireConfigFile(process, CT, from);
   const source = snapshot === undefined ? config : snapshots[snapshot];
   if (!source) return fail(`snapshot '${snapshot}' does not exist`);
   const isLinked = (text.full ?? (source.template === '1' ? '0' : '1')) === '0';
   const hostname = text.hostname ?? source.hostname ?? `CT${vmid}`;
   const copy = { vmid, hostname, snapshot, storage, isLinked, bwlimit: text.bwlimit };
   requireCopyable(process, from, source, copy);
-  return yield* asTask(process, { tool: CT.tool, type: 'vzclone', id: from }, (worker) =>
-    cloneHere(worker, source, copy, description),
+  return yield* runAsTask(process, { tool: CT.tool, type: 'vzclone', id: from }, (worker) =>
+    runCloneTask(worker, source, copy, description),
   );
 }
 
-const word = (name: string, description: string) => ({ name, type: 'string', description }) as const;
+const stringOption = (name: string, description: string) => ({ name, type: 'string', description }) as const;
 
 export const cloneCommand: CommandDeclaration = {
   words: ['clone'],
@@ -139,19 +144,19 @@ export const cloneCommand: CommandDeclaration = {
     { ...vmidArgument(CT), name: 'newid', candidates: () => [], description: 'Number of the copy.' },
   ],
   options: [
-    word('description', 'Notes.'),
+    stringOption('description', 'Notes.'),
     { name: 'full', type: 'boolean', description: 'Copy everything; a template is cloned otherwise.' },
-    word('hostname', 'Name of the copy.'),
+    stringOption('hostname', 'Name of the copy.'),
     bwlimitOption,
     poolOption,
-    pendingOption('target'),
-    word('snapname', 'As it was at this snapshot.'),
-    word('storage', 'Where its files lie.'),
+    unsimulatedOption('target'),
+    stringOption('snapname', 'As it was at this snapshot.'),
+    stringOption('storage', 'Where its files lie.'),
   ],
   description: 'Make a copy of a container.',
   run: (process, parameters) =>
-    catchFailure(process, () => {
+    catchPveError(process, () => {
       const { newid = '', pool } = parameters.text;
-      return intoPool(process, newid, pool, () => clone(process, parameters));
+      return createInPool(process, newid, pool, () => clone(process, parameters));
     }),
 };

@@ -2,18 +2,18 @@
 import { CT } from '../../../simulator/guests/kinds.ts';
 import { passwordMatches } from '../../../simulator/os/shadow.ts';
 import { readFile } from '../../files.ts';
-import { immediate } from '../../immediate.ts';
-import type { MemoryOf } from '../../memory.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { ProgramStateOf } from '../../memory.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure } from '../../pve-cli/failure.ts';
-import type { ContainerView, Process, Run } from '../../types.ts';
+import { catchPveError } from '../../pve-cli/failure.ts';
+import type { ContainerView, Process, ProgramRun } from '../../types.ts';
 import { controlByte, nextKeys } from '../guest/raw-keys.ts';
 import { isRunning } from '../guest/running.ts';
 import { requireGuest, vmidArgument } from '../guest/words.ts';
 import { openContainer } from './mounts.ts';
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     console: {
       /** The login step: reading the name, reading the password, the delay after a failed login, or the shell. */
       stage: 'name' | 'password' | 'wrong' | 'shell';
@@ -27,10 +27,10 @@ declare module '../../memory.ts' {
   }
 }
 
-type State = MemoryOf<'console'>;
+type State = ProgramStateOf<'console'>;
 
 /** The delay that `login` imposes after a failed attempt. */
-const WRONG_MS = 3000;
+const FAILED_LOGIN_DELAY_MS = 3000;
 
 function textOf({ ctx, host }: Process, container: ContainerView, path: string): string {
   const text = readFile({ ctx, host, container, cwd: '/' }, path);
@@ -43,17 +43,17 @@ function greet(process: Process, container: ContainerView): void {
   process.out(`\n${greeting}${container.hostname} login: `);
 }
 
-function isRight(process: Process, container: ContainerView, { name, typed }: State): boolean {
+function areCredentialsValid(process: Process, container: ContainerView, { name, typed }: State): boolean {
   const lines = textOf(process, container, '/etc/shadow').split('\n');
   const line = lines.find((each) => each.startsWith(`${name}:`));
   return name === 'root' && passwordMatches(line, typed);
 }
 
 /** Handles Enter after a user name or password. */
-function answer(process: Process, container: ContainerView, state: State): void {
+function submitLine(process: Process, container: ContainerView, state: State): void {
   process.out('\n');
   if (state.stage === 'password') {
-    state.stage = isRight(process, container, state) ? 'shell' : 'wrong';
+    state.stage = areCredentialsValid(process, container, state) ? 'shell' : 'wrong';
   } else if (state.typed === '') greet(process, container);
   else {
     state.name = state.typed;
@@ -68,7 +68,7 @@ function press(process: Process, container: ContainerView, state: State, key: st
   const show = (text: string) => {
     if (state.stage === 'name') process.out(text);
   };
-  if (key === '\r') answer(process, container, state);
+  if (key === '\r') submitLine(process, container, state);
   else if (key === '\u007f' && state.typed !== '') {
     state.typed = state.typed.slice(0, -1);
     show('\b \b');
@@ -79,14 +79,14 @@ function press(process: Process, container: ContainerView, state: State, key: st
 }
 
 /** Runs until the user leaves the console or the container stops. */
-function* converse(process: Process, container: ContainerView, state: State, prefix: string): Run {
+function* runConsole(process: Process, container: ContainerView, state: State, prefix: string): ProgramRun {
   while (isRunning(process, container.vmid)) {
     if (state.stage === 'shell') {
       yield* process.login(process.host, container);
       state.stage = 'name';
       greet(process, container);
     } else if (state.stage === 'wrong') {
-      yield { for: 'time', ms: WRONG_MS };
+      yield { for: 'time', ms: FAILED_LOGIN_DELAY_MS };
       state.stage = 'name';
       process.out(`\nLogin incorrect\n${container.hostname} login: `);
     } else if (state.pending === '') {
@@ -105,29 +105,29 @@ function* converse(process: Process, container: ContainerView, state: State, pre
   return 0;
 }
 
-function fresh(): State {
+function initialState(): State {
   return { kind: 'console', stage: 'name', typed: '', name: '', pending: '', isEscaped: false };
 }
 
-function open(process: Process, { text }: Parameters): Run {
+function open(process: Process, { text }: Parameters): ProgramRun {
   const { vmid = '', escape: typed = '^a' } = text;
   const letter = typed.replace('^', '');
   const container = openContainer(process, vmid, requireGuest(process, CT, vmid));
   if (!container || !isRunning(process, vmid)) {
-    const place = '../src/lxc/tools/lxc_console.c: lxc_console_main: 130';
-    process.err(`lxc-console: ${vmid}: ${place} ${vmid} is not running\n`);
-    return immediate(() => 1);
+    const sourceLocation = '../src/lxc/tools/lxc_console.c: lxc_console_main: 130';
+    process.err(`lxc-console: ${vmid}: ${sourceLocation} ${vmid} is not running\n`);
+    return syncProgram(() => 1);
   }
-  let state = process.recall('console');
+  let state = process.savedState('console');
   if (state === undefined) {
-    state = process.memory('console', fresh);
+    state = process.ensureState('console', initialState);
     const prefix = `Ctrl+${letter}`;
     process.out(
       `\nConnected to tty 1\nType <${prefix} q> to exit the console, <${prefix} ${prefix}> to enter ${prefix} itself\n`,
     );
     greet(process, container);
   }
-  return converse(process, container, state, controlByte(letter));
+  return runConsole(process, container, state, controlByte(letter));
 }
 
 export const consoleCommand: CommandDeclaration = {
@@ -143,5 +143,5 @@ export const consoleCommand: CommandDeclaration = {
     },
   ],
   description: 'Log in on the terminal of a container.',
-  run: (process, parameters) => catchFailure(process, () => open(process, parameters)),
+  run: (process, parameters) => catchPveError(process, () => open(process, parameters)),
 };

@@ -1,9 +1,9 @@
 /** `pct create`: creates a container from a template. */
 import { archiveBytes } from '../../../simulator/guests/container-disk.ts';
 import { containerFiles } from '../../../simulator/guests/container-files.ts';
-import { diskSizeText, writeDisk } from '../../../simulator/guests/disks.ts';
+import { diskSizeText, formatDiskEntry } from '../../../simulator/guests/disks.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
-import { askedVolume } from '../../../simulator/guests/vm-disks.ts';
+import { parseVolumeRequest } from '../../../simulator/guests/vm-disks.ts';
 import { fingerprintOf } from '../../../simulator/os/network/ssh-keys.ts';
 import { shadowLine } from '../../../simulator/os/shadow.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
@@ -16,17 +16,29 @@ import { waitForDelivery } from '../../cluster-wait.ts';
 import { readFile } from '../../files.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, Failure, fail } from '../../pve-cli/failure.ts';
-import { idleOption, pendingOption } from '../../pve-cli/pending.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail, PveError } from '../../pve-cli/failure.ts';
+import { ignoredOption, unsimulatedOption } from '../../pve-cli/pending.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { bwlimitOption, copyLimit } from '../guest/bandwidth.ts';
-import { intoPool, poolOption } from '../guest/pool.ts';
-import { startHere } from '../guest/running.ts';
-import { dropGuest, requireFreeVmid, requireQuorum, vmidArgument, writeGuest } from '../guest/words.ts';
-import { freeMade, makeMountDirectories, withMounts } from './mounts.ts';
+import { createInPool, poolOption } from '../guest/pool.ts';
+import { startLocalGuest } from '../guest/running.ts';
+import {
+  removeGuestConfig,
+  requireFreeVmid,
+  requireQuorum,
+  vmidArgument,
+  writeGuest,
+} from '../guest/words.ts';
+import { allocateMounts, freeAllocatedVolumes, makeMountDirectories } from './mounts.ts';
 import { newContainerDisk } from './new-disk.ts';
-import { complainOfDevices, pendingSettings, refusePending, SETTINGS, writtenSettings } from './settings.ts';
+import {
+  normaliseSettings,
+  rejectUnsimulatedSettings,
+  SETTINGS,
+  unsimulatedSettings,
+  validateDevices,
+} from './settings.ts';
 
 type Settings = Readonly<Record<string, string>>;
 
@@ -35,21 +47,21 @@ const MIB = 2 ** 20;
 const UNPACK_RATE = 200 * MIB;
 /** Default settings of a new container. */
 const DEFAULTS = { arch: 'amd64', memory: '512', ostype: 'debian', swap: '512' };
-const KEYS = ['ecdsa', 'ed25519', 'rsa'];
+const HOST_KEY_TYPES = ['ecdsa', 'ed25519', 'rsa'];
 const KEY_MS = 150;
 const DEFAULT_GIB = '4';
 
-/** Storage and size of the root disk: `vmdata:8`, or a number alone. @throws Failure */
+/** Storage and size of the root disk: `vmdata:8`, or a number alone. @throws PveError */
 function rootDisk({ rootfs = DEFAULT_GIB, storage = 'local' }: Settings) {
   const [volume = '', ...options] = rootfs.split(',');
-  const asked = askedVolume(volume);
+  const asked = parseVolumeRequest(volume);
   if (!asked || options.length > 0) return fail(`pct create --rootfs ${rootfs}: not simulated yet`);
   return { sizeBytes: asked.sizeBytes, storage: asked.storage ?? storage };
 }
 
 /**
  * Reads a file of SSH public keys.
- * @throws Failure if it does not exist
+ * @throws PveError if it does not exist
  */
 function keysIn(process: Process, path: string): string {
   const file = readFile(process, path);
@@ -63,7 +75,7 @@ function templatePath({ ctx, host }: Process, vmid: string, template: string): s
   return found.value.content === 'vztmpl' ? found.value.path : fail(`'${template}' is not a template`);
 }
 
-function* unpack(worker: Process, archive: string, files: FilesToUnpack, limit: number): Run {
+function* unpack(worker: Process, archive: string, files: FilesToUnpack, limit: number): ProgramRun {
   const rate = Math.min(UNPACK_RATE, limit);
   worker.out(`extracting archive '${archive}'\n`);
   const bytes = archiveBytes(files);
@@ -73,8 +85,8 @@ function* unpack(worker: Process, archive: string, files: FilesToUnpack, limit: 
   return 0;
 }
 
-function* makeKeys(worker: Process, hostname: string): Run {
-  for (const type of KEYS) {
+function* makeKeys(worker: Process, hostname: string): ProgramRun {
+  for (const type of HOST_KEY_TYPES) {
     worker.out(`Creating SSH host key 'ssh_host_${type}_key' - this may take some time ...\n`);
     yield { for: 'time', ms: KEY_MS };
     const name = type === 'ed25519' ? hostname : `${type} ${hostname}`;
@@ -120,21 +132,24 @@ interface NewContainer {
 
 /**
  * Allocates all volumes and extracts the template. Cleans up after a failure or interruption.
- * @throws Failure
+ * @throws PveError
  */
-function* fill(worker: Process, { vmid, archive, config, disk, bwlimit, ...secret }: NewContainer): Run {
+function* buildContainer(
+  worker: Process,
+  { vmid, archive, config, disk, bwlimit, ...secret }: NewContainer,
+): ProgramRun {
   const { ctx, host } = worker;
   const files = filesFor({ worker, archive, config, ...secret });
   const root = newContainerDisk(worker, { vmid, ...disk }, files);
   const made = [root];
   let isDone = false;
   try {
-    const { config: mounted, made: others } = withMounts(worker, vmid, config);
+    const { config: mounted, made: others } = allocateMounts(worker, vmid, config);
     made.push(...others);
     writeGuest(worker, CT, vmid, { ...config, lock: 'create' });
     yield* unpack(worker, archive, files, copyLimit(worker, 'restore', [storageOf(root)], bwlimit));
     yield* makeKeys(worker, config.hostname);
-    const rootfs = writeDisk({ volume: root, options: { size: diskSizeText(disk.sizeBytes) } });
+    const rootfs = formatDiskEntry({ volume: root, options: { size: diskSizeText(disk.sizeBytes) } });
     writeGuest(worker, CT, vmid, { ...mounted, rootfs });
     makeMountDirectories(worker, vmid, { ...mounted, rootfs });
     isDone = true;
@@ -142,13 +157,13 @@ function* fill(worker: Process, { vmid, archive, config, disk, bwlimit, ...secre
   } finally {
     // A node that has lost power cannot clean up.
     if (!isDone && ctx.world.os[host]?.boot === 'up') {
-      freeMade(worker, made);
-      if (isWritable(ctx.world, host)) dropGuest(worker, CT, vmid);
+      freeAllocatedVolumes(worker, made);
+      if (isWritable(ctx.world, host)) removeGuestConfig(worker, CT, vmid);
     }
   }
 }
 
-function* createHere(worker: Process, vmid: string, template: string, given: Settings): Run {
+function* runCreateTask(worker: Process, vmid: string, template: string, given: Settings): ProgramRun {
   const {
     rootfs: _,
     storage: _storage,
@@ -159,32 +174,32 @@ function* createHere(worker: Process, vmid: string, template: string, given: Set
     bwlimit,
     ...settings
   } = given;
-  const config = { ...DEFAULTS, hostname: `CT${vmid}`, ...writtenSettings(worker, settings) };
+  const config = { ...DEFAULTS, hostname: `CT${vmid}`, ...normaliseSettings(worker, settings) };
   const secret = {
     ...(password === undefined ? {} : { password }),
     ...(keyFile === undefined ? {} : { keys: keysIn(worker, keyFile) }),
   };
   const archive = templatePath(worker, vmid, template);
   try {
-    yield* fill(worker, { vmid, archive, config, disk: rootDisk(given), bwlimit, ...secret });
+    yield* buildContainer(worker, { vmid, archive, config, disk: rootDisk(given), bwlimit, ...secret });
   } catch (error) {
-    if (!(error instanceof Failure)) throw error;
+    if (!(error instanceof PveError)) throw error;
     fail(`unable to create CT ${vmid} - ${error.message}`);
   }
-  return start === '1' ? yield* startHere(worker, CT, vmid) : 0;
+  return start === '1' ? yield* startLocalGuest(worker, CT, vmid) : 0;
 }
 
-function* create(process: Process, { text }: Parameters): Run {
+function* create(process: Process, { text }: Parameters): ProgramRun {
   const { vmid = '', ostemplate = '', pool: _, ...all } = text;
   const unused = Object.keys(all).filter((key) => /^unused\d+$/.test(key));
   const given = Object.fromEntries(Object.entries(all).filter(([key]) => !unused.includes(key)));
-  refusePending(given);
+  rejectUnsimulatedSettings(given);
   yield* waitForDelivery(process.ctx, process.host);
   requireQuorum(process);
   requireFreeVmid(process, CT, vmid);
   for (const key of unused) process.err(`ignoring '${key}', cannot create/restore with unused volume\n`);
-  return yield* asTask(process, { tool: CT.tool, type: 'vzcreate', id: vmid }, (worker) =>
-    createHere(worker, vmid, ostemplate, given),
+  return yield* runAsTask(process, { tool: CT.tool, type: 'vzcreate', id: vmid }, (worker) =>
+    runCreateTask(worker, vmid, ostemplate, given),
   );
 }
 
@@ -194,11 +209,11 @@ function templates({ ctx, host }: Pick<Process, 'ctx' | 'host'>): string[] {
     .flatMap(({ id, content }) => (content === 'vztmpl' ? [id] : []));
 }
 
-const ONLY_NEW: readonly OptionDeclaration[] = [
+const CREATE_ONLY_OPTIONS: readonly OptionDeclaration[] = [
   { name: 'password', type: 'string', description: "Root's password." },
   bwlimitOption,
-  idleOption('ignore-unpack-errors'),
-  ...['force', 'ha-managed', 'lock', 'restore', 'template', 'unique'].map((name) => pendingOption(name)),
+  ignoredOption('ignore-unpack-errors'),
+  ...['force', 'ha-managed', 'lock', 'restore', 'template', 'unique'].map((name) => unsimulatedOption(name)),
   poolOption,
   { name: 'ssh-public-keys', type: 'string', description: 'File with keys that root logs in with.' },
   { name: 'rootfs', type: 'string', description: 'Where its files lie, and how many GiB they may take.' },
@@ -214,12 +229,12 @@ export const createCommand: CommandDeclaration = {
     { ...vmidArgument(CT), candidates: () => [], description: 'Number of the new CT.' },
     { name: 'ostemplate', type: 'string', candidates: templates, description: 'Template it is made from.' },
   ],
-  options: [...SETTINGS, ...ONLY_NEW, ...pendingSettings],
-  verifyTogether: complainOfDevices,
+  options: [...SETTINGS, ...CREATE_ONLY_OPTIONS, ...unsimulatedSettings],
+  verifyTogether: validateDevices,
   description: 'Make a container.',
   run: (process, parameters) =>
-    catchFailure(process, () => {
+    catchPveError(process, () => {
       const { vmid = '', pool } = parameters.text;
-      return intoPool(process, vmid, pool, () => create(process, parameters));
+      return createInPool(process, vmid, pool, () => create(process, parameters));
     }),
 };

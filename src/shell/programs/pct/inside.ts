@@ -2,14 +2,14 @@
 
 import { CT } from '../../../simulator/guests/kinds.ts';
 import { bytesText } from '../../../simulator/os/amounts.ts';
-import { changeMode, type Place, readFile, writeFile } from '../../files.ts';
+import { changeMode, type PathContext, readFile, writeFile } from '../../files.ts';
 import { mountedImage } from '../../loop-devices.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import { pendingOption } from '../../pve-cli/pending.ts';
-import { asTask } from '../../pve-cli/worker.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
 import { strerror } from '../../strerror.ts';
-import type { ContainerView, Process, Run } from '../../types.ts';
+import type { ContainerView, Process, ProgramRun } from '../../types.ts';
 import { shellQuoted } from '../core/shell-quote.ts';
 import { isRunning } from '../guest/running.ts';
 import { requireGuest, requireUnlocked, vmidArgument } from '../guest/words.ts';
@@ -19,9 +19,9 @@ import { openContainer } from './mounts.ts';
  * Returns the view of a container running on this node.
  * @throws Failure if it is not running
  */
-function requireRunning(process: Process, vmid: string, complaint: string): ContainerView {
+function requireRunning(process: Process, vmid: string, errorMessage: string): ContainerView {
   const container = openContainer(process, vmid, requireGuest(process, CT, vmid));
-  return container && isRunning(process, vmid) ? container : fail(complaint);
+  return container && isRunning(process, vmid) ? container : fail(errorMessage);
 }
 
 function notRunning(vmid: string): string {
@@ -29,31 +29,31 @@ function notRunning(vmid: string): string {
 }
 
 /** The environment passed into the container: the calling shell's, or undefined with `--keep-env 0`. */
-function keptVariables({ env }: Process, { text }: Parameters): Process['env'] | undefined {
+function inheritedEnv({ env }: Process, { text }: Parameters): Process['env'] | undefined {
   return text['keep-env'] === '0' ? undefined : env;
 }
 
-function enter(process: Process, parameters: Parameters): Run {
+function enter(process: Process, parameters: Parameters): ProgramRun {
   const { vmid = '' } = parameters.text;
   const container = requireRunning(process, vmid, notRunning(vmid));
-  process.memory('begun', () => ({ kind: 'begun' }));
-  return process.login(process.host, container, keptVariables(process, parameters));
+  process.ensureState('begun', () => ({ kind: 'begun' }));
+  return process.login(process.host, container, inheritedEnv(process, parameters));
 }
 
-function execute(process: Process, parameters: Parameters): Run {
+function execute(process: Process, parameters: Parameters): ProgramRun {
   const { rest, text } = parameters;
   const { vmid = '' } = text;
   const container = requireRunning(process, vmid, notRunning(vmid));
   if (rest.length === 0) fail('missing command');
-  process.memory('begun', () => ({ kind: 'begun' }));
-  const env = keptVariables(process, parameters);
+  process.ensureState('begun', () => ({ kind: 'begun' }));
+  const env = inheritedEnv(process, parameters);
   return process.spawn(process.host, rest.map(shellQuoted).join(' '), { container, ...(env ? { env } : {}) });
 }
 
 interface Copy {
-  readonly from: Place;
+  readonly from: PathContext;
   readonly path: string;
-  readonly to: Place;
+  readonly to: PathContext;
   readonly target: string;
   /** File mode in octal. */
   readonly perms: string | undefined;
@@ -71,10 +71,12 @@ function copy({ from, path, to, target, perms }: Copy): number {
   return 0;
 }
 
-function transfer(process: Process, { text }: Parameters, isPush: boolean): Run {
+function transfer(process: Process, { text }: Parameters, isPush: boolean): ProgramRun {
   const { vmid = '', path = '', file = path, destination: target = '', perms } = text;
-  const complaint = isPush ? 'can only push files to a running CT' : 'can only pull files from a running VM';
-  const container = requireRunning(process, vmid, complaint);
+  const errorMessage = isPush
+    ? 'can only push files to a running CT'
+    : 'can only pull files from a running VM';
+  const container = requireRunning(process, vmid, errorMessage);
   const { ctx, host, cwd } = process;
   const [outside, inside] = [
     { ctx, host, cwd },
@@ -82,33 +84,33 @@ function transfer(process: Process, { text }: Parameters, isPush: boolean): Run 
   ];
   const [from, to] = isPush ? [outside, inside] : [inside, outside];
   const task = { tool: CT.tool, type: isPush ? 'push_file' : 'pull_file', id: vmid };
-  return asTask(process, task, function* () {
+  return runAsTask(process, task, function* () {
     yield { for: 'time', ms: 10 };
     return copy({ from, path: file, to, target, perms });
   });
 }
 
 /** `pct fstrim`. ZFS datasets release free space themselves and do not support discard. */
-function* trim(process: Process, { text }: Parameters): Run {
+function* trim(process: Process, { text }: Parameters): ProgramRun {
   const { vmid = '', 'ignore-mountpoints': ignoresMounts } = text;
   const { root, mounts } =
     openContainer(process, vmid, requireUnlocked(process, CT, vmid)) ?? fail(`CT ${vmid} has no disk here`);
   yield { for: 'time', ms: 10 };
   for (const { at, source } of [{ at: '/', source: root }, ...(ignoresMounts === '1' ? [] : mounts)]) {
-    const place = `/var/lib/lxc/${vmid}/rootfs${at}`;
+    const mountPath = `/var/lib/lxc/${vmid}/rootfs${at}`;
     const image = mountedImage(process.ctx.world, process.host, source);
     if (!image) {
-      process.err(`fstrim: ${place}: the discard operation is not supported\n`);
+      process.err(`fstrim: ${mountPath}: the discard operation is not supported\n`);
       return 0;
     }
-    process.out(`${place}: ${bytesText(image.freeBytes, 1)} (${image.freeBytes} bytes) trimmed\n`);
+    process.out(`${mountPath}: ${bytesText(image.freeBytes, 1)} (${image.freeBytes} bytes) trimmed\n`);
   }
   return 0;
 }
 
-const word = (name: string, description: string) => ({ name, type: 'string', description }) as const;
+const stringOption = (name: string, description: string) => ({ name, type: 'string', description }) as const;
 const vmid = vmidArgument(CT);
-const perms: OptionDeclaration = word('perms', 'Rights of the new file, octal.');
+const perms: OptionDeclaration = stringOption('perms', 'Rights of the new file, octal.');
 const keepEnv: OptionDeclaration = {
   since: '8',
   name: 'keep-env',
@@ -118,16 +120,16 @@ const keepEnv: OptionDeclaration = {
 
 function command(
   declared: Omit<CommandDeclaration, 'run' | 'implementedBy'>,
-  run: (process: Process, parameters: Parameters) => Run,
+  run: (process: Process, parameters: Parameters) => ProgramRun,
 ): CommandDeclaration {
   return {
     ...declared,
     implementedBy: 'PVE::CLI::pct',
-    run: (process, parameters) => catchFailure(process, () => run(process, parameters)),
+    run: (process, parameters) => catchPveError(process, () => run(process, parameters)),
   };
 }
 
-export const insideCommands: readonly CommandDeclaration[] = [
+export const execCommands: readonly CommandDeclaration[] = [
   command(
     { words: ['enter'], arguments: [vmid], options: [keepEnv], description: 'Open a shell in a container.' },
     enter,
@@ -137,7 +139,11 @@ export const insideCommands: readonly CommandDeclaration[] = [
       words: ['exec'],
       arguments: [
         vmid,
-        { ...word('extra-args', 'Command and its words, behind --.'), isOptional: true, isRest: true },
+        {
+          ...stringOption('extra-args', 'Command and its words, behind --.'),
+          isOptional: true,
+          isRest: true,
+        },
       ],
       options: [keepEnv],
       description: 'Run a command in a container.',
@@ -149,10 +155,10 @@ export const insideCommands: readonly CommandDeclaration[] = [
       words: ['push'],
       arguments: [
         vmid,
-        word('file', 'File of this node.'),
-        word('destination', 'Its path in the container.'),
+        stringOption('file', 'File of this node.'),
+        stringOption('destination', 'Its path in the container.'),
       ],
-      options: [perms, pendingOption('group'), pendingOption('user')],
+      options: [perms, unsimulatedOption('group'), unsimulatedOption('user')],
       description: 'Copy a file into a container.',
     },
     (process, parameters) => transfer(process, parameters, true),
@@ -162,10 +168,10 @@ export const insideCommands: readonly CommandDeclaration[] = [
       words: ['pull'],
       arguments: [
         vmid,
-        word('path', 'File of the container.'),
-        word('destination', 'Its path on this node.'),
+        stringOption('path', 'File of the container.'),
+        stringOption('destination', 'Its path on this node.'),
       ],
-      options: [perms, pendingOption('group'), pendingOption('user')],
+      options: [perms, unsimulatedOption('group'), unsimulatedOption('user')],
       description: 'Copy a file out of a container.',
     },
     (process, parameters) => transfer(process, parameters, false),

@@ -2,20 +2,20 @@
 import { attachedDisks } from '../../../simulator/guests/disks.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure } from '../../pve-cli/failure.ts';
+import { catchPveError } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
 import { rowOfSource } from '../core/df-rows.ts';
 import { configCommand, pendingChangesCommand, statusCommand, statusOf } from '../guest/look.ts';
-import { ownGuests, requireGuest, vmidArgument } from '../guest/words.ts';
+import { localVmids, requireGuest, vmidArgument } from '../guest/words.ts';
 
 function row(vmid: string, status: string, lock: string, name: string): string {
   return `${vmid.padEnd(10)} ${status.padEnd(10)} ${lock.padEnd(12)} ${name.padEnd(20)}\n`;
 }
 
 function list(process: Process): number {
-  const vmids = ownGuests(process, CT);
+  const vmids = localVmids(process, CT);
   if (vmids.length === 0) return 0;
   process.out(row('VMID', 'Status', 'Lock', 'Name'));
   for (const vmid of vmids) {
@@ -53,14 +53,14 @@ function showSpace(process: Process, vmid: string): number {
   return 0;
 }
 
-export const lookCommands: readonly CommandDeclaration[] = [
+export const queryCommands: readonly CommandDeclaration[] = [
   {
     words: ['list'],
     implementedBy: 'PVE::API2::LXC',
     arguments: [],
     options: [],
     description: 'List the containers of this node.',
-    run: (process) => catchFailure(process, () => immediate(() => list(process))),
+    run: (process) => catchPveError(process, () => syncProgram(() => list(process))),
   },
   configCommand(CT),
   pendingChangesCommand(CT),
@@ -72,6 +72,6 @@ export const lookCommands: readonly CommandDeclaration[] = [
     options: [],
     description: 'Show how much of its space a container takes.',
     run: (process, { text }) =>
-      catchFailure(process, () => immediate(() => showSpace(process, text.vmid ?? ''))),
+      catchPveError(process, () => syncProgram(() => showSpace(process, text.vmid ?? ''))),
   },
 ];

@@ -2,11 +2,11 @@
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
 import { bind, unbind } from '../../../simulator/os/files/binds.ts';
-import type { Bind } from '../../../simulator/os/types.ts';
+import type { BindMount } from '../../../simulator/os/types.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { requireGuest, requireUnlocked, vmidArgument, writeGuest } from '../guest/words.ts';
 import { openContainer } from './mounts.ts';
 
@@ -16,29 +16,29 @@ const LOCK = 'mounted';
  * The bind mounts to create on the host, root directory first.
  * @throws Failure if the root disk is missing
  */
-function shownPlaces(process: Process, vmid: string, config: GuestConfig): readonly Bind[] {
+function bindMountsOf(process: Process, vmid: string, config: GuestConfig): readonly BindMount[] {
   const { root, mounts } =
     openContainer(process, vmid, config) ?? fail(`no such volume '${config.rootfs?.split(',')[0]}'`);
   const at = `/var/lib/lxc/${vmid}/rootfs`;
   return [{ at, source: root }, ...mounts.map((mount) => ({ ...mount, at: at + mount.at }))];
 }
 
-function* mount(process: Process, vmid: string): Run {
+function* mount(process: Process, vmid: string): ProgramRun {
   const { ctx, host } = process;
   yield* waitForDelivery(ctx, host);
   const config = requireUnlocked(process, CT, vmid);
-  const places = shownPlaces(process, vmid, config);
+  const bindMounts = bindMountsOf(process, vmid, config);
   writeGuest(process, CT, vmid, { ...config, lock: LOCK });
-  for (const place of places) bind(ctx, host, place);
+  for (const bindMount of bindMounts) bind(ctx, host, bindMount);
   process.out(`mounted CT ${vmid} in '/var/lib/lxc/${vmid}/rootfs'\n`);
   return 0;
 }
 
-function* unmount(process: Process, vmid: string): Run {
+function* unmount(process: Process, vmid: string): ProgramRun {
   const { ctx, host } = process;
   yield* waitForDelivery(ctx, host);
   const { lock, ...config } = requireGuest(process, CT, vmid);
-  for (const { at } of shownPlaces(process, vmid, config).toReversed()) unbind(ctx, host, at);
+  for (const { at } of bindMountsOf(process, vmid, config).toReversed()) unbind(ctx, host, at);
   if (lock === undefined) fail(`no lock found trying to remove '${LOCK}'  lock`);
   if (lock !== LOCK) fail(`found lock '${lock}' trying to remove '${LOCK}' lock`);
   writeGuest(process, CT, vmid, config);
@@ -48,7 +48,7 @@ function* unmount(process: Process, vmid: string): Run {
 function command(
   word: string,
   description: string,
-  run: (process: Process, vmid: string) => Run,
+  run: (process: Process, vmid: string) => ProgramRun,
 ): CommandDeclaration {
   return {
     words: [word],
@@ -56,7 +56,7 @@ function command(
     arguments: [vmidArgument(CT)],
     options: [],
     description,
-    run: (process, { text: { vmid = '' } }) => catchFailure(process, () => run(process, vmid)),
+    run: (process, { text: { vmid = '' } }) => catchPveError(process, () => run(process, vmid)),
   };
 }
 

@@ -3,12 +3,12 @@
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
 import {
   diskSizeText,
+  formatDiskEntry,
   type GuestDisk,
   guestDisks,
-  readDisk,
-  writeDisk,
+  parseDiskEntry,
 } from '../../../simulator/guests/disks.ts';
-import { askedVolume } from '../../../simulator/guests/vm-disks.ts';
+import { parseVolumeRequest } from '../../../simulator/guests/vm-disks.ts';
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { usableStorage } from '../../../simulator/storage/config.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
@@ -21,7 +21,7 @@ import { newContainerDisk } from './new-disk.ts';
 
 const MOUNT_POINT = /^mp\d+$/;
 
-function isOnServer({ ctx, host }: Process, { volume }: GuestDisk): boolean {
+function isOnNfs({ ctx, host }: Process, { volume }: GuestDisk): boolean {
   const storage = usableStorage(ctx.world, host, storageOf(volume));
   return storage.ok && storage.value.type === 'nfs';
 }
@@ -42,7 +42,7 @@ export function containerView(
   const disks = guestDisks(config);
   const rootfs = disks.find(({ key }) => key === 'rootfs');
   const root = rootfs && sourceOf(process, rootfs);
-  if (root === undefined || disks.some((disk) => isOnServer(process, disk))) return undefined;
+  if (root === undefined || disks.some((disk) => isOnNfs(process, disk))) return undefined;
   const mounts = disks.flatMap((disk) => {
     const source = MOUNT_POINT.test(disk.key) ? sourceOf(process, disk) : undefined;
     return source === undefined ? [] : [{ at: disk.options.mp ?? '/', source }];
@@ -56,7 +56,7 @@ export function openContainer(
   vmid: string,
   config: GuestConfig,
 ): ContainerView | undefined {
-  if (guestDisks(config).some((disk) => isOnServer(process, disk)))
+  if (guestDisks(config).some((disk) => isOnNfs(process, disk)))
     throw new NotSimulated('files of a container on NFS');
   return containerView(process, vmid, config);
 }
@@ -65,25 +65,25 @@ export function openContainer(
  * Returns a mount point's configuration value. `vmdata:4` allocates a new 4 GiB volume, which is appended to `made`.
  * @throws Failure
  */
-function madeMount(
+function allocateMount(
   process: Process,
   vmid: string,
   { volume, options }: Omit<GuestDisk, 'key' | 'isCdrom'>,
   made: VolumeId[],
 ): string {
-  const asked = askedVolume(volume);
-  if (asked?.storage === undefined) return writeDisk({ volume, options });
+  const asked = parseVolumeRequest(volume);
+  if (asked?.storage === undefined) return formatDiskEntry({ volume, options });
   const { storage, sizeBytes } = asked;
   const disk = newContainerDisk(process, { storage, vmid, sizeBytes }, {});
   made.push(disk);
-  return writeDisk({ volume: disk, options: { ...options, size: diskSizeText(sizeBytes) } });
+  return formatDiskEntry({ volume: disk, options: { ...options, size: diskSizeText(sizeBytes) } });
 }
 
 /**
  * Allocates the volumes that the mount points request. Returns the updated settings and the new volumes.
  * @throws Failure after freeing any volumes already allocated
  */
-export function withMounts(
+export function allocateMounts(
   process: Process,
   vmid: string,
   settings: GuestConfig,
@@ -91,17 +91,19 @@ export function withMounts(
   const made: VolumeId[] = [];
   try {
     const all = Object.entries(settings).map(([key, text]) =>
-      MOUNT_POINT.test(key) ? [key, madeMount(process, vmid, readDisk(key, text), made)] : [key, text],
+      MOUNT_POINT.test(key)
+        ? [key, allocateMount(process, vmid, parseDiskEntry(key, text), made)]
+        : [key, text],
     );
     return { config: Object.fromEntries(all), made };
   } catch (error) {
-    freeMade(process, made);
+    freeAllocatedVolumes(process, made);
     throw error;
   }
 }
 
 /** Frees the volumes allocated by an operation that then failed. */
-export function freeMade({ ctx, host }: Process, made: readonly VolumeId[]): void {
+export function freeAllocatedVolumes({ ctx, host }: Process, made: readonly VolumeId[]): void {
   for (const volume of made) freeVolume(ctx, host, volume);
 }
 

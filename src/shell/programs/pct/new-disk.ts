@@ -8,7 +8,7 @@ import { mountedImage } from '../../loop-devices.ts';
 import { fail } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
 import { newFileSystemText } from '../block/ext4-text.ts';
-import { tellMade } from '../pvesm/words.ts';
+import { printVolumeCreated } from '../pvesm/words.ts';
 
 /**
  * Creates a volume containing `files` and returns its id.
@@ -20,7 +20,7 @@ export function newContainerDisk(process: Process, wanted: NewDisk, files: Files
   if (!made.ok) return fail(storageRefusalText(made.refusal));
   const image = imageTreeOn(ctx.world, host, made.value);
   if (image) {
-    tellMade(process, made.value);
+    printVolumeCreated(process, made.value);
     const volume = findVolume(ctx.world, host, made.value);
     const device = volume.ok ? volume.value.device : undefined;
     // The output of `rbd map`.

@@ -1,6 +1,6 @@
 import { CT } from '../../../simulator/guests/kinds.ts';
 import { withAliases } from '../../pve-cli/declaration.ts';
-import { pendingCommand } from '../../pve-cli/pending.ts';
+import { unsimulatedCommand } from '../../pve-cli/pending.ts';
 import { type ToolProgram, toolProgram } from '../../pve-cli/tool.ts';
 import { migrateCommand } from '../guest/migrate.ts';
 import { powerCommands } from '../guest/power.ts';
@@ -12,8 +12,8 @@ import { checkpointCommands } from './checkpoint.ts';
 import { cloneCommand } from './clone.ts';
 import { consoleCommand } from './console.ts';
 import { createCommand } from './create.ts';
-import { insideCommands } from './inside.ts';
-import { lookCommands } from './look.ts';
+import { execCommands } from './inside.ts';
+import { queryCommands } from './look.ts';
 import { mountCommands } from './mount.ts';
 import { rescanCommand } from './rescan.ts';
 import { resizeCommand } from './resize.ts';
@@ -32,17 +32,17 @@ export const pct: ToolProgram = toolProgram(
         ...changeCommands,
         resizeCommand,
         ...volumeCommands,
-        ...lookCommands,
+        ...queryCommands,
         ...snapshotCommands(CT),
         ...powerCommands(CT),
         migrateCommand(CT),
-        ...insideCommands,
+        ...execCommands,
         consoleCommand,
         ...mountCommands,
         rescanCommand,
         ...checkpointCommands,
         remoteMigrateCommand(CT),
-        pendingCommand('pct', 'PVE::CLI::pct', 'cpusets'),
+        unsimulatedCommand('pct', 'PVE::CLI::pct', 'cpusets'),
       ],
       { move_volume: 'move-volume' },
     ),

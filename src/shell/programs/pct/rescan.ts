@@ -1,24 +1,24 @@
 /** `pct rescan` */
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
-import { attachedDisks, diskSizeText, writeDisk } from '../../../simulator/guests/disks.ts';
+import { attachedDisks, diskSizeText, formatDiskEntry } from '../../../simulator/guests/disks.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
 import type { Volume } from '../../../simulator/storage/types.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure } from '../../pve-cli/failure.ts';
+import { catchPveError } from '../../pve-cli/failure.ts';
 import { rescanGuests, withUnreferenced } from '../guest/rescan.ts';
 import { vmidArgument } from '../guest/words.ts';
 
 /** Updates the configuration to match the storages: adds unreferenced volumes and corrects sizes. */
-function update(config: GuestConfig, volumes: readonly Volume[], say: (line: string) => void): GuestConfig {
+function update(config: GuestConfig, volumes: readonly Volume[], log: (line: string) => void): GuestConfig {
   let next = withUnreferenced(config, volumes, (id, key) =>
-    say(`add unreferenced volume '${id}' as '${key}' to config.`),
+    log(`add unreferenced volume '${id}' as '${key}' to config.`),
   );
   for (const disk of attachedDisks(config)) {
     const volume = volumes.find(({ id }) => id === disk.volume);
     const size = diskSizeText(volume?.sizeBytes ?? 0);
     if (size === disk.options.size) continue;
-    say(`updated volume size of '${disk.volume}' in config.`);
-    next = { ...next, [disk.key]: writeDisk({ ...disk, options: { ...disk.options, size } }) };
+    log(`updated volume size of '${disk.volume}' in config.`);
+    next = { ...next, [disk.key]: formatDiskEntry({ ...disk, options: { ...disk.options, size } }) };
   }
   return next;
 }
@@ -35,7 +35,7 @@ export const rescanCommand: CommandDeclaration = {
   ],
   description: 'Look for volumes that no container names, and for those with another size.',
   run: (process, parameters) =>
-    catchFailure(process, () =>
+    catchPveError(process, () =>
       rescanGuests(process, parameters, { kind: CT, content: 'rootdir', update, prefix }),
     ),
 };

@@ -1,6 +1,6 @@
 /** `pct resize`: grows a container's disk and its file system. */
 import { imageTreeOn } from '../../../simulator/guests/container-disk.ts';
-import { diskSizeText, guestDisks, writeDisk } from '../../../simulator/guests/disks.ts';
+import { diskSizeText, formatDiskEntry, guestDisks } from '../../../simulator/guests/disks.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
 import { resizeVolume } from '../../../simulator/storage/allocate.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
@@ -10,16 +10,16 @@ import { readSize } from '../../../simulator/zfs/size-words.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { mountedImage } from '../../loop-devices.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { grownFileSystemText, soundFileSystemText } from '../block/ext4-text.ts';
 import { isRunning } from '../guest/running.ts';
 import { digestOption, requireUnchanged, requireUnlocked, vmidArgument, writeGuest } from '../guest/words.ts';
-import { tellResized } from '../pvesm/words.ts';
+import { printVolumeResized } from '../pvesm/words.ts';
 
 /** @throws Failure if the storage operation failed */
-function done<T>(result: StorageResult<T>): T {
+function unwrap<T>(result: StorageResult<T>): T {
   return result.ok ? result.value : fail(storageRefusalText(result.refusal));
 }
 
@@ -35,7 +35,7 @@ function growFileSystem(
 ): void {
   const path = volume.device ?? volume.path;
   const { ctx, host, out } = worker;
-  tellResized(worker, id);
+  printVolumeResized(worker, id);
   const tree = imageTreeOn(ctx.world, host, id);
   if (!tree) return;
   const sizes = { before: sizeBytes, after: bytes };
@@ -59,21 +59,21 @@ function newSize(text: string, bytes: number): number {
   return next === bytes ? fail('disk is already at specified size') : next;
 }
 
-function resize(process: Process, { text }: Parameters): Run {
+function resize(process: Process, { text }: Parameters): ProgramRun {
   const { vmid = '', disk: key = '', size = '', digest } = text;
   const { ctx, host } = process;
   const config = requireUnlocked(process, CT, vmid);
   requireUnchanged(process, CT, vmid, digest);
   const disk = guestDisks(config).find((one) => one.key === key);
   const { volume, options } = disk ?? fail(`unable to parse volume '${key}'`);
-  const found = done(findVolume(ctx.world, host, volume));
+  const found = unwrap(findVolume(ctx.world, host, volume));
   const bytes = newSize(size, found.sizeBytes);
-  return asTask(process, { tool: CT.tool, type: 'resize', id: vmid }, function* (worker) {
+  return runAsTask(process, { tool: CT.tool, type: 'resize', id: vmid }, function* (worker) {
     yield* waitForDelivery(ctx, host);
     const now = requireUnlocked(worker, CT, vmid);
-    const grown = { ...options, size: diskSizeText(done(resizeVolume(ctx, host, found, bytes))) };
+    const grown = { ...options, size: diskSizeText(unwrap(resizeVolume(ctx, host, found, bytes))) };
     growFileSystem(worker, vmid, found, bytes);
-    writeGuest(worker, CT, vmid, { ...now, [key]: writeDisk({ volume, options: grown }) });
+    writeGuest(worker, CT, vmid, { ...now, [key]: formatDiskEntry({ volume, options: grown }) });
     return 0;
   });
 }
@@ -88,5 +88,5 @@ export const resizeCommand: CommandDeclaration = {
   ],
   options: [digestOption],
   description: 'Let a disk of a container grow.',
-  run: (process, parameters) => catchFailure(process, () => resize(process, parameters)),
+  run: (process, parameters) => catchPveError(process, () => resize(process, parameters)),
 };

@@ -1,32 +1,44 @@
 /** `pct restore`: restores a container from a backup. */
 import type { SavedVolume } from '../../../simulator/guests/backup.ts';
 import { archiveBytes } from '../../../simulator/guests/container-disk.ts';
-import { diskSizeText, guestDisks, writeDisk } from '../../../simulator/guests/disks.ts';
+import { diskSizeText, formatDiskEntry, guestDisks } from '../../../simulator/guests/disks.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, Failure, fail } from '../../pve-cli/failure.ts';
-import { idleOption, pendingOption } from '../../pve-cli/pending.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
-import { type Archive, archivesOf, isWrittenOver, openArchive, restoredSettings } from '../backup/archive.ts';
-import { bwlimitOption, copyLimit } from '../guest/bandwidth.ts';
-import { intoPool, poolOption } from '../guest/pool.ts';
-import { isRunning, startHere } from '../guest/running.ts';
+import { catchPveError, fail, PveError } from '../../pve-cli/failure.ts';
+import { ignoredOption, unsimulatedOption } from '../../pve-cli/pending.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import {
-  dropGuest,
+  type Archive,
+  archivesOf,
+  checkOverwrite,
+  openArchive,
+  restoredSettings,
+} from '../backup/archive.ts';
+import { bwlimitOption, copyLimit } from '../guest/bandwidth.ts';
+import { createInPool, poolOption } from '../guest/pool.ts';
+import { isRunning, startLocalGuest } from '../guest/running.ts';
+import {
+  removeGuestConfig,
+  requireConfigFile,
   requireQuorum,
-  requireText,
   requireUnlocked,
   vmidArgument,
-  writeText,
+  writeConfigFile,
 } from '../guest/words.ts';
 import { storageArgument } from '../pvesm/words.ts';
-import { freeMade } from './mounts.ts';
+import { freeAllocatedVolumes } from './mounts.ts';
 import { newContainerDisk } from './new-disk.ts';
-import { complainOfDevices, pendingSettings, refusePending, SETTINGS, writtenSettings } from './settings.ts';
+import {
+  normaliseSettings,
+  rejectUnsimulatedSettings,
+  SETTINGS,
+  unsimulatedSettings,
+  validateDevices,
+} from './settings.ts';
 
 const MIB = 2 ** 20;
 /** Extraction speed of an archive, in bytes per second. */
@@ -34,20 +46,25 @@ const RATE = 200 * MIB;
 
 /**
  * Recreates a volume with its backed-up files.
- * @throws Failure
+ * @throws PveError
  */
-function remake(worker: Process, vmid: string, storage: string, { sizeBytes, files }: SavedVolume): VolumeId {
+function restoreVolume(
+  worker: Process,
+  vmid: string,
+  storage: string,
+  { sizeBytes, files }: SavedVolume,
+): VolumeId {
   return newContainerDisk(worker, { storage, vmid, sizeBytes }, files);
 }
 
 /**
  * The volumes of the container being overwritten, including those of its snapshots.
- * @throws Failure if it is running
+ * @throws PveError if it is running
  */
 function oldVolumes(worker: Process, vmid: string): ReadonlySet<VolumeId> {
   if (isRunning(worker, vmid)) fail("can't overwrite running container");
   requireUnlocked(worker, CT, vmid);
-  const { config, snapshots } = requireText(worker, CT, vmid);
+  const { config, snapshots } = requireConfigFile(worker, CT, vmid);
   const disks = [config, ...Object.values(snapshots)].flatMap(guestDisks);
   return new Set(disks.flatMap(({ volume }) => (volume.includes(':') ? [volume] : [])));
 }
@@ -55,16 +72,16 @@ function oldVolumes(worker: Process, vmid: string): ReadonlySet<VolumeId> {
 /** Cleans up an incomplete restore. This also removes the container that was being overwritten. */
 function abandon(worker: Process, vmid: string, made: readonly VolumeId[], old: ReadonlySet<VolumeId>): void {
   if (worker.ctx.world.os[worker.host]?.boot !== 'up') return;
-  freeMade(worker, [...made, ...old]);
-  if (old.size > 0) dropGuest(worker, CT, vmid);
+  freeAllocatedVolumes(worker, [...made, ...old]);
+  if (old.size > 0) removeGuestConfig(worker, CT, vmid);
 }
 
-function* fill(
+function* restoreContents(
   worker: Process,
   { path, backup }: Archive,
   { text }: Parameters,
   old: ReadonlySet<VolumeId>,
-): Run {
+): ProgramRun {
   const {
     vmid = '',
     ostemplate: name = '',
@@ -83,10 +100,10 @@ function* fill(
   let isDone = false;
   try {
     for (const disk of backup.volumes) {
-      const volume = remake(worker, vmid, storage, disk);
+      const volume = restoreVolume(worker, vmid, storage, disk);
       made.push(volume);
       const options = { ...disk.options, size: diskSizeText(disk.sizeBytes) };
-      disks[disk.key] = writeDisk({ volume, options });
+      disks[disk.key] = formatDiskEntry({ volume, options });
     }
     for (const volume of old) freeVolume(worker.ctx, worker.host, volume);
     out(`restoring '${name}' now..\nextracting archive '${path}'\n`);
@@ -103,32 +120,40 @@ function* fill(
   const settings = Object.entries(restoredSettings(worker, backup, unique === '1')).filter(
     ([key, value]) => !/^mp\d+$/.test(key) || value.startsWith('/'),
   );
-  const config = { ...Object.fromEntries(settings), ...writtenSettings(worker, given), ...disks };
-  writeText(worker, CT, vmid, { config, snapshots: {} });
+  const config = { ...Object.fromEntries(settings), ...normaliseSettings(worker, given), ...disks };
+  writeConfigFile(worker, CT, vmid, { config, snapshots: {} });
   return 0;
 }
 
-function* restore(process: Process, parameters: Parameters): Run {
+function* restore(process: Process, parameters: Parameters): ProgramRun {
   const { vmid = '', ostemplate: name = '', force, start } = parameters.text;
-  refusePending(parameters.text);
+  rejectUnsimulatedSettings(parameters.text);
   yield* waitForDelivery(process.ctx, process.host);
   requireQuorum(process);
   const archive = openArchive(process, CT, name);
-  const isOver = isWrittenOver(process, CT, vmid, force === '1');
-  return yield* asTask(process, { tool: CT.tool, type: 'vzrestore', id: vmid }, function* (worker) {
+  const isOverwrite = checkOverwrite(process, CT, vmid, force === '1');
+  return yield* runAsTask(process, { tool: CT.tool, type: 'vzrestore', id: vmid }, function* (worker) {
     try {
-      const old = isOver ? oldVolumes(worker, vmid) : new Set<VolumeId>();
+      const old = isOverwrite ? oldVolumes(worker, vmid) : new Set<VolumeId>();
       worker.out(`recovering backed-up configuration from '${name}'\n`);
-      yield* fill(worker, archive, parameters, old);
+      yield* restoreContents(worker, archive, parameters, old);
     } catch (error) {
-      if (!(error instanceof Failure)) throw error;
+      if (!(error instanceof PveError)) throw error;
       return fail(`unable to restore CT ${vmid} - ${error.message}`);
     }
-    return start === '1' ? yield* startHere(worker, CT, vmid) : 0;
+    return start === '1' ? yield* startLocalGuest(worker, CT, vmid) : 0;
   });
 }
 
-const NOT_RESTORED = ['ha-managed', 'lock', 'mp[n]', 'password', 'rootfs', 'ssh-public-keys', 'template'];
+const UNSIMULATED_OPTIONS = [
+  'ha-managed',
+  'lock',
+  'mp[n]',
+  'password',
+  'rootfs',
+  'ssh-public-keys',
+  'template',
+];
 
 export const restoreCommand: CommandDeclaration = {
   words: ['restore'],
@@ -144,10 +169,10 @@ export const restoreCommand: CommandDeclaration = {
   ],
   options: [
     ...SETTINGS.filter(({ name: setting }) => setting !== 'mp[n]'),
-    ...pendingSettings,
-    ...NOT_RESTORED.map((name) => pendingOption(name)),
+    ...unsimulatedSettings,
+    ...UNSIMULATED_OPTIONS.map((name) => unsimulatedOption(name)),
     bwlimitOption,
-    idleOption('ignore-unpack-errors'),
+    ignoredOption('ignore-unpack-errors'),
     { name: 'unprivileged', type: 'boolean', description: 'Its root is nobody on the host.' },
     { name: 'force', type: 'boolean', description: 'Write over a CT of this number.' },
     poolOption,
@@ -155,11 +180,11 @@ export const restoreCommand: CommandDeclaration = {
     { ...storageArgument, description: 'Where its files go: to local if not given.' },
     { name: 'unique', type: 'boolean', description: 'Give its cards other addresses.' },
   ],
-  verifyTogether: complainOfDevices,
+  verifyTogether: validateDevices,
   description: 'Make a container of a backup.',
   run: (process, parameters) =>
-    catchFailure(process, () => {
+    catchPveError(process, () => {
       const { vmid = '', pool } = parameters.text;
-      return intoPool(process, vmid, pool, () => restore(process, parameters));
+      return createInPool(process, vmid, pool, () => restore(process, parameters));
     }),
 };

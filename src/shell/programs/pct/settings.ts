@@ -1,10 +1,10 @@
 /** Options of `pct create` and `pct set`: the keys of pct.conf(5). */
 
-import { readOptions } from '../../../simulator/guests/disks.ts';
+import { parseDeviceOptions } from '../../../simulator/guests/disks.ts';
 import { newMacAddress } from '../../../simulator/guests/network-card.ts';
 import type { OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/failure.ts';
-import { refuseOtherParts } from '../../pve-cli/property-string.ts';
+import { propertyKeysValidator } from '../../pve-cli/property-string.ts';
 import type { Process } from '../../types.ts';
 
 type Settings = Readonly<Record<string, string>>;
@@ -22,7 +22,7 @@ function flag(name: string, description: string): OptionDeclaration {
 }
 
 const MOUNT_PARTS = 'volume mp acl backup keepattrs mountoptions quota replicate ro shared size'.split(' ');
-const CARD_PARTS =
+const NIC_PARTS =
   `name bridge firewall gw gw6 host-managed hwaddr ip ip6 link_down mtu rate tag trunks type`.split(' ');
 
 /** Settings stored in the container's configuration file. */
@@ -36,19 +36,19 @@ export const SETTINGS: readonly OptionDeclaration[] = [
   text('description', 'Notes.', 8192),
   {
     ...text('features', 'Things it may do beside the usual ones: nesting=1.'),
-    refuse: refuseOtherParts(['force_rw_sys', 'fuse', 'keyctl', 'mknod', 'mount', 'nesting']),
+    refuse: propertyKeysValidator(['force_rw_sys', 'fuse', 'keyctl', 'mknod', 'mount', 'nesting']),
   },
   text('hostname', 'Name of the container.', 255),
   number('memory', 16, 'Memory in MiB.'),
   text('nameserver', 'DNS servers.'),
   {
     ...text('mp[n]', 'A mount point: vmdata:4,mp=/srv or /srv/media,mp=/media.'),
-    refuse: refuseOtherParts(MOUNT_PARTS),
+    refuse: propertyKeysValidator(MOUNT_PARTS),
     highestNumber: 255,
   },
   {
     ...text('net[n]', 'A network card: name=eth0,bridge=vmbr0,ip=dhcp.'),
-    refuse: refuseOtherParts(CARD_PARTS),
+    refuse: propertyKeysValidator(NIC_PARTS),
     highestNumber: 31,
   },
   flag('onboot', 'Start it with its node.'),
@@ -61,25 +61,27 @@ export const SETTINGS: readonly OptionDeclaration[] = [
 ];
 
 /** Settings that are recognised but not simulated. */
-const PENDING = ['cmode', 'dev[n]', 'entrypoint', 'env', 'hookscript', 'timezone', 'tty', 'unused[n]'];
-const PENDING_NAME = new RegExp(`^(?:${PENDING.map((name) => name.replace('[n]', '\\d+')).join('|')})$`);
+const UNSIMULATED = ['cmode', 'dev[n]', 'entrypoint', 'env', 'hookscript', 'timezone', 'tty', 'unused[n]'];
+const UNSIMULATED_NAME = new RegExp(
+  `^(?:${UNSIMULATED.map((name) => name.replace('[n]', '\\d+')).join('|')})$`,
+);
 
-export const pendingSettings: readonly OptionDeclaration[] = PENDING.map((name) => ({
+export const unsimulatedSettings: readonly OptionDeclaration[] = UNSIMULATED.map((name) => ({
   ...text(name, 'Not simulated yet.'),
   ...(name.endsWith('[n]') ? { highestNumber: 255 } : {}),
 }));
 
 /** @throws Failure if an unsimulated setting was given */
-export function refusePending(settings: Settings): void {
-  const name = Object.keys(settings).find((key) => PENDING_NAME.test(key));
+export function rejectUnsimulatedSettings(settings: Settings): void {
+  const name = Object.keys(settings).find((key) => UNSIMULATED_NAME.test(key));
   if (name !== undefined) fail(`pct --${name}: not simulated yet`);
 }
 
 /** Returns an error for each network interface without `name` and each mount point without `mp`. */
-export function complainOfDevices({ text: given }: Parameters): readonly string[] {
+export function validateDevices({ text: given }: Parameters): readonly string[] {
   return Object.entries(given).flatMap(([key, value]) => {
     const needed = /^net\d+$/.test(key) ? 'name' : /^mp\d+$/.test(key) ? 'mp' : undefined;
-    if (needed === undefined || readOptions(value)[needed] !== undefined) return [];
+    if (needed === undefined || parseDeviceOptions(value)[needed] !== undefined) return [];
     return `${key}: invalid format - format error\n${key}.${needed}: property is missing and it is not optional`;
   });
 }
@@ -88,17 +90,17 @@ export function complainOfDevices({ text: given }: Parameters): readonly string[
  * Normalises a `net[n]` value: the name first, then the other properties sorted. Generates a MAC address if none is
  * given.
  */
-function cardText({ ctx, host }: Pick<Process, 'ctx' | 'host'>, value: string): string {
-  const { name, ...given } = readOptions(value);
+function nicText({ ctx, host }: Pick<Process, 'ctx' | 'host'>, value: string): string {
+  const { name, ...given } = parseDeviceOptions(value);
   const options: Settings = { hwaddr: given.hwaddr ?? newMacAddress(ctx, host), type: 'veth', ...given };
   const words = Object.keys(options).sort();
   return [`name=${name}`, ...words.map((word) => `${word}=${options[word]}`)].join(',');
 }
 
 /** Converts settings to the form stored in the configuration file. */
-export function writtenSettings(process: Pick<Process, 'ctx' | 'host'>, settings: Settings): Settings {
+export function normaliseSettings(process: Pick<Process, 'ctx' | 'host'>, settings: Settings): Settings {
   const written = Object.entries(settings).map(([key, value]) => {
-    if (/^net\d+$/.test(key)) return [key, cardText(process, value)];
+    if (/^net\d+$/.test(key)) return [key, nicText(process, value)];
     return [key, key === 'description' ? `${value}\n` : value];
   });
   return Object.fromEntries(written);

@@ -1,7 +1,7 @@
 /** `pct move-volume` and `fsck`, which act on a single container volume. */
 import type { GuestConfig } from '../../../simulator/guests/config-text.ts';
 import { archiveBytes, filesOfDisk, imageTreeOn } from '../../../simulator/guests/container-disk.ts';
-import { type GuestDisk, guestDisks, writeDisk } from '../../../simulator/guests/disks.ts';
+import { formatDiskEntry, type GuestDisk, guestDisks } from '../../../simulator/guests/disks.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
 import { isInSnapshot } from '../../../simulator/guests/snapshots.ts';
 import { withUnused } from '../../../simulator/guests/vm-changes.ts';
@@ -11,16 +11,22 @@ import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { storageOf } from '../../../simulator/storage/volume-id.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail, failParameter } from '../../pve-cli/failure.ts';
-import { pendingOption } from '../../pve-cli/pending.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail, failParameter } from '../../pve-cli/failure.ts';
+import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { cleanText, soundFileSystemText } from '../block/ext4-text.ts';
 import { bwlimitOption, copyLimit } from '../guest/bandwidth.ts';
 import { isRunning } from '../guest/running.ts';
-import { requireGuest, requireText, requireUnlocked, vmidArgument, writeGuest } from '../guest/words.ts';
+import {
+  requireConfigFile,
+  requireGuest,
+  requireUnlocked,
+  vmidArgument,
+  writeGuest,
+} from '../guest/words.ts';
 import { newContainerDisk } from './new-disk.ts';
 
 /** `rsync` takes about this long for the files of a small system. */
@@ -52,7 +58,7 @@ function* move(
   storage: string,
   isDeleted: boolean,
   limit: number,
-): Run {
+): ProgramRun {
   const { ctx, host } = worker;
   yield* waitForDelivery(ctx, host);
   const config = requireUnlocked(worker, CT, vmid);
@@ -66,13 +72,13 @@ function* move(
     writeGuest(worker, CT, vmid, config);
     throw error;
   }
-  const moved = { ...config, [key]: writeDisk({ volume: copy, options }) };
+  const moved = { ...config, [key]: formatDiskEntry({ volume: copy, options }) };
   const isGone = isDeleted && freeVolume(ctx, host, volume).ok;
   writeGuest(worker, CT, vmid, isGone ? moved : withUnused(moved, volume).config);
   return 0;
 }
 
-function moveVolume(process: Process, { text }: Parameters): Run {
+function moveVolume(process: Process, { text }: Parameters): ProgramRun {
   const { vmid = '', volume: key = '', storage = '', delete: isDeleted } = text;
   if (text['target-vmid'] !== undefined) fail('pct move-volume to another container: not simulated yet');
   if (storage === '') {
@@ -83,10 +89,10 @@ function moveVolume(process: Process, { text }: Parameters): Run {
   if (key.startsWith('unused')) {
     fail(`cannot move volume '${key}', only configured volumes can be moved to another storage`);
   }
-  if (isDeleted === '1' && isInSnapshot(requireText(process, CT, vmid), volume)) {
+  if (isDeleted === '1' && isInSnapshot(requireConfigFile(process, CT, vmid), volume)) {
     fail("you can't move a volume with snapshots and delete the source");
   }
-  return asTask(process, { tool: CT.tool, type: 'move_volume', id: vmid }, (worker) =>
+  return runAsTask(process, { tool: CT.tool, type: 'move_volume', id: vmid }, (worker) =>
     move(
       worker,
       vmid,
@@ -117,7 +123,7 @@ function check(process: Process, { text: { vmid = '', device = 'rootfs', force }
   return 0;
 }
 
-const word = (name: string, description: string) => ({ name, type: 'string', description }) as const;
+const stringOption = (name: string, description: string) => ({ name, type: 'string', description }) as const;
 
 export const volumeCommands: readonly CommandDeclaration[] = [
   {
@@ -125,29 +131,29 @@ export const volumeCommands: readonly CommandDeclaration[] = [
     implementedBy: 'PVE::API2::LXC',
     arguments: [
       vmidArgument(CT),
-      { ...word('volume', 'Which one: rootfs or a mount point.'), candidates: () => ['rootfs'] },
-      { ...word('storage', 'Where it goes.'), isOptional: true },
-      { ...word('target-vmid', 'Not simulated yet.'), isOptional: true },
-      { ...word('target-volume', 'Not simulated yet.'), isOptional: true },
+      { ...stringOption('volume', 'Which one: rootfs or a mount point.'), candidates: () => ['rootfs'] },
+      { ...stringOption('storage', 'Where it goes.'), isOptional: true },
+      { ...stringOption('target-vmid', 'Not simulated yet.'), isOptional: true },
+      { ...stringOption('target-volume', 'Not simulated yet.'), isOptional: true },
     ],
     options: [
       bwlimitOption,
       { name: 'delete', type: 'boolean', description: 'Remove the old volume then.' },
-      pendingOption('digest'),
-      pendingOption('target-digest'),
+      unsimulatedOption('digest'),
+      unsimulatedOption('target-digest'),
     ],
     description: 'Move a volume of a container to another storage.',
-    run: (process, parameters) => catchFailure(process, () => moveVolume(process, parameters)),
+    run: (process, parameters) => catchPveError(process, () => moveVolume(process, parameters)),
   },
   {
     words: ['fsck'],
     implementedBy: 'PVE::CLI::pct',
     arguments: [vmidArgument(CT)],
     options: [
-      word('device', 'Which volume.'),
+      stringOption('device', 'Which volume.'),
       { name: 'force', type: 'boolean', description: 'In any case.' },
     ],
     description: 'Check the file system of a container.',
-    run: (process, parameters) => catchFailure(process, () => immediate(() => check(process, parameters))),
+    run: (process, parameters) => catchPveError(process, () => syncProgram(() => check(process, parameters))),
   },
 ];

@@ -1,7 +1,7 @@
 /** `free`: memory and swap. */
 import { swapOf } from '../../block-devices/swap.ts';
-import { promptProgram } from '../core/gnu.ts';
-import { MISSING } from '../system/missing-options.ts';
+import { syncGnuProgram } from '../core/gnu.ts';
+import { UNSIMULATED } from '../system/missing-options.ts';
 import { guestMemoryOf, guestSwapBytes } from './guest-memory.ts';
 import { memoryOf, swapUsage } from './memory.ts';
 
@@ -23,10 +23,10 @@ function row(label: string, cells: readonly string[]): string {
   return `${label.padEnd(LABEL)}${texts.join('')}\n`;
 }
 
-export const free = promptProgram(
+export const free = syncGnuProgram(
   {
     name: 'free',
-    missing: MISSING.free,
+    missing: UNSIMULATED.free,
     synopsis: '[options]',
     summary: { de: 'Arbeitsspeicher zeigen', en: 'show memory' },
     options: ['-b/--bytes', '-k/--kibi', '-m/--mebi', '-g/--gibi', '-h/--human', '-t/--total'],

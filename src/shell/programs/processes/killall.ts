@@ -1,6 +1,6 @@
 /** `killall`: signals processes by their exact name. */
 
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import type { Process, Program } from '../../types.ts';
 import type { Options } from '../options.ts';
@@ -9,7 +9,7 @@ import { signalOf } from './pgrep.ts';
 import { processTable } from './process-table.ts';
 
 const OPTIONS = declareOptions('-s/--signal=', '-q/--quiet', '-v/--verbose', '-e/--exact', '-w/--wait');
-const MISSING =
+const UNSIMULATED =
   '-IVZgilnoruy --{help,ignore-case,interactive,list,ns,older-than,process-group,regexp,user,version,younger-than}';
 
 function signalAll(process: Process, options: Options, name: string, signal: number): boolean {
@@ -27,7 +27,7 @@ function run(process: Process): number {
   const parsed = parseOptions(
     OPTIONS,
     process.args.filter((word) => word !== signalWord),
-    { missing: MISSING },
+    { missing: UNSIMULATED },
   );
   if (!parsed.ok || parsed.options.operands.length === 0) {
     process.err('Usage: killall [OPTION]... [--] NAME...\n');
@@ -44,7 +44,7 @@ export const killall: Program = {
   name: 'killall',
   availability: { role: 'pve' },
   summary: { de: 'Prozesse nach Namen beenden', en: 'end processes by name' },
-  run: (process) => immediate(() => run(process)),
+  run: (process) => syncProgram(() => run(process)),
   complete: () => [],
   manual: `NAME
        killall - end processes by name

@@ -7,7 +7,7 @@ import { memoryOf, swapUsage } from './memory.ts';
 const BUFFERS_SHARE = 1 / 16;
 
 /** The file as the kernel writes it, in KiB. */
-export function memoryText(world: World, host: string): string {
+export function meminfoText(world: World, host: string): string {
   const { total, free, available, cache, shared } = memoryOf(world, host);
   const swap = swapOf(world, host)?.bytes ?? 0;
   const buffers = Math.floor(cache * BUFFERS_SHARE);

@@ -1,10 +1,10 @@
 /** `pgrep` and `pkill`: find or signal processes by name. */
 
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { compileRegex } from '../../regex/on-demand.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, type Options, parseOptions } from '../options.ts';
-import { MISSING } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/missing-options.ts';
 import { type ProcessView, processTable } from './process-table.ts';
 
 const SIGNALS: Readonly<Record<string, number>> = { HUP: 1, INT: 2, KILL: 9, TERM: 15, CONT: 18, STOP: 19 };
@@ -18,8 +18,8 @@ const OPTIONS = declareOptions(
   '-x/--exact',
 );
 /** Exit codes for no match and for a usage error. */
-const NONE = 1;
-const WRONG = 2;
+const EXIT_NO_MATCH = 1;
+const EXIT_USAGE = 2;
 
 function usageHint(name: string, message: string): string {
   return `${name}: ${message}\nTry '${name} --help' for more information.\n`;
@@ -49,7 +49,7 @@ function list(process: Process, options: Options, found: readonly ProcessView[])
       process.out(`${view.pid}${more}\n`);
     }
   }
-  return found.length > 0 ? 0 : NONE;
+  return found.length > 0 ? 0 : EXIT_NO_MATCH;
 }
 
 /** Parses `-9`, `-KILL` or `-SIGHUP` into a signal number. Returns undefined for anything else. */
@@ -67,11 +67,11 @@ function runMatch(process: Process, name: 'pgrep' | 'pkill'): number {
   const parsed = parseOptions(
     OPTIONS,
     process.args.filter((word) => word !== signalWord),
-    { missing: MISSING.pgrep },
+    { missing: UNSIMULATED.pgrep },
   );
   if (!parsed.ok) {
     process.err(usageHint(name, parsed.message));
-    return WRONG;
+    return EXIT_USAGE;
   }
   const { options } = parsed;
   const [pattern, second] = options.operands;
@@ -79,30 +79,30 @@ function runMatch(process: Process, name: 'pgrep' | 'pkill'): number {
     const message =
       pattern === undefined ? 'no matching criteria specified' : 'only one pattern can be provided';
     process.err(usageHint(name, message));
-    return WRONG;
+    return EXIT_USAGE;
   }
   try {
     const found = matching(process, name, options, pattern);
     if (name === 'pgrep') return list(process, options, found);
     const signal = signalOf(signalWord ?? '-TERM') ?? SIGNALS.TERM ?? 0;
-    return found.filter(({ pid }) => process.signal(pid, signal)).length > 0 ? 0 : NONE;
+    return found.filter(({ pid }) => process.signal(pid, signal)).length > 0 ? 0 : EXIT_NO_MATCH;
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
     process.err(`${name}: regex error: Invalid preceding regular expression\n`);
-    return WRONG;
+    return EXIT_USAGE;
   }
 }
 
 export const pgrep: Program = {
   name: 'pgrep',
   summary: { de: 'Prozesse nach Namen finden', en: 'find processes by name' },
-  run: (process) => immediate(() => runMatch(process, 'pgrep')),
+  run: (process) => syncProgram(() => runMatch(process, 'pgrep')),
   complete: () => [],
 };
 
 export const pkill: Program = {
   name: 'pkill',
   summary: { de: 'Prozessen nach Namen ein Signal senden', en: 'signal processes by name' },
-  run: (process) => immediate(() => runMatch(process, 'pkill')),
+  run: (process) => syncProgram(() => runMatch(process, 'pkill')),
   complete: () => [],
 };

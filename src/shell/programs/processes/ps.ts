@@ -1,10 +1,10 @@
 /** `ps`: lists a host's processes in the common formats (default, `-ef`, `aux`). */
-import { takePid } from '../../../simulator/os/units.ts';
-import { immediate } from '../../immediate.ts';
+import { allocatePid } from '../../../simulator/os/units.ts';
+import { syncProgram } from '../../immediate.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process, Program } from '../../types.ts';
 import { formatDate } from '../core/dates.ts';
-import { MISSING } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/missing-options.ts';
 import { hostMemoryBytes } from './memory.ts';
 import { type ProcessView, processTable } from './process-table.ts';
 
@@ -114,7 +114,7 @@ const BY_KEYWORD: Readonly<Record<string, Column>> = {
   args: COMMAND,
 };
 
-interface Call {
+interface PsArguments {
   columns: readonly Column[];
   hasHeader: boolean;
   /** The process filter. Undefined selects the processes on the caller's terminal. */
@@ -134,14 +134,14 @@ function columnsOf(text: string): Column[] {
   return text.split(',').map((word) => {
     const [keyword = '', head] = word.split('=');
     const column = Object.hasOwn(BY_KEYWORD, keyword) ? BY_KEYWORD[keyword] : undefined;
-    if (column === undefined) rejectIfListed(MISSING.ps, keyword);
+    if (column === undefined) rejectIfListed(UNSIMULATED.ps, keyword);
     if (column === undefined) throw new UsageError(`unknown user-defined format specifier "${keyword}"`);
     return head === undefined ? column : { ...column, head };
   });
 }
 
 /** Parses BSD-style options, which have no dash. */
-function readBsd(call: Call, letters: string): void {
+function readBsd(call: PsArguments, letters: string): void {
   for (const letter of letters) {
     rejectIfListed('{H,L,O,S,T,U,X,Z,c,e,g,h,j,k,l,m,n,o,p,q,r,s,t,v}', letter);
     if (letter === 'u') call.columns = BSD;
@@ -152,12 +152,12 @@ function readBsd(call: Call, letters: string): void {
 }
 
 /** Parses one argument that starts with a dash. Returns the number of following arguments consumed. */
-function readDashed(call: Call, word: string, next: string | undefined): number {
-  rejectIfListed(MISSING.ps, word);
+function readDashed(call: PsArguments, word: string, next: string | undefined): number {
+  rejectIfListed(UNSIMULATED.ps, word);
   const letters = word.slice(1);
   const at = letters.search(/[poC]/);
   for (const letter of at < 0 ? letters : letters.slice(0, at)) {
-    rejectIfListed(MISSING.ps, `-${letter}`);
+    rejectIfListed(UNSIMULATED.ps, `-${letter}`);
     if (letter === 'e' || letter === 'A') call.chosen = () => true;
     else if (letter === 'f' || letter === 'F') call.columns = FULL;
     else if (letter !== 'w' && letter !== 'l') throw new UsageError('error: unsupported SysV option');
@@ -170,7 +170,7 @@ function readDashed(call: Call, word: string, next: string | undefined): number 
   return attached === '' ? 1 : 0;
 }
 
-function readValue(call: Call, option: string, value: string): void {
+function readValue(call: PsArguments, option: string, value: string): void {
   if (option === 'o') {
     call.columns = columnsOf(value);
     call.hasHeader = !value.split(',').every((word) => word.endsWith('='));
@@ -182,8 +182,8 @@ function readValue(call: Call, option: string, value: string): void {
   call.chosen = (view) => before(view) || pids.includes(view.pid) || names.includes(view.name);
 }
 
-function readCall(args: readonly string[]): Call {
-  const call: Call = { columns: PLAIN, hasHeader: true, chosen: undefined };
+function parseArguments(args: readonly string[]): PsArguments {
+  const call: PsArguments = { columns: PLAIN, hasHeader: true, chosen: undefined };
   for (let at = 0; at < args.length; at++) {
     const word = args[at] ?? '';
     if (word === '--no-headers') call.hasHeader = false;
@@ -205,9 +205,9 @@ function lineOf(columns: readonly Column[], text: (column: Column) => string): s
 function runPs(process: Process): number {
   const os = process.ctx.world.os[process.host];
   try {
-    const call = readCall(process.args);
+    const call = parseArguments(process.args);
     const table = processTable(process, ['ps', ...process.args].join(' '));
-    if (os !== undefined) takePid(os);
+    if (os !== undefined) allocatePid(os);
     const terminal = table.at(-1)?.terminal;
     const chosen = table.filter(call.chosen ?? ((view) => view.terminal === terminal));
     if (call.hasHeader) process.out(lineOf(call.columns, (column) => column.head));
@@ -227,6 +227,6 @@ function runPs(process: Process): number {
 export const ps: Program = {
   name: 'ps',
   summary: { de: 'laufende Prozesse zeigen', en: 'show running processes' },
-  run: (process) => immediate(() => runPs(process)),
+  run: (process) => syncProgram(() => runPs(process)),
   complete: () => [],
 };

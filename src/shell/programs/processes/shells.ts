@@ -4,17 +4,17 @@ import { rejectIfListed } from '../../not-simulated.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process, Program, Resume, Wait } from '../../types.ts';
 import { shellQuoted } from '../core/shell-quote.ts';
-import { MISSING } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/missing-options.ts';
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     /** The script of a shell started as a program, and the shell's name (`$0`). */
     shell: { readonly text: string; readonly name: string };
   }
 }
 
 const NOT_FOUND = 127;
-const WRONG = 2;
+const EXIT_USAGE = 2;
 
 type Source = { readonly text: string; readonly name: string } | { readonly exitCode: number };
 
@@ -37,17 +37,17 @@ function* sourceOf(process: Process, name: string): Generator<Wait, Source, Resu
   const [first, ...words] = process.args.slice(at);
   const set = options.filter((letter) => letter !== 'c' && letter !== 'l' && letter !== 'i');
   const unknown = set.find((letter) => !'eux'.includes(letter));
-  rejectIfListed(MISSING.bash, unknown === undefined ? (first ?? '') : `-${unknown}`);
+  rejectIfListed(UNSIMULATED.bash, unknown === undefined ? (first ?? '') : `-${unknown}`);
   if (unknown !== undefined) {
     process.err(`${name}: -${unknown}: invalid option\n`);
-    return { exitCode: WRONG };
+    return { exitCode: EXIT_USAGE };
   }
   const switches = set.length > 0 ? `set -${set.join('')}\n` : '';
   if (options.includes('c')) {
     if (first !== undefined)
       return { text: switches + withParameters(first, words.slice(1)), name: words[0] ?? name };
     process.err(`${name}: -c: option requires an argument\n`);
-    return { exitCode: WRONG };
+    return { exitCode: EXIT_USAGE };
   }
   const source =
     first === undefined ? { text: yield* process.readAll(), name } : fromFile(process, name, first, words);
@@ -60,9 +60,9 @@ function shellProgram(name: 'bash' | 'sh', summary: Program['summary']): Program
     summary,
     *run(process) {
       if (process.args.length === 0 && !process.hasPipedInput) return yield* process.login(process.host);
-      const source = process.recall('shell') ?? (yield* sourceOf(process, name));
+      const source = process.savedState('shell') ?? (yield* sourceOf(process, name));
       if ('exitCode' in source) return source.exitCode;
-      const { text, name: newShell } = process.memory('shell', () => ({ kind: 'shell', ...source }));
+      const { text, name: newShell } = process.ensureState('shell', () => ({ kind: 'shell', ...source }));
       return yield* process.spawn(process.host, text, { env: process.env, newShell });
     },
   };

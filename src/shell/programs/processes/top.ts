@@ -2,17 +2,17 @@
 
 import { processorLoad } from '../../api/nodes.ts';
 import { Interrupted } from '../../interrupted.ts';
-import type { Process, Program, Run } from '../../types.ts';
+import type { Process, Program, ProgramRun } from '../../types.ts';
 import { uptimeLine } from '../core/identity.ts';
 import { controlByte, keysWithin } from '../guest/raw-keys.ts';
 import { declareOptions, parseOptions } from '../options.ts';
-import { MISSING } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/missing-options.ts';
 import { hostMemoryBytes, memoryOf, swapUsage } from './memory.ts';
 import { type ProcessView, processTable } from './process-table.ts';
 import { cpuShare, MAPPED_KIB, residentKib } from './ps.ts';
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     top: {
       /** Number of times the table has been printed. */
       rounds: number;
@@ -24,8 +24,8 @@ declare module '../../memory.ts' {
 const OPTIONS = declareOptions('-b/--batch', '-n/--iterations=', '-d/--delay=', '-p/--pid=');
 const CLEAR = '\u001b[H\u001b[2J';
 const MIB = 2 ** 20;
-const USUAL_DELAY_S = 3;
-const ENDING_KEYS = ['q', controlByte('c')];
+const DEFAULT_DELAY_S = 3;
+const QUIT_KEYS = ['q', controlByte('c')];
 
 function statesLine(table: readonly ProcessView[]): string {
   const count = (letters: string) => table.filter(({ state }) => letters.includes(state.charAt(0))).length;
@@ -100,8 +100,8 @@ interface TopCall {
   readonly pids: readonly number[];
 }
 
-function* show(process: Process, { isBatch, rounds, delayMs, pids }: TopCall): Run {
-  const memory = process.memory('top', () => ({ kind: 'top', rounds: 0, isPausing: false }));
+function* show(process: Process, { isBatch, rounds, delayMs, pids }: TopCall): ProgramRun {
+  const memory = process.ensureState('top', () => ({ kind: 'top', rounds: 0, isPausing: false }));
   while (memory.rounds < rounds || memory.isPausing) {
     if (!memory.isPausing) {
       const text = tableText(process, pids);
@@ -115,7 +115,7 @@ function* show(process: Process, { isBatch, rounds, delayMs, pids }: TopCall): R
     if (isBatch) yield { for: 'time', ms: delayMs };
     else {
       const typed = (yield* keysWithin(delayMs)) ?? '';
-      if (ENDING_KEYS.some((key) => typed.includes(key))) return 0;
+      if (QUIT_KEYS.some((key) => typed.includes(key))) return 0;
     }
     memory.isPausing = false;
   }
@@ -126,13 +126,13 @@ export const top: Program = {
   name: 'top',
   summary: { de: 'Prozesse nach Last sortiert', en: 'the busiest processes' },
   *run(process) {
-    const parsed = parseOptions(OPTIONS, process.args, { missing: MISSING.top });
+    const parsed = parseOptions(OPTIONS, process.args, { missing: UNSIMULATED.top });
     if (!parsed.ok) {
       process.err(`top: ${parsed.message}\n`);
       return 1;
     }
     const { options } = parsed;
-    const [rounds, delay] = [options.value('iterations'), options.value('delay') ?? String(USUAL_DELAY_S)];
+    const [rounds, delay] = [options.value('iterations'), options.value('delay') ?? String(DEFAULT_DELAY_S)];
     if (rounds !== undefined && !/^[1-9]\d*$/.test(rounds)) {
       process.err(`top: bad iterations argument '${rounds}'\n`);
       return 1;

@@ -1,14 +1,14 @@
 /** `watch`: runs a command repeatedly, clearing the screen each time. */
 
 import { asctimeText, wallTime } from '../../../simulator/os/wall-clock.ts';
-import { besides, Interrupted } from '../../interrupted.ts';
+import { Interrupted, withSharedInterrupt } from '../../interrupted.ts';
 import { ignoredNote } from '../../not-simulated.ts';
-import type { Process, Program, Run } from '../../types.ts';
+import type { Process, Program, ProgramRun } from '../../types.ts';
 import { parseOptions } from '../options.ts';
-import { MISSING } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/missing-options.ts';
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     watch: {
       /** The previous output, which `-g` compares against. Null before the first run or without `-g`. */
       before: string | null;
@@ -60,9 +60,10 @@ function titleLine(process: Process, intervalMs: number, command: string): strin
   const name = ctx.world.os[host]?.hostname ?? host;
   const right = `${name}: ${asctimeText(wallTime(ctx.world, host, ctx.nowMs))}`;
   const left = `Every ${(intervalMs / 1000).toFixed(1)}s: ${command}`;
-  const room = process.columns - right.length - 1;
-  if (room < left.length) return `${left.slice(0, Math.max(0, room))} ${right}`.slice(0, process.columns);
-  return `${left.padEnd(room)} ${right}`;
+  const leftWidth = process.columns - right.length - 1;
+  if (leftWidth < left.length)
+    return `${left.slice(0, Math.max(0, leftWidth))} ${right}`.slice(0, process.columns);
+  return `${left.padEnd(leftWidth)} ${right}`;
 }
 
 /** Wraps long lines and crops the text to the given number of rows. */
@@ -89,15 +90,20 @@ interface WatchCall {
   readonly endsOnChange: boolean;
 }
 
-function* watchOn(process: Process, call: WatchCall): Run {
+function* watchLoop(process: Process, call: WatchCall): ProgramRun {
   const titleRows = call.hasTitle ? 2 : 0;
-  const memory = process.memory('watch', () => ({ kind: 'watch', before: null, text: '', isPausing: false }));
+  const memory = process.ensureState('watch', () => ({
+    kind: 'watch',
+    before: null,
+    text: '',
+    isPausing: false,
+  }));
   for (;;) {
     if (!memory.isPausing) {
       const capture = (piece: string) => {
         memory.text += piece;
       };
-      const exitCode = yield* besides(process.spawn(process.host, call.command, { capture }));
+      const exitCode = yield* withSharedInterrupt(process.spawn(process.host, call.command, { capture }));
       const { text, before } = memory;
       const title = call.hasTitle ? `${titleLine(process, call.intervalMs, call.command)}\n\n` : '';
       process.out(
@@ -113,9 +119,9 @@ function* watchOn(process: Process, call: WatchCall): Run {
 }
 
 /** Ctrl-C is the normal way to quit: the signal handler of procps-ng 4 exits with EXIT_SUCCESS. */
-function* untilInterrupted(process: Process, call: WatchCall): Run {
+function* untilInterrupted(process: Process, call: WatchCall): ProgramRun {
   try {
-    return yield* watchOn(process, call);
+    return yield* watchLoop(process, call);
   } catch (error) {
     if (error instanceof Interrupted) return 0;
     throw error;
@@ -126,7 +132,7 @@ export const watch: Program = {
   name: 'watch',
   summary: { de: 'einen Befehl immer wieder ausführen', en: 'run a command again and again' },
   *run(process) {
-    const parsed = parseOptions(OPTIONS, process.args, { stopsAtOperand: true, missing: MISSING.watch });
+    const parsed = parseOptions(OPTIONS, process.args, { stopsAtOperand: true, missing: UNSIMULATED.watch });
     if (!parsed.ok) {
       process.err(`watch: ${parsed.message}\n${USAGE}`);
       return 1;

@@ -20,6 +20,6 @@ const REAL_TEMPLATE =
   /^(?:almalinux|alpine|archlinux|centos|debian|devuan|fedora|gentoo|openeuler|opensuse|proxmox-mail-?gateway|rockylinux|ubuntu)-.+_.+\.tar\.(?:gz|xz|zst)$/;
 
 /** Whether the name looks like a real Proxmox template that is not simulated. */
-export function isMissingTemplate(name: string): boolean {
+export function isUnsimulatedTemplate(name: string): boolean {
   return REAL_TEMPLATE.test(name) && !TEMPLATES.some((template) => template.name === name);
 }

@@ -6,13 +6,13 @@ import { basePath, DIRECTORIES } from '../../../simulator/storage/directory/volu
 import { readFile } from '../../files.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { fail, failParameter } from '../../pve-cli/failure.ts';
-import { asTask } from '../../pve-cli/worker.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
 import { strerror } from '../../strerror.ts';
-import type { Process, Run } from '../../types.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { isArchiveReachable } from '../apt/apt-archive.ts';
 import { formatDate } from '../core/dates.ts';
 import { requireStorage } from '../pvesm/words.ts';
-import { isMissingTemplate, TEMPLATES, type Template, urlOf } from './catalogue.ts';
+import { isUnsimulatedTemplate, TEMPLATES, type Template, urlOf } from './catalogue.ts';
 
 const KIB = 1024;
 const MIB = 2 ** 20;
@@ -40,7 +40,7 @@ function dots(bytes: number): string {
  * Simulates a download with the output of `wget --progress=dot:giga`.
  * @throws Failure if the server is unreachable
  */
-function* wget(worker: Process, template: Template, path: string): Run {
+function* wget(worker: Process, template: Template, path: string): ProgramRun {
   const { ctx, host, out } = worker;
   const url = urlOf(template);
   const [, server = ''] = /^http:\/\/([^/]+)/.exec(url) ?? [];
@@ -76,8 +76,8 @@ Saving to: '${path}'
  * Downloads a template to a storage, as a task.
  * @throws Failure
  */
-export function* download(process: Process, storage: string, name: string): Run {
-  if (isMissingTemplate(name)) throw new NotSimulated(`download ${name}`);
+export function* downloadTemplate(process: Process, storage: string, name: string): ProgramRun {
+  if (isUnsimulatedTemplate(name)) throw new NotSimulated(`download ${name}`);
   const template =
     TEMPLATES.find((one) => one.name === name) ?? failParameter('template', 'no such template');
   const target = requireStorage(process, storage);
@@ -85,7 +85,7 @@ export function* download(process: Process, storage: string, name: string): Run 
   if (target.type !== 'dir') throw new NotSimulated(`download to a storage of type ${target.type}`);
   const path = `${basePath(target)}/${DIRECTORIES.vztmpl}/${name}`;
   const whole = randomContent(template.bytes, 0, template.bytes);
-  return yield* asTask(process, { tool: 'pveam', type: 'download', id: '' }, function* (worker) {
+  return yield* runAsTask(process, { tool: 'pveam', type: 'download', id: '' }, function* (worker) {
     const { ctx, host, out } = worker;
     out(`downloading ${urlOf(template)} to ${path}\n`);
     const before = readFile(worker, path);

@@ -4,19 +4,19 @@ import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { findVolume, volumesOf } from '../../../simulator/storage/volumes.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { NotSimulated, partialNote } from '../../not-simulated.ts';
-import { type CommandDeclaration, refuseUnlessIn } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
+import { type CommandDeclaration, enumValidator } from '../../pve-cli/declaration.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
 import { toolProgram } from '../../pve-cli/tool.ts';
 import type { Process, Program } from '../../types.ts';
 import { isArchiveReachable } from '../apt/apt-archive.ts';
 import { requireStorage, storageArgument } from '../pvesm/words.ts';
 import { TEMPLATES } from './catalogue.ts';
-import { download } from './download.ts';
+import { downloadTemplate } from './download.ts';
 
 const MIB = 2 ** 20;
-const OWNER = 'PVE::CLI::pveam';
+const API_MODULE = 'PVE::CLI::pveam';
 const REQUEST_MS = 900;
 
 function list(process: Process, id: string): number {
@@ -33,30 +33,31 @@ function list(process: Process, id: string): number {
 
 const listCommand: CommandDeclaration = {
   words: ['list'],
-  implementedBy: OWNER,
+  implementedBy: API_MODULE,
   arguments: [storageArgument],
   options: [],
   description: 'List the templates on a storage.',
-  run: (process, { text }) => catchFailure(process, () => immediate(() => list(process, text.storage ?? ''))),
+  run: (process, { text }) =>
+    catchPveError(process, () => syncProgram(() => list(process, text.storage ?? ''))),
 };
 
 const SECTIONS = ['mail', 'system', 'turnkeylinux'];
 
 const availableCommand: CommandDeclaration = {
   words: ['available'],
-  implementedBy: OWNER,
+  implementedBy: API_MODULE,
   arguments: [],
   options: [
     {
       name: 'section',
       type: 'string',
-      refuse: refuseUnlessIn(SECTIONS),
+      refuse: enumValidator(SECTIONS),
       description: 'Only these: system.',
     },
   ],
   description: 'List the templates that can be downloaded.',
   run: ({ out, err, session }, { text: { section = 'system' } }) =>
-    immediate(() => {
+    syncProgram(() => {
       if (section !== 'system') throw new NotSimulated(`available --section ${section}`);
       for (const { name } of TEMPLATES) out(`${'system'.padEnd(15)} ${name}\n`);
       err(partialNote(session.readerLang));
@@ -66,7 +67,7 @@ const availableCommand: CommandDeclaration = {
 
 const downloadCommand: CommandDeclaration = {
   words: ['download'],
-  implementedBy: OWNER,
+  implementedBy: API_MODULE,
   arguments: [
     storageArgument,
     {
@@ -79,7 +80,7 @@ const downloadCommand: CommandDeclaration = {
   options: [],
   description: 'Download a template to a storage.',
   run: (process, { text: { storage = '', template = '' } }) =>
-    catchFailure(process, () => download(process, storage, template)),
+    catchPveError(process, () => downloadTemplate(process, storage, template)),
 };
 
 /** @throws Failure if the volume does not exist or is not a template */
@@ -93,17 +94,17 @@ function remove({ ctx, host }: Process, id: string): number {
 
 const removeCommand: CommandDeclaration = {
   words: ['remove'],
-  implementedBy: OWNER,
+  implementedBy: API_MODULE,
   arguments: [{ name: 'template_path', type: 'string', description: 'Which one, as pveam list names it.' }],
   options: [],
   description: 'Delete a template.',
   run: (process, { text }) =>
-    catchFailure(process, () => immediate(() => remove(process, text.template_path ?? ''))),
+    catchPveError(process, () => syncProgram(() => remove(process, text.template_path ?? ''))),
 };
 
 const updateCommand: CommandDeclaration = {
   words: ['update'],
-  implementedBy: OWNER,
+  implementedBy: API_MODULE,
   arguments: [],
   options: [],
   description: 'Ask what can be downloaded.',

@@ -6,16 +6,16 @@ import { findDisk } from '../../../simulator/hardware/disks.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
 import { isBusy } from '../../block-devices/use.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { connect } from '../ceph/connect.ts';
 import { networkAddress } from '../network/address.ts';
 import {
-  copiesOptions,
   RADOS_TIMEOUT_MS,
+  replicaOptions,
   requireBinary,
   requireCeph,
   requireMonitors,
@@ -28,7 +28,7 @@ function addressesByNetwork({ ctx, host }: Process): ReadonlyMap<string, string>
   return new Map(nics.map((nic) => [`${networkAddress(nic)}/${nic.prefixLength}`, nic.address]));
 }
 
-function* init(process: Process, { network, size = '3', min_size: minSize = '2' }: Values): Run {
+function* init(process: Process, { network, size = '3', min_size: minSize = '2' }: Values): ProgramRun {
   requireBinary(process);
   const { ctx, host } = process;
   yield* waitForDelivery(ctx, host);
@@ -52,7 +52,7 @@ function publicAddress(process: Process): string {
   );
 }
 
-function* createMonitorHere(process: Process, wish: string | undefined): Run {
+function* createLocalMonitor(process: Process, requestedAddress: string | undefined): ProgramRun {
   const cluster = requireCeph(process);
   const { ctx, host } = process;
   if (cluster.monitors.length > 0 && (yield* connect(process, RADOS_TIMEOUT_MS)) === undefined) {
@@ -60,12 +60,12 @@ function* createMonitorHere(process: Process, wish: string | undefined): Run {
   }
   if (cluster.monitors.some((monitor) => monitor.host === host)) fail(`monitor '${host}' already exists`);
   requireQuorum(process);
-  const address = wish ?? publicAddress(process);
+  const address = requestedAddress ?? publicAddress(process);
   if (cluster.monitors.some((monitor) => monitor.address === address)) {
     fail(`monitor address '${address}' already in use`);
   }
-  return yield* asTask(process, { tool: 'pveceph', type: 'cephcreatemon', id: `mon.${host}` }, ({ out }) =>
-    immediate(() => {
+  return yield* runAsTask(process, { tool: 'pveceph', type: 'cephcreatemon', id: `mon.${host}` }, ({ out }) =>
+    syncProgram(() => {
       if (cluster.monitors.length === 0) {
         out('creating new monitor keyring\n');
         out(
@@ -79,7 +79,7 @@ function* createMonitorHere(process: Process, wish: string | undefined): Run {
   );
 }
 
-function* createOsdHere(process: Process, path: string, deviceClass: string): Run {
+function* createLocalOsd(process: Process, path: string, deviceClass: string): ProgramRun {
   const cluster = requireCeph(process);
   const { ctx, host } = process;
   const disk = findDisk(ctx.world, host, path.replace(/^\/dev\//, ''));
@@ -89,8 +89,8 @@ function* createOsdHere(process: Process, path: string, deviceClass: string): Ru
     fail(`device '${path}' is already in use`);
   }
   yield* requireMonitors(process);
-  return yield* asTask(process, { tool: 'pveceph', type: 'cephcreateosd', id: device }, ({ out }) =>
-    immediate(() => {
+  return yield* runAsTask(process, { tool: 'pveceph', type: 'cephcreateosd', id: device }, ({ out }) =>
+    syncProgram(() => {
       out(`create OSD on ${path} (bluestore)\nwiping block device ${path}\n`);
       out('200+0 records in\n200+0 records out\n');
       createOsd(ctx, cluster, { host, device, sizeBytes }, deviceClass);
@@ -105,11 +105,11 @@ export const initCommand: CommandDeclaration = {
   implementedBy: 'PVE::API2::Ceph',
   arguments: [],
   options: [
-    ...copiesOptions,
+    ...replicaOptions,
     { name: 'network', type: 'string', description: 'Network that Ceph uses, as in 10.10.10.0/24.' },
   ],
   description: 'Write the first configuration.',
-  run: (process, { text }) => catchFailure(process, () => init(process, text)),
+  run: (process, { text }) => catchPveError(process, () => init(process, text)),
 };
 
 export const createMonitorCommand: CommandDeclaration = {
@@ -118,7 +118,7 @@ export const createMonitorCommand: CommandDeclaration = {
   arguments: [],
   options: [{ name: 'mon-address', type: 'string', description: 'Address of the monitor.' }],
   description: 'Make a monitor on this node.',
-  run: (process, { text }) => catchFailure(process, () => createMonitorHere(process, text['mon-address'])),
+  run: (process, { text }) => catchPveError(process, () => createLocalMonitor(process, text['mon-address'])),
 };
 
 export const createOsdCommand: CommandDeclaration = {
@@ -128,5 +128,7 @@ export const createOsdCommand: CommandDeclaration = {
   options: [{ name: 'crush-device-class', type: 'string', description: 'Kind of disk in the map.' }],
   description: 'Turn a disk into an OSD.',
   run: (process, { text }) =>
-    catchFailure(process, () => createOsdHere(process, text.dev ?? '', text['crush-device-class'] ?? 'ssd')),
+    catchPveError(process, () =>
+      createLocalOsd(process, text.dev ?? '', text['crush-device-class'] ?? 'ssd'),
+    ),
 };

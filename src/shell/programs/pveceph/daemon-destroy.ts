@@ -3,19 +3,19 @@ import { removeManager, removeMetadataServer, removeMonitor } from '../../../sim
 import type { CephCluster } from '../../../simulator/ceph/types.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { requireCeph, requireMonitors, WORKER_TIMEOUT_MS } from './words.ts';
 
-function* destroyMonitor(process: Process, id: string): Run {
+function* destroyMonitor(process: Process, id: string): ProgramRun {
   const cluster = requireCeph(process);
   const { ctx, host } = process;
   yield* requireMonitors(process);
   if (!cluster.monitors.some((monitor) => monitor.host === id)) fail(`no such monitor id '${id}'`);
   if (id !== host) fail(`monitor filesystem '/var/lib/ceph/mon/ceph-${id}' does not exist on this node`);
   if (cluster.monitors.length === 1) fail("can't remove last monitor");
-  return yield* asTask(
+  return yield* runAsTask(
     process,
     { tool: 'pveceph', type: 'cephdestroymon', id: `mon.${id}` },
     function* (worker) {
@@ -27,10 +27,10 @@ function* destroyMonitor(process: Process, id: string): Run {
   );
 }
 
-function* destroyManager(process: Process, id: string): Run {
+function* destroyManager(process: Process, id: string): ProgramRun {
   const cluster = requireCeph(process);
   const { ctx, host } = process;
-  return yield* asTask(
+  return yield* runAsTask(
     process,
     { tool: 'pveceph', type: 'cephdestroymgr', id: `mgr.${id}` },
     function* (worker) {
@@ -52,16 +52,16 @@ function* destroyManager(process: Process, id: string): Run {
  * @throws Failure if it is on another node. Upstream would remove its key and leave it running, which is not
  * simulated.
  */
-function hasServer({ host }: Process, { metadataServers }: CephCluster, id: string): boolean {
+function hasMds({ host }: Process, { metadataServers }: CephCluster, id: string): boolean {
   const isThere = metadataServers.includes(id);
   if (isThere && id !== host) fail(`pveceph mds destroy: that of another node: not simulated yet`);
   return isThere;
 }
 
-function* destroyServer(process: Process, id: string): Run {
+function* destroyMds(process: Process, id: string): ProgramRun {
   const cluster = requireCeph(process);
-  const isThere = hasServer(process, cluster, id);
-  return yield* asTask(
+  const isThere = hasMds(process, cluster, id);
+  return yield* runAsTask(
     process,
     { tool: 'pveceph', type: 'cephdestroymds', id: `mds.${id}` },
     function* (worker) {
@@ -82,7 +82,7 @@ function command(
   kind: 'mds' | 'mgr' | 'mon',
   argument: string,
   what: string,
-  destroy: (process: Process, id: string) => Run,
+  destroy: (process: Process, id: string) => ProgramRun,
 ): CommandDeclaration {
   return {
     words: [kind, 'destroy'],
@@ -90,10 +90,10 @@ function command(
     arguments: [{ name: argument, type: 'string', description: 'Name of the node.' }],
     options: [],
     description: `Remove the ${what} of this node.`,
-    run: (process, { text }) => catchFailure(process, () => destroy(process, text[argument] ?? '')),
+    run: (process, { text }) => catchPveError(process, () => destroy(process, text[argument] ?? '')),
   };
 }
 
 export const destroyMonitorCommand = command('mon', 'monid', 'monitor', destroyMonitor);
 export const destroyManagerCommand = command('mgr', 'id', 'manager', destroyManager);
-export const destroyServerCommand = command('mds', 'name', 'metadata server', destroyServer);
+export const destroyMdsCommand = command('mds', 'name', 'metadata server', destroyMds);

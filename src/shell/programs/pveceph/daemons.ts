@@ -2,10 +2,10 @@
 
 import { createManager, createMetadataServer } from '../../../simulator/ceph/daemons.ts';
 import type { CommandDeclaration, OptionDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import { pendingOption } from '../../pve-cli/pending.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { requireCeph, requireMonitors, WORKER_TIMEOUT_MS } from './words.ts';
 
 interface Daemon {
@@ -42,11 +42,11 @@ const manager: Daemon = {
   },
 };
 
-function create(process: Process, { kind, steps }: Daemon): Run {
+function create(process: Process, { kind, steps }: Daemon): ProgramRun {
   const cluster = requireCeph(process);
   const { ctx, host } = process;
   const task = { tool: 'pveceph', type: `cephcreate${kind}`, id: `${kind}.${host}` };
-  return asTask(process, task, function* (worker) {
+  return runAsTask(process, task, function* (worker) {
     yield* requireMonitors(worker, WORKER_TIMEOUT_MS);
     const own = kind === 'mds' ? cluster.metadataServers : cluster.managers;
     const service = `service 'ceph-${kind}@${host}.service'`;
@@ -64,12 +64,12 @@ function command(daemon: Daemon, options: readonly OptionDeclaration[]): Command
     arguments: [],
     options,
     description: `Make a ${daemon.kind === 'mds' ? 'metadata server' : 'manager'} on this node.`,
-    run: (process) => catchFailure(process, () => create(process, daemon)),
+    run: (process) => catchPveError(process, () => create(process, daemon)),
   };
 }
 
-export const createServerCommand = command(metadataServer, [
-  pendingOption('hotstandby', 'boolean'),
-  pendingOption('name', 'string'),
+export const createMdsCommand = command(metadataServer, [
+  unsimulatedOption('hotstandby', 'boolean'),
+  unsimulatedOption('name', 'string'),
 ]);
-export const createManagerCommand = command(manager, [pendingOption('id', 'string')]);
+export const createManagerCommand = command(manager, [unsimulatedOption('id', 'string')]);

@@ -5,9 +5,9 @@ import type { CephCluster } from '../../../simulator/ceph/types.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
 import type { Storage } from '../../../simulator/storage/types.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { removeStorages } from './pool-change.ts';
 import { requireCeph, requireMonitors, type Values } from './words.ts';
 
@@ -19,11 +19,11 @@ function storagesFor({ ctx, host }: Process, cluster: CephCluster, name: string)
   );
 }
 
-function* destroy(process: Process, { name = '', ...values }: Values): Run {
+function* destroy(process: Process, { name = '', ...values }: Values): ProgramRun {
   const cluster = requireCeph(process);
   yield* requireMonitors(process);
   if (!cluster.fileSystems.includes(name)) fail(`no such cephfs '${name}'`);
-  return yield* asTask(process, { tool: 'pveceph', type: 'cephdestroyfs', id: name }, function* (worker) {
+  return yield* runAsTask(process, { tool: 'pveceph', type: 'cephdestroyfs', id: name }, function* (worker) {
     const { ctx, err } = worker;
     if (values['remove-storages'] === '1') {
       const storages = storagesFor(worker, cluster, name);
@@ -61,5 +61,5 @@ export const destroyFileSystemCommand: CommandDeclaration = {
     { name: 'remove-storages', type: 'boolean', description: 'Take out the entries of its storages too.' },
   ],
   description: 'Take a CephFS away that no metadata server is left for.',
-  run: (process, { text }) => catchFailure(process, () => destroy(process, text)),
+  run: (process, { text }) => catchPveError(process, () => destroy(process, text)),
 };

@@ -2,9 +2,9 @@
 import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
 import { writeFile } from '../../files.ts';
 import { NotSimulated } from '../../not-simulated.ts';
-import { type CommandDeclaration, refuseUnlessIn } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import type { Process, Run } from '../../types.ts';
+import { type CommandDeclaration, enumValidator } from '../../pve-cli/declaration.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { aptChange } from '../apt/apt-change.ts';
 import type { AptStyle } from '../apt/apt-style.ts';
 import { aptUpdate } from '../apt/apt-update.ts';
@@ -33,7 +33,7 @@ Signed-By: /usr/share/keyrings/proxmox-archive-keyring.gpg
 `;
 }
 
-function* install(process: Process, { repository = 'enterprise', version }: Values): Run {
+function* install(process: Process, { repository = 'enterprise', version }: Values): ProgramRun {
   const { ctx, host, out, err } = process;
   if (!isPveAtLeast(ctx.world.os[host], '9')) throw new NotSimulated('install before Proxmox VE 9');
   if (version === 'tentacle') throw new NotSimulated('install --version tentacle');
@@ -67,16 +67,16 @@ export const installCommand: CommandDeclaration = {
     {
       name: 'repository',
       type: 'string',
-      refuse: refuseUnlessIn(['enterprise', 'no-subscription', 'test', 'manual']),
+      refuse: enumValidator(['enterprise', 'no-subscription', 'test', 'manual']),
       description: 'Source of the packages. The default, enterprise, needs a subscription.',
     },
     {
       name: 'version',
       type: 'string',
-      refuse: refuseUnlessIn(['squid', 'tentacle']),
+      refuse: enumValidator(['squid', 'tentacle']),
       description: 'Release of Ceph. The default is squid.',
     },
   ],
   description: 'Install the Ceph packages on this node.',
-  run: (process, { text }) => catchFailure(process, () => install(process, text)),
+  run: (process, { text }) => catchPveError(process, () => install(process, text)),
 };

@@ -4,12 +4,12 @@ import { osdUnit } from '../../../simulator/ceph/osd-units.ts';
 import { stopUnit } from '../../../simulator/os/units.ts';
 import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { requireCeph, requireMonitors, WORKER_TIMEOUT_MS } from './words.ts';
 
-function* destroy(process: Process, id: number, isWiped: boolean): Run {
+function* destroy(process: Process, id: number, isWiped: boolean): ProgramRun {
   const cluster = requireCeph(process);
   const { ctx, host } = process;
   yield* requireMonitors(process);
@@ -18,7 +18,7 @@ function* destroy(process: Process, id: number, isWiped: boolean): Run {
   if (osd.isIn) fail('osd is in use (in == 1)');
   if (osd.isUp) fail('osd is still running (up == 1)');
   const name = `osd.${id}`;
-  return yield* asTask(process, { tool: 'pveceph', type: 'cephdestroyosd', id: name }, function* (worker) {
+  return yield* runAsTask(process, { tool: 'pveceph', type: 'cephdestroyosd', id: name }, function* (worker) {
     yield* requireMonitors(worker, WORKER_TIMEOUT_MS);
     worker.out(`destroy OSD ${name}\n`);
     stopUnit(ctx, host, osdUnit(id));
@@ -40,5 +40,5 @@ export const destroyOsdCommand: CommandDeclaration = {
   options: [{ name: 'cleanup', type: 'boolean', description: 'Free its disk as well.' }],
   description: 'Remove an OSD that is out and stopped.',
   run: (process, { text }) =>
-    catchFailure(process, () => destroy(process, Number(text.osdid), text.cleanup === '1')),
+    catchPveError(process, () => destroy(process, Number(text.osdid), text.cleanup === '1')),
 };

@@ -10,9 +10,9 @@ import { clockText, dateText, offsetText, wallTime } from '../../../simulator/os
 import { addressIn } from '../../../simulator/replication/traffic.ts';
 import type { ApiObject } from '../../api/schema.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
-import type { Process, Run } from '../../types.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { unitUsage } from '../systemd/unit-usage.ts';
 import { requireCeph, requireMonitors } from './words.ts';
 
@@ -74,7 +74,7 @@ function deviceOf({ ctx, host }: Process, { id, device, madeAtMs = 0 }: Osd) {
   };
 }
 
-function* details(process: Process, parameters: Parameters): Run {
+function* details(process: Process, parameters: Parameters): ProgramRun {
   const { osdid, verbose } = parameters.text;
   const cluster = requireCeph(process);
   const { ctx, host } = process;
@@ -112,5 +112,5 @@ export const osdDetailsCommand: CommandDeclaration = {
   options: [{ name: 'verbose', type: 'boolean', description: 'Everything, as JSON.' }],
   hasFormatOptions: true,
   description: 'Show an OSD, its process and its disk.',
-  run: (process, parameters) => catchFailure(process, () => details(process, parameters)),
+  run: (process, parameters) => catchPveError(process, () => details(process, parameters)),
 };

@@ -3,15 +3,15 @@ import { removePool } from '../../../simulator/ceph/settings.ts';
 import type { CephCluster, Pool } from '../../../simulator/ceph/types.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, Failure, fail } from '../../pve-cli/failure.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail, PveError } from '../../pve-cli/failure.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { applySetting } from '../ceph/pool-setting.ts';
 import { removeStorage } from '../pvesm/define.ts';
 import { poolOptions } from './pool.ts';
 import { requireCeph, requireMonitors, type Values, WORKER_TIMEOUT_MS } from './words.ts';
 
-/** @throws Failure with the monitors' error message if the pool does not exist */
+/** @throws PveError with the monitors' error message if the pool does not exist */
 export function requirePool(cluster: CephCluster, name: string): Pool {
   const pool = cluster.pools.find((other) => other.name === name);
   return pool ?? fail(`error with 'osd pool get': mon_cmd failed - unrecognized pool '${name}'`);
@@ -33,9 +33,9 @@ function inOrder(settings: Values): readonly (readonly [string, string])[] {
   return Object.entries(settings).toSorted(([a], [b]) => (rank(a) < rank(b) ? -1 : 1));
 }
 
-function* set(process: Process, { name = '', ...settings }: Values): Run {
+function* set(process: Process, { name = '', ...settings }: Values): ProgramRun {
   const cluster = requireCeph(process);
-  return yield* asTask(process, { tool: 'pveceph', type: 'cephsetpool', id: name }, function* (worker) {
+  return yield* runAsTask(process, { tool: 'pveceph', type: 'cephsetpool', id: name }, function* (worker) {
     yield* requireMonitors(worker);
     const before = propertiesOf(requirePool(cluster, name));
     const refused: string[] = [];
@@ -57,13 +57,13 @@ function* set(process: Process, { name = '', ...settings }: Values): Run {
 }
 
 /** Removes storages from storage.cfg. Continues after an error and fails at the end. */
-export function* removeStorages(worker: Process, ids: readonly string[]): Run {
+export function* removeStorages(worker: Process, ids: readonly string[]): ProgramRun {
   let hasFailed = false;
   for (const id of ids) {
     try {
       yield* removeStorage(worker, id);
     } catch (error) {
-      if (!(error instanceof Failure)) throw error;
+      if (!(error instanceof PveError)) throw error;
       worker.err(`failed to remove storage '${id}': ${error.message}\n`);
       hasFailed = true;
     }
@@ -72,49 +72,53 @@ export function* removeStorages(worker: Process, ids: readonly string[]): Run {
   return 0;
 }
 
-function* destroy(process: Process, { name = '', ...values }: Values): Run {
+function* destroy(process: Process, { name = '', ...values }: Values): ProgramRun {
   const cluster = requireCeph(process);
   const { ctx, host } = process;
-  return yield* asTask(process, { tool: 'pveceph', type: 'cephdestroypool', id: name }, function* (worker) {
-    const storages = storagesOf(ctx.world, host)
-      .filter(({ type, properties }) => type === 'rbd' && (properties.pool ?? 'rbd') === name)
-      .map(({ id }) => id);
-    yield* requireMonitors(worker, WORKER_TIMEOUT_MS);
-    const isInUse = Object.values(cluster.images).some((image) => image.pool === name);
-    for (const id of values.force === '1' ? [] : storages) {
-      worker.out(`checking storage '${id}' for RBD images..\n`);
-      if (isInUse) fail(`ceph pool '${name}' still in use by storage '${id}'`);
-    }
-    requirePool(cluster, name);
-    if (isInUse) fail(`pveceph pool destroy: with disks of guests in the pool: not simulated yet`);
-    if (cluster.fileSystems.some((fs) => [`${fs}_data`, `${fs}_metadata`].includes(name))) {
-      fail(`error with 'osd pool delete': mon_cmd failed - pool '${name}' is in use by CephFS`);
-    }
-    removePool(ctx, cluster, name);
-    return values.remove_storages === '1' ? yield* removeStorages(worker, storages) : 0;
-  });
+  return yield* runAsTask(
+    process,
+    { tool: 'pveceph', type: 'cephdestroypool', id: name },
+    function* (worker) {
+      const storages = storagesOf(ctx.world, host)
+        .filter(({ type, properties }) => type === 'rbd' && (properties.pool ?? 'rbd') === name)
+        .map(({ id }) => id);
+      yield* requireMonitors(worker, WORKER_TIMEOUT_MS);
+      const isInUse = Object.values(cluster.images).some((image) => image.pool === name);
+      for (const id of values.force === '1' ? [] : storages) {
+        worker.out(`checking storage '${id}' for RBD images..\n`);
+        if (isInUse) fail(`ceph pool '${name}' still in use by storage '${id}'`);
+      }
+      requirePool(cluster, name);
+      if (isInUse) fail(`pveceph pool destroy: with disks of guests in the pool: not simulated yet`);
+      if (cluster.fileSystems.some((fs) => [`${fs}_data`, `${fs}_metadata`].includes(name))) {
+        fail(`error with 'osd pool delete': mon_cmd failed - pool '${name}' is in use by CephFS`);
+      }
+      removePool(ctx, cluster, name);
+      return values.remove_storages === '1' ? yield* removeStorages(worker, storages) : 0;
+    },
+  );
 }
 
-const OWNER = 'PVE::API2::Ceph::Pool';
+const API_MODULE = 'PVE::API2::Ceph::Pool';
 const nameArgument = { name: 'name', type: 'string', description: 'Name of the pool.' } as const;
 
 export const setPoolCommand: CommandDeclaration = {
   words: ['pool', 'set'],
-  implementedBy: OWNER,
+  implementedBy: API_MODULE,
   arguments: [nameArgument],
   options: poolOptions,
   description: 'Change what a pool is set to.',
-  run: (process, { text }) => catchFailure(process, () => set(process, text)),
+  run: (process, { text }) => catchPveError(process, () => set(process, text)),
 };
 
 export const destroyPoolCommand: CommandDeclaration = {
   words: ['pool', 'destroy'],
-  implementedBy: OWNER,
+  implementedBy: API_MODULE,
   arguments: [nameArgument],
   options: [
     { name: 'force', type: 'boolean', description: 'Do not look for disks of guests first.' },
     { name: 'remove_storages', type: 'boolean', description: 'Take out the entries of its storages too.' },
   ],
   description: 'Take a pool away, and all that lies in it.',
-  run: (process, { text }) => catchFailure(process, () => destroy(process, text)),
+  run: (process, { text }) => catchPveError(process, () => destroy(process, text)),
 };

@@ -4,9 +4,9 @@ import { availableBytes, usedBytes } from '../../../simulator/ceph/space.ts';
 import type { CephCluster, Pool } from '../../../simulator/ceph/types.ts';
 import type { ApiObject } from '../../api/schema.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure } from '../../pve-cli/failure.ts';
+import { catchPveError } from '../../pve-cli/failure.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
-import type { Process, Run } from '../../types.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { requirePool } from './pool-change.ts';
 import { requireCeph, requireMonitors } from './words.ts';
 
@@ -40,7 +40,7 @@ function statisticsOf(cluster: CephCluster, pool: Pool, nowMs: number): ApiObjec
   };
 }
 
-function* get(process: Process, parameters: Parameters): Run {
+function* get(process: Process, parameters: Parameters): ProgramRun {
   const { name = '', verbose } = parameters.text;
   const cluster = requireCeph(process);
   yield* requireMonitors(process);
@@ -67,5 +67,5 @@ export const getPoolCommand: CommandDeclaration = {
   options: [{ name: 'verbose', type: 'boolean', description: 'Also what lies in it.' }],
   hasFormatOptions: true,
   description: 'Show what a pool is set to.',
-  run: (process, parameters) => catchFailure(process, () => get(process, parameters)),
+  run: (process, parameters) => catchPveError(process, () => get(process, parameters)),
 };

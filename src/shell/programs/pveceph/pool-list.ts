@@ -1,5 +1,5 @@
 /** `pveceph pool ls`. */
-import { leastPgCount, optimalPgCount } from '../../../simulator/ceph/autoscale.ts';
+import { minPgCount, optimalPgCount } from '../../../simulator/ceph/autoscale.ts';
 import { availableBytes, usedBytes } from '../../../simulator/ceph/space.ts';
 import type { CephCluster, Pool } from '../../../simulator/ceph/types.ts';
 import {
@@ -13,9 +13,9 @@ import {
   titled,
 } from '../../api/schema.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure } from '../../pve-cli/failure.ts';
+import { catchPveError } from '../../pve-cli/failure.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
-import type { Process, Run } from '../../types.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { requireCeph, requireMonitors } from './words.ts';
 
 /** Listed in column order. */
@@ -42,7 +42,7 @@ function rowOf(cluster: CephCluster, pool: Pool, nowMs: number): ApiObject {
     size,
     min_size: minSize,
     pg_num: pgCount,
-    pg_num_min: leastPgCount(cluster, pool),
+    pg_num_min: minPgCount(cluster, pool),
     pg_num_final: optimalPgCount(cluster, pool),
     pg_autoscale_mode: autoscale,
     crush_rule_name: 'replicated_rule',
@@ -51,7 +51,7 @@ function rowOf(cluster: CephCluster, pool: Pool, nowMs: number): ApiObject {
   };
 }
 
-function* list(process: Process, parameters: Parameters): Run {
+function* list(process: Process, parameters: Parameters): ProgramRun {
   const cluster = requireCeph(process);
   yield* requireMonitors(process);
   const rows = cluster.pools.map((pool) => rowOf(cluster, pool, process.ctx.nowMs));
@@ -67,5 +67,5 @@ export const listPoolsCommand: CommandDeclaration = {
   options: [],
   hasFormatOptions: true,
   description: 'List the pools.',
-  run: (process, parameters) => catchFailure(process, () => list(process, parameters)),
+  run: (process, parameters) => catchPveError(process, () => list(process, parameters)),
 };

@@ -5,32 +5,32 @@ import type { PoolSettings } from '../../../simulator/ceph/types.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
 import {
   type CommandDeclaration,
+  enumValidator,
   type ParameterDeclaration,
-  refuseUnlessIn,
 } from '../../pve-cli/declaration.ts';
-import { catchFailure, Failure, fail } from '../../pve-cli/failure.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail, PveError } from '../../pve-cli/failure.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { APPLICATIONS, MODES } from '../ceph/pool-setting.ts';
 import { addStorage } from '../pvesm/define.ts';
 import { STORAGE_ID } from '../pvesm/words.ts';
-import { copiesOptions, requireCeph, requireMonitors, type Values } from './words.ts';
+import { replicaOptions, requireCeph, requireMonitors, type Values } from './words.ts';
 
 /** Prints one "applying" line for each setting of a new pool. */
-export function tellSettings({ out }: Process, name: string, settings: Values): void {
+export function printPoolSettings({ out }: Process, name: string, settings: Values): void {
   for (const [key, value] of Object.entries(settings)) out(`pool ${name}: applying ${key} = ${value}\n`);
 }
 
 /**
- * The settings of a new pool, with defaults filled in. `told` holds them as they are printed: `size` first, because
+ * The settings of a new pool, with defaults filled in. `loggedSettings` holds them as they are printed: `size` first, because
  * setting it changes `min_size`.
  */
-function settingsOf(values: Values): { readonly told: Values; readonly settings: PoolSettings } {
+function settingsOf(values: Values): { readonly loggedSettings: Values; readonly settings: PoolSettings } {
   const { size = '3', min_size: minSize = '2', pg_num: pgCount = '128' } = values;
   const application = APPLICATIONS.find((word) => word === values.application) ?? 'rbd';
   const autoscale = MODES.find((word) => word === values.pg_autoscale_mode) ?? 'warn';
   return {
-    told: { size, application, min_size: minSize, pg_autoscale_mode: autoscale, pg_num: pgCount },
+    loggedSettings: { size, application, min_size: minSize, pg_autoscale_mode: autoscale, pg_num: pgCount },
     settings: {
       size: Number(size),
       minSize: Number(minSize),
@@ -41,16 +41,16 @@ function settingsOf(values: Values): { readonly told: Values; readonly settings:
   };
 }
 
-function* addAsStorage(worker: Process, name: string): Run {
+function* addAsStorage(worker: Process, name: string): ProgramRun {
   try {
     return yield* addStorage(worker, 'rbd', name, { content: 'rootdir,images', krbd: '0', pool: name });
   } catch (error) {
-    if (!(error instanceof Failure)) throw error;
+    if (!(error instanceof PveError)) throw error;
     return fail(`adding PVE storage for ceph pool '${name}' failed: ${error.message}`);
   }
 }
 
-function* createPoolHere(process: Process, { name = '', ...values }: Values): Run {
+function* runCreatePool(process: Process, { name = '', ...values }: Values): ProgramRun {
   if (!isWritable(process.ctx.world, process.host)) fail('cluster not ready - no quorum?');
   const cluster = requireCeph(process);
   yield* requireMonitors(process);
@@ -58,9 +58,9 @@ function* createPoolHere(process: Process, { name = '', ...values }: Values): Ru
   if (isStorage && !STORAGE_ID.test(name)) {
     fail('pool name contains characters which are illegal for storage naming');
   }
-  return yield* asTask(process, { tool: 'pveceph', type: 'cephcreatepool', id: name }, function* (worker) {
-    const { told, settings } = settingsOf(values);
-    tellSettings(worker, name, told);
+  return yield* runAsTask(process, { tool: 'pveceph', type: 'cephcreatepool', id: name }, function* (worker) {
+    const { loggedSettings, settings } = settingsOf(values);
+    printPoolSettings(worker, name, loggedSettings);
     // The monitors report success if the pool already exists; the settings are then applied to it.
     if (cluster.pools.some((pool) => pool.name === name)) changePool(worker.ctx, cluster, name, settings);
     else createPool(worker.ctx, cluster, { name, ...settings });
@@ -70,12 +70,12 @@ function* createPoolHere(process: Process, { name = '', ...values }: Values): Ru
 
 /** Options shared by `pool create` and `pool set`. */
 export const poolOptions: readonly ParameterDeclaration[] = [
-  { name: 'application', type: 'string', refuse: refuseUnlessIn(APPLICATIONS), description: 'Who uses it.' },
-  ...copiesOptions,
+  { name: 'application', type: 'string', refuse: enumValidator(APPLICATIONS), description: 'Who uses it.' },
+  ...replicaOptions,
   {
     name: 'pg_autoscale_mode',
     type: 'string',
-    refuse: refuseUnlessIn(MODES),
+    refuse: enumValidator(MODES),
     description: 'Whether Ceph chooses the number of placement groups.',
   },
   { name: 'pg_num', type: 'integer', minimum: 1, maximum: 32_768, description: 'Placement groups.' },
@@ -90,5 +90,5 @@ export const createPoolCommand: CommandDeclaration = {
     ...poolOptions,
   ],
   description: 'Make a pool.',
-  run: (process, { text }) => catchFailure(process, () => createPoolHere(process, text)),
+  run: (process, { text }) => catchPveError(process, () => runCreatePool(process, text)),
 };

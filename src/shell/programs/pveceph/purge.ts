@@ -4,8 +4,8 @@
  */
 import type { CephCluster } from '../../../simulator/ceph/types.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { requireCeph, requireMonitors } from './words.ts';
 
 function stepsBefore(
@@ -21,7 +21,7 @@ function stepsBefore(
   ];
 }
 
-function* purge(process: Process): Run {
+function* purge(process: Process): ProgramRun {
   const cluster = requireCeph(process);
   yield* requireMonitors(process);
   const steps = stepsBefore(cluster, process.host);
@@ -38,5 +38,5 @@ export const purgeCommand: CommandDeclaration = {
     { name: 'logs', type: 'boolean', description: 'Also the logs.' },
   ],
   description: 'Take all that is of Ceph off this node.',
-  run: (process) => catchFailure(process, () => purge(process)),
+  run: (process) => catchPveError(process, () => purge(process)),
 };

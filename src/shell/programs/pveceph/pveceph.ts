@@ -1,13 +1,13 @@
 /** `pveceph`: Ceph on the nodes of Proxmox VE. */
 import { type CommandDeclaration, withAliases } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
 import { toolProgram } from '../../pve-cli/tool.ts';
-import type { Process, Program, Run } from '../../types.ts';
+import type { Process, Program, ProgramRun } from '../../types.ts';
 import { connect } from '../ceph/connect.ts';
 import { statusText } from '../ceph/status.ts';
 import { createMonitorCommand, createOsdCommand, initCommand } from './create.ts';
-import { destroyManagerCommand, destroyMonitorCommand, destroyServerCommand } from './daemon-destroy.ts';
-import { createManagerCommand, createServerCommand } from './daemons.ts';
+import { destroyManagerCommand, destroyMdsCommand, destroyMonitorCommand } from './daemon-destroy.ts';
+import { createManagerCommand, createMdsCommand } from './daemons.ts';
 import { createFileSystemCommand } from './file-system.ts';
 import { destroyFileSystemCommand } from './file-system-destroy.ts';
 import { installCommand } from './install.ts';
@@ -24,7 +24,7 @@ import { requireCeph } from './words.ts';
 /** Timeout that `pveceph status` applies to `ceph -s`. */
 const STATUS_TIMEOUT_MS = 15_000;
 
-function* status(process: Process): Run {
+function* status(process: Process): ProgramRun {
   requireCeph(process);
   const cluster = yield* connect(process, STATUS_TIMEOUT_MS);
   if (cluster === undefined) fail("command 'ceph -s' failed: got timeout");
@@ -38,7 +38,7 @@ const statusCommand: CommandDeclaration = {
   arguments: [],
   options: [],
   description: 'Show the state of Ceph, as ceph -s does.',
-  run: (process) => catchFailure(process, () => status(process)),
+  run: (process) => catchPveError(process, () => status(process)),
 };
 
 /** `createmon` is an older name of `mon create`. */
@@ -58,8 +58,8 @@ export const pveceph: Program = toolProgram(
       [
         createFileSystemCommand,
         destroyFileSystemCommand,
-        createServerCommand,
-        destroyServerCommand,
+        createMdsCommand,
+        destroyMdsCommand,
         createManagerCommand,
         destroyManagerCommand,
         createMonitorCommand,

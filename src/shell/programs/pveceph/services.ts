@@ -1,11 +1,11 @@
 /** `pveceph start` and `pveceph stop`: the services of Ceph on this node. */
 import { isOsdUnit } from '../../../simulator/ceph/osd-units.ts';
 import { startUnit, stopUnit } from '../../../simulator/os/units.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { requireCeph } from './words.ts';
 
 const SERVICE = /^(ceph|mon|mds|osd|mgr)(\.[a-zA-Z0-9]([a-zA-Z0-9-]*[a-zA-Z0-9])?)?$/;
@@ -26,11 +26,11 @@ function unitsOf({ ctx, host }: Process, verb: string, service: string): readonl
     : [unit];
 }
 
-function change(process: Process, verb: 'start' | 'stop', service: string): Run {
+function change(process: Process, verb: 'start' | 'stop', service: string): ProgramRun {
   requireCeph(process);
   const { ctx, host } = process;
-  return asTask(process, { tool: 'pveceph', type: `srv${verb}`, id: service }, () =>
-    immediate(() => {
+  return runAsTask(process, { tool: 'pveceph', type: `srv${verb}`, id: service }, () =>
+    syncProgram(() => {
       for (const unit of unitsOf(process, verb, service)) {
         (verb === 'stop' ? stopUnit : startUnit)(ctx, host, unit);
       }
@@ -53,7 +53,7 @@ function command(verb: 'start' | 'stop'): CommandDeclaration {
       },
     ],
     description: `${verb === 'stop' ? 'Stop' : 'Start'} services of Ceph on this node.`,
-    run: (process, { text }) => catchFailure(process, () => change(process, verb, text.service ?? 'ceph')),
+    run: (process, { text }) => catchPveError(process, () => change(process, verb, text.service ?? 'ceph')),
   };
 }
 

@@ -42,7 +42,7 @@ export function* requireMonitors(
 }
 
 const copies = { type: 'integer', minimum: 1, maximum: 7 } as const;
-export const copiesOptions: readonly ParameterDeclaration[] = [
+export const replicaOptions: readonly ParameterDeclaration[] = [
   { ...copies, name: 'min_size', description: 'Copies that reading and writing need.' },
   { ...copies, name: 'size', description: 'Copies of each object.' },
 ];

@@ -3,7 +3,7 @@
 import { fail } from '../../pve-cli/failure.ts';
 import type { Resume, ShellContext, Wait } from '../../types.ts';
 import { type KnownNode, type Links, nodesOf, withNode } from './cluster-config.ts';
-import { requireClusterConf, requireQuorum, tellCluster, writeClusterConf } from './cluster-files.ts';
+import { logClusterNotice, requireClusterConf, requireQuorum, writeClusterConf } from './cluster-files.ts';
 
 export interface JoinRequest {
   readonly name: string;
@@ -44,7 +44,7 @@ function requireFreeAddresses(links: Links, nodes: readonly KnownNode[], name: s
  * Adds the node and returns the new corosync.conf.
  * @throws Failure with the reason why the cluster rejects it
  */
-export function* enterNode(
+export function* addNodeToCluster(
   ctx: ShellContext,
   host: string,
   request: JoinRequest,
@@ -66,7 +66,7 @@ export function* enterNode(
   const links = isFallback ? { 0: { address: request.fallbackAddress } } : request.links;
   requireSameLinks(links, clusterLinks);
   requireFreeAddresses(links, nodes, request.name);
-  tellCluster(ctx, host, 'pvedaemon', `adding node ${request.name} to cluster`);
+  logClusterNotice(ctx, host, 'pvedaemon', `adding node ${request.name} to cluster`);
   const updated = withNode(conf, { name: request.name, links, nodeId: request.nodeId, votes: request.votes });
   yield* writeClusterConf(ctx, host, updated);
   return updated;

@@ -7,15 +7,15 @@ import { discardDatabase } from '../../../simulator/pmxcfs/daemon.ts';
 import { hostAddress } from '../../../simulator/pmxcfs/host-address.ts';
 import { isBelowMountPoint } from '../../../simulator/pmxcfs/paths.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, Failure, fail } from '../../pve-cli/failure.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Resume, Run, Wait } from '../../types.ts';
-import { enterNode, type JoinRequest } from './add-node.ts';
+import { catchPveError, fail, PveError } from '../../pve-cli/failure.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
+import { addNodeToCluster, type JoinRequest } from './add-node.ts';
 import { webFingerprint } from './certificate.ts';
 import { AUTHKEY, permitRootLogin, writeLocalFile } from './cluster-files.ts';
 import { requireJoinable } from './join-checks.ts';
 import { LINK_OPTION, linksOf, NODE_ID_OPTION, numberOf } from './link-options.ts';
-import { contact } from './remote.ts';
+import { connectToService } from './remote.ts';
 import { writeNodeFiles } from './updatecerts.ts';
 
 /** Simulated duration of each step on a typical server. */
@@ -39,7 +39,7 @@ function* logIn(
 ): Generator<Wait, string, Resume> {
   const { ctx } = process;
   process.out(`Establishing API connection with host '${target}'\n`);
-  const answer = contact(process, target, 'pveproxy');
+  const answer = connectToService(process, target, 'pveproxy');
   yield { for: 'time', ms: LOGIN_MS };
   if (!answer.ok) return fail(connectionFailure(target, answer.failure));
   const real = webFingerprint(ctx.world, answer.host);
@@ -83,18 +83,18 @@ function* requestJoin(
   target: string,
   request: JoinRequest,
 ): Generator<Wait, string, Resume> {
-  const answer = contact(process, target, 'pveproxy');
+  const answer = connectToService(process, target, 'pveproxy');
   if (!answer.ok) return fail(connectionFailure(target, answer.failure));
   try {
-    return yield* enterNode(process.ctx, answer.host, request);
+    return yield* addNodeToCluster(process.ctx, answer.host, request);
   } catch (error) {
-    if (!(error instanceof Failure)) throw error;
+    if (!(error instanceof PveError)) throw error;
     return fail(`An error occurred on the cluster node: ${error.message}\nCluster join aborted!`);
   }
 }
 
 /** Replaces this node's key, database and corosync.conf with the cluster's, then restarts the services. */
-function* takeOver(process: Process, member: string, conf: string): Run {
+function* adoptClusterConfig(process: Process, member: string, conf: string): ProgramRun {
   const { ctx, host } = process;
   const seconds = Math.floor((ctx.world.kernel.startEpochMs + ctx.nowMs) / 1000);
   const authkey = ctx.world.os[member]?.files[AUTHKEY]?.content ?? '';
@@ -116,7 +116,7 @@ function* takeOver(process: Process, member: string, conf: string): Run {
   return 0;
 }
 
-function* waitForQuorum(process: Process): Run {
+function* waitForQuorum(process: Process): ProgramRun {
   const isReady = () => isWritable(process.ctx.world, process.host);
   if (isReady()) return 0;
   process.out('waiting for quorum...');
@@ -125,7 +125,7 @@ function* waitForQuorum(process: Process): Run {
   return 0;
 }
 
-function* add(process: Process, parameters: Parameters): Run {
+function* add(process: Process, parameters: Parameters): ProgramRun {
   const { host } = process;
   const target = parameters.text.hostname ?? '';
   if (isPveAtLeast(process.ctx.world.os[host], '8') && isBelowMountPoint(process.cwd)) {
@@ -133,12 +133,12 @@ function* add(process: Process, parameters: Parameters): Run {
   }
   const password = yield* process.ask(`Please enter superuser (root) password for '${target}': `, true);
   const task = { tool: 'pvecm', type: 'clusterjoin', id: '' };
-  return yield* asTask(process, task, (worker) =>
+  return yield* runAsTask(process, task, (worker) =>
     join({ ...worker, err: process.err }, parameters, target, password ?? ''),
   );
 }
 
-function* join(process: Process, parameters: Parameters, target: string, password: string): Run {
+function* join(process: Process, parameters: Parameters, target: string, password: string): ProgramRun {
   const { host } = process;
   const request = requestOf(process, parameters);
   requireJoinable(process, request.links, request.isForced);
@@ -154,7 +154,7 @@ function* join(process: Process, parameters: Parameters, target: string, passwor
   yield { for: 'time', ms: REQUEST_MS };
   const conf = yield* requestJoin(process, target, request);
   process.out('Join request OK, finishing setup locally\n');
-  yield* takeOver(process, member, conf);
+  yield* adoptClusterConfig(process, member, conf);
   yield* waitForQuorum(process);
   yield* writeNodeFiles(process, true);
   process.out('generated new node certificate, restart pveproxy and pvedaemon services\n');
@@ -192,5 +192,5 @@ export const addCommand: CommandDeclaration = {
     { name: 'votes', type: 'integer', minimum: 0, description: 'Votes of this node.' },
   ],
   description: 'Make this node a member of the cluster the given host belongs to.',
-  run: (process, parameters) => catchFailure(process, () => add(process, parameters)),
+  run: (process, parameters) => catchPveError(process, () => add(process, parameters)),
 };

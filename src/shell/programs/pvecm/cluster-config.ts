@@ -63,7 +63,7 @@ function freeNodeId(root: ConfSection): number {
   return id;
 }
 
-function raised(root: ConfSection): string {
+function formatWithNextVersion(root: ConfSection): string {
   const totem = ensureSection(root, 'totem');
   totem.values.config_version = String(Number(totem.values.config_version ?? 0) + 1);
   return formatConf(root);
@@ -116,13 +116,13 @@ export function withNode(text: string, node: NewNode): string {
   const root = parseConf(text);
   dropNode(root, node.name);
   pushNode(root, node);
-  return raised(root);
+  return formatWithNextVersion(root);
 }
 
 export function withoutNode(text: string, name: string): string {
   const root = parseConf(text);
   dropNode(root, name);
-  return raised(root);
+  return formatWithNextVersion(root);
 }
 
 /** Adds the QDevice. With ffsplit it has one vote; with lms it implicitly has the number of nodes minus one. */
@@ -131,12 +131,12 @@ export function withDevice(text: string, host: string, algorithm: 'ffsplit' | 'l
   const device = ensureSection(ensureSection(root, 'quorum'), 'device');
   device.values = { model: 'net', ...(algorithm === 'ffsplit' ? { votes: '1' } : {}) };
   ensureSection(device, 'net').values = { algorithm, host, tls: 'on' };
-  return raised(root);
+  return formatWithNextVersion(root);
 }
 
 export function withoutDevice(text: string): string {
   const root = parseConf(text);
   const quorum = ensureSection(root, 'quorum');
   quorum.sections = quorum.sections.filter(({ name }) => name !== 'device');
-  return raised(root);
+  return formatWithNextVersion(root);
 }

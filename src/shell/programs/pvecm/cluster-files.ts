@@ -5,7 +5,7 @@ import { placeFile } from '../../../simulator/os/files/local-space.ts';
 import { parentOf } from '../../../simulator/os/files/paths.ts';
 import { makeDirectories } from '../../../simulator/os/files/put-file.ts';
 import { SSHD_CONFIG } from '../../../simulator/os/network/sshd.ts';
-import { restartUnit, takePid } from '../../../simulator/os/units.ts';
+import { allocatePid, restartUnit } from '../../../simulator/os/units.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
 import { writeClusterLog } from '../../../simulator/pmxcfs/cluster-log.ts';
 import { clusterFileSystem } from '../../../simulator/pmxcfs/filesystem.ts';
@@ -58,10 +58,10 @@ export function* writeClusterConf(
 }
 
 /** Writes a notice to the cluster log under the process name `tag` and a new PID. */
-export function tellCluster(ctx: ShellContext, host: string, tag: string, message: string): void {
+export function logClusterNotice(ctx: ShellContext, host: string, tag: string, message: string): void {
   const os = ctx.world.os[host];
   if (os === undefined) return;
-  writeClusterLog(ctx, host, { tag, priority: 5, pid: takePid(os), user: 'root@pam', message });
+  writeClusterLog(ctx, host, { tag, priority: 5, pid: allocatePid(os), user: 'root@pam', message });
 }
 
 /** Writes a root-owned file outside /etc/pve, creating its parent directories. */

@@ -10,17 +10,17 @@ export function emptySection(): ConfSection {
   return { values: {}, sections: [] };
 }
 
-function changeable(read: ConfigSection): ConfSection {
+function toMutable(read: ConfigSection): ConfSection {
   return {
     values: Object.fromEntries(read.values.map(({ key, value }) => [key, value])),
-    sections: read.sections.map((child) => ({ name: child.name, section: changeable(child) })),
+    sections: read.sections.map((child) => ({ name: child.name, section: toMutable(child) })),
   };
 }
 
 /** Reads a corosync.conf; comments are dropped. A file corosync cannot read gives an empty tree. */
 export function parseConf(text: string): ConfSection {
   const tree = parseConfigText(text);
-  return tree.ok ? changeable(tree.root) : emptySection();
+  return tree.ok ? toMutable(tree.root) : emptySection();
 }
 
 /** Orders sections of the same kind: nodes by name, interfaces by link number. */
@@ -28,12 +28,12 @@ function sortKey(section: ConfSection): string {
   return section.values.name ?? (section.values.linknumber ?? '').padStart(4, '0');
 }
 
-function readable(name: string, { values, sections }: ConfSection): ConfigSection {
+function toConfigSection(name: string, { values, sections }: ConfSection): ConfigSection {
   const sorted = sections.toSorted((a, b) => (sortKey(a.section) < sortKey(b.section) ? -1 : 1));
   return {
     name,
     values: Object.entries(values).map(([key, value]) => ({ key, value })),
-    sections: sorted.map((child) => readable(child.name, child.section)),
+    sections: sorted.map((child) => toConfigSection(child.name, child.section)),
   };
 }
 
@@ -41,7 +41,7 @@ function readable(name: string, { values, sections }: ConfSection): ConfigSectio
 export function formatConf(root: ConfSection): string {
   return root.sections
     .toSorted((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0))
-    .map(({ name, section }) => `${formatSection(readable(name, section))}\n`)
+    .map(({ name, section }) => `${formatSection(toConfigSection(name, section))}\n`)
     .join('');
 }
 

@@ -3,9 +3,9 @@ import { isUnitActive, restartUnit, startUnit, stopUnit } from '../../../simulat
 import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
 import { hostAddress } from '../../../simulator/pmxcfs/host-address.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { type Links, newCluster } from './cluster-config.ts';
 import {
   AUTHKEY,
@@ -15,7 +15,7 @@ import {
   writeAuthkey,
   writeClusterConf,
 } from './cluster-files.ts';
-import { LINK_OPTION, linksOf, NODE_ID_OPTION, numberOf, refuseNodeName } from './link-options.ts';
+import { LINK_OPTION, linksOf, NODE_ID_OPTION, numberOf, validateClusterOrNodeName } from './link-options.ts';
 
 /** Simulated duration of each step on a typical server. */
 const KEYGEN_MS = 350;
@@ -24,7 +24,7 @@ const RESTART_MS = 1800;
 const TOKEN_COEFFICIENT_MS = 125;
 
 /** Generates the corosync key unless one exists. The simulated key is only a label that identifies the cluster. */
-function* generateKey(process: Process): Run {
+function* generateKey(process: Process): ProgramRun {
   const { ctx, host } = process;
   if (ctx.world.os[host]?.files[AUTHKEY] !== undefined) return 0;
   process.out('Corosync Cluster Engine Authentication key generator.\n');
@@ -42,7 +42,7 @@ function linksOrDefault(process: Process, parameters: Parameters): Links {
 }
 
 /** Applies the new configuration, as `systemctl restart corosync pve-cluster` does. */
-function* restartCluster(process: Process): Run {
+function* restartCluster(process: Process): ProgramRun {
   const { ctx, host } = process;
   if (isUnitActive(ctx.world, host, 'corosync')) stopUnit(ctx, host, 'corosync');
   startUnit(ctx, host, 'corosync');
@@ -52,17 +52,17 @@ function* restartCluster(process: Process): Run {
   return 0;
 }
 
-function* create(process: Process, parameters: Parameters): Run {
+function* create(process: Process, parameters: Parameters): ProgramRun {
   if (readClusterConf(process.ctx, process.host) !== undefined) {
     fail(`cluster config '${CLUSTER_CONF}' already exists`);
   }
   permitRootLogin(process.ctx, process.host);
   const name = parameters.text.clustername ?? '';
   const task = { tool: 'pvecm', type: 'clustercreate', id: name };
-  return yield* asTask(process, task, (worker) => writeCluster(worker, parameters));
+  return yield* runAsTask(process, task, (worker) => writeCluster(worker, parameters));
 }
 
-function* writeCluster(process: Process, parameters: Parameters): Run {
+function* writeCluster(process: Process, parameters: Parameters): ProgramRun {
   const { ctx, host } = process;
   yield* generateKey(process);
   const coefficient = numberOf(parameters, 'token-coefficient') ?? TOKEN_COEFFICIENT_MS;
@@ -88,7 +88,7 @@ export const createCommand: CommandDeclaration = {
       name: 'clustername',
       type: 'string',
       maxLength: 15,
-      refuse: refuseNodeName,
+      refuse: validateClusterOrNodeName,
       description: 'Name of the new cluster. It cannot be changed later.',
     },
   ],
@@ -105,5 +105,5 @@ export const createCommand: CommandDeclaration = {
     { name: 'votes', type: 'integer', minimum: 1, description: 'Votes of this node.' },
   ],
   description: 'Begin a new cluster with this node as its first member.',
-  run: (process, parameters) => catchFailure(process, () => create(process, parameters)),
+  run: (process, parameters) => catchPveError(process, () => create(process, parameters)),
 };

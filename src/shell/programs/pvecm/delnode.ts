@@ -1,12 +1,12 @@
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { runCfgtool } from '../corosync-tools/cfgtool.ts';
 import { nodesOf, withoutNode } from './cluster-config.ts';
-import { requireClusterConf, requireQuorum, tellCluster, writeClusterConf } from './cluster-files.ts';
-import { refuseNodeName } from './link-options.ts';
+import { logClusterNotice, requireClusterConf, requireQuorum, writeClusterConf } from './cluster-files.ts';
+import { validateClusterOrNodeName } from './link-options.ts';
 
-function* deleteNode(process: Process, name: string): Run {
+function* deleteNode(process: Process, name: string): ProgramRun {
   const { ctx, host } = process;
   if (name === host) fail('Cannot delete myself from cluster!');
   const conf = requireClusterConf(ctx, host);
@@ -15,7 +15,7 @@ function* deleteNode(process: Process, name: string): Run {
     (known) => known.name === name || Object.values(known.addresses).includes(name),
   );
   if (node === undefined) return fail(`Node/IP: ${name} is not a known host of the cluster.`);
-  tellCluster(ctx, host, 'pvecm', `deleting node ${node.name} from cluster`);
+  logClusterNotice(ctx, host, 'pvecm', `deleting node ${node.name} from cluster`);
   // Killing a powered-off node fails. As documented, the error is printed and the removal continues.
   runCfgtool(process, ['-k', String(node.nodeId)]);
   yield* writeClusterConf(ctx, host, withoutNode(conf, node.name));
@@ -29,12 +29,12 @@ export const delnodeCommand: CommandDeclaration = {
     {
       name: 'node',
       type: 'string',
-      refuse: refuseNodeName,
+      refuse: validateClusterOrNodeName,
       candidates: ({ ctx, host }) => Object.keys(ctx.world.os).filter((name) => name !== host),
       description: 'Name of the node. Switch it off first.',
     },
   ],
   options: [],
   description: 'Take another node out of the cluster configuration.',
-  run: (process, { text }) => catchFailure(process, () => deleteNode(process, text.node ?? '')),
+  run: (process, { text }) => catchPveError(process, () => deleteNode(process, text.node ?? '')),
 };

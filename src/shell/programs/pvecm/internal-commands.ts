@@ -4,13 +4,13 @@ import { normalise } from '../../../simulator/os/files/paths.ts';
 import { hostAddress } from '../../../simulator/pmxcfs/host-address.ts';
 import { isBelowMountPoint } from '../../../simulator/pmxcfs/paths.ts';
 import { addressIn } from '../../../simulator/replication/traffic.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import { enterNode } from './add-node.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { addNodeToCluster } from './add-node.ts';
 import { writeAuthkey } from './cluster-files.ts';
-import { LINK_OPTION, linksOf, NODE_ID_OPTION, numberOf, refuseNodeName } from './link-options.ts';
+import { LINK_OPTION, linksOf, NODE_ID_OPTION, numberOf, validateClusterOrNodeName } from './link-options.ts';
 
 /** Version of the join interface of pve-cluster 9. */
 const JOIN_API_VERSION = 1;
@@ -23,14 +23,16 @@ const apiver: CommandDeclaration = {
   description: 'Print the number of the join interface.',
   run: (process) => {
     process.out(`${JOIN_API_VERSION}\n`);
-    return immediate(() => 0);
+    return syncProgram(() => 0);
   },
 };
 
 const addnode: CommandDeclaration = {
   words: ['addnode'],
   implementedBy: 'PVE::API2::ClusterConfig',
-  arguments: [{ name: 'node', type: 'string', refuse: refuseNodeName, description: 'Name of the node.' }],
+  arguments: [
+    { name: 'node', type: 'string', refuse: validateClusterOrNodeName, description: 'Name of the node.' },
+  ],
   options: [
     { name: 'apiversion', type: 'integer', description: 'Join interface of the new node.' },
     { name: 'force', type: 'boolean', description: 'Go on although checks speak against it.' },
@@ -41,9 +43,9 @@ const addnode: CommandDeclaration = {
   ],
   description: 'Enter a joining node into corosync.conf (called by the join itself).',
   run: (process, parameters) =>
-    catchFailure(process, function* () {
+    catchPveError(process, function* () {
       const name = parameters.text.node ?? '';
-      yield* enterNode(process.ctx, process.host, {
+      yield* addNodeToCluster(process.ctx, process.host, {
         name,
         links: linksOf(parameters),
         fallbackAddress: parameters.text.new_node_ip ?? hostAddress(process.ctx.world, name) ?? name,
@@ -62,7 +64,7 @@ const keygen: CommandDeclaration = {
   options: [],
   description: 'Make an authentication key for corosync.',
   run: (process, { text }) =>
-    catchFailure(process, () => {
+    catchPveError(process, () => {
       const path = normalise(text.filename ?? '', process.cwd);
       if (process.ctx.world.os[process.host]?.files[path] !== undefined)
         fail(`key file '${path}' already exists`);
@@ -71,7 +73,7 @@ const keygen: CommandDeclaration = {
       process.out('Gathering 2048 bits for key from /dev/urandom.\n');
       writeAuthkey(process.ctx, process.host, path);
       process.out(`Writing corosync key to ${path}.\n`);
-      return immediate(() => 0);
+      return syncProgram(() => 0);
     }),
 };
 
@@ -99,14 +101,14 @@ const mtunnel: CommandDeclaration = {
       const network = text.migration_network;
       const address = network ? addressIn(ctx.world, host, network) : hostAddress(ctx.world, host);
       if (network && !address)
-        return catchFailure(process, () =>
+        return catchPveError(process, () =>
           fail(`could not get migration ip: no IP address configured on local node for network '${network}'`),
         );
       process.out(`ip: '${address ?? ''}'\n`);
-      return immediate(() => 0);
+      return syncProgram(() => 0);
     }
     process.out('tunnel online\n');
-    return immediate(() => 0);
+    return syncProgram(() => 0);
   },
 };
 

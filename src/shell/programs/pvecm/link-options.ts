@@ -17,7 +17,7 @@ function linkParts(value: string): { address: string; priority?: string; unknown
   return parts;
 }
 
-function refuseLink(value: string): string | undefined {
+function validateLink(value: string): string | undefined {
   const { address, priority, unknown } = linkParts(value);
   if (unknown !== undefined)
     return `invalid format - format error\n${unknown}: property is not defined in schema`;
@@ -35,7 +35,7 @@ export const LINK_OPTION: OptionDeclaration = {
   type: 'string',
   highestNumber: 7,
   valueText: '[address=]<IP> [,priority=<integer>]',
-  refuse: refuseLink,
+  refuse: validateLink,
   candidates: ({ ctx, host }) => ctx.world.hardware.hosts[host]?.nics.map((nic) => nic.address) ?? [],
   description: 'Address and priority of one corosync link of this node (n from 0 to 7).',
 };
@@ -65,7 +65,7 @@ export function numberOf({ text }: Parameters, name: string): number | undefined
 }
 
 /** Cluster and node names follow the rules of host names. */
-export function refuseNodeName(value: string): string | undefined {
+export function validateClusterOrNodeName(value: string): string | undefined {
   return /^[a-zA-Z0-9]([a-zA-Z0-9-]*[a-zA-Z0-9])?$/.test(value)
     ? undefined
     : 'invalid format - value does not look like a valid node name';

@@ -1,8 +1,8 @@
 import { enableUnit, stopUnit } from '../../../simulator/os/units.ts';
 import { quorumView } from '../../../simulator/quorum/views.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { runCfgtool } from '../corosync-tools/cfgtool.ts';
 import { hasDevice, nodesOf, withoutDevice } from './cluster-config.ts';
 import { requireClusterConf, requireQuorum, writeClusterConf } from './cluster-files.ts';
@@ -13,7 +13,7 @@ import { requireSsh } from './remote.ts';
 const CONFIG_MS = 1200;
 const NODE_MS = 400;
 
-function* remove(process: Process): Run {
+function* remove(process: Process): ProgramRun {
   const { ctx, host } = process;
   const conf = requireClusterConf(ctx, host);
   requireQuorum(ctx, host);
@@ -42,5 +42,5 @@ export const qdeviceRemoveCommand: CommandDeclaration = {
   arguments: [],
   options: [],
   description: 'Take the vote from outside away again.',
-  run: (process) => catchFailure(process, () => remove(process)),
+  run: (process) => catchPveError(process, () => remove(process)),
 };

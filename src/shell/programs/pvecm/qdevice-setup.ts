@@ -6,8 +6,8 @@ import { CERTIFICATES, QNETD_STORE } from '../../../simulator/quorum/qdevice-req
 import { createQnetdStore } from '../../../simulator/quorum/qnetd-store.ts';
 import { quorumView } from '../../../simulator/quorum/views.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import type { Process, Resume, Run, Wait } from '../../types.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { runCfgtool } from '../corosync-tools/cfgtool.ts';
 import { hasDevice, nodesOf, totemValue, withDevice } from './cluster-config.ts';
 import { requireClusterConf, requireQuorum, writeClusterConf, writeLocalFile } from './cluster-files.ts';
@@ -117,7 +117,7 @@ function requireAllOnline(process: Process, conf: string): string[] {
   return nodes;
 }
 
-function* distributeCertificates(prepared: Setup): Run {
+function* distributeCertificates(prepared: Setup): ProgramRun {
   const { process, address, witness, nodes, cluster } = prepared;
   const { ctx, host } = process;
   const authority = yield* initialiseStores(prepared);
@@ -145,7 +145,7 @@ function* distributeCertificates(prepared: Setup): Run {
   return 0;
 }
 
-function* activate({ process, address, nodes }: Setup): Run {
+function* activate({ process, address, nodes }: Setup): ProgramRun {
   const { ctx, host } = process;
   step(process, 'add QDevice to cluster configuration');
   if (hasDevice(requireClusterConf(ctx, host)))
@@ -170,7 +170,7 @@ function* activate({ process, address, nodes }: Setup): Run {
   return runCfgtool(process, ['-R']);
 }
 
-function* setup(process: Process, { text }: Parameters): Run {
+function* setup(process: Process, { text }: Parameters): ProgramRun {
   const { ctx, host } = process;
   const address = text.address ?? '';
   const isForced = text.force === '1';
@@ -220,5 +220,5 @@ export const qdeviceSetupCommand: CommandDeclaration = {
     },
   ],
   description: 'Give the cluster a vote from outside.',
-  run: (process, parameters) => catchFailure(process, () => setup(process, parameters)),
+  run: (process, parameters) => catchPveError(process, () => setup(process, parameters)),
 };

@@ -11,12 +11,12 @@ import type { Process } from '../../types.ts';
 import { reach } from '../network/reach.ts';
 
 /** The result of a connection attempt: the host reached, or the system's error message. */
-export type Contact =
+export type ConnectionResult =
   | { readonly ok: true; readonly host: string; readonly address: string }
   | { readonly ok: false; readonly failure: string };
 
 /** Tries to connect to the service `unit` at a host name or address. */
-export function contact({ ctx, host }: Process, target: string, unit: string): Contact {
+export function connectToService({ ctx, host }: Process, target: string, unit: string): ConnectionResult {
   const address = resolveName(ctx.world, host, target);
   if (address === undefined) return { ok: false, failure: 'Name or service not known' };
   const answer = reach(ctx.world, host, address);
@@ -40,7 +40,7 @@ export function contact({ ctx, host }: Process, target: string, unit: string): C
 /** Returns the SSH error if root cannot log in to a host outside the cluster with its key, otherwise undefined. */
 export function loginFailure(process: Process, address: string): string | undefined {
   const { ctx, host } = process;
-  const answer = contact(process, address, 'ssh');
+  const answer = connectToService(process, address, 'ssh');
   if (!answer.ok) return `ssh: connect to host ${address} port 22: ${answer.failure}`;
   if (acceptsKey(ctx.world, host, answer.host)) return undefined;
   logRefusedKeys(ctx, { client: host, server: answer.host, address: answer.address }).giveUp();

@@ -13,7 +13,7 @@ import { changeMode, writeFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
 import { checkHostKey } from '../ssh/ssh-host-key.ts';
-import { contact } from './remote.ts';
+import { connectToService } from './remote.ts';
 
 const ATTEMPTS = 3;
 const LOGIN_MS = 300;
@@ -21,7 +21,7 @@ const NAME = '/bin/ssh-copy-id';
 
 type Asking<T> = Generator<Wait, T, Resume>;
 
-function* givePassword(process: Process, target: string, route: SshRoute): Asking<boolean> {
+function* logInWithPassword(process: Process, target: string, route: SshRoute): Asking<boolean> {
   const { server } = route;
   const log = logRefusedKeys(process.ctx, route);
   const { world } = process.ctx;
@@ -46,19 +46,21 @@ export function* copyKey(
   identity = '/root/.ssh/id_rsa',
 ): Asking<string | undefined> {
   const { ctx, host } = process;
-  const refuse = (text: string) => {
+  const printFailure = (text: string) => {
     process.err(`\n${text}\n`);
     return undefined;
   };
   const missing = [`${identity}.pub`, identity].find((path) => !localText(ctx.world, host, path));
-  if (missing) return refuse(`${NAME}: ERROR: failed to open ID file '${missing}': No such file`);
+  if (missing) return printFailure(`${NAME}: ERROR: failed to open ID file '${missing}': No such file`);
   process.err(`${NAME}: INFO: Source of key(s) to be installed: "${identity}.pub"\n`);
-  const answer = contact(process, target, 'ssh');
+  const answer = connectToService(process, target, 'ssh');
   yield { for: 'time', ms: LOGIN_MS };
-  if (!answer.ok) return refuse(`${NAME}: ERROR: ssh: connect to host ${target} port 22: ${answer.failure}`);
+  if (!answer.ok)
+    return printFailure(`${NAME}: ERROR: ssh: connect to host ${target} port 22: ${answer.failure}`);
   const server = answer.host;
   const destination = { user: 'root', name: target, port: 22, options: new Map<string, string>() };
-  if (!(yield* checkHostKey(process, destination, server))) return refuse('Host key verification failed.');
+  if (!(yield* checkHostKey(process, destination, server)))
+    return printFailure('Host key verification failed.');
   process.err(
     `${NAME}: INFO: attempting to log in with the new key(s), to filter out any that are already installed\n`,
   );
@@ -72,7 +74,7 @@ export function* copyKey(
     `${NAME}: INFO: 1 key(s) remain to be installed -- if you are prompted now it is to install the new keys\n`,
   );
   const route = { client: host, server, address: answer.address };
-  if (!acceptsKey(ctx.world, host, server) && !(yield* givePassword(process, target, route)))
+  if (!acceptsKey(ctx.world, host, server) && !(yield* logInWithPassword(process, target, route)))
     return undefined;
   const there = { ctx, host: server, cwd: '/' };
   makeDirectories(ctx, server, '/root/.ssh');
@@ -82,7 +84,8 @@ export function* copyKey(
     localText(ctx.world, host, `${identity}.pub`) ?? '',
     true,
   );
-  if (!written.ok) return refuse(`sh: 1: cannot create .ssh/authorized_keys: ${strerror(written.errno)}`);
+  if (!written.ok)
+    return printFailure(`sh: 1: cannot create .ssh/authorized_keys: ${strerror(written.errno)}`);
   changeMode(there, AUTHORIZED_KEYS, 0o600);
   process.out(
     `\nNumber of key(s) added: 1\n\nNow try logging into the machine, with:   "ssh 'root@${target}'"\n` +

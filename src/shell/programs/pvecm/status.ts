@@ -1,9 +1,9 @@
 import { ignoredCorosyncSettings } from '../../../simulator/quorum/config-keys.ts';
 import { parseConfigText } from '../../../simulator/quorum/config-text.ts';
 import { printIgnored } from '../../ignored-settings.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure } from '../../pve-cli/failure.ts';
+import { catchPveError } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
 import { runQuorumtool } from '../corosync-tools/quorumtool.ts';
 import { totemValue } from './cluster-config.ts';
@@ -22,7 +22,7 @@ function clusterHeader(conf: string): string {
 }
 
 /** Runs corosync-quorumtool and returns its exit status. */
-function handOver(process: Process, args: readonly string[]): number {
+function delegateToQuorumtool(process: Process, args: readonly string[]): number {
   requireClusterConf(process.ctx, process.host);
   return runQuorumtool(process, args);
 }
@@ -42,7 +42,7 @@ export const statusCommands: readonly CommandDeclaration[] = [
     arguments: [],
     options: [],
     description: 'Show cluster, votes and members as this node sees them.',
-    run: (process) => catchFailure(process, () => immediate(() => showStatus(process))),
+    run: (process) => catchPveError(process, () => syncProgram(() => showStatus(process))),
   },
   {
     words: ['nodes'],
@@ -50,7 +50,7 @@ export const statusCommands: readonly CommandDeclaration[] = [
     arguments: [],
     options: [],
     description: 'List the members as this node sees them.',
-    run: (process) => catchFailure(process, () => immediate(() => handOver(process, ['-l']))),
+    run: (process) => catchPveError(process, () => syncProgram(() => delegateToQuorumtool(process, ['-l']))),
   },
   {
     words: ['expected'],
@@ -59,6 +59,8 @@ export const statusCommands: readonly CommandDeclaration[] = [
     options: [],
     description: 'Tell the running corosync how many votes to expect.',
     run: (process, { text }) =>
-      catchFailure(process, () => immediate(() => handOver(process, ['-e', text.expected ?? '']))),
+      catchPveError(process, () =>
+        syncProgram(() => delegateToQuorumtool(process, ['-e', text.expected ?? ''])),
+      ),
   },
 ];

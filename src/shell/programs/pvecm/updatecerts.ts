@@ -2,13 +2,13 @@ import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
 import { ensureBaseFiles } from '../../../simulator/pmxcfs/base-files.ts';
 import { isMounted, isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 
 const CERTIFICATE_MS = 900;
 /** Polling interval and timeout while updatecerts waits for the pmxcfs mount and for quorum. */
 const POLL_MS = 5000;
-const PATIENCE_MS = 80_000;
+const TIMEOUT_MS = 80_000;
 
 /**
  * Creates this node's directories, certificate and keys, and prints the progress. `isForced` always generates a new
@@ -17,21 +17,21 @@ const PATIENCE_MS = 80_000;
 export function* writeNodeFiles(
   process: Process,
   isForced: boolean,
-  say = (text: string) => process.out(text),
-): Run {
+  log = (text: string) => process.out(text),
+): ProgramRun {
   const { ctx, host } = process;
-  say('(re)generate node files\n');
-  if (isForced) say('generate new node certificate\n');
+  log('(re)generate node files\n');
+  if (isForced) log('generate new node certificate\n');
   yield { for: 'time', ms: CERTIFICATE_MS };
   ensureBaseFiles(ctx, host, isForced);
   const isPinned = isPveAtLeast(ctx.world.os[host], '8');
-  say(`merge authorized SSH keys${isPinned ? '' : ' and known hosts'}\n`);
+  log(`merge authorized SSH keys${isPinned ? '' : ' and known hosts'}\n`);
   return 0;
 }
 
-function* waitForCluster(process: Process, say: (text: string) => void): Run {
+function* waitForCluster(process: Process, log: (text: string) => void): ProgramRun {
   const { ctx, host } = process;
-  const giveUpAtMs = ctx.nowMs + PATIENCE_MS;
+  const giveUpAtMs = ctx.nowMs + TIMEOUT_MS;
   while (!isMounted(ctx.world, host) || !isWritable(ctx.world, host)) {
     if (ctx.nowMs >= giveUpAtMs) {
       fail(
@@ -39,16 +39,16 @@ function* waitForCluster(process: Process, say: (text: string) => void): Run {
           'no quorum (yet) or hung pmxcfs?',
       );
     }
-    say('waiting for pmxcfs mount to appear and get quorate...\n');
+    log('waiting for pmxcfs mount to appear and get quorate...\n');
     yield { for: 'time', ms: POLL_MS };
   }
   return 0;
 }
 
-function* updatecerts(process: Process, { text }: Parameters): Run {
-  const say = text.silent === '1' ? () => undefined : (line: string) => process.out(line);
-  yield* waitForCluster(process, say);
-  yield* writeNodeFiles(process, text.force === '1', say);
+function* updatecerts(process: Process, { text }: Parameters): ProgramRun {
+  const log = text.silent === '1' ? () => undefined : (line: string) => process.out(line);
+  yield* waitForCluster(process, log);
+  yield* writeNodeFiles(process, text.force === '1', log);
   return 0;
 }
 
@@ -67,5 +67,5 @@ export const updatecertsCommand: CommandDeclaration = {
     },
   ],
   description: 'Make certificates, ssh links and base directories of this node again.',
-  run: (process, parameters) => catchFailure(process, () => updatecerts(process, parameters)),
+  run: (process, parameters) => catchPveError(process, () => updatecerts(process, parameters)),
 };

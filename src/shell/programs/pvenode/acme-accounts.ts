@@ -1,14 +1,14 @@
 /** `pvenode acme account`: accounts with certificate authorities such as Let's Encrypt. */
 import { charactersFrom } from '../../../simulator/os/steady-ids.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, Failure, fail, failParameter } from '../../pve-cli/failure.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Resume, Run, Wait } from '../../types.ts';
+import { catchPveError, fail, failParameter, PveError } from '../../pve-cli/failure.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { isArchiveReachable } from '../apt/apt-archive.ts';
-import { accountPath, readAccount, setAside, writeAccount } from './acme-files.ts';
+import { accountPath, archiveAccount, readAccount, writeAccount } from './acme-files.ts';
 
-const OWNER = 'PVE::API2::ACMEAccount';
+const API_MODULE = 'PVE::API2::ACMEAccount';
 const DIRECTORIES = [
   ["Let's Encrypt V2", 'https://acme-v02.api.letsencrypt.org/directory'],
   ["Let's Encrypt V2 Staging", 'https://acme-staging-v02.api.letsencrypt.org/directory'],
@@ -19,13 +19,17 @@ const CALL_MS = 600;
 const KEY_MS = 1500;
 
 /** Runs a task and then prints its result: `Task OK` or the error. */
-export function* asTold(process: Process, type: string, run: (worker: Process) => Run): Run {
+export function* runAcmeTask(
+  process: Process,
+  type: string,
+  run: (worker: Process) => ProgramRun,
+): ProgramRun {
   try {
-    yield* asTask(process, { tool: 'pvenode', type, id: '' }, run);
+    yield* runAsTask(process, { tool: 'pvenode', type, id: '' }, run);
     process.out('Task OK\n');
     return 0;
   } catch (error) {
-    if (!(error instanceof Failure)) throw error;
+    if (!(error instanceof PveError)) throw error;
     process.err(`${error.message}\n`);
     process.out(`Task ${error.message}\n`);
     return 255;
@@ -34,7 +38,7 @@ export function* asTold(process: Process, type: string, run: (worker: Process) =
 
 /**
  * Simulates a request to the certificate authority.
- * @throws Failure without internet access
+ * @throws PveError without internet access
  */
 export function* callAuthority({ ctx, host }: Process, url: string): Generator<Wait, void, Resume> {
   yield { for: 'time', ms: CALL_MS };
@@ -45,7 +49,7 @@ export function* callAuthority({ ctx, host }: Process, url: string): Generator<W
 
 /**
  * Prompts for a known ACME directory or a custom URL.
- * @throws Failure after too many invalid answers
+ * @throws PveError after too many invalid answers
  */
 function* chooseDirectory(process: Process): Generator<Wait, string, Resume> {
   process.out('Directory endpoints:\n');
@@ -65,7 +69,7 @@ function mailOf(contact: string): readonly string[] {
   return contact.split(/[,;\s]+/).flatMap((mail) => (mail === '' ? [] : [`mailto:${mail}`]));
 }
 
-function* register(process: Process, { text, rest }: Parameters): Run {
+function* register(process: Process, { text, rest }: Parameters): ProgramRun {
   const { name = 'default' } = text;
   const directory = text.directory ?? (yield* chooseDirectory(process));
   process.out(`\nAttempting to fetch Terms of Service from '${directory}'..\n`);
@@ -77,7 +81,7 @@ function* register(process: Process, { text, rest }: Parameters): Run {
   if (readAccount(process, name)) {
     failParameter('name', `ACME account config file '${name}' already exists.`);
   }
-  return yield* asTold(process, 'acmeregister', function* (worker) {
+  return yield* runAcmeTask(process, 'acmeregister', function* (worker) {
     worker.out('Generating ACME account key..\n');
     yield { for: 'time', ms: KEY_MS };
     worker.out('Registering ACME account..\n');
@@ -93,7 +97,7 @@ function* register(process: Process, { text, rest }: Parameters): Run {
   });
 }
 
-/** @throws Failure if the account does not exist */
+/** @throws PveError if the account does not exist */
 function requireAccount(process: Process, name: string) {
   return (
     readAccount(process, name) ?? failParameter('name', `ACME account config file '${name}' does not exist.`)
@@ -115,22 +119,27 @@ Status: ${account.status}
   return 0;
 }
 
-function* update(process: Process, name: string, contact: string | undefined): Run {
+function* update(process: Process, name: string, contact: string | undefined): ProgramRun {
   const before = requireAccount(process, name);
-  return yield* asTold(process, contact === undefined ? 'acmerefresh' : 'acmeupdate', function* (worker) {
-    yield* callAuthority(worker, before.location);
-    const account = contact === undefined ? before.account : { ...before.account, contact: mailOf(contact) };
-    writeAccount(worker, name, { ...before, account });
-    return 0;
-  });
+  return yield* runAcmeTask(
+    process,
+    contact === undefined ? 'acmerefresh' : 'acmeupdate',
+    function* (worker) {
+      yield* callAuthority(worker, before.location);
+      const account =
+        contact === undefined ? before.account : { ...before.account, contact: mailOf(contact) };
+      writeAccount(worker, name, { ...before, account });
+      return 0;
+    },
+  );
 }
 
-function* deactivate(process: Process, name: string): Run {
+function* deactivate(process: Process, name: string): ProgramRun {
   const { location } = requireAccount(process, name);
-  return yield* asTold(process, 'acmedeactivate', function* (worker) {
+  return yield* runAcmeTask(process, 'acmedeactivate', function* (worker) {
     yield* callAuthority(worker, location);
     const from = accountPath(name);
-    worker.out(`Renaming account file from '${from}' to '${setAside(worker, name)}'\n`);
+    worker.out(`Renaming account file from '${from}' to '${archiveAccount(worker, name)}'\n`);
     return 0;
   });
 }
@@ -146,15 +155,15 @@ const contactOption: OptionDeclaration = { name: 'contact', type: 'string', desc
 function command(
   verb: string,
   declared: Partial<CommandDeclaration> & Pick<CommandDeclaration, 'description'>,
-  run: (process: Process, parameters: Parameters) => Run,
+  run: (process: Process, parameters: Parameters) => ProgramRun,
 ): CommandDeclaration {
   return {
-    implementedBy: OWNER,
+    implementedBy: API_MODULE,
     arguments: [nameArgument],
     options: [],
     ...declared,
     words: ['acme', 'account', verb],
-    run: (process, parameters) => catchFailure(process, () => run(process, parameters)),
+    run: (process, parameters) => catchPveError(process, () => run(process, parameters)),
   };
 }
 
@@ -165,7 +174,7 @@ export const accountCommands: readonly CommandDeclaration[] = [
   command(
     'info',
     { hasFormatOptions: true, description: 'Show an account.' },
-    (process, { text: { name = 'default' } }) => immediate(() => show(process, name)),
+    (process, { text: { name = 'default' } }) => syncProgram(() => show(process, name)),
   ),
   command(
     'update',

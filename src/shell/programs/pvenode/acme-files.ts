@@ -4,7 +4,7 @@ import { commitFile, commitMove } from '../../../simulator/pmxcfs/replicate.ts';
 import { formatSections, readSections, type Section } from '../../../simulator/pmxcfs/section-config.ts';
 import type { Process } from '../../types.ts';
 
-type Where = Pick<Process, 'ctx' | 'host'>;
+type HostContext = Pick<Process, 'ctx' | 'host'>;
 
 export interface Account {
   readonly directory: string;
@@ -29,20 +29,20 @@ function isAccount(value: unknown): value is Account {
   return typeof value === 'object' && value !== null && 'account' in value && 'location' in value;
 }
 
-export function readAccount({ ctx, host }: Where, name: string): Account | undefined {
+export function readAccount({ ctx, host }: HostContext, name: string): Account | undefined {
   const text = readText(ctx.world, host, `${FOLDER}/${name}`);
   if (!text?.startsWith('{')) return undefined;
   const value: unknown = JSON.parse(text);
   return isAccount(value) ? value : undefined;
 }
 
-export function writeAccount({ ctx, host }: Where, name: string, account: Account): void {
+export function writeAccount({ ctx, host }: HostContext, name: string, account: Account): void {
   const text = `${JSON.stringify(account)}\n`;
   commitFile(ctx, host, `${FOLDER}/${name}`, text, text);
 }
 
 /** Renames a deactivated account's file to an unused name and returns the new path. */
-export function setAside({ ctx, host }: Where, name: string): string {
+export function archiveAccount({ ctx, host }: HostContext, name: string): string {
   let number = 0;
   while (readText(ctx.world, host, `${FOLDER}/_deactivated_${name}_${number}`) !== undefined) number++;
   const aside = `_deactivated_${name}_${number}`;
@@ -51,13 +51,13 @@ export function setAside({ ctx, host }: Where, name: string): string {
 }
 
 /** Returns the configured plugins, always including `standalone`. */
-export function readPlugins({ ctx, host }: Where): readonly Section[] {
+export function readPlugins({ ctx, host }: HostContext): readonly Section[] {
   const written = readSections(readText(ctx.world, host, PLUGINS) ?? '');
   const standalone = { type: 'standalone', id: 'standalone', properties: {} };
   return written.some(({ id }) => id === standalone.id) ? written : [...written, standalone];
 }
 
-export function writePlugins({ ctx, host }: Where, plugins: readonly Section[]): void {
+export function writePlugins({ ctx, host }: HostContext, plugins: readonly Section[]): void {
   const text = formatSections(plugins);
   commitFile(ctx, host, PLUGINS, text, text);
 }

@@ -2,13 +2,13 @@
  * `pvenode acme cert`: orders ACME certificates. The authority must reach the node by name from the internet, which
  * is impossible for a simulated node, so every order fails at validation.
  */
-import { readOptions } from '../../../simulator/guests/disks.ts';
+import { parseDeviceOptions } from '../../../simulator/guests/disks.ts';
 import { charactersFrom } from '../../../simulator/os/steady-ids.ts';
 import { readNodeConfig } from '../../../simulator/pmxcfs/node-config.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import type { Process, Run } from '../../types.ts';
-import { asTold, callAuthority } from './acme-accounts.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import type { Process, ProgramRun } from '../../types.ts';
+import { callAuthority, runAcmeTask } from './acme-accounts.ts';
 import { readAccount } from './acme-files.ts';
 
 const SLEEP_MS = 5000;
@@ -16,25 +16,25 @@ const SLEEP_MS = 5000;
 /** The ACME account and domains from the node's configuration. */
 function orderOf({ ctx, host }: Process): { readonly account: string; readonly domains: readonly string[] } {
   const config = readNodeConfig(ctx.world, host);
-  const { account = 'default', domains = '' } = readOptions(config.acme ?? '');
+  const { account = 'default', domains = '' } = parseDeviceOptions(config.acme ?? '');
   const others = Object.entries(config).flatMap(([key, value]) =>
-    /^acmedomain\d$/.test(key) ? [readOptions(value).domain ?? value.split(',')[0] ?? ''] : [],
+    /^acmedomain\d$/.test(key) ? [parseDeviceOptions(value).domain ?? value.split(',')[0] ?? ''] : [],
   );
   const names = [...domains.split(/[;\s]+/), ...others].filter((name) => name !== '');
   return { account, domains: names.map((name) => name.toLowerCase()).sort() };
 }
 
-function* order(process: Process): Run {
+function* order(process: Process): ProgramRun {
   const { account: name, domains } = orderOf(process);
   const [domain = fail('400 ACME domain list in node configuration is missing!')] = domains;
-  return yield* asTold(process, 'acmenewcert', function* (worker) {
+  return yield* runAcmeTask(process, 'acmenewcert', function* (worker) {
     const account = readAccount(worker, name) ?? fail(`ACME account config file '${name}' does not exist.`);
     worker.out('Loading ACME account details\nPlacing ACME order\n');
     yield* callAuthority(worker, account.location);
-    const place = account.location.replace(/\/acct\/.*/, '');
+    const baseUrl = account.location.replace(/\/acct\/.*/, '');
     const number = charactersFrom(`order ${domain}`, 12, '123456789');
-    const check = `${place}/authz/${account.location.replace(/.*\//, '')}/${number}`;
-    worker.out(`Order URL: ${place}/order/${number}
+    const check = `${baseUrl}/authz/${account.location.replace(/.*\//, '')}/${number}`;
+    worker.out(`Order URL: ${baseUrl}/order/${number}
 
 Getting authorization details from '${check}'
 The validation for ${domain} is pending!
@@ -47,21 +47,25 @@ Sleeping for 5 seconds
   });
 }
 
-const NONE = '400 No current (custom) certificate found, please order a new certificate!';
+const NO_CERTIFICATE = '400 No current (custom) certificate found, please order a new certificate!';
 
-function command(verb: string, description: string, run: (process: Process) => Run): CommandDeclaration {
+function command(
+  verb: string,
+  description: string,
+  run: (process: Process) => ProgramRun,
+): CommandDeclaration {
   return {
     words: ['acme', 'cert', verb],
     implementedBy: 'PVE::API2::ACME',
     arguments: [],
     options: verb === 'revoke' ? [] : [{ name: 'force', type: 'boolean', description: 'In any case.' }],
     description,
-    run: (process) => catchFailure(process, () => run(process)),
+    run: (process) => catchPveError(process, () => run(process)),
   };
 }
 
 export const orderCommands: readonly CommandDeclaration[] = [
   command('order', 'Ask for a certificate.', order),
-  command('renew', 'Ask for the next one.', () => fail(NONE)),
-  command('revoke', 'Let it be valid no more.', () => fail(NONE)),
+  command('renew', 'Ask for the next one.', () => fail(NO_CERTIFICATE)),
+  command('revoke', 'Let it be valid no more.', () => fail(NO_CERTIFICATE)),
 ];

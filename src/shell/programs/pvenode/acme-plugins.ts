@@ -3,15 +3,15 @@ import { utf8Bytes } from '../../../simulator/os/files/utf8.ts';
 import type { Section } from '../../../simulator/pmxcfs/section-config.ts';
 import { flag, optional, type Properties, text as textProperty } from '../../api/schema.ts';
 import { readFile } from '../../files.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { underClusterLock } from '../../pve-cli/cluster-lock.ts';
 import {
   type CommandDeclaration,
+  enumValidator,
   type OptionDeclaration,
   type Parameters,
-  refuseUnlessIn,
 } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
 import type { Process } from '../../types.ts';
@@ -91,18 +91,18 @@ function show(process: Process, parameters: Parameters): number {
   return printResult(process, parameters, { kind: 'object', properties: PROPERTIES }, rowOf(plugin));
 }
 
-const word = (name: string, description: string): OptionDeclaration => ({
+const stringOption = (name: string, description: string): OptionDeclaration => ({
   name,
   type: 'string',
   description,
 });
-const idArgument = word('id', 'Name of the plugin.');
-const typeWord = { ...word('type', 'dns or standalone.'), refuse: refuseUnlessIn(TYPES) };
+const idArgument = stringOption('id', 'Name of the plugin.');
+const typeOption = { ...stringOption('type', 'dns or standalone.'), refuse: enumValidator(TYPES) };
 const settings: readonly OptionDeclaration[] = [
-  word('api', 'Whose interface it uses: cf.'),
-  word('data', 'File with what that needs: keys, tokens.'),
+  stringOption('api', 'Whose interface it uses: cf.'),
+  stringOption('data', 'File with what that needs: keys, tokens.'),
   { name: 'disable', type: 'boolean', description: 'Do not use it.' },
-  word('nodes', 'Only for these nodes.'),
+  stringOption('nodes', 'Only for these nodes.'),
   {
     name: 'validation-delay',
     type: 'integer',
@@ -121,12 +121,16 @@ function command(
     ...declared,
     words: ['acme', 'plugin', verb],
     implementedBy: 'PVE::API2::ACMEPlugin',
-    run: (process, parameters) => catchFailure(process, () => immediate(() => run(process, parameters))),
+    run: (process, parameters) => catchPveError(process, () => syncProgram(() => run(process, parameters))),
   };
 }
 
 export const pluginCommands: readonly CommandDeclaration[] = [
-  command('add', { arguments: [typeWord, idArgument], options: settings, description: 'Add a plugin.' }, add),
+  command(
+    'add',
+    { arguments: [typeOption, idArgument], options: settings, description: 'Add a plugin.' },
+    add,
+  ),
   command(
     'config',
     { arguments: [idArgument], options: [], hasFormatOptions: true, description: 'Show a plugin.' },
@@ -134,7 +138,7 @@ export const pluginCommands: readonly CommandDeclaration[] = [
   ),
   command(
     'list',
-    { arguments: [], options: [typeWord], hasFormatOptions: true, description: 'List the plugins.' },
+    { arguments: [], options: [typeOption], hasFormatOptions: true, description: 'List the plugins.' },
     list,
   ),
   command('remove', { arguments: [idArgument], options: [], description: 'Remove a plugin.' }, remove),
@@ -142,7 +146,7 @@ export const pluginCommands: readonly CommandDeclaration[] = [
     'set',
     {
       arguments: [idArgument],
-      options: [...settings, { ...word('delete', 'Settings to take away.'), isList: true }],
+      options: [...settings, { ...stringOption('delete', 'Settings to take away.'), isList: true }],
       description: 'Change a plugin.',
     },
     modify,

@@ -5,16 +5,16 @@ import { PROCESSORS } from '../../../simulator/hardware/processors.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
 import { datacenterConfig } from '../../../simulator/pmxcfs/datacenter.ts';
 import { tasksOf } from '../../../simulator/tasks/tasks.ts';
-import { clusterNodes, refuseBadNodeName } from '../../pve-cli/cluster-nodes.ts';
+import { clusterNodes, validateNodeName } from '../../pve-cli/cluster-nodes.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail, failParameter } from '../../pve-cli/failure.ts';
-import { sideBySide } from '../../pve-cli/side-by-side.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail, failParameter } from '../../pve-cli/failure.ts';
+import { runConcurrently } from '../../pve-cli/side-by-side.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { requireQuorum } from '../guest/words.ts';
 import { type ListedGuest, listedGuests, startList } from './guest-list.ts';
 
-const CLASS = 'PVE::API2::Nodes::Nodeinfo';
+const API_MODULE = 'PVE::API2::Nodes::Nodeinfo';
 const SECOND_MS = 1000;
 /**
  * Delay after starting a VM, in seconds, so that they do not all boot at once. Containers need too few resources to
@@ -26,7 +26,7 @@ const STOP_TIMEOUT_S = 180;
 /**
  * Runs a guest's command and discards its output. The subtask writes its own log; only the exit status matters here.
  */
-function silently(worker: Process, line: string): Run {
+function silently(worker: Process, line: string): ProgramRun {
   return worker.spawn(worker.host, line, { capture: () => undefined });
 }
 
@@ -35,7 +35,7 @@ function defaultWorkers({ ctx, host }: Process): number {
   return configured >= 1 ? configured : PROCESSORS;
 }
 
-function* startOne(worker: Process, { vmid, kind, upS }: ListedGuest): Run {
+function* startOne(worker: Process, { vmid, kind, upS }: ListedGuest): ProgramRun {
   const { ctx, host, out } = worker;
   const { noun, tool } = kind;
   out(`Starting ${noun} ${vmid}\n`);
@@ -49,7 +49,7 @@ function* startOne(worker: Process, { vmid, kind, upS }: ListedGuest): Run {
   return 0;
 }
 
-function* startAll(worker: Process, { text }: Parameters): Run {
+function* startAll(worker: Process, { text }: Parameters): ProgramRun {
   const { ctx, host, out } = worker;
   if (!isWritable(ctx.world, host)) {
     out('waiting for quorum ...\n');
@@ -66,7 +66,7 @@ function* startAll(worker: Process, { text }: Parameters): Run {
   return 0;
 }
 
-function* stopAll(worker: Process, { text }: Parameters): Run {
+function* stopAll(worker: Process, { text }: Parameters): ProgramRun {
   const guests = startList(worker, text.vms).filter(({ isRunning }) => isRunning);
   const orders = [...new Set(guests.map(({ order }) => order))].reverse();
   for (const order of orders) {
@@ -77,7 +77,7 @@ function* stopAll(worker: Process, { text }: Parameters): Run {
       const force = text['force-stop'] ?? '1';
       return silently(worker, `${kind.tool} shutdown ${vmid} --timeout ${timeoutS} --forceStop ${force}`);
     });
-    yield* sideBySide(worker, runs, Number(text['max-workers'] ?? defaultWorkers(worker)));
+    yield* runConcurrently(worker, runs, Number(text['max-workers'] ?? defaultWorkers(worker)));
   }
   return 0;
 }
@@ -89,7 +89,7 @@ function migrateOptions({ kind, isRunning }: ListedGuest, withLocalDisks: boolea
   return withLocalDisks ? ['--online', '--with-local-disks'] : ['--online'];
 }
 
-function* migrateAll(worker: Process, { text }: Parameters): Run {
+function* migrateAll(worker: Process, { text }: Parameters): ProgramRun {
   const { target = '' } = text;
   const runs = listedGuests(worker, text.vms)
     .reverse()
@@ -100,17 +100,21 @@ function* migrateAll(worker: Process, { text }: Parameters): Run {
       return silently(worker, `${kind.tool} migrate ${vmid} ${target} ${options.join(' ')}`);
     });
   if (runs.length === 0) return fail('no migrations worker started...');
-  yield* sideBySide(worker, runs, Number(text['max-workers'] ?? text.maxworkers ?? defaultWorkers(worker)));
+  yield* runConcurrently(
+    worker,
+    runs,
+    Number(text['max-workers'] ?? text.maxworkers ?? defaultWorkers(worker)),
+  );
   worker.out(`All jobs finished, used ${runs.length} workers in total.\n`);
   return 0;
 }
 
-type Bulk = (worker: Process, parameters: Parameters) => Run;
+type Bulk = (worker: Process, parameters: Parameters) => ProgramRun;
 
 function asBulk(type: string, run: Bulk): CommandDeclaration['run'] {
   return (process, parameters) =>
-    catchFailure(process, () =>
-      asTask(process, { tool: 'pvenode', type, id: '' }, (worker) => run(worker, parameters)),
+    catchPveError(process, () =>
+      runAsTask(process, { tool: 'pvenode', type, id: '' }, (worker) => run(worker, parameters)),
     );
 }
 
@@ -122,7 +126,7 @@ const vms: OptionDeclaration = {
 };
 const workers = { type: 'integer', minimum: 1, maximum: 64, description: 'So many at a time.' } as const;
 
-function refuseOwnNode(process: Process, { text: { target = '' } }: Parameters): void {
+function requireValidTarget(process: Process, { text: { target = '' } }: Parameters): void {
   if (target === process.host) failParameter('target', 'target is local node.');
   requireQuorum(process);
   if (!clusterNodes(process).includes(target)) fail(`no such cluster node '${target}'`);
@@ -131,7 +135,7 @@ function refuseOwnNode(process: Process, { text: { target = '' } }: Parameters):
 export const bulkCommands: readonly CommandDeclaration[] = [
   {
     words: ['startall'],
-    implementedBy: CLASS,
+    implementedBy: API_MODULE,
     arguments: [],
     options: [
       { name: 'force', type: 'boolean', description: 'Guests without onboot, too.' },
@@ -143,7 +147,7 @@ export const bulkCommands: readonly CommandDeclaration[] = [
   },
   {
     words: ['stopall'],
-    implementedBy: CLASS,
+    implementedBy: API_MODULE,
     arguments: [],
     options: [
       {
@@ -168,12 +172,12 @@ export const bulkCommands: readonly CommandDeclaration[] = [
   },
   {
     words: ['migrateall'],
-    implementedBy: CLASS,
+    implementedBy: API_MODULE,
     arguments: [
       {
         name: 'target',
         type: 'string',
-        refuse: refuseBadNodeName,
+        refuse: validateNodeName,
         candidates: clusterNodes,
         description: 'The node to move to.',
       },
@@ -186,8 +190,8 @@ export const bulkCommands: readonly CommandDeclaration[] = [
     ],
     description: 'Move all guests to another node.',
     run: (process, parameters) =>
-      catchFailure(process, () => {
-        refuseOwnNode(process, parameters);
+      catchPveError(process, () => {
+        requireValidTarget(process, parameters);
         return asBulk('migrateall', migrateAll)(process, parameters);
       }),
   },

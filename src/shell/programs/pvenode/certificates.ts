@@ -1,7 +1,7 @@
 /** `pvenode cert info` and `pvenode acme account list`. */
 import { CERTIFICATE_PROPERTIES, certificateRows } from '../../api/certificates.ts';
 import { listDirectory } from '../../files.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
 import type { Process } from '../../types.ts';
@@ -35,7 +35,7 @@ const accountsCommand: CommandDeclaration = {
   arguments: [],
   options: [],
   description: 'List the accounts with authorities.',
-  run: (process) => immediate(() => listAccounts(process)),
+  run: (process) => syncProgram(() => listAccounts(process)),
 };
 
 const infoCommand: CommandDeclaration = {
@@ -45,7 +45,7 @@ const infoCommand: CommandDeclaration = {
   options: [],
   hasFormatOptions: true,
   description: 'Show the certificates of this node.',
-  run: (process, parameters) => immediate(() => showInfo(process, parameters)),
+  run: (process, parameters) => syncProgram(() => showInfo(process, parameters)),
 };
 
 export const certificateCommands: readonly CommandDeclaration[] = [accountsCommand, infoCommand];

@@ -1,22 +1,22 @@
 /** `pvenode config`. */
 import { formatNodeConfig, readNodeConfig } from '../../../simulator/pmxcfs/node-config.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import {
   type CommandDeclaration,
+  enumValidator,
   type OptionDeclaration,
   optionNames,
   type Parameters,
-  refuseUnlessIn,
 } from '../../pve-cli/declaration.ts';
-import { catchFailure, failParameter } from '../../pve-cli/failure.ts';
+import { catchPveError, failParameter } from '../../pve-cli/failure.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
 import type { Process } from '../../types.ts';
 import { macOf, writeNodeConfig } from './node-config.ts';
 
-const CLASS = 'PVE::API2::NodeConfig';
+const API_MODULE = 'PVE::API2::NodeConfig';
 const UNICAST_MAC = /^[0-9a-f][02468ace](:[0-9a-f]{2}){5}$/i;
 
-function refuseBadWake(value: string): string | undefined {
+function validateWakeOnLan(value: string): string | undefined {
   return UNICAST_MAC.test(macOf({ wakeonlan: value }) ?? '')
     ? undefined
     : 'invalid format - format error\nmac: value does not look like a valid unicast MAC address';
@@ -46,7 +46,7 @@ const SETTINGS: readonly OptionDeclaration[] = [
     type: 'string',
     valueText:
       '[mac=]<MAC address> [,bind-interface=<bind interface>] [,broadcast-address=<IPv4 broadcast address>]',
-    refuse: refuseBadWake,
+    refuse: validateWakeOnLan,
     description: 'How other nodes wake this one.',
   },
 ];
@@ -73,29 +73,29 @@ function set(process: Process, { text: { delete: unset = '', ...settings } }: Pa
 export const configCommands: readonly CommandDeclaration[] = [
   {
     words: ['config', 'get'],
-    implementedBy: CLASS,
+    implementedBy: API_MODULE,
     arguments: [],
     options: [
       {
         name: 'property',
         type: 'string',
-        refuse: refuseUnlessIn(NAMES),
+        refuse: enumValidator(NAMES),
         candidates: () => NAMES,
         description: 'Only this one.',
       },
     ],
     description: 'Print the options of this node.',
-    run: (process, parameters) => immediate(() => show(process, parameters)),
+    run: (process, parameters) => syncProgram(() => show(process, parameters)),
   },
   {
     words: ['config', 'set'],
-    implementedBy: CLASS,
+    implementedBy: API_MODULE,
     arguments: [],
     options: [
       ...SETTINGS,
       { name: 'delete', type: 'string', isList: true, description: 'Settings to take out.' },
     ],
     description: 'Set options of this node.',
-    run: (process, parameters) => catchFailure(process, () => immediate(() => set(process, parameters))),
+    run: (process, parameters) => catchPveError(process, () => syncProgram(() => set(process, parameters))),
   },
 ];

@@ -1,6 +1,6 @@
 /** The `pvenode` commands that are not simulated: setting and deleting custom certificates. */
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { pendingCommand } from '../../pve-cli/pending.ts';
+import { unsimulatedCommand } from '../../pve-cli/pending.ts';
 
 const CERTIFICATES = 'PVE::API2::Certificates';
 
@@ -9,6 +9,6 @@ const COMMANDS: readonly (readonly [implementedBy: string, usage: string])[] = [
   [CERTIFICATES, 'cert set <certificates> [<key>] [OPTIONS] [FORMAT_OPTIONS]'],
 ];
 
-export const pendingCommands: readonly CommandDeclaration[] = COMMANDS.map(([implementedBy, usage]) =>
-  pendingCommand('pvenode', implementedBy, usage),
+export const unsimulatedCommands: readonly CommandDeclaration[] = COMMANDS.map(([implementedBy, usage]) =>
+  unsimulatedCommand('pvenode', implementedBy, usage),
 );

@@ -5,7 +5,7 @@ import { pluginCommands } from './acme-plugins.ts';
 import { bulkCommands } from './bulk.ts';
 import { certificateCommands } from './certificates.ts';
 import { configCommands } from './config.ts';
-import { pendingCommands } from './pending.ts';
+import { unsimulatedCommands } from './pending.ts';
 import { taskCommands } from './tasks.ts';
 import { wakeCommand } from './wake.ts';
 
@@ -19,7 +19,7 @@ export const pvenode: ToolProgram = toolProgram(
       ...bulkCommands,
       ...certificateCommands,
       ...configCommands,
-      ...pendingCommands,
+      ...unsimulatedCommands,
       ...taskCommands,
       wakeCommand,
     ],

@@ -1,14 +1,14 @@
 /** `pvenode task`: lists this node's tasks and shows their logs and status. */
 import * as schemas from '../../api/schemas.ts';
-import { taskOptions, wantedTasks } from '../../api/task-filter.ts';
+import { filteredTasks, taskOptions } from '../../api/task-filter.ts';
 import { taskLog, taskStatus, tasksOfNode } from '../../api/tasks.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure } from '../../pve-cli/failure.ts';
+import { catchPveError } from '../../pve-cli/failure.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
 import type { Process } from '../../types.ts';
 
-const CLASS = 'PVE::API2::Tasks';
+const API_MODULE = 'PVE::API2::Tasks';
 const COLUMNS = ['upid', 'type', 'id', 'user', 'starttime', 'endtime', 'status'];
 
 const upidArgument = {
@@ -27,7 +27,7 @@ function shownStatus(status: string | undefined): string {
 
 function list(process: Process, parameters: Parameters): number {
   const { ctx, host } = process;
-  const tasks = wantedTasks(ctx.world, host, parameters.text);
+  const tasks = filteredTasks(ctx.world, host, parameters.text);
   const rows = tasks.map((task) => ({ ...task, status: shownStatus(task.status) }));
   return printResult(process, parameters, schemas.nodeTasks, rows, { columns: COLUMNS });
 }
@@ -45,35 +45,35 @@ function showStatus(process: Process, parameters: Parameters): number {
   return printResult(process, parameters, schemas.taskStatus, status);
 }
 
-function look(show: (process: Process, parameters: Parameters) => number): CommandDeclaration['run'] {
-  return (process, parameters) => catchFailure(process, () => immediate(() => show(process, parameters)));
+function syncHandler(show: (process: Process, parameters: Parameters) => number): CommandDeclaration['run'] {
+  return (process, parameters) => catchPveError(process, () => syncProgram(() => show(process, parameters)));
 }
 
 export const taskCommands: readonly CommandDeclaration[] = [
   {
     words: ['task', 'list'],
-    implementedBy: CLASS,
+    implementedBy: API_MODULE,
     arguments: [],
     options: taskOptions,
     hasFormatOptions: true,
     description: 'List the tasks of this node that ended.',
-    run: look(list),
+    run: syncHandler(list),
   },
   {
     words: ['task', 'log'],
-    implementedBy: CLASS,
+    implementedBy: API_MODULE,
     arguments: [upidArgument],
     options: [{ name: 'start', type: 'integer', minimum: 0, description: 'Leaves out so many lines first.' }],
     description: 'Print the log of a task.',
-    run: look(showLog),
+    run: syncHandler(showLog),
   },
   {
     words: ['task', 'status'],
-    implementedBy: CLASS,
+    implementedBy: API_MODULE,
     arguments: [upidArgument],
     options: [],
     hasFormatOptions: true,
     description: 'Show whether a task runs, and how it ended.',
-    run: look(showStatus),
+    run: syncHandler(showStatus),
   },
 ];

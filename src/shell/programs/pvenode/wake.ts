@@ -2,10 +2,10 @@
 import { powerOn } from '../../../simulator/hardware/power.ts';
 import { hasCarrier } from '../../../simulator/hardware/reachability.ts';
 import { readNodeConfig } from '../../../simulator/pmxcfs/node-config.ts';
-import { immediate } from '../../immediate.ts';
-import { clusterNodes, refuseBadNodeName } from '../../pve-cli/cluster-nodes.ts';
+import { syncProgram } from '../../immediate.ts';
+import { clusterNodes, validateNodeName } from '../../pve-cli/cluster-nodes.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
 import { outgoingNic } from '../network/reach.ts';
 import { macOf } from './node-config.ts';
@@ -18,11 +18,11 @@ function wake({ ctx, host }: Process, mac: string): void {
   const from = outgoingNic(world, host, BROADCAST);
   if (from === undefined || !hasCarrier(world, from)) return;
   for (const machine of Object.values(world.hardware.hosts)) {
-    const isHeard = machine.nics.some(
+    const receivesPacket = machine.nics.some(
       (nic) =>
         nic.mac.toLowerCase() === mac.toLowerCase() && nic.network === from.network && hasCarrier(world, nic),
     );
-    if (isHeard) powerOn(ctx, machine.name);
+    if (receivesPacket) powerOn(ctx, machine.name);
   }
 }
 
@@ -44,12 +44,12 @@ export const wakeCommand: CommandDeclaration = {
     {
       name: 'node',
       type: 'string',
-      refuse: refuseBadNodeName,
+      refuse: validateNodeName,
       candidates: clusterNodes,
       description: 'The node to wake.',
     },
   ],
   options: [],
   description: 'Wake another node over the network.',
-  run: (process, { text }) => catchFailure(process, () => immediate(() => run(process, text.node ?? ''))),
+  run: (process, { text }) => catchPveError(process, () => syncProgram(() => run(process, text.node ?? ''))),
 };

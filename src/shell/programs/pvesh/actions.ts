@@ -9,7 +9,7 @@ import {
   optionNames,
   type Parameters,
   type ToolDeclaration,
-  toolOn,
+  toolForHost,
 } from '../../pve-cli/declaration.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
 import type { ToolProgram } from '../../pve-cli/tool.ts';
@@ -26,7 +26,7 @@ import { createBackupJob } from './backup-job.ts';
 import { setClusterOptions } from './cluster-options.ts';
 import type { Method } from './methods.ts';
 import { nodePower } from './node-power.ts';
-import { servicePower } from './service-power.ts';
+import { serviceControlCommands } from './service-power.ts';
 
 /**
  * Each line has a path and the command for each method. `{guests}` expands to `qemu` and `lxc`, and `{tool}` to `qm`
@@ -99,7 +99,10 @@ const TOOLS: readonly Pick<ToolProgram, 'name' | 'tool'>[] = [
   ...[haManager, pct, pvenode, pvesm, pvesr, pveum, qm, vzdump],
   {
     name: 'node',
-    tool: { name: 'node', commands: [createBackupJob, nodePower, setClusterOptions, ...servicePower] },
+    tool: {
+      name: 'node',
+      commands: [createBackupJob, nodePower, setClusterOptions, ...serviceControlCommands],
+    },
   },
 ];
 
@@ -126,7 +129,7 @@ const COMMANDS: ReadonlyMap<string, string> = new Map(
 
 function findDeclared(tool: ToolDeclaration, words: string): CommandDeclaration | undefined {
   return tool.commands.find(
-    (command) => command.words.join(' ') === words && command.pendingUsage === undefined,
+    (command) => command.words.join(' ') === words && command.unsimulatedUsage === undefined,
   );
 }
 
@@ -139,7 +142,7 @@ export function actionOf(
   const [name, ...words] = COMMANDS.get(`${method} ${pattern}`)?.split(' ') ?? [];
   const tool = TOOLS.find((program) => program.name === name)?.tool;
   if (tool === undefined) return undefined;
-  return findDeclared(toolOn(where, tool), words.join(' '));
+  return findDeclared(toolForHost(where, tool), words.join(' '));
 }
 
 /** The API requires a replication job's `type`, which pvesr encodes in the command name. */

@@ -5,15 +5,15 @@ import { waitForDelivery } from '../../cluster-wait.ts';
 import { readFile, writeFile } from '../../files.ts';
 import { expandNames, NotSimulated } from '../../not-simulated.ts';
 import { underClusterLock } from '../../pve-cli/cluster-lock.ts';
-import { type CommandDeclaration, type Parameters, refuseUnlessIn } from '../../pve-cli/declaration.ts';
+import { type CommandDeclaration, enumValidator, type Parameters } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/failure.ts';
-import { pendingOption } from '../../pve-cli/pending.ts';
+import { unsimulatedOption } from '../../pve-cli/pending.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process } from '../../types.ts';
 
 const PATH = '/etc/pve/jobs.cfg';
 
-const MISSING = `bwlimit comment dow dumpdir enabled exclude exclude-path fleecing ionice lockwait mailnotification mailto
+const UNSIMULATED = `bwlimit comment dow dumpdir enabled exclude exclude-path fleecing ionice lockwait mailnotification mailto
   maxfiles mode node notes-template notification-mode pbs-change-detection-mode performance pigz pool protected prune-backups
   quiet remove repeat-missed script starttime stdexcludes stop stopwait tmpdir zstd`;
 
@@ -42,7 +42,7 @@ export const createBackupJob: CommandDeclaration = {
     {
       name: 'compress',
       type: 'string',
-      refuse: refuseUnlessIn(['0', '1', 'gzip', 'lzo', 'zstd']),
+      refuse: enumValidator(['0', '1', 'gzip', 'lzo', 'zstd']),
       description: 'How the archives are compressed.',
     },
     { name: 'id', type: 'string', description: 'Name of the job.' },
@@ -55,7 +55,7 @@ export const createBackupJob: CommandDeclaration = {
     },
     { name: 'storage', type: 'string', description: 'Where the backups go.' },
     { name: 'vmid', type: 'string', description: 'The guests to back up.' },
-    ...expandNames(MISSING).map((name) => pendingOption(name)),
+    ...expandNames(UNSIMULATED).map((name) => unsimulatedOption(name)),
   ],
   description: 'Create a backup job.',
   *run(process, parameters) {

@@ -41,7 +41,7 @@ function readAnswer(printed: string): ApiValue {
  * Runs pvesh on another node over SSH and parses its JSON output.
  * @throws Failure if the remote command fails
  */
-function* askNode(
+function* runOnNode(
   process: Process,
   node: string,
   [method, path]: readonly [Method, string],
@@ -64,7 +64,7 @@ function* askNode(
 }
 
 /** An API request: the method, the path as typed and the resolved path. */
-export interface Call {
+export interface PveshRequest {
   readonly method: Method;
   readonly typed: string;
   readonly path: FoundPath;
@@ -75,13 +75,13 @@ export interface Call {
  * or none.
  * @throws Failure if the request cannot be forwarded or fails
  */
-export function* callElsewhere(
+export function* proxyToNode(
   process: Process,
-  { method, typed, path }: Call,
+  { method, typed, path }: PveshRequest,
   parameters: Parameters,
 ): Generator<Wait, { readonly answer: ApiValue } | undefined, Resume> {
   const node = nodeOf(path, process.host);
   if (node === undefined || node === process.host) return undefined;
   if (parameters.text.noproxy === '1') fail('proxy loop detected - aborting');
-  return { answer: yield* askNode(process, node, [method, typed], optionsOf(parameters)) };
+  return { answer: yield* runOnNode(process, node, [method, typed], optionsOf(parameters)) };
 }

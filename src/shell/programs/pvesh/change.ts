@@ -3,9 +3,9 @@ import { type ApiValue, isObject } from '../../api/schema.ts';
 import { storageConfig } from '../../api/storage.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
-import type { Process, Run } from '../../types.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { actionOf, parametersOf } from './actions.ts';
-import { callElsewhere, optionsOf } from './call.ts';
+import { optionsOf, proxyToNode } from './call.ts';
 import type { Method } from './methods.ts';
 import { requirePath } from './resolve.ts';
 
@@ -29,11 +29,11 @@ function storageAnswer({ ctx, host }: Process, storage: string | undefined): Api
  * Executes a modifying API call on this or another node. If the call starts a task, prints its UPID at the end, even
  * after a failure.
  */
-export function* changePath(process: Process, method: Method, parameters: Parameters): Run {
+export function* changePath(process: Process, method: Method, parameters: Parameters): ProgramRun {
   const typed = parameters.text.api_path ?? '';
   const path = requirePath(process, typed, method, `no '${method}' handler for '${typed}'`);
-  const elsewhere = yield* callElsewhere(process, { method, typed, path }, parameters);
-  if (elsewhere) return printAnswer(process, parameters, elsewhere.answer);
+  const proxied = yield* proxyToNode(process, { method, typed, path }, parameters);
+  if (proxied) return printAnswer(process, parameters, proxied.answer);
   const action = actionOf(process, method, path);
   if (action === undefined) return 0;
   const { text, rest } = parametersOf(action, path, optionsOf(parameters));

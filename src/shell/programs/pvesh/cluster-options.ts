@@ -6,13 +6,13 @@ import { expandNames } from '../../not-simulated.ts';
 import { underClusterLock } from '../../pve-cli/cluster-lock.ts';
 import {
   type CommandDeclaration,
+  enumValidator,
   type OptionDeclaration,
   type Parameters,
-  refuseUnlessIn,
 } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/failure.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
-import { pendingOption } from '../../pve-cli/pending.ts';
+import { unsimulatedOption } from '../../pve-cli/pending.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process } from '../../types.ts';
 
@@ -21,7 +21,7 @@ type Check = (value: string) => string | undefined;
 const PATH = '/etc/pve/datacenter.cfg';
 const UNKNOWN = 'property is not defined in schema and the schema does not allow additional properties';
 
-const oneOf = (words: string): Check => refuseUnlessIn(words.split(' '));
+const oneOf = (words: string): Check => enumValidator(words.split(' '));
 const typed =
   (type: string, pattern: RegExp): Check =>
   (value) =>
@@ -36,7 +36,7 @@ const boolean = typed('boolean', /^(?:[01]|on|off|yes|no|true|false)$/i);
 const TRAFFIC = { type: oneOf('secure insecure'), network: formatted('CIDR network', /^[\da-f.:]+\/\d+$/i) };
 
 /** Declares an option whose value is a property string (`key=value,…`). The key `type=` may be omitted. */
-function withParts(
+function propertyStringOption(
   name: string,
   description: string,
   checks: Readonly<Record<string, Check>>,
@@ -54,7 +54,7 @@ function withParts(
 }
 
 const crs = (checks: Readonly<Record<string, Check>>) =>
-  withParts('crs', 'Cluster resource scheduling.', checks);
+  propertyStringOption('crs', 'Cluster resource scheduling.', checks);
 const CRS_OPTIONS: readonly OptionDeclaration[] = [
   { ...crs({ ha: oneOf('basic static') }), until: '7.4' },
   { ...crs({ ha: oneOf('basic static'), 'ha-rebalance-on-start': boolean }), since: '7.4', until: '9' },
@@ -72,7 +72,7 @@ const CRS_OPTIONS: readonly OptionDeclaration[] = [
   },
 ];
 
-const MISSING = `consent-text console description email_from fencing http_proxy keyboard language notify
+const UNSIMULATED = `consent-text console description email_from fencing http_proxy keyboard language notify
   registered-tags tag-style u2f user-tag-access webauthn`;
 
 function save(process: Process, { text: { delete: removed = '', ...changes } }: Parameters): void {
@@ -91,7 +91,7 @@ export const setClusterOptions: CommandDeclaration = {
   implementedBy: 'PVE::API2::Cluster',
   arguments: [],
   options: [
-    withParts('bwlimit', 'Bandwidth limits in KiB/s.', {
+    propertyStringOption('bwlimit', 'Bandwidth limits in KiB/s.', {
       clone: number,
       default: number,
       migration: number,
@@ -100,7 +100,7 @@ export const setClusterOptions: CommandDeclaration = {
     }),
     ...CRS_OPTIONS,
     { name: 'delete', type: 'string', isList: true, description: 'Settings to delete.' },
-    withParts('ha', 'What happens to HA guests when a node shuts down.', {
+    propertyStringOption('ha', 'What happens to HA guests when a node shuts down.', {
       shutdown_policy: oneOf('freeze failover conditional migrate'),
     }),
     {
@@ -110,11 +110,11 @@ export const setClusterOptions: CommandDeclaration = {
       description: 'Prefix of generated MAC addresses.',
     },
     { name: 'max_workers', type: 'integer', minimum: 1, description: 'Parallel workers of bulk actions.' },
-    withParts('migration', 'Type and network of migrations.', TRAFFIC),
+    propertyStringOption('migration', 'Type and network of migrations.', TRAFFIC),
     { name: 'migration_unsecure', type: 'boolean', description: 'Deprecated: use migration.' },
-    withParts('next-id', 'Range of suggested VMIDs.', { lower: integer, upper: integer }),
-    { ...withParts('replication', 'Type and network of replication.', TRAFFIC), since: '9' },
-    ...expandNames(MISSING).map((name) => pendingOption(name)),
+    propertyStringOption('next-id', 'Range of suggested VMIDs.', { lower: integer, upper: integer }),
+    { ...propertyStringOption('replication', 'Type and network of replication.', TRAFFIC), since: '9' },
+    ...expandNames(UNSIMULATED).map((name) => unsimulatedOption(name)),
   ],
   description: 'Set datacenter options.',
   *run(process, parameters) {

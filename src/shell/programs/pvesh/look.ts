@@ -1,34 +1,34 @@
 /** `pvesh get` and `pvesh ls`. */
-import { askApi, endpointOf } from '../../api/ask.ts';
+import { endpointOf, runApiGet } from '../../api/ask.ts';
 import { childrenOf, type FoundPath } from '../../api/find-path.ts';
 import { type ApiValue, isObject, type Returns } from '../../api/schema.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/failure.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
-import type { Process, Resume, Run, Wait } from '../../types.ts';
-import { callElsewhere, optionsOf } from './call.ts';
+import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
+import { optionsOf, proxyToNode } from './call.ts';
 import { requirePath } from './resolve.ts';
 
 function returnsOf(path: FoundPath): Returns {
   return endpointOf(path)?.returns ?? { kind: 'value' };
 }
 
-function* ask(
+function* query(
   process: Process,
   typed: string,
   path: FoundPath,
   parameters: Parameters,
 ): Generator<Wait, ApiValue, Resume> {
-  const elsewhere = yield* callElsewhere(process, { method: 'get', typed, path }, parameters);
-  if (elsewhere) return elsewhere.answer;
-  return askApi(process.ctx.world, process.host, path, optionsOf(parameters));
+  const proxied = yield* proxyToNode(process, { method: 'get', typed, path }, parameters);
+  if (proxied) return proxied.answer;
+  return runApiGet(process.ctx.world, process.host, path, optionsOf(parameters));
 }
 
 /** `pvesh get`: queries the API and prints the result. */
-export function* getPath(process: Process, parameters: Parameters): Run {
+export function* getPath(process: Process, parameters: Parameters): ProgramRun {
   const typed = parameters.text.api_path ?? '';
   const path = requirePath(process, typed, 'get', `no 'get' handler for '${typed}'`);
-  const answer = yield* ask(process, typed, path, parameters);
+  const answer = yield* query(process, typed, path, parameters);
   return printResult(process, parameters, returnsOf(path), answer);
 }
 
@@ -45,13 +45,13 @@ function namesIn(answer: ApiValue, key: string): string[] {
 }
 
 /** `pvesh ls`: lists the children of a path with their capabilities. */
-export function* listPath(process: Process, parameters: Parameters): Run {
+export function* listPath(process: Process, parameters: Parameters): ProgramRun {
   const typed = parameters.text.api_path ?? '';
   const path = requirePath(process, typed, 'get', `no such resource '${typed}'`);
   const returns = returnsOf(path);
   if (returns.kind !== 'list' || returns.child === undefined)
     return fail(`resource '${typed}' does not define child links`);
-  const answer = yield* ask(process, typed, path, parameters);
+  const answer = yield* query(process, typed, path, parameters);
   const rows = namesIn(answer, returns.child).map((name) => ({
     capabilities: capabilitiesOf(path, name),
     name,

@@ -1,5 +1,5 @@
 /** Restarts a node, or switches it off. */
-import { type CommandDeclaration, refuseUnlessIn } from '../../pve-cli/declaration.ts';
+import { type CommandDeclaration, enumValidator } from '../../pve-cli/declaration.ts';
 
 const COMMANDS = ['reboot', 'shutdown'];
 
@@ -13,7 +13,7 @@ export const nodePower: CommandDeclaration = {
       type: 'string',
       isRequired: true,
       valueText: `<${COMMANDS.join(' | ')}>`,
-      refuse: refuseUnlessIn(COMMANDS),
+      refuse: enumValidator(COMMANDS),
       candidates: () => COMMANDS,
       description: 'What to do.',
     },

@@ -1,16 +1,16 @@
 /** `pvesh`: the API on the command line. A command's options depend on its API path. */
 import { endpointOf } from '../../api/ask.ts';
 import { apiPaths } from '../../api/path-table.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { clusterNodes } from '../../pve-cli/cluster-nodes.ts';
 import {
   type CommandDeclaration,
+  enumValidator,
   type OptionDeclaration,
   type Parameters,
-  refuseUnlessIn,
   type ToolDeclaration,
 } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
 import { toolProgram } from '../../pve-cli/tool.ts';
 import { synopsis, usageInFull } from '../../pve-cli/usage.ts';
 import type { Process, Program } from '../../types.ts';
@@ -20,7 +20,7 @@ import { getPath, listPath } from './look.ts';
 import { isMethod, type Method, methods } from './methods.ts';
 import { resolvePath } from './resolve.ts';
 
-const CLASS = 'PVE::CLI::pvesh';
+const API_MODULE = 'PVE::CLI::pvesh';
 
 /** Paths for completion: those whose only placeholder is `{node}`, expanded for each node, and those with none. */
 function knownPaths(where: Pick<Process, 'ctx' | 'host'>): string[] {
@@ -39,7 +39,7 @@ const pathArgument = {
 const noProxy: OptionDeclaration = { name: 'noproxy', type: 'boolean', description: 'Ask no other node.' };
 
 /** An API path as typed, and the host on which it is resolved. */
-interface Typed {
+interface TypedPath {
   readonly where: Pick<Process, 'ctx' | 'host'>;
   readonly path: string;
 }
@@ -47,7 +47,7 @@ interface Typed {
 /** The parameters of a method on a path, and their checks. */
 function schemaOf(
   method: Method,
-  typed: Typed | undefined,
+  typed: TypedPath | undefined,
 ): Pick<CommandDeclaration, 'options' | 'verifyTogether'> {
   const found = typed === undefined ? 'unknown' : resolvePath(typed.where, typed.path, method);
   if (typed === undefined || typeof found === 'string') return { options: [] };
@@ -60,18 +60,18 @@ function schemaOf(
   };
 }
 
-function methodCommand(method: Method, typed: Typed | undefined): CommandDeclaration {
+function methodCommand(method: Method, typed: TypedPath | undefined): CommandDeclaration {
   const schema = schemaOf(method, typed);
   return {
     ...schema,
     words: [method],
-    implementedBy: CLASS,
+    implementedBy: API_MODULE,
     arguments: [pathArgument],
     options: [noProxy, ...schema.options],
     hasFormatOptions: true,
     description: `Call '${method}' on a path.`,
     run: (process, parameters) =>
-      catchFailure(process, () =>
+      catchPveError(process, () =>
         method === 'get' ? getPath(process, parameters) : changePath(process, method, parameters),
       ),
   };
@@ -99,14 +99,14 @@ function showUsage(process: Process, { text }: Parameters): number {
 
 const usageCommand: CommandDeclaration = {
   words: ['usage'],
-  implementedBy: CLASS,
+  implementedBy: API_MODULE,
   arguments: [pathArgument],
   options: [
     {
       name: 'command',
       type: 'string',
       valueText: `<${methods.toSorted().join(' | ')}>`,
-      refuse: refuseUnlessIn(methods.toSorted()),
+      refuse: enumValidator(methods.toSorted()),
       candidates: () => methods,
       description: 'API command.',
     },
@@ -114,10 +114,11 @@ const usageCommand: CommandDeclaration = {
     { name: 'verbose', type: 'boolean', description: 'Explain every option.' },
   ],
   description: 'Show how a path is called.',
-  run: (process, parameters) => catchFailure(process, () => immediate(() => showUsage(process, parameters))),
+  run: (process, parameters) =>
+    catchPveError(process, () => syncProgram(() => showUsage(process, parameters))),
 };
 
-function toolFor(typed: Typed | undefined): Program {
+function toolFor(typed: TypedPath | undefined): Program {
   const commands = [
     ...methods.map((method) => methodCommand(method, typed)),
     {
@@ -125,7 +126,7 @@ function toolFor(typed: Typed | undefined): Program {
       words: ['ls'],
       description: 'List what lies below a path.',
       run: (process: Process, parameters: Parameters) =>
-        catchFailure(process, () => listPath(process, parameters)),
+        catchPveError(process, () => listPath(process, parameters)),
     },
     usageCommand,
   ];
@@ -160,7 +161,7 @@ DESCRIPTION
 /** Options that may precede the command, a legacy of pvesh's interactive shell. */
 const EARLY_OPTIONS: Readonly<Record<string, string>> = { '--noproxy': '--noproxy', '--nooutput': '--quiet' };
 
-function withOwnOptions(args: readonly string[]): string[] {
+function moveEarlyOptions(args: readonly string[]): string[] {
   const first = args.findIndex((word) => !Object.hasOwn(EARLY_OPTIONS, word));
   if (first <= 0) return [...args];
   return [...args.slice(first), ...args.slice(0, first).map((word) => EARLY_OPTIONS[word] ?? word)];
@@ -169,14 +170,14 @@ function withOwnOptions(args: readonly string[]): string[] {
 export const pvesh: Program = {
   ...toolFor(undefined),
   run(caller) {
-    const process = { ...caller, args: withOwnOptions(caller.args) };
+    const process = { ...caller, args: moveEarlyOptions(caller.args) };
     const [command, path] = process.args;
     if (isMethod(command) && path !== undefined && resolvePath(process, path, command) === 'unknown') {
       process.err(`No '${command}' handler defined for '${path}'\n`);
-      return immediate(() => 1);
+      return syncProgram(() => 1);
     }
     if (isMethod(command) && path !== undefined && resolvePath(process, path, command) === 'pending') {
-      return catchFailure(process, () => fail(`pvesh ${command} ${path}: not simulated yet`));
+      return catchPveError(process, () => fail(`pvesh ${command} ${path}: not simulated yet`));
     }
     return toolFor(path === undefined ? undefined : { where: process, path }).run(process);
   },

@@ -1,19 +1,23 @@
 /** Resolves an API path and method given to pvesh. */
 import { endpointOf } from '../../api/ask.ts';
-import { type FoundPath, findPath, isBeyondKnown } from '../../api/find-path.ts';
+import { type FoundPath, findPath, isInUnknownSubtree } from '../../api/find-path.ts';
 import { fail } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
 import { actionOf } from './actions.ts';
 import { METHODS, type Method } from './methods.ts';
 
-type Where = Pick<Process, 'ctx' | 'host'>;
+type HostContext = Pick<Process, 'ctx' | 'host'>;
 
 /**
  * Returns `pending` for a real Proxmox VE endpoint that is not simulated, and `unknown` for one that does not exist.
  */
-export function resolvePath(where: Where, typed: string, method: Method): FoundPath | 'pending' | 'unknown' {
+export function resolvePath(
+  where: HostContext,
+  typed: string,
+  method: Method,
+): FoundPath | 'pending' | 'unknown' {
   const path = findPath(typed);
-  if (path === undefined) return isBeyondKnown(typed) ? 'pending' : 'unknown';
+  if (path === undefined) return isInUnknownSubtree(typed) ? 'pending' : 'unknown';
   if (!path.capabilities.includes(METHODS[method])) return 'unknown';
   const answer = method === 'get' ? endpointOf(path) : actionOf(where, method, path);
   return answer === undefined ? 'pending' : path;
@@ -23,8 +27,13 @@ export function resolvePath(where: Where, typed: string, method: Method): FoundP
  * Resolves a path.
  * @throws Failure if it is not simulated or, with `unknownMessage`, does not exist
  */
-export function requirePath(where: Where, typed: string, method: Method, complaint: string): FoundPath {
+export function requirePath(
+  where: HostContext,
+  typed: string,
+  method: Method,
+  unknownMessage: string,
+): FoundPath {
   const path = resolvePath(where, typed, method);
-  if (path === 'unknown') return fail(complaint);
+  if (path === 'unknown') return fail(unknownMessage);
   return path === 'pending' ? fail(`pvesh ${method} ${typed}: not simulated yet`) : path;
 }

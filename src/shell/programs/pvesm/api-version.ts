@@ -1,6 +1,6 @@
 /** `pvesm apiinfo`: prints the version of the storage plugin API. */
 import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 
 /** Each Proxmox VE release with the API version that it introduced, newest first. */
@@ -20,7 +20,7 @@ export const apiCommand: CommandDeclaration = {
   options: [],
   description: 'Say which interface plugins of storages find.',
   run: ({ ctx, host, out }) =>
-    immediate(() => {
+    syncProgram(() => {
       const os = ctx.world.os[host];
       const version = VERSIONS.find(([since]) => isPveAtLeast(os, since))?.[1] ?? OLDEST;
       out(`APIVER ${version}\nAPIAGE ${version - OLDEST}\n`);

@@ -7,23 +7,23 @@ import {
   formatStorages,
   type StorageProperties,
   storageOptions,
-  strangeContent,
+  unsupportedContent,
 } from '../../../simulator/storage/edit.ts';
 import { exportsAt } from '../../../simulator/storage/nfs/server.ts';
 import { mountpointOf } from '../../../simulator/zfs/dataset/effective.ts';
 import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { underClusterLock } from '../../pve-cli/cluster-lock.ts';
-import { type CommandDeclaration, type Parameters, refuseUnlessIn } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
+import { type CommandDeclaration, enumValidator, type Parameters } from '../../pve-cli/declaration.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
-import { pendingOption } from '../../pve-cli/pending.ts';
-import type { Process, Run } from '../../types.ts';
+import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { DEFINITION_OPTIONS, STORAGE_TYPES } from './options.ts';
-import { refuseOtherType } from './other-types.ts';
+import { failUnavailableStorage } from './other-types.ts';
 import { requireStorage, storageArgument } from './words.ts';
 
-const OWNER = 'PVE::API2::Storage::Config';
+const API_MODULE = 'PVE::API2::Storage::Config';
 /** Properties that are fixed when a storage is created. `set` does not accept them as options. */
 const FIXED =
   'authsupported base datastore export iscsiprovider path portal share target thinpool vgname'.split(' ');
@@ -51,14 +51,14 @@ function changeUnderLock(
  * Validates the properties for a storage type and drops unsupported content types with a warning.
  * @throws Failure if a property is unknown or the remaining content is invalid
  */
-function checked(process: Process, type: string, properties: StorageProperties): StorageProperties {
+function checkedProperties(process: Process, type: string, properties: StorageProperties): StorageProperties {
   const options = storageOptions(type) ?? fail(`storages of type ${type}: not simulated yet`);
-  const strange = Object.keys(properties).find(
+  const unexpected = Object.keys(properties).find(
     (name) => name !== options.required && !options.optional.includes(name),
   );
-  if (strange !== undefined) fail(`unexpected property '${strange}'`);
+  if (unexpected !== undefined) fail(`unexpected property '${unexpected}'`);
   if (properties.content === undefined) return properties;
-  const impossible = strangeContent(type, properties.content);
+  const impossible = unsupportedContent(type, properties.content);
   for (const word of impossible) process.err(`storage does not support content type '${word}'\n`);
   const content = splitList(properties.content).filter((word) => !impossible.includes(word));
   if (content.length === 0) fail("storage does not support content type 'none'");
@@ -84,12 +84,17 @@ function withMountpoint(
  * Adds a storage to storage.cfg.
  * @throws Failure if a property is invalid or this node cannot activate the storage
  */
-export function* addStorage(process: Process, type: string, id: string, typed: StorageProperties): Run {
+export function* addStorage(
+  process: Process,
+  type: string,
+  id: string,
+  typed: StorageProperties,
+): ProgramRun {
   const lacksServer = type === 'nfs' && !exportsAt(process.ctx.world, process.host, typed.server);
-  if (!storageOptions(type) || lacksServer) return yield* refuseOtherType(process, type, id, typed);
+  if (!storageOptions(type) || lacksServer) return yield* failUnavailableStorage(process, type, id, typed);
   // CephFS and NFS have a default mount path.
   const mounted: StorageProperties = type === 'cephfs' || type === 'nfs' ? { path: `/mnt/pve/${id}` } : {};
-  const properties = checked(process, type, { ...mounted, ...typed });
+  const properties = checkedProperties(process, type, { ...mounted, ...typed });
   const required = storageOptions(type)?.required;
   if (required !== undefined && properties[required] === undefined)
     fail(`missing value for required option '${required}'`);
@@ -125,7 +130,7 @@ function requireDeletable(type: string, names: readonly string[], properties: St
   }
 }
 
-function* set(process: Process, { text }: Parameters): Run {
+function* set(process: Process, { text }: Parameters): ProgramRun {
   const { storage: id = '', delete: names = '', ...typed } = text;
   const removed = splitList(names);
   yield* waitForDelivery(process.ctx, process.host);
@@ -134,7 +139,7 @@ function* set(process: Process, { text }: Parameters): Run {
     const fixed = section.type === 'nfs' ? 'server' : storageOptions(section.type)?.required;
     if (fixed !== undefined && typed[fixed] !== undefined)
       fail(`can't change value of fixed parameter '${fixed}'`);
-    const properties = checked(process, section.type, typed);
+    const properties = checkedProperties(process, section.type, typed);
     requireDeletable(section.type, removed, properties);
     const kept = Object.entries(section.properties).filter(([name]) => !removed.includes(name));
     const changed = { ...section, properties: { ...Object.fromEntries(kept), ...properties } };
@@ -149,7 +154,7 @@ function* set(process: Process, { text }: Parameters): Run {
  * Removes a storage from storage.cfg.
  * @throws Failure if it does not exist
  */
-export function* removeStorage(process: Process, id: string): Run {
+export function* removeStorage(process: Process, id: string): ProgramRun {
   yield* waitForDelivery(process.ctx, process.host);
   return changeUnderLock(process, 'delete', (sections) => {
     if (!sections.some((section) => section.id === id)) fail(`storage '${id}' does not exist`);
@@ -163,7 +168,7 @@ export function* removeStorage(process: Process, id: string): Run {
 const typeArgument = {
   name: 'type',
   type: 'string',
-  refuse: refuseUnlessIn(STORAGE_TYPES),
+  refuse: enumValidator(STORAGE_TYPES),
   candidates: () => STORAGE_TYPES,
   description: 'Kind of storage: zfspool, dir, …',
 } as const;
@@ -171,31 +176,31 @@ const typeArgument = {
 export const defineCommands: readonly CommandDeclaration[] = [
   {
     words: ['add'],
-    implementedBy: OWNER,
+    implementedBy: API_MODULE,
     arguments: [typeArgument, { ...storageArgument, candidates: () => [] }],
     options: DEFINITION_OPTIONS,
     description: 'Enter a storage for the whole cluster.',
     run: (process, { text: { type = '', storage = '', ...typed } }) =>
-      catchFailure(process, () => addStorage(process, type, storage, typed)),
+      catchPveError(process, () => addStorage(process, type, storage, typed)),
   },
   {
     words: ['set'],
-    implementedBy: OWNER,
+    implementedBy: API_MODULE,
     arguments: [storageArgument],
     options: [
       ...DEFINITION_OPTIONS.filter(({ name }) => !FIXED.includes(name)),
-      pendingOption('digest'),
+      unsimulatedOption('digest'),
       { name: 'delete', type: 'string', isList: true, description: 'Settings to take away.' },
     ],
     description: 'Change the entry of a storage.',
-    run: (process, parameters) => catchFailure(process, () => set(process, parameters)),
+    run: (process, parameters) => catchPveError(process, () => set(process, parameters)),
   },
   {
     words: ['remove'],
-    implementedBy: OWNER,
+    implementedBy: API_MODULE,
     arguments: [storageArgument],
     options: [],
     description: 'Take out the entry of a storage. What lies there stays.',
-    run: (process, { text }) => catchFailure(process, () => removeStorage(process, text.storage ?? '')),
+    run: (process, { text }) => catchPveError(process, () => removeStorage(process, text.storage ?? '')),
   },
 ];

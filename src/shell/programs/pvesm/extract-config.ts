@@ -1,12 +1,12 @@
 /** `pvesm extractconfig`: prints the guest configuration stored in a backup. */
 import { readBackup } from '../../../simulator/guests/backup.ts';
-import { formatGuestText } from '../../../simulator/guests/config-text.ts';
+import { formatGuestConfigFile } from '../../../simulator/guests/config-text.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
 import { readFile } from '../../files.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
 import { volumeArgument } from './words.ts';
 
@@ -24,7 +24,8 @@ function show(process: Process, id: string): number {
   const backup = file.ok ? readBackup(file.value) : undefined;
   if (!backup) return fail(`ERROR: couldn't determine archive info from '${id}'`);
   const { type, config, volumes } = backup;
-  const text = formatGuestText(type, { config, snapshots: {} }) + (type === 'qemu' ? mapLines(volumes) : '');
+  const text =
+    formatGuestConfigFile(type, { config, snapshots: {} }) + (type === 'qemu' ? mapLines(volumes) : '');
   process.out(`${text}\n`);
   return 0;
 }
@@ -36,5 +37,5 @@ export const extractConfigCommand: CommandDeclaration = {
   options: [],
   description: 'Show the settings in a backup.',
   run: (process, { text: { volume = '' } }) =>
-    catchFailure(process, () => immediate(() => show(process, volume))),
+    catchPveError(process, () => syncProgram(() => show(process, volume))),
 };

@@ -1,9 +1,9 @@
 /** `pvesm list`: the volumes on a storage. */
 import type { Volume } from '../../../simulator/storage/types.ts';
 import { volumesOf } from '../../../simulator/storage/volumes.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure } from '../../pve-cli/failure.ts';
+import { catchPveError } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
 import { requireStorage, storageArgument } from './words.ts';
 
@@ -24,13 +24,13 @@ function formatVolumes(volumes: readonly Volume[]): string {
   return [`${start('Volid', 'Format', 'Type', 'Size')} VMID\n`, ...owned, ...others].join('');
 }
 
-interface Wanted {
+interface VolumeFilter {
   readonly storage?: string;
   readonly vmid?: string;
   readonly content?: string;
 }
 
-function listVolumes(process: Process, { storage: id = '', vmid, content }: Wanted): number {
+function listVolumes(process: Process, { storage: id = '', vmid, content }: VolumeFilter): number {
   const storage = requireStorage(process, id);
   const volumes = volumesOf(process.ctx.world, process.host, storage)
     .filter((volume) => storage.content.includes(volume.content))
@@ -49,5 +49,5 @@ export const listCommand: CommandDeclaration = {
     { name: 'vmid', type: 'integer', minimum: 100, maximum: 999_999_999, description: 'Only of this guest.' },
   ],
   description: 'List the volumes on a storage.',
-  run: (process, { text }) => catchFailure(process, () => immediate(() => listVolumes(process, text))),
+  run: (process, { text }) => catchPveError(process, () => syncProgram(() => listVolumes(process, text))),
 };

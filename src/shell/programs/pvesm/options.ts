@@ -1,6 +1,6 @@
 /** Options of `pvesm add` and `set`. Options of unsimulated storage types are only recognised by name. */
 
-import { refuseBadNodeName } from '../../pve-cli/cluster-nodes.ts';
+import { validateNodeName } from '../../pve-cli/cluster-nodes.ts';
 import type { OptionDeclaration } from '../../pve-cli/declaration.ts';
 
 export const STORAGE_TYPES: readonly string[] =
@@ -20,7 +20,7 @@ const FLAGS = {
   sparse: 'Let volumes take space only as they are written to.',
 } as const;
 
-const WORDS = {
+const STRING_OPTIONS = {
   blocksize: 'Size of the blocks of new volumes.',
   bwlimit: 'Limits for copies, in KiB/s.',
   'content-dirs': 'Other directories for some contents.',
@@ -38,7 +38,7 @@ const WORDS = {
 } as const;
 
 /** Options of storage types that are not simulated. */
-const OTHERS =
+const UNSIMULATED =
   `authsupported base comstar_hg comstar_tg data-pool datastore domain encryption-key fingerprint iscsiprovider
   keyring lio_tpg master-pubkey monhost namespace nocow nowritecache options password port portal
   saferemove saferemove-stepsize saferemove_throughput share skip-cert-verification smbversion subdir tagged_only
@@ -61,10 +61,12 @@ export const DEFINITION_OPTIONS: readonly OptionDeclaration[] = [
     name: 'nodes',
     type: 'string',
     isList: true,
-    refuse: refuseBadNodeName,
+    refuse: validateNodeName,
     description: 'Only for these nodes.',
   },
   ...optionsOf('boolean', FLAGS),
-  ...optionsOf('string', WORDS),
-  ...OTHERS.map((name): OptionDeclaration => ({ name, type: 'string', description: 'Not simulated yet.' })),
+  ...optionsOf('string', STRING_OPTIONS),
+  ...UNSIMULATED.map(
+    (name): OptionDeclaration => ({ name, type: 'string', description: 'Not simulated yet.' }),
+  ),
 ];

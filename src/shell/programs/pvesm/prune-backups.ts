@@ -2,22 +2,22 @@
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { usableStorage } from '../../../simulator/storage/config.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import {
   type CommandDeclaration,
+  enumValidator,
   type OptionDeclaration,
   type Parameters,
-  refuseUnlessIn,
 } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail, failParameter } from '../../pve-cli/failure.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail, failParameter } from '../../pve-cli/failure.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import {
   type MarkedBackup,
   markBackups,
   RETENTION_NAMES,
   readRetention,
-  refuseRetention,
+  validateRetention,
 } from '../backup/retention.ts';
 import { requireStorage, storageArgument } from './words.ts';
 
@@ -35,13 +35,13 @@ function previewText(backups: readonly MarkedBackup[]): string {
   ].join('');
 }
 
-function prune(process: Process, { text }: Parameters): Run {
+function prune(process: Process, { text }: Parameters): ProgramRun {
   const { ctx, host } = process;
   const { storage: id = '', vmid, type } = text;
   const typed = RETENTION_NAMES.flatMap((name) =>
     text[name] === undefined ? [] : [`${name}=${text[name]}`],
   );
-  const problem = typed.length > 0 ? refuseRetention(typed.join(',')) : undefined;
+  const problem = typed.length > 0 ? validateRetention(typed.join(',')) : undefined;
   if (problem !== undefined) failParameter('prune-backups', problem);
   const mark = (worker: Process) => {
     const found = usableStorage(ctx.world, host, id);
@@ -54,7 +54,7 @@ function prune(process: Process, { text }: Parameters): Run {
     return markBackups(worker, requireStorage(worker, id), readRetention(retention), wanted);
   };
   if (text['dry-run'] === '1') {
-    return immediate(() => {
+    return syncProgram(() => {
       process.out(previewText(mark(process)));
       return 0;
     });
@@ -64,8 +64,8 @@ function prune(process: Process, { text }: Parameters): Run {
     type: 'prunebackups',
     id: vmid === undefined ? id : `${vmid}@${id}`,
   } as const;
-  return asTask(process, task, (worker) =>
-    immediate(() => {
+  return runAsTask(process, task, (worker) =>
+    syncProgram(() => {
       for (const backup of mark(worker)) {
         if (backup.isKept) continue;
         worker.out(`removing backup '${backup.id}'\n`);
@@ -76,7 +76,7 @@ function prune(process: Process, { text }: Parameters): Run {
   );
 }
 
-const WORDS: Readonly<Record<string, string>> = {
+const KEEP_DESCRIPTIONS: Readonly<Record<string, string>> = {
   'keep-last': 'The newest ones, this many.',
   'keep-hourly': 'The newest one of each of so many hours.',
   'keep-daily': 'The newest one of each of so many days.',
@@ -85,7 +85,7 @@ const WORDS: Readonly<Record<string, string>> = {
   'keep-yearly': 'The newest one of each of so many years.',
 };
 
-const keepOptions = Object.entries(WORDS).map(
+const keepOptions = Object.entries(KEEP_DESCRIPTIONS).map(
   ([name, description]): OptionDeclaration => ({
     name,
     type: 'integer',
@@ -107,11 +107,11 @@ export const pruneBackupsCommand: CommandDeclaration = {
       name: 'type',
       type: 'string',
       valueText: '<lxc | qemu>',
-      refuse: refuseUnlessIn(['qemu', 'lxc']),
+      refuse: enumValidator(['qemu', 'lxc']),
       description: 'Only those of VMs, or of containers.',
     },
     { name: 'vmid', type: 'integer', minimum: 100, maximum: 999_999_999, description: 'Only of this guest.' },
   ],
   description: 'Let old backups go.',
-  run: (process, parameters) => catchFailure(process, () => prune(process, parameters)),
+  run: (process, parameters) => catchPveError(process, () => prune(process, parameters)),
 };

@@ -6,24 +6,24 @@
 import { resolveName } from '../../../simulator/os/network/names.ts';
 import { exportsAt } from '../../../simulator/storage/nfs/server.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail, failParameter } from '../../pve-cli/failure.ts';
-import type { Process, Run } from '../../types.ts';
-import { connectTo, type Outcome, webFailure } from '../network/connecting.ts';
+import { catchPveError, fail, failParameter } from '../../pve-cli/failure.ts';
+import type { Process, ProgramRun } from '../../types.ts';
+import { type ConnectFailure, connectTo, webFailure } from '../network/connecting.ts';
 
-const OWNER = 'PVE::API2::Storage::Scan';
+const API_MODULE = 'PVE::API2::Storage::Scan';
 function addressOf({ ctx, host }: Process, server: string): string {
   const address = resolveName(ctx.world, host, server);
   return address ?? fail(`unable to resolve address for server '${server}'`);
 }
 
 /** Proxmox VE hosts have a port mapper, but no NFS server behind it. */
-const RPC: Readonly<Record<Outcome, string>> = {
+const RPC: Readonly<Record<ConnectFailure, string>> = {
   refused: 'Program not registered',
   unreachable: 'Port mapper failure - Unable to receive: errno 113 (No route to host)',
   silent: 'Port mapper failure - Timed out',
 };
 
-function* scanNfs(process: Process, { text: { server = '' } }: Parameters): Run {
+function* scanNfs(process: Process, { text: { server = '' } }: Parameters): ProgramRun {
   const address = addressOf(process, server);
   const exports = exportsAt(process.ctx.world, process.host, address);
   if (exports) {
@@ -36,19 +36,19 @@ function* scanNfs(process: Process, { text: { server = '' } }: Parameters): Run 
   return fail(`command '/sbin/showmount --no-headers --exports ${address}' failed: exit code 1`);
 }
 
-const SMB: Readonly<Record<Outcome, string>> = {
+const SMB: Readonly<Record<ConnectFailure, string>> = {
   refused: 'CONNECTION_REFUSED',
   unreachable: 'HOST_UNREACHABLE',
   silent: 'IO_TIMEOUT',
 };
 
-function* scanCifs(process: Process, { text: { server = '' } }: Parameters): Run {
+function* scanCifs(process: Process, { text: { server = '' } }: Parameters): ProgramRun {
   const outcome = yield* connectTo(process, addressOf(process, server));
   return fail(`unexpected status: NT_STATUS_${SMB[outcome]})`);
 }
 
 /** An unreachable portal yields an empty list of targets, not an error. */
-function* scanIscsi(process: Process, { text: { portal = '' } }: Parameters): Run {
+function* scanIscsi(process: Process, { text: { portal = '' } }: Parameters): ProgramRun {
   const [server = ''] = portal.split(':');
   const address = resolveName(process.ctx.world, process.host, server);
   if (address === undefined) failParameter('portal', `unable to resolve portal address '${portal}'`);
@@ -56,11 +56,11 @@ function* scanIscsi(process: Process, { text: { portal = '' } }: Parameters): Ru
   return 0;
 }
 
-function* scanPbs(process: Process, { text: { server = '', port = '8007' } }: Parameters): Run {
+function* scanPbs(process: Process, { text: { server = '', port = '8007' } }: Parameters): ProgramRun {
   return fail(`error fetching datastores - ${yield* webFailure(process, server, port)}`);
 }
 
-function word(name: string, description: string): OptionDeclaration {
+function stringOption(name: string, description: string): OptionDeclaration {
   return { name, type: 'string', description };
 }
 
@@ -68,7 +68,7 @@ const NAME = /^[\w.:[\]-]+$/;
 
 function serverNamed(name: string, problem: string): OptionDeclaration {
   const refuse = (text: string) => (NAME.test(text) ? undefined : `invalid format - ${problem}`);
-  return { ...word(name, 'Name or address of a server.'), refuse };
+  return { ...stringOption(name, 'Name or address of a server.'), refuse };
 }
 
 const server = serverNamed('server', 'value does not look like a valid server name or IP address');
@@ -77,13 +77,13 @@ const portal = serverNamed('portal', 'value does not look like a valid portal ad
 function command(
   type: string,
   declared: Pick<CommandDeclaration, 'arguments' | 'options' | 'description' | 'hasFormatOptions'>,
-  run: (process: Process, parameters: Parameters) => Run,
+  run: (process: Process, parameters: Parameters) => ProgramRun,
 ): CommandDeclaration {
   return {
     ...declared,
     words: ['scan', type],
-    implementedBy: OWNER,
-    run: (process, parameters) => catchFailure(process, () => run(process, parameters)),
+    implementedBy: API_MODULE,
+    run: (process, parameters) => catchPveError(process, () => run(process, parameters)),
   };
 }
 
@@ -92,7 +92,11 @@ export const networkScans: readonly CommandDeclaration[] = [
     'cifs',
     {
       arguments: [server],
-      options: [word('domain', 'Workgroup.'), word('password', 'Password.'), word('username', 'User.')],
+      options: [
+        stringOption('domain', 'Workgroup.'),
+        stringOption('password', 'Password.'),
+        stringOption('username', 'User.'),
+      ],
       description: 'Find the shares of a Windows or Samba server.',
     },
     scanCifs,
@@ -110,10 +114,10 @@ export const networkScans: readonly CommandDeclaration[] = [
   command(
     'pbs',
     {
-      arguments: [server, word('username', 'User there: root@pam.')],
+      arguments: [server, stringOption('username', 'User there: root@pam.')],
       options: [
-        word('fingerprint', 'Of its certificate.'),
-        { ...word('password', 'Password there.'), isRequired: true },
+        stringOption('fingerprint', 'Of its certificate.'),
+        { ...stringOption('password', 'Password there.'), isRequired: true },
         { name: 'port', type: 'integer', minimum: 1, maximum: 65535, description: 'Its port, if not 8007.' },
       ],
       hasFormatOptions: true,

@@ -1,10 +1,10 @@
 /** `pvesm scan`: lists pools, volume groups and network shares that could back a storage. */
 import { zfsScan } from '../../api/zfs-pools.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
-import { membersOf } from '../lvm/members.ts';
+import { physicalVolumesOf } from '../lvm/members.ts';
 import { networkScans } from './scan-network.ts';
 
 function scanZfs({ ctx, host, out }: Process): number {
@@ -13,7 +13,7 @@ function scanZfs({ ctx, host, out }: Process): number {
 }
 
 function scanLvm({ ctx, host, out }: Process): number {
-  const names = membersOf(ctx.world, host).map(({ group }) => group.name);
+  const names = physicalVolumesOf(ctx.world, host).map(({ group }) => group.name);
   for (const name of [...new Set(names)].sort()) out(`${name}\n`);
   return 0;
 }
@@ -23,7 +23,7 @@ function scanLvm({ ctx, host, out }: Process): number {
  * @throws Failure if the volume group does not exist
  */
 function scanThin({ ctx, host, err }: Process, name: string): number {
-  if (membersOf(ctx.world, host).some(({ group }) => group.name === name)) return 0;
+  if (physicalVolumesOf(ctx.world, host).some(({ group }) => group.name === name)) return 0;
   err(`  Volume group "${name}" not found\n  Cannot process volume group ${name}\n`);
   return fail(
     `command '/sbin/lvs --separator : --noheadings --units b --unbuffered --nosuffix --config 'report/time_format="%s"' --options vg_name,lv_name,lv_size,lv_attr,pool_lv,data_percent,metadata_percent,snap_percent,uuid,tags,metadata_size,time ${name}' failed: exit code 5`,
@@ -41,7 +41,7 @@ function local(
     arguments: type === 'lvmthin' ? [{ name: 'vg', type: 'string', description: 'A volume group.' }] : [],
     options: [],
     description,
-    run: (process, parameters) => catchFailure(process, () => immediate(() => run(process, parameters))),
+    run: (process, parameters) => catchPveError(process, () => syncProgram(() => run(process, parameters))),
   };
 }
 

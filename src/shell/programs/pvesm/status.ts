@@ -7,11 +7,11 @@ import { storagesOf } from '../../../simulator/storage/config.ts';
 import { isShared } from '../../../simulator/storage/plugins.ts';
 import { type StorageStatus, storageStatuses } from '../../../simulator/storage/status.ts';
 import { importStoragePools } from '../../../simulator/storage/zfspool/import.ts';
-import { immediate } from '../../immediate.ts';
-import { clusterNodes, refuseBadNodeName } from '../../pve-cli/cluster-nodes.ts';
+import { syncProgram } from '../../immediate.ts';
+import { clusterNodes, validateNodeName } from '../../pve-cli/cluster-nodes.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import { idleOption } from '../../pve-cli/pending.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { ignoredOption } from '../../pve-cli/pending.ts';
 import type { Process } from '../../types.ts';
 import { storageArgument } from './words.ts';
 
@@ -41,7 +41,7 @@ export function formatStatuses(statuses: readonly StorageStatus[], namesUnit: bo
   return row('Name', titles, '%', width) + rows.join('');
 }
 
-interface Wanted {
+interface StatusFilter {
   readonly storage?: string;
   readonly content?: string;
   readonly enabled?: string;
@@ -51,17 +51,17 @@ interface Wanted {
 /** Applies the filter options. `--target` selects shared storages that are also available on that node. */
 function isWanted(
   { storage, state }: StorageStatus,
-  { content, enabled, target, ...wanted }: Wanted,
+  { content, enabled, target, ...wanted }: StatusFilter,
 ): boolean {
   if (wanted.storage !== undefined && storage.id !== wanted.storage) return false;
   const types = readList(content);
   if (types.length > 0 && !types.some((type) => storage.content.includes(type))) return false;
-  const isShownOff = enabled !== '1' && types.length === 0 && target === undefined;
-  if (state === 'disabled' && !isShownOff) return false;
+  const includesDisabled = enabled !== '1' && types.length === 0 && target === undefined;
+  if (state === 'disabled' && !includesDisabled) return false;
   return target === undefined || (isShared(storage) && (storage.nodes?.includes(target) ?? true));
 }
 
-function showStatus(process: Process, wanted: Wanted): number {
+function showStatus(process: Process, wanted: StatusFilter): number {
   const { ctx, host, out, err } = process;
   if (wanted.storage !== undefined && !storagesOf(ctx.world, host).some(({ id }) => id === wanted.storage)) {
     fail(`storage '${wanted.storage}' does not exist`);
@@ -80,17 +80,17 @@ export const statusCommand: CommandDeclaration = {
   arguments: [],
   options: [
     { name: 'content', type: 'string', isList: true, description: 'Only storages that hold this.' },
-    idleOption('format'),
+    ignoredOption('format'),
     { name: 'enabled', type: 'boolean', description: 'Only storages that are switched on here.' },
     storageArgument,
     {
       name: 'target',
       type: 'string',
-      refuse: refuseBadNodeName,
+      refuse: validateNodeName,
       candidates: clusterNodes,
       description: 'Only storages that this node has too.',
     },
   ],
   description: 'Show the storages and their space as this node sees them.',
-  run: (process, { text }) => catchFailure(process, () => immediate(() => showStatus(process, text))),
+  run: (process, { text }) => catchPveError(process, () => syncProgram(() => showStatus(process, text))),
 };

@@ -4,14 +4,10 @@
  */
 import type { Storage } from '../../../simulator/storage/types.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
-import {
-  type CommandDeclaration,
-  type OptionDeclaration,
-  refuseUnlessIn,
-} from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import { pendingOption } from '../../pve-cli/pending.ts';
-import type { Process, Run } from '../../types.ts';
+import { type CommandDeclaration, enumValidator, type OptionDeclaration } from '../../pve-cli/declaration.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { shellQuoted } from '../core/shell-quote.ts';
 import { requireStorage, volumeArgument } from './words.ts';
 
@@ -30,7 +26,7 @@ interface Values {
  * The storage and dataset of a ZFS volume.
  * @throws Failure for other stream formats and storage types
  */
-function placeOf(
+function locateVolume(
   process: Process,
   { volume = '', format = '' }: Values,
 ): { storage: Storage; dataset: string } {
@@ -43,14 +39,14 @@ function placeOf(
 }
 
 /** Runs a zfs command. With an empty `redirect`, it uses this process's standard input and output. */
-function* zfs(process: Process, words: readonly string[], redirect: string): Run {
+function* zfs(process: Process, words: readonly string[], redirect: string): ProgramRun {
   const line = words.map(shellQuoted).join(' ');
   const exitCode = yield* process.spawn(process.host, `${line}${redirect}`);
   return exitCode === 0 ? 0 : fail(`command '${line}' failed: exit code ${exitCode}`);
 }
 
-function sendVolume(process: Process, values: Values): Run {
-  const { dataset } = placeOf(process, values);
+function sendVolume(process: Process, values: Values): ProgramRun {
+  const { dataset } = locateVolume(process, values);
   const { snapshot, base, filename = '-' } = values;
   if (snapshot === undefined) return fail('zfspool storage can only export snapshots');
   const from = base === undefined ? [] : [values['with-snapshots'] === '1' ? '-I' : '-i', base];
@@ -58,8 +54,8 @@ function sendVolume(process: Process, values: Values): Run {
   return zfs(process, words, filename === '-' ? '' : ` > ${shellQuoted(filename)}`);
 }
 
-function* receiveVolume(process: Process, values: Values): Run {
-  const { storage, dataset } = placeOf(process, values);
+function* receiveVolume(process: Process, values: Values): ProgramRun {
+  const { storage, dataset } = locateVolume(process, values);
   const { volume = '', base, filename = '-' } = values;
   const exists = findVolume(
     process.ctx.world,
@@ -92,7 +88,7 @@ const common = {
     {
       name: 'format',
       type: 'string',
-      refuse: refuseUnlessIn(FORMATS),
+      refuse: enumValidator(FORMATS),
       candidates: () => ['zfs'],
       description: 'Kind of stream: zfs.',
     },
@@ -117,23 +113,23 @@ export const transferCommands: readonly CommandDeclaration[] = [
     options: [
       name('base', 'Only what has changed since this snapshot.'),
       name('snapshot', 'The snapshot that is sent.'),
-      pendingOption('snapshot-list'),
+      unsimulatedOption('snapshot-list'),
       withSnapshots,
     ],
     description: 'Write a volume as a stream.',
-    run: (process, { text }) => catchFailure(process, () => sendVolume(process, text)),
+    run: (process, { text }) => catchPveError(process, () => sendVolume(process, text)),
   },
   {
     ...common,
     words: ['import'],
     options: [
-      pendingOption('allow-rename', 'boolean'),
+      unsimulatedOption('allow-rename', 'boolean'),
       name('base', 'The snapshot that the stream goes on from.'),
-      pendingOption('delete-snapshot'),
+      unsimulatedOption('delete-snapshot'),
       name('snapshot', 'The snapshot that arrives.'),
       withSnapshots,
     ],
     description: 'Make a volume of a stream.',
-    run: (process, { text }) => catchFailure(process, () => receiveVolume(process, text)),
+    run: (process, { text }) => catchPveError(process, () => receiveVolume(process, text)),
   },
 ];

@@ -1,18 +1,18 @@
 /** `pvesm alloc`, `free`, `path`: single volumes. */
-import { openedBy } from '../../../simulator/guests/disks.ts';
+import { guestUsingVolume } from '../../../simulator/guests/disks.ts';
 import { allocateVolume, freeVolume } from '../../../simulator/storage/allocate.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
 import { pluginOf } from '../../../simulator/storage/plugins.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { Storage } from '../../../simulator/storage/types.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
-import { requireStorage, storageArgument, tellMade, volumeArgument } from './words.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
+import { printVolumeCreated, requireStorage, storageArgument, volumeArgument } from './words.ts';
 
-const OWNER = 'PVE::API2::Storage::Content';
+const API_MODULE = 'PVE::API2::Storage::Content';
 const UNIT_BYTES = { '': 2 ** 10, M: 2 ** 20, G: 2 ** 30 } as const;
 
 function sizeBytes(text: string): number {
@@ -38,7 +38,7 @@ function allocate(process: Process, { text }: Parameters): number {
   } as const;
   const made = allocateVolume(process.ctx, process.host, wanted);
   if (!made.ok) return fail(storageRefusalText(made.refusal));
-  tellMade(process, made.value);
+  printVolumeCreated(process, made.value);
   process.out(`successfully created '${made.value}'\n`);
   return 0;
 }
@@ -47,7 +47,7 @@ function allocate(process: Process, { text }: Parameters): number {
  * Splits a volume id into its storage and name.
  * @throws Failure if the id is malformed or the storage does not exist
  */
-function parsed(
+function resolveVolumeId(
   { ctx, host }: Process,
   volume: string,
 ): { readonly storage: Storage; readonly name: string } {
@@ -58,16 +58,16 @@ function parsed(
 }
 
 function pathOf(process: Process, volume: string): string {
-  const { storage, name } = parsed(process, volume);
+  const { storage, name } = resolveVolumeId(process, volume);
   const plugin = pluginOf(storage) ?? fail(`storages of type ${storage.type}: not simulated yet`);
   return plugin.path(storage, name) ?? fail(`unable to parse ${plugin.noun} volume name '${name}'`);
 }
 
-function* freeHere(worker: Process, volume: string): Run {
+function* runFreeTask(worker: Process, volume: string): ProgramRun {
   const { ctx, host } = worker;
-  const storage = requireStorage(worker, parsed(worker, volume).storage.id);
+  const storage = requireStorage(worker, resolveVolumeId(worker, volume).storage.id);
   const busy = pluginOf(storage)?.disks?.busy;
-  for (let tried = 1; openedBy(ctx.world, host, volume) !== undefined; tried++) {
+  for (let tried = 1; guestUsingVolume(ctx.world, host, volume) !== undefined; tried++) {
     yield { for: 'time', ms: 1000 };
     if (busy && tried === busy.tries) fail(busy.problem(storage, volume.replace(/^.*[:/]/, '')));
   }
@@ -78,19 +78,19 @@ function* freeHere(worker: Process, volume: string): Run {
   return 0;
 }
 
-function free(process: Process, { text }: Parameters): Run {
+function free(process: Process, { text }: Parameters): ProgramRun {
   const { volume: typed = '', storage } = text;
   const volume = typed.includes(':') || storage === undefined ? typed : `${storage}:${typed}`;
   pathOf(process, volume);
   const [, owner] = /(?:^|[:/])(?:base|basevol|vm|subvol)-(\d+)-/.exec(volume) ?? [];
-  const id = `${owner === undefined ? '' : `${owner}@`}${parsed(process, volume).storage.id}`;
-  return asTask(process, { tool: 'pvesm', type: 'imgdel', id }, (worker) => freeHere(worker, volume));
+  const id = `${owner === undefined ? '' : `${owner}@`}${resolveVolumeId(process, volume).storage.id}`;
+  return runAsTask(process, { tool: 'pvesm', type: 'imgdel', id }, (worker) => runFreeTask(worker, volume));
 }
 
 export const volumeCommands: readonly CommandDeclaration[] = [
   {
     words: ['alloc'],
-    implementedBy: OWNER,
+    implementedBy: API_MODULE,
     arguments: [
       storageArgument,
       {
@@ -110,11 +110,12 @@ export const volumeCommands: readonly CommandDeclaration[] = [
     ],
     options: [{ name: 'format', type: 'string', description: 'raw or subvol.' }],
     description: 'Make a volume.',
-    run: (process, parameters) => catchFailure(process, () => immediate(() => allocate(process, parameters))),
+    run: (process, parameters) =>
+      catchPveError(process, () => syncProgram(() => allocate(process, parameters))),
   },
   {
     words: ['free'],
-    implementedBy: OWNER,
+    implementedBy: API_MODULE,
     arguments: [volumeArgument],
     options: [
       {
@@ -127,7 +128,7 @@ export const volumeCommands: readonly CommandDeclaration[] = [
       storageArgument,
     ],
     description: 'Delete a volume.',
-    run: (process, parameters) => catchFailure(process, () => free(process, parameters)),
+    run: (process, parameters) => catchPveError(process, () => free(process, parameters)),
   },
   {
     words: ['path'],
@@ -136,8 +137,8 @@ export const volumeCommands: readonly CommandDeclaration[] = [
     options: [],
     description: 'Tell the file or device of a volume.',
     run: (process, { text }) =>
-      catchFailure(process, () =>
-        immediate(() => {
+      catchPveError(process, () =>
+        syncProgram(() => {
           process.out(`${pathOf(process, text.volume ?? '')}\n`);
           return 0;
         }),

@@ -7,11 +7,11 @@ import { findGuestDisk, volumesOf } from '../../../simulator/storage/volumes.ts'
 import { fail } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
 
-type Where = Pick<Process, 'ctx' | 'host'>;
+type HostContext = Pick<Process, 'ctx' | 'host'>;
 
 export const STORAGE_ID = /^[a-z][a-z0-9\-_.]*[a-z0-9]$/i;
 
-function usableStorages({ ctx, host }: Where): readonly Storage[] {
+function usableStorages({ ctx, host }: HostContext): readonly Storage[] {
   return storagesOf(ctx.world, host).filter((storage) => !storage.isDisabled && isForNode(storage, host));
 }
 
@@ -21,7 +21,7 @@ export const storageArgument = {
   type: 'string',
   refuse: (id: string) =>
     STORAGE_ID.test(id) ? undefined : `invalid format - storage ID '${id}' contains illegal characters`,
-  candidates: (where: Where) => usableStorages(where).map(({ id }) => id),
+  candidates: (where: HostContext) => usableStorages(where).map(({ id }) => id),
   description: 'Name of a storage.',
 } as const;
 
@@ -29,7 +29,7 @@ export const storageArgument = {
 export const volumeArgument = {
   name: 'volume',
   type: 'string',
-  candidates: (where: Where) =>
+  candidates: (where: HostContext) =>
     usableStorages(where).flatMap((storage) =>
       volumesOf(where.ctx.world, where.host, storage).map(({ id }) => id),
     ),
@@ -37,14 +37,20 @@ export const volumeArgument = {
 } as const;
 
 /** Prints the storage tool's output for a newly created volume, if there is any. */
-export function tellMade({ ctx, host, out }: Pick<Process, 'ctx' | 'host' | 'out'>, id: VolumeId): void {
+export function printVolumeCreated(
+  { ctx, host, out }: Pick<Process, 'ctx' | 'host' | 'out'>,
+  id: VolumeId,
+): void {
   const disk = findGuestDisk(ctx.world, host, id);
   const line = disk.ok && disk.value.plugin.madeLine?.(disk.value.volume);
   if (line) out(`${line}\n`);
 }
 
 /** Prints the storage tool's output for a resized volume, if there is any. */
-export function tellResized({ ctx, host, out }: Pick<Process, 'ctx' | 'host' | 'out'>, id: VolumeId): void {
+export function printVolumeResized(
+  { ctx, host, out }: Pick<Process, 'ctx' | 'host' | 'out'>,
+  id: VolumeId,
+): void {
   const disk = findGuestDisk(ctx.world, host, id);
   const line = disk.ok && disk.value.plugin.resizedLine;
   if (line) out(`${line}\n`);

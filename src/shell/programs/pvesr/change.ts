@@ -3,11 +3,11 @@ import { findGuest } from '../../../simulator/guests/config.ts';
 import { findJob, jobsOf, writeJobs } from '../../../simulator/replication/jobs.ts';
 import type { ReplicationJob } from '../../../simulator/replication/types.ts';
 import { replicatedVolumes } from '../../../simulator/replication/volumes.ts';
-import { clusterNodes, refuseBadNodeName } from '../../pve-cli/cluster-nodes.ts';
+import { clusterNodes, validateNodeName } from '../../pve-cli/cluster-nodes.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
-import { jobArgument, settingOptions, underLock } from './words.ts';
+import { jobArgument, settingOptions, withReplicationLock } from './words.ts';
 
 type Settings = Readonly<Record<string, string>>;
 
@@ -104,8 +104,8 @@ function switchCommand(word: 'enable' | 'disable'): CommandDeclaration {
     options: [],
     description: word === 'enable' ? 'Let a job run again.' : 'Keep a job from running.',
     run: (process, { text }) =>
-      catchFailure(process, () =>
-        underLock(process, () =>
+      catchPveError(process, () =>
+        withReplicationLock(process, () =>
           replace(process, text.id ?? '', (job) => ({ ...job, isDisabled: word === 'disable' })),
         ),
       ),
@@ -121,7 +121,7 @@ export const changeCommands: readonly CommandDeclaration[] = [
       {
         name: 'target',
         type: 'string',
-        refuse: refuseBadNodeName,
+        refuse: validateNodeName,
         candidates: (process) => clusterNodes(process).filter((name) => name !== process.host),
         description: 'Node that the copy goes to.',
       },
@@ -129,7 +129,7 @@ export const changeCommands: readonly CommandDeclaration[] = [
     options: settingOptions,
     description: 'Copy the volumes of a guest to another node, again and again.',
     run: (process, { text: { id = '', target = '', ...settings } }) =>
-      catchFailure(process, () => underLock(process, () => create(process, id, target, settings))),
+      catchPveError(process, () => withReplicationLock(process, () => create(process, id, target, settings))),
   },
   {
     words: ['delete'],
@@ -141,7 +141,7 @@ export const changeCommands: readonly CommandDeclaration[] = [
     ],
     description: 'Have a job removed by the scheduler.',
     run: (process, { text }) =>
-      catchFailure(process, () => underLock(process, () => remove(process, text.id ?? '', text))),
+      catchPveError(process, () => withReplicationLock(process, () => remove(process, text.id ?? '', text))),
   },
   {
     words: ['update'],
@@ -153,7 +153,7 @@ export const changeCommands: readonly CommandDeclaration[] = [
     ],
     description: 'Change the settings of a job.',
     run: (process, { text }) =>
-      catchFailure(process, () => underLock(process, () => update(process, text.id ?? '', text))),
+      catchPveError(process, () => withReplicationLock(process, () => update(process, text.id ?? '', text))),
   },
   switchCommand('disable'),
   switchCommand('enable'),

@@ -1,14 +1,20 @@
 /** `pvesr list`, `status`, `read`. */
-import { clockText, dateText, epochMsOf, secondsAt, wallTime } from '../../../simulator/os/wall-clock.ts';
+import {
+  clockText,
+  dateText,
+  epochMsOf,
+  epochSecondsOf,
+  wallTime,
+} from '../../../simulator/os/wall-clock.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
 import { type LocalJob, listedJobs } from '../../../simulator/replication/due.ts';
 import { DEFAULT_SCHEDULE, jobsOf } from '../../../simulator/replication/jobs.ts';
-import { noticeStolenGuests } from '../../../simulator/replication/scheduler.ts';
+import { updateJobSources } from '../../../simulator/replication/scheduler.ts';
 import { targetId } from '../../../simulator/replication/state.ts';
 import { replicationJob } from '../../api/replication.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
 import { prettyJson } from '../../pve-cli/perl-json.ts';
 import type { Process } from '../../types.ts';
 import { guestOption, jobArgument } from './words.ts';
@@ -45,7 +51,7 @@ function timeText({ ctx: { world }, host }: Process, seconds: number): string {
 
 function nextText(process: Process, nextSyncS: number): string {
   if (nextSyncS === 0) return '-';
-  const nowS = secondsAt(process.ctx.world, process.ctx.nowMs);
+  const nowS = epochSecondsOf(process.ctx.world, process.ctx.nowMs);
   return nextSyncS > nowS ? timeText(process, nextSyncS) : 'pending';
 }
 
@@ -70,7 +76,7 @@ function statusRow(process: Process, { job, state, nextSyncS }: LocalJob): strin
 function status(process: Process, guest: string | undefined): number {
   const { ctx, host, out } = process;
   if (!isWritable(ctx.world, host)) fail("cfs-lock 'file-replication_cfg' error: no quorum!");
-  noticeStolenGuests(ctx, host);
+  updateJobSources(ctx, host);
   out(
     row(STATUS_WIDTHS, [
       'JobID',
@@ -95,14 +101,14 @@ function read({ ctx, host, out }: Process, id: string): number {
   return 0;
 }
 
-export const lookCommands: readonly CommandDeclaration[] = [
+export const queryCommands: readonly CommandDeclaration[] = [
   {
     words: ['list'],
     implementedBy: 'PVE::API2::ReplicationConfig',
     arguments: [],
     options: [],
     description: 'List all jobs of the cluster.',
-    run: (process) => immediate(() => list(process)),
+    run: (process) => syncProgram(() => list(process)),
   },
   {
     words: ['read'],
@@ -110,7 +116,7 @@ export const lookCommands: readonly CommandDeclaration[] = [
     arguments: [jobArgument],
     options: [],
     description: 'Show a job as JSON.',
-    run: (process, { text }) => catchFailure(process, () => immediate(() => read(process, text.id ?? ''))),
+    run: (process, { text }) => catchPveError(process, () => syncProgram(() => read(process, text.id ?? ''))),
   },
   {
     words: ['status'],
@@ -118,6 +124,6 @@ export const lookCommands: readonly CommandDeclaration[] = [
     arguments: [],
     options: [guestOption],
     description: 'Show how the jobs of the guests of this node are going.',
-    run: (process, { text }) => catchFailure(process, () => immediate(() => status(process, text.guest))),
+    run: (process, { text }) => catchPveError(process, () => syncProgram(() => status(process, text.guest))),
   },
 ];

@@ -1,10 +1,10 @@
 import { type ToolProgram, toolProgram } from '../../pve-cli/tool.ts';
 import { changeCommands } from './change.ts';
-import { lookCommands } from './look.ts';
+import { queryCommands } from './look.ts';
 import { runCommands } from './run.ts';
 
 export const pvesr: ToolProgram = toolProgram(
-  { name: 'pvesr', commands: [...runCommands, ...lookCommands, ...changeCommands] },
+  { name: 'pvesr', commands: [...runCommands, ...queryCommands, ...changeCommands] },
   {
     availability: { role: 'pve' },
     summary: {

@@ -1,7 +1,7 @@
 /** `pvesr run`, `schedule-now` and the internal commands that nodes call on each other. */
 
 import { findGuest } from '../../../simulator/guests/config.ts';
-import { secondsAt } from '../../../simulator/os/wall-clock.ts';
+import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
 import { localJobs, nextJob } from '../../../simulator/replication/due.ts';
 import { findJob } from '../../../simulator/replication/jobs.ts';
 import { startRun } from '../../../simulator/replication/run.ts';
@@ -9,25 +9,30 @@ import { runOf } from '../../../simulator/replication/say.ts';
 import { planRound } from '../../../simulator/replication/scheduler.ts';
 import { saveState, stateOf } from '../../../simulator/replication/state.ts';
 import type { ReplicationJob } from '../../../simulator/replication/types.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, OptionDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import { idleOption } from '../../pve-cli/pending.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { ignoredOption } from '../../pve-cli/pending.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { jobArgument } from './words.ts';
 
-const LOOK_MS = 100;
+const POLL_MS = 100;
 /** Maximum wait for a guest's migration lock. */
 const LOCK_MS = 2000;
 
 /** Runs a job to completion and, if verbose, prints its log. */
-function* follow(process: Process, job: ReplicationJob, isVerbose: boolean, iterationS?: number): Run {
+function* runAndWait(
+  process: Process,
+  job: ReplicationJob,
+  isVerbose: boolean,
+  iterationS?: number,
+): ProgramRun {
   const { ctx, host, out } = process;
   const options = iterationS === undefined ? {} : { iterationS };
-  for (let waitedMs = 0; startRun(ctx, host, job, options) === 'locked'; waitedMs += LOOK_MS) {
+  for (let waitedMs = 0; startRun(ctx, host, job, options) === 'locked'; waitedMs += POLL_MS) {
     const lock = `/var/lock/pve-manager/pve-migrate-${job.guest}`;
     if (waitedMs >= LOCK_MS) fail(`can't lock file '${lock}' - got timeout`);
-    yield { for: 'time', ms: LOOK_MS };
+    yield { for: 'time', ms: POLL_MS };
   }
   const pid = runOf(ctx.world, host, job.id)?.pid;
   let shown = 0;
@@ -38,28 +43,28 @@ function* follow(process: Process, job: ReplicationJob, isVerbose: boolean, iter
     shown = run.lines.length;
     if (run.result === 'ok') return 0;
     if (run.result !== undefined) return fail(run.result.error);
-    yield { for: 'time', ms: LOOK_MS };
+    yield { for: 'time', ms: POLL_MS };
   }
 }
 
-function* runOne(process: Process, id: string, isVerbose: boolean): Run {
+function* runOne(process: Process, id: string, isVerbose: boolean): ProgramRun {
   const { ctx, host } = process;
   const job = findJob(ctx.world, host, id) ?? fail(`no such job '${id}'`);
   if (job.isDisabled) fail(`job '${id}' is disabled`);
   const guest = findGuest(ctx.world, host, job.guest) ?? fail(`no such guest '${job.guest}'`);
   if (guest.node !== host) fail(`guest '${job.guest}' is not on local node`);
   if (job.target === host) fail('unable to sync to local node');
-  return yield* follow(process, job, isVerbose);
+  return yield* runAndWait(process, job, isVerbose);
 }
 
-function* runDue(process: Process, isVerbose: boolean): Run {
+function* runDue(process: Process, isVerbose: boolean): ProgramRun {
   const { ctx, host } = process;
-  const iterationS = secondsAt(ctx.world, ctx.nowMs);
+  const iterationS = epochSecondsOf(ctx.world, ctx.nowMs);
   for (;;) {
-    const nowS = secondsAt(ctx.world, ctx.nowMs);
+    const nowS = epochSecondsOf(ctx.world, ctx.nowMs);
     const found = nextJob(localJobs(ctx.world, host), iterationS, nowS);
     if (found === undefined) return 0;
-    yield* follow(process, found.job, isVerbose, iterationS);
+    yield* runAndWait(process, found.job, isVerbose, iterationS);
   }
 }
 
@@ -90,8 +95,8 @@ function internal(
     implementedBy: 'PVE::CLI::pvesr',
     description: 'Internal: nodes call it on each other.',
     run: (process) =>
-      catchFailure(process, () =>
-        immediate(() => fail(`pvesr ${word}: not simulated as a command of its own`)),
+      catchPveError(process, () =>
+        syncProgram(() => fail(`pvesr ${word}: not simulated as a command of its own`)),
       ),
   };
 }
@@ -109,7 +114,7 @@ export const runCommands: readonly CommandDeclaration[] = [
     options: [],
     description: 'Let a job run in the next round of the scheduler.',
     run: (process, { text }) =>
-      catchFailure(process, () => immediate(() => scheduleNow(process, text.id ?? ''))),
+      catchPveError(process, () => syncProgram(() => scheduleNow(process, text.id ?? ''))),
   },
   internal('finalize-local-job', { arguments: ofVolumes, options: [lastSync] }),
   internal('prepare-local-job', { arguments: ofVolumes, options: [lastSync] }),
@@ -119,12 +124,12 @@ export const runCommands: readonly CommandDeclaration[] = [
     arguments: [],
     options: [
       { ...jobArgument, description: 'Only this job, due or not.' },
-      idleOption('mail'),
+      ignoredOption('mail'),
       { name: 'verbose', type: 'boolean', description: 'Show what happens.' },
     ],
     description: 'Run the jobs that are due, now.',
     run: (process, { text }) =>
-      catchFailure(process, () => {
+      catchPveError(process, () => {
         const isVerbose = text.verbose === '1';
         return text.id === undefined ? runDue(process, isVerbose) : runOne(process, text.id, isVerbose);
       }),

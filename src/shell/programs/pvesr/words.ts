@@ -4,15 +4,15 @@ import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
 import { scheduleProblem } from '../../../simulator/replication/calendar.ts';
 import { jobsOf } from '../../../simulator/replication/jobs.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
-import { type OptionDeclaration, refuseUnlessIn } from '../../pve-cli/declaration.ts';
+import { enumValidator, type OptionDeclaration } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/failure.ts';
-import type { Process, Run } from '../../types.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 
-type Where = Pick<Process, 'ctx' | 'host'>;
+type HostContext = Pick<Process, 'ctx' | 'host'>;
 
 const JOB_ID = /^(\d+)-(\d+)$/;
 
-function refuseBadId(id: string): string | undefined {
+function validateJobId(id: string): string | undefined {
   const [, guest] = JOB_ID.exec(id) ?? [];
   if (guest === undefined) return `invalid format - invalid replication job id '${id}'`;
   const isReserved = Number(guest) < 100;
@@ -24,8 +24,8 @@ function refuseBadId(id: string): string | undefined {
 export const jobArgument = {
   name: 'id',
   type: 'string',
-  refuse: refuseBadId,
-  candidates: ({ ctx, host }: Where) => jobsOf(ctx.world, host).map(({ id }) => id),
+  refuse: validateJobId,
+  candidates: ({ ctx, host }: HostContext) => jobsOf(ctx.world, host).map(({ id }) => id),
   description: 'Job: number of the guest, hyphen, number of the job.',
 } as const;
 
@@ -34,11 +34,11 @@ export const guestOption = {
   type: 'integer',
   minimum: 100,
   maximum: 999_999_999,
-  candidates: ({ ctx, host }: Where) => clusterGuests(ctx.world, host).map(({ vmid }) => vmid),
+  candidates: ({ ctx, host }: HostContext) => clusterGuests(ctx.world, host).map(({ vmid }) => vmid),
   description: 'Only jobs of this guest.',
 } as const;
 
-function refuseBadRate(text: string): string | undefined {
+function validateRate(text: string): string | undefined {
   if (!/^\d+(\.\d+)?$/.test(text)) return `type check ('number') failed - got '${text}'`;
   return Number(text) < 1 ? 'value must have a minimum value of 1' : undefined;
 }
@@ -47,11 +47,11 @@ function refuseBadRate(text: string): string | undefined {
 export const settingOptions: readonly OptionDeclaration[] = [
   { name: 'comment', type: 'string', maxLength: 4096, description: 'Free text.' },
   { name: 'disable', type: 'boolean', description: 'It does not run.' },
-  { name: 'rate', type: 'string', refuse: refuseBadRate, description: 'At most so many megabytes a second.' },
+  { name: 'rate', type: 'string', refuse: validateRate, description: 'At most so many megabytes a second.' },
   {
     name: 'remove_job',
     type: 'string',
-    refuse: refuseUnlessIn(['local', 'full']),
+    refuse: enumValidator(['local', 'full']),
     description: 'Internal: it is to be removed.',
   },
   {
@@ -68,7 +68,7 @@ export const settingOptions: readonly OptionDeclaration[] = [
  * Runs a change to replication.cfg once its lock is available.
  * @throws Failure without quorum
  */
-export function* underLock(process: Process, act: () => void): Run {
+export function* withReplicationLock(process: Process, act: () => void): ProgramRun {
   yield* waitForDelivery(process.ctx, process.host);
   if (!isWritable(process.ctx.world, process.host)) fail("cfs-lock 'file-replication_cfg' error: no quorum!");
   act();

@@ -3,12 +3,12 @@ import { permissionRows } from '../../access/rows.ts';
 import * as schemas from '../../access/schemas.ts';
 import type { Permission, UserConfig } from '../../access/user-config.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail, ParameterFailure } from '../../pve-cli/failure.ts';
+import { catchPveError, fail, PveParameterError } from '../../pve-cli/failure.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
-import type { Process, Run } from '../../types.ts';
-import { allRoles, changeUserConfig, groupsOption, listing, userArgument } from './words.ts';
+import type { Process, ProgramRun } from '../../types.ts';
+import { allRoles, changeUserConfig, declareListCommand, groupsOption, userArgument } from './words.ts';
 
-const OWNER = 'PVE::API2::ACL';
+const API_MODULE = 'PVE::API2::ACL';
 const NAME = '[A-Za-z0-9._-]+';
 /** Valid ACL paths. */
 const PATHS = new RegExp(
@@ -22,16 +22,19 @@ function normalPath(typed: string): string {
   return `/${typed.split('/').filter(Boolean).join('/')}`;
 }
 
-function refuse(problems: Readonly<Record<string, string>>): never {
+function failParameters(problems: Readonly<Record<string, string>>): never {
   const lines = Object.entries(problems).map(([name, problem]) => `${name}: ${problem}`);
-  throw new ParameterFailure(['400 Parameter verification failed.', ...lines].join('\n'));
+  throw new PveParameterError(['400 Parameter verification failed.', ...lines].join('\n'));
 }
 
 /**
  * The groups, users and tokens named in the options.
  * @throws Failure if one does not exist
  */
-function namedBy(config: UserConfig, given: Parameters['text']): readonly Pick<Permission, 'type' | 'id'>[] {
+function subjectsOf(
+  config: UserConfig,
+  given: Parameters['text'],
+): readonly Pick<Permission, 'type' | 'id'>[] {
   const who = (['group', 'user', 'token'] as const).flatMap((type) =>
     splitList(given[`${type}s`] ?? '').map((id) => ({ type, id })),
   );
@@ -44,22 +47,22 @@ function namedBy(config: UserConfig, given: Parameters['text']): readonly Pick<P
   return who;
 }
 
-function change(process: Process, given: Parameters['text'], isGiven: boolean): Run {
+function change(process: Process, given: Parameters['text'], isGrant: boolean): ProgramRun {
   const path = normalPath(given.path ?? '');
   const missing = "either 'users', 'groups' or 'tokens' is required.";
   if (given.users === undefined && given.groups === undefined && given.tokens === undefined)
-    refuse({ groups: missing, tokens: missing, users: missing });
-  if (isGiven && !PATHS.test(path)) refuse({ path: `invalid ACL path '${given.path}'` });
+    failParameters({ groups: missing, tokens: missing, users: missing });
+  if (isGrant && !PATHS.test(path)) failParameters({ path: `invalid ACL path '${given.path}'` });
   return changeUserConfig(process, 'ACL update failed', (config) => {
     const roles = splitList(given.roles ?? '');
-    const strange = roles.find((role) => allRoles(process)[role] === undefined);
-    if (strange !== undefined) fail(`role '${strange}' does not exist`);
-    const wanted = namedBy(config, given).flatMap((who) => roles.map((role) => ({ ...who, path, role })));
+    const unknownRole = roles.find((role) => allRoles(process)[role] === undefined);
+    if (unknownRole !== undefined) fail(`role '${unknownRole}' does not exist`);
+    const wanted = subjectsOf(config, given).flatMap((who) => roles.map((role) => ({ ...who, path, role })));
     const isSame = (a: Omit<Permission, 'isInherited'>, b: Omit<Permission, 'isInherited'>) =>
       a.path === b.path && a.type === b.type && a.id === b.id && a.role === b.role;
     const others = config.permissions.filter((one) => !wanted.some((other) => isSame(one, other)));
     const isInherited = given.propagate !== '0';
-    const added = isGiven ? wanted.map((one) => ({ ...one, isInherited })) : [];
+    const added = isGrant ? wanted.map((one) => ({ ...one, isInherited })) : [];
     return { ...config, permissions: [...others, ...added] };
   });
 }
@@ -89,16 +92,17 @@ const options: readonly OptionDeclaration[] = [
 function command(verb: 'modify' | 'delete'): CommandDeclaration {
   return {
     words: ['acl', verb],
-    implementedBy: OWNER,
+    implementedBy: API_MODULE,
     arguments: [{ name: 'path', type: 'string', description: 'Where: /, /vms/100, /storage/local.' }],
     options,
     description: verb === 'modify' ? 'Give roles at a path.' : 'Take roles at a path away.',
-    run: (process, { text: given }) => catchFailure(process, () => change(process, given, verb === 'modify')),
+    run: (process, { text: given }) =>
+      catchPveError(process, () => change(process, given, verb === 'modify')),
   };
 }
 
 export const aclCommands: readonly CommandDeclaration[] = [
   command('modify'),
   command('delete'),
-  listing(['acl', OWNER], schemas.permissions, permissionRows),
+  declareListCommand(['acl', API_MODULE], schemas.permissions, permissionRows),
 ];

@@ -5,15 +5,15 @@ import { allPrivileges, specialRoles } from '../../access/roles.ts';
 import { groupRows, roleRows } from '../../access/rows.ts';
 import * as schemas from '../../access/schemas.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail, failParameter } from '../../pve-cli/failure.ts';
+import { catchPveError, fail, failParameter } from '../../pve-cli/failure.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
-import type { Process, Run } from '../../types.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import {
   allRoles,
   changeUserConfig,
   commentOption,
-  listing,
-  refuseBadName,
+  declareListCommand,
+  nameValidator,
   userConfig,
   without,
 } from './words.ts';
@@ -33,14 +33,14 @@ const GROUP: Kind = {
 };
 const ROLE: Kind = { word: 'role', owner: 'PVE::API2::Role', names: (where) => Object.keys(allRoles(where)) };
 
-function addGroup(process: Process, { groupid = '', comment = '' }: Text): Run {
+function addGroup(process: Process, { groupid = '', comment = '' }: Text): ProgramRun {
   return changeUserConfig(process, 'create group failed', (config) => {
     if (config.groups[groupid]) fail(`group '${groupid}' already exists`);
     return { ...config, groups: { ...config.groups, [groupid]: { users: [], comment } } };
   });
 }
 
-function modifyGroup(process: Process, { groupid = '', comment }: Text): Run {
+function modifyGroup(process: Process, { groupid = '', comment }: Text): ProgramRun {
   return changeUserConfig(process, 'update group failed', (config) => {
     const before = config.groups[groupid] ?? fail(`group '${groupid}' does not exist`);
     const group = { ...before, comment: comment ?? before.comment };
@@ -48,7 +48,7 @@ function modifyGroup(process: Process, { groupid = '', comment }: Text): Run {
   });
 }
 
-function deleteGroup(process: Process, { groupid = '' }: Text): Run {
+function deleteGroup(process: Process, { groupid = '' }: Text): ProgramRun {
   return changeUserConfig(process, 'delete group failed', (config) => {
     if (config.groups[groupid] === undefined) fail(`group '${groupid}' does not exist`);
     const permissions = config.permissions.filter(({ type, id }) => type !== 'group' || id !== groupid);
@@ -57,11 +57,11 @@ function deleteGroup(process: Process, { groupid = '' }: Text): Run {
 }
 
 /** @throws Failure for a built-in role */
-function refuseSpecial({ ctx, host }: Process, role: string, what: string): void {
+function requireCustomRole({ ctx, host }: Process, role: string, what: string): void {
   if (specialRoles(ctx.world.os[host])[role]) fail(`auto-generated role '${role}' cannot be ${what}`);
 }
 
-function addRole(process: Process, { roleid = '', privs = '' }: Text): Run {
+function addRole(process: Process, { roleid = '', privs = '' }: Text): ProgramRun {
   if (/^PVE/i.test(roleid))
     failParameter('roleid', "cannot use role ID starting with the (case-insensitive) 'PVE' namespace");
   return changeUserConfig(process, 'create role failed', (config) => {
@@ -70,8 +70,8 @@ function addRole(process: Process, { roleid = '', privs = '' }: Text): Run {
   });
 }
 
-function modifyRole(process: Process, { roleid = '', privs = '', append }: Text): Run {
-  refuseSpecial(process, roleid, 'modified');
+function modifyRole(process: Process, { roleid = '', privs = '', append }: Text): ProgramRun {
+  requireCustomRole(process, roleid, 'modified');
   return changeUserConfig(process, 'update role failed', (config) => {
     const before = config.roles[roleid] ?? fail(`role '${roleid}' does not exist`);
     const privileges = new Set([...(append === '1' ? before : []), ...splitList(privs)]);
@@ -79,8 +79,8 @@ function modifyRole(process: Process, { roleid = '', privs = '', append }: Text)
   });
 }
 
-function deleteRole(process: Process, { roleid = '' }: Text): Run {
-  refuseSpecial(process, roleid, 'deleted');
+function deleteRole(process: Process, { roleid = '' }: Text): ProgramRun {
+  requireCustomRole(process, roleid, 'deleted');
   return changeUserConfig(process, 'delete role failed', (config) => {
     if (config.roles[roleid] === undefined) fail(`role '${roleid}' does not exist`);
     // Drop the role's permissions, which would be ignored when the file is read anyway.
@@ -92,14 +92,14 @@ function deleteRole(process: Process, { roleid = '' }: Text): Run {
 function command(
   kind: Kind,
   verb: 'add' | 'modify' | 'delete',
-  run: (process: Process, given: Text) => Run,
+  run: (process: Process, given: Text) => ProgramRun,
   options: readonly OptionDeclaration[],
 ): CommandDeclaration {
   const { word, owner, names } = kind;
   const argument = {
     name: `${word}id`,
     type: 'string',
-    refuse: refuseBadName(word),
+    refuse: nameValidator(word),
     candidates: verb === 'add' ? () => [] : names,
     description: `Name of the ${word}.`,
   } as const;
@@ -110,7 +110,7 @@ function command(
     arguments: [argument],
     options,
     description: `${verbs[verb]} a ${word}.`,
-    run: (process, { text: given }) => catchFailure(process, () => run(process, given)),
+    run: (process, { text: given }) => catchPveError(process, () => run(process, given)),
   };
 }
 
@@ -123,11 +123,12 @@ const privileges: OptionDeclaration = {
 };
 
 /** Wraps a command so that it fails on privileges unknown in this release. */
-function withKnownPrivileges(run: (process: Process, given: Text) => Run) {
-  return (process: Process, given: Text): Run => {
+function withKnownPrivileges(run: (process: Process, given: Text) => ProgramRun) {
+  return (process: Process, given: Text): ProgramRun => {
     const known = allPrivileges(process.ctx.world.os[process.host]);
-    const strange = splitList(given.privs ?? '').find((name) => !known.includes(name));
-    if (strange !== undefined) failParameter('privs', `invalid format - invalid privilege '${strange}'`);
+    const unknownPrivilege = splitList(given.privs ?? '').find((name) => !known.includes(name));
+    if (unknownPrivilege !== undefined)
+      failParameter('privs', `invalid format - invalid privilege '${unknownPrivilege}'`);
     return run(process, given);
   };
 }
@@ -136,13 +137,13 @@ export const groupCommands: readonly CommandDeclaration[] = [
   command(GROUP, 'add', addGroup, [commentOption]),
   command(GROUP, 'modify', modifyGroup, [commentOption]),
   command(GROUP, 'delete', deleteGroup, []),
-  listing(['group', GROUP.owner], schemas.groups, groupRows),
+  declareListCommand(['group', GROUP.owner], schemas.groups, groupRows),
   command(ROLE, 'add', withKnownPrivileges(addRole), [privileges]),
   command(ROLE, 'modify', withKnownPrivileges(modifyRole), [
     { name: 'append', type: 'boolean', description: 'Keep those that it has.' },
     privileges,
   ]),
   command(ROLE, 'delete', deleteRole, []),
-  listing(['role', ROLE.owner], schemas.roles, roleRows),
-  listing(['realm', 'PVE::API2::Domains'], schemas.realms, realmRows),
+  declareListCommand(['role', ROLE.owner], schemas.roles, roleRows),
+  declareListCommand(['realm', 'PVE::API2::Domains'], schemas.realms, realmRows),
 ];

@@ -3,24 +3,24 @@ import { userConfigOf } from '../../access/rows.ts';
 import type { UserConfig } from '../../access/user-config.ts';
 import { optional, type Properties, text } from '../../api/schema.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
-import type { Process, Run } from '../../types.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import {
   changeUserConfig,
   commentOption,
-  listing,
-  refuseBadName,
+  declareListCommand,
+  nameValidator,
+  stringOption,
   userConfig,
   without,
-  word,
 } from './words.ts';
 
-const OWNER = 'PVE::API2::Pool';
+const API_MODULE = 'PVE::API2::Pool';
 
 type Text = Parameters['text'];
 
-function add(process: Process, { poolid = '', comment = '' }: Text): Run {
+function add(process: Process, { poolid = '', comment = '' }: Text): ProgramRun {
   return changeUserConfig(process, 'create pool failed', (config) => {
     if (config.pools[poolid]) fail(`pool '${poolid}' already exists`);
     return { ...config, pools: { ...config.pools, [poolid]: { comment, vmids: [], storages: [] } } };
@@ -31,7 +31,7 @@ function add(process: Process, { poolid = '', comment = '' }: Text): Run {
  * A guest can belong to only one pool.
  * @throws Failure if a guest is already in this pool, or in another one without `mayMove`
  */
-function refuseShared(
+function requireAddable(
   { pools }: UserConfig,
   poolid: string,
   vmids: readonly string[],
@@ -48,15 +48,18 @@ function refuseShared(
   }
 }
 
-function modify(process: Process, { poolid = '', comment, vms = '', storage = '', ...given }: Text): Run {
+function modify(
+  process: Process,
+  { poolid = '', comment, vms = '', storage = '', ...given }: Text,
+): ProgramRun {
   const [vmids, storages] = [splitList(vms), splitList(storage)];
   return changeUserConfig(process, 'update pools failed', (config) => {
     const before = config.pools[poolid] ?? fail(`pool '${poolid}' does not exist`);
-    const isLess = given.delete === '1';
-    if (isLess) {
-      const stranger = vmids.find((vmid) => !before.vmids.includes(vmid));
-      if (stranger !== undefined) fail(`VM ${stranger} is not a pool member`);
-    } else refuseShared(config, poolid, vmids, given['allow-move'] === '1');
+    const isRemoval = given.delete === '1';
+    if (isRemoval) {
+      const nonMember = vmids.find((vmid) => !before.vmids.includes(vmid));
+      if (nonMember !== undefined) fail(`VM ${nonMember} is not a pool member`);
+    } else requireAddable(config, poolid, vmids, given['allow-move'] === '1');
     const left = (all: readonly string[], named: readonly string[]) =>
       all.filter((one) => !named.includes(one));
     const others = Object.entries(config.pools).map(([name, pool]) => [
@@ -65,14 +68,14 @@ function modify(process: Process, { poolid = '', comment, vms = '', storage = ''
     ]);
     const pool = {
       comment: comment ?? before.comment,
-      vmids: [...left(before.vmids, vmids), ...(isLess ? [] : vmids)],
-      storages: [...left(before.storages, storages), ...(isLess ? [] : storages)],
+      vmids: [...left(before.vmids, vmids), ...(isRemoval ? [] : vmids)],
+      storages: [...left(before.storages, storages), ...(isRemoval ? [] : storages)],
     };
     return { ...config, pools: { ...Object.fromEntries(others), [poolid]: pool } };
   });
 }
 
-function remove(process: Process, { poolid = '' }: Text): Run {
+function remove(process: Process, { poolid = '' }: Text): ProgramRun {
   return changeUserConfig(process, 'delete pool failed', (config) => {
     const { vmids, storages } = config.pools[poolid] ?? fail(`pool '${poolid}' does not exist`);
     const [first] = [...vmids.map((vmid) => `VM ${vmid}`), ...storages.map((id) => `storage ${id}`)];
@@ -85,24 +88,24 @@ function remove(process: Process, { poolid = '' }: Text): Run {
 function command(
   verb: 'add' | 'modify' | 'delete',
   description: string,
-  run: (process: Process, given: Text) => Run,
+  run: (process: Process, given: Text) => ProgramRun,
   options: readonly OptionDeclaration[],
 ): CommandDeclaration {
   return {
     words: ['pool', verb],
-    implementedBy: OWNER,
+    implementedBy: API_MODULE,
     arguments: [
       {
         name: 'poolid',
         type: 'string',
-        refuse: refuseBadName('pool'),
+        refuse: nameValidator('pool'),
         candidates: verb === 'add' ? () => [] : (where) => Object.keys(userConfig(where).pools),
         description: 'Name of the pool.',
       },
     ],
     options,
     description,
-    run: (process, { text: given }) => catchFailure(process, () => run(process, given)),
+    run: (process, { text: given }) => catchPveError(process, () => run(process, given)),
   };
 }
 
@@ -114,11 +117,11 @@ export const poolCommands: readonly CommandDeclaration[] = [
     { name: 'allow-move', since: '8', type: 'boolean', description: 'Take guests out of other pools.' },
     commentOption,
     { name: 'delete', type: 'boolean', description: 'Take these out.' },
-    { ...word('storage', 'Storages.'), isList: true },
-    { ...word('vms', 'Numbers of guests.'), isList: true },
+    { ...stringOption('storage', 'Storages.'), isList: true },
+    { ...stringOption('vms', 'Numbers of guests.'), isList: true },
   ]),
   command('delete', 'Delete an empty pool.', remove, []),
-  listing(['pool', OWNER], { kind: 'list', properties: PROPERTIES }, (world, host) =>
+  declareListCommand(['pool', API_MODULE], { kind: 'list', properties: PROPERTIES }, (world, host) =>
     Object.entries(userConfigOf(world, host).pools).map(([poolid, { comment }]) => ({
       poolid,
       ...(comment === '' ? {} : { comment }),

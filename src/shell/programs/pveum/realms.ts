@@ -7,20 +7,20 @@ import { waitForDelivery } from '../../cluster-wait.ts';
 import { underClusterLock } from '../../pve-cli/cluster-lock.ts';
 import {
   type CommandDeclaration,
+  enumValidator,
   type OptionDeclaration,
   type Parameters,
-  refuseUnlessIn,
 } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail, failParameter } from '../../pve-cli/failure.ts';
+import { catchPveError, fail, failParameter } from '../../pve-cli/failure.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { connectTo } from '../network/connecting.ts';
-import { word } from './words.ts';
+import { stringOption } from './words.ts';
 
 type Text = Parameters['text'];
 
-const OWNER = 'PVE::API2::Domains';
+const API_MODULE = 'PVE::API2::Domains';
 const TYPES = ['ad', 'ldap', 'openid', 'pam', 'pve'];
 const SCOPES = ['both', 'groups', 'users'];
 
@@ -30,14 +30,14 @@ const REQUIRED: Readonly<Record<string, readonly string[]>> = {
   ldap: ['base_dn', 'server1', 'user_attr'],
   openid: ['client-id', 'issuer-url'],
 };
-const OF_DIRECTORIES =
+const DIRECTORY_PROPERTIES =
   `bind_dn capath cert certkey filter group_classes group_dn group_filter group_name_attr mode port secure server1 server2
   sslversion sync-defaults-options sync_attributes user_classes verify`.split(/\s+/);
-const ANYWHERE = ['comment', 'default', 'tfa'];
+const COMMON_PROPERTIES = ['comment', 'default', 'tfa'];
 /** Properties that each realm type accepts in addition to the common ones. */
 const OPTIONAL: Readonly<Record<string, readonly string[]>> = {
-  ad: [...OF_DIRECTORIES, 'case-sensitive', 'domain'],
-  ldap: [...OF_DIRECTORIES, 'base_dn', 'user_attr'],
+  ad: [...DIRECTORY_PROPERTIES, 'case-sensitive', 'domain'],
+  ldap: [...DIRECTORY_PROPERTIES, 'base_dn', 'user_attr'],
   openid:
     'acr-values autocreate client-id client-key groups-autocreate groups-claim groups-overwrite issuer-url prompt query-userinfo scopes username-claim'.split(
       ' ',
@@ -46,9 +46,9 @@ const OPTIONAL: Readonly<Record<string, readonly string[]>> = {
 
 /** @throws Failure if a property is unknown for this realm type or a required one is missing */
 function checked(type: string, properties: Text): Text {
-  const known = [...(OPTIONAL[type] ?? []), ...ANYWHERE];
-  const strange = Object.keys(properties).find((key) => !known.includes(key));
-  if (strange !== undefined) fail(`unexpected property '${strange}'`);
+  const known = [...(OPTIONAL[type] ?? []), ...COMMON_PROPERTIES];
+  const unexpected = Object.keys(properties).find((key) => !known.includes(key));
+  if (unexpected !== undefined) fail(`unexpected property '${unexpected}'`);
   const missing = REQUIRED[type]?.find((key) => properties[key] === undefined);
   if (missing !== undefined) fail(`missing value for required option '${missing}'`);
   return properties;
@@ -70,7 +70,7 @@ function* change(
   process: Process,
   what: string,
   act: (realms: readonly Section[]) => readonly Section[],
-): Run {
+): ProgramRun {
   const { ctx, host } = process;
   yield* waitForDelivery(ctx, host);
   return underClusterLock(process, 'file-domains_cfg', what, () => {
@@ -79,7 +79,7 @@ function* change(
   });
 }
 
-function add(process: Process, { realm: id = '', type = '', ...given }: Text): Run {
+function add(process: Process, { realm: id = '', type = '', ...given }: Text): ProgramRun {
   const { password: _, 'check-connection': __, ...properties } = given;
   return change(process, 'add auth server failed', (realms) => {
     if (realms.some((other) => other.id === id)) fail(`domain '${id}' already exists`);
@@ -88,7 +88,7 @@ function add(process: Process, { realm: id = '', type = '', ...given }: Text): R
   });
 }
 
-function modify(process: Process, { realm: id = '', delete: gone = '', ...given }: Text): Run {
+function modify(process: Process, { realm: id = '', delete: gone = '', ...given }: Text): ProgramRun {
   const { password: _, 'check-connection': __, ...properties } = given;
   return change(process, 'update auth server failed', (realms) => {
     const before = realms.find((other) => other.id === id) ?? fail(`domain '${id}' does not exist`);
@@ -99,7 +99,7 @@ function modify(process: Process, { realm: id = '', delete: gone = '', ...given 
   });
 }
 
-function remove(process: Process, { realm: id = '' }: Text): Run {
+function remove(process: Process, { realm: id = '' }: Text): ProgramRun {
   return change(process, 'delete auth server failed', (realms) => {
     if (!realms.some((other) => other.id === id)) fail(`authentication domain '${id}' does not exist`);
     return realms.filter((other) => other.id !== id);
@@ -107,7 +107,7 @@ function remove(process: Process, { realm: id = '' }: Text): Run {
 }
 
 /** No simulated host is a directory server, so a sync always fails to connect. */
-function sync(process: Process, { realm: id = '', scope, 'dry-run': dryRun }: Text): Run {
+function sync(process: Process, { realm: id = '', scope, 'dry-run': dryRun }: Text): ProgramRun {
   const realm = realmsOf(process.ctx.world, process.host).find((other) => other.id === id);
   const { type, properties } = realm ?? failParameter('realm', 'Realm does not exist.');
   if (type !== 'ldap' && type !== 'ad')
@@ -116,7 +116,7 @@ function sync(process: Process, { realm: id = '', scope, 'dry-run': dryRun }: Te
     failParameter('scope', 'Not passed as parameter and not defined in realm default sync options.');
   const isTest = dryRun === '1';
   const task = { tool: 'pveum', type: isTest ? 'auth-realm-sync-test' : 'auth-realm-sync', id };
-  return asTask(process, task, function* (worker) {
+  return runAsTask(process, task, function* (worker) {
     worker.out(`${isTest ? '(dry test run) ' : ''}starting sync for realm ${id}\n`);
     const address = resolveName(worker.ctx.world, worker.host, properties.server1 ?? '');
     if (address === undefined) return fail('IO::Socket::INET: Bad hostname');
@@ -136,43 +136,43 @@ const realmArgument = {
   description: 'Name of the realm: corp.',
 } as const;
 
-const names = [...new Set([...ANYWHERE, ...Object.values(OPTIONAL).flat()])].sort();
+const names = [...new Set([...COMMON_PROPERTIES, ...Object.values(OPTIONAL).flat()])].sort();
 const settings: readonly OptionDeclaration[] = [
-  ...names.map((name) => word(name, 'A setting of the realm.')),
+  ...names.map((name) => stringOption(name, 'A setting of the realm.')),
   { name: 'check-connection', since: '8', type: 'boolean', description: 'Try whether it answers.' },
-  word('password', 'With which it is asked.'),
+  stringOption('password', 'With which it is asked.'),
 ];
 
 function command(
   verb: string,
   description: string,
-  run: (process: Process, given: Text) => Run,
+  run: (process: Process, given: Text) => ProgramRun,
   options: readonly OptionDeclaration[],
 ): CommandDeclaration {
   return {
     words: ['realm', verb],
-    implementedBy: OWNER,
+    implementedBy: API_MODULE,
     arguments: [realmArgument],
     options,
     description,
-    run: (process, { text }) => catchFailure(process, () => run(process, text)),
+    run: (process, { text }) => catchPveError(process, () => run(process, text)),
   };
 }
 
 export const realmCommands: readonly CommandDeclaration[] = [
   command('add', 'Let users of a directory log in.', add, [
     ...settings,
-    { ...word('type', 'Its kind.'), isRequired: true, refuse: refuseUnlessIn(TYPES) },
+    { ...stringOption('type', 'Its kind.'), isRequired: true, refuse: enumValidator(TYPES) },
   ]),
   command('delete', 'Let them log in no more.', remove, []),
   command('modify', 'Change a realm.', modify, [
     ...settings,
-    { ...word('delete', 'Settings to take away.'), isList: true },
+    { ...stringOption('delete', 'Settings to take away.'), isList: true },
   ]),
   command('sync', 'Take over the users of a directory.', sync, [
     { name: 'dry-run', type: 'boolean', description: 'Only say what would change.' },
     { name: 'enable-new', type: 'boolean', description: 'New users may log in at once.' },
-    word('remove-vanished', 'What goes when a user has gone.'),
-    { ...word('scope', 'Users, groups or both.'), refuse: refuseUnlessIn(SCOPES) },
+    stringOption('remove-vanished', 'What goes when a user has gone.'),
+    { ...stringOption('scope', 'Users, groups or both.'), refuse: enumValidator(SCOPES) },
   ]),
 ];

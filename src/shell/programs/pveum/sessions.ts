@@ -1,16 +1,16 @@
 /** `pveum ticket` and `pveum user tfa`: login tickets and two-factor authentication. */
 import { charactersFrom } from '../../../simulator/os/steady-ids.ts';
 import { isPassword } from '../../access/passwords.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, OptionDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import type { Process, Run } from '../../types.ts';
-import { userArgument, userConfig, word } from './words.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import type { Process, ProgramRun } from '../../types.ts';
+import { stringOption, userArgument, userConfig } from './words.ts';
 
 const SIGNATURE = { characters: 342, ending: '==' } as const;
 const BASE64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 /** Delay after a failed login. */
-const WRONG_MS = 3000;
+const FAILED_LOGIN_DELAY_MS = 3000;
 
 /** Builds a realistic-looking ticket that grants no access. */
 function ticketOf({ ctx }: Process, userid: string): string {
@@ -22,13 +22,13 @@ function ticketOf({ ctx }: Process, userid: string): string {
   return `${plain}::${charactersFrom(plain, SIGNATURE.characters, BASE64)}${SIGNATURE.ending}`;
 }
 
-function* logIn(process: Process, username: string, realm: string | undefined): Run {
+function* logIn(process: Process, username: string, realm: string | undefined): ProgramRun {
   const userid = username.includes('@') ? username : `${username}@${realm ?? 'pam'}`;
   const password = (yield* process.ask('Enter password: ', true)) ?? '';
   const user = userConfig(process).users[userid];
   const { ctx, host } = process;
   if (!user?.isEnabled || !isPassword(ctx.world, host, userid, password)) {
-    yield { for: 'time', ms: WRONG_MS };
+    yield { for: 'time', ms: FAILED_LOGIN_DELAY_MS };
     return fail('authentication failure');
   }
   process.out(`${ticketOf(process, userid)}\n`);
@@ -51,7 +51,7 @@ function tfa(
     arguments: [{ ...userArgument, isOptional: verb === 'list' }],
     options,
     description,
-    run: () => immediate(() => 0),
+    run: () => syncProgram(() => 0),
   };
 }
 
@@ -61,18 +61,20 @@ export const sessionCommands: readonly CommandDeclaration[] = [
     implementedBy: 'PVE::API2::AccessControl',
     arguments: [{ name: 'username', type: 'string', maxLength: 64, description: 'User: root@pam.' }],
     options: [
-      word('new-format', 'Form of the ticket.'),
-      word('otp', 'One-time password.'),
-      word('path', 'Verify a ticket for this path.'),
-      word('privs', 'Verify a ticket for these privileges.'),
-      word('realm', 'Where the user is from.'),
-      word('tfa-challenge', 'Answer to a second factor.'),
+      stringOption('new-format', 'Form of the ticket.'),
+      stringOption('otp', 'One-time password.'),
+      stringOption('path', 'Verify a ticket for this path.'),
+      stringOption('privs', 'Verify a ticket for these privileges.'),
+      stringOption('realm', 'Where the user is from.'),
+      stringOption('tfa-challenge', 'Answer to a second factor.'),
     ],
     description: 'Log in, and show the ticket.',
     run: (process, { text: { username = '', realm } }) =>
-      catchFailure(process, () => logIn(process, username, realm)),
+      catchPveError(process, () => logIn(process, username, realm)),
   },
   tfa('unlock', 'PVE::API2::User', 'Let a user try second factors again.'),
-  tfa('delete', 'PVE::CLI::pveum', 'Take second factors of a user away.', [word('id', 'Only this one.')]),
+  tfa('delete', 'PVE::CLI::pveum', 'Take second factors of a user away.', [
+    stringOption('id', 'Only this one.'),
+  ]),
   tfa('list', 'PVE::CLI::pveum', 'List second factors.'),
 ];

@@ -7,11 +7,11 @@ import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
 import { allPrivilegesOf } from '../../access/permissions.ts';
 import type { Token } from '../../access/user-config.ts';
 import { flag, integer, optional, type Properties, text } from '../../api/schema.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
-import type { Process, Run } from '../../types.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { printPermissions } from './users.ts';
 import {
   allRoles,
@@ -23,7 +23,7 @@ import {
   without,
 } from './words.ts';
 
-const OWNER = 'PVE::API2::User';
+const API_MODULE = 'PVE::API2::User';
 /** The file that stores the token secrets. */
 const SECRETS = 'priv/token.cfg';
 
@@ -47,7 +47,7 @@ function settingsOf({ expire, comment = '' }: Token) {
   return { expire, ...(comment === '' ? {} : { comment }) };
 }
 
-function* add(process: Process, parameters: Parameters): Run {
+function* add(process: Process, parameters: Parameters): ProgramRun {
   const { userid = '', tokenid = '', privsep, expire = '0', comment = '' } = parameters.text;
   const id = `${userid}!${tokenid}`;
   const token = { isSeparate: privsep !== '0', expire: Number(expire), comment };
@@ -68,7 +68,7 @@ function* add(process: Process, parameters: Parameters): Run {
 }
 
 /** Changes a token. Unlike `add`, it prints only the token's settings. */
-function* modify(process: Process, parameters: Parameters): Run {
+function* modify(process: Process, parameters: Parameters): ProgramRun {
   const { userid = '', tokenid = '', privsep, expire, comment } = parameters.text;
   const id = `${userid}!${tokenid}`;
   let token: Token | undefined;
@@ -85,7 +85,7 @@ function* modify(process: Process, parameters: Parameters): Run {
   return printResult(process, parameters, { kind: 'object', properties: {} }, info);
 }
 
-function remove(process: Process, { userid = '', tokenid = '' }: Parameters['text']): Run {
+function remove(process: Process, { userid = '', tokenid = '' }: Parameters['text']): ProgramRun {
   const id = `${userid}!${tokenid}`;
   return changeUserConfig(process, 'deleting token failed', (config) => {
     if (config.tokens[id] === undefined) fail(`no such token '${tokenid}' for user '${userid}'`);
@@ -135,17 +135,17 @@ const settings: readonly OptionDeclaration[] = [
 function command(
   verb: string,
   description: string,
-  run: (process: Process, parameters: Parameters) => Run,
+  run: (process: Process, parameters: Parameters) => ProgramRun,
   options: readonly OptionDeclaration[] = [],
 ): CommandDeclaration {
   return {
     words: ['user', 'token', verb],
-    implementedBy: verb === 'permissions' ? 'PVE::CLI::pveum' : OWNER,
+    implementedBy: verb === 'permissions' ? 'PVE::CLI::pveum' : API_MODULE,
     arguments: verb === 'list' ? [userArgument] : [userArgument, tokenArgument],
     options,
     hasFormatOptions: true,
     description,
-    run: (process, parameters) => catchFailure(process, () => run(process, parameters)),
+    run: (process, parameters) => catchPveError(process, () => run(process, parameters)),
   };
 }
 
@@ -159,9 +159,9 @@ export const tokenCommands: readonly CommandDeclaration[] = [
   deleteCommand,
   { ...deleteCommand, words: ['user', 'token', 'remove'], aliasOf: deleteCommand.words },
   command('list', 'List the tokens of a user.', (process, parameters) =>
-    immediate(() => list(process, parameters)),
+    syncProgram(() => list(process, parameters)),
   ),
   command('permissions', 'Show what a token may do where.', (process, parameters) =>
-    immediate(() => showPermissions(process, parameters)),
+    syncProgram(() => showPermissions(process, parameters)),
   ),
 ];

@@ -5,29 +5,29 @@ import { userRows } from '../../access/rows.ts';
 import * as schemas from '../../access/schemas.ts';
 import { NEW_USER, type User, type UserConfig } from '../../access/user-config.ts';
 import { type Properties, text, titled } from '../../api/schema.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
 import { askNewPassword } from '../../pve-cli/new-password.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
-import type { Process, Run } from '../../types.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import {
   allRoles,
   changeUserConfig,
   commentOption,
+  declareListCommand,
   groupsOption,
-  listing,
+  stringOption,
   userArgument,
   userConfig,
   without,
-  word,
 } from './words.ts';
 
-const OWNER = 'PVE::API2::User';
+const API_MODULE = 'PVE::API2::User';
 const ACCESS = 'PVE::API2::AccessControl';
 /** Minimum password length in characters. */
-const LEAST_PASSWORD = 8;
+const MIN_PASSWORD_LENGTH = 8;
 
 /** Applies the command-line options to a user's settings. */
 function changedUser(before: User, { enable, expire, ...given }: Parameters['text']): User {
@@ -56,7 +56,10 @@ function inGroups(config: UserConfig, user: string, names: readonly string[], is
   return { ...config, groups: Object.fromEntries(groups) };
 }
 
-function add(process: Process, { userid = '', groups = '', password, ...given }: Parameters['text']): Run {
+function add(
+  process: Process,
+  { userid = '', groups = '', password, ...given }: Parameters['text'],
+): ProgramRun {
   return changeUserConfig(process, 'create user failed', (config) => {
     if (config.users[userid]) fail(`user '${userid}' already exists`);
     const { ctx, host } = process;
@@ -67,7 +70,7 @@ function add(process: Process, { userid = '', groups = '', password, ...given }:
   });
 }
 
-function modify(process: Process, { userid = '', groups, append, ...given }: Parameters['text']): Run {
+function modify(process: Process, { userid = '', groups, append, ...given }: Parameters['text']): ProgramRun {
   return changeUserConfig(process, 'update user failed', (config) => {
     const before = config.users[userid] ?? fail(`no such user ('${userid}')`);
     const users = { ...config.users, [userid]: changedUser(before, given) };
@@ -76,7 +79,7 @@ function modify(process: Process, { userid = '', groups, append, ...given }: Par
   });
 }
 
-function remove(process: Process, userid: string): Run {
+function remove(process: Process, userid: string): ProgramRun {
   return changeUserConfig(process, 'delete user failed', (config) => {
     const isOwn = (id: string) => id === userid || id.startsWith(`${userid}!`);
     const tokens = Object.entries(config.tokens).filter(([id]) => !isOwn(id));
@@ -132,37 +135,37 @@ function showPermissions(process: Process, parameters: Parameters): number {
 }
 
 /** Prompts for the new password twice, then sets it. */
-function* changePassword(process: Process, userid: string): Run {
+function* changePassword(process: Process, userid: string): ProgramRun {
   const first = yield* askNewPassword(process);
   if (userConfig(process).users[userid] === undefined) fail(`no such user ('${userid}')`);
-  if (first.length < LEAST_PASSWORD)
-    fail(`password: value must be at least ${LEAST_PASSWORD} characters long`);
+  if (first.length < MIN_PASSWORD_LENGTH)
+    fail(`password: value must be at least ${MIN_PASSWORD_LENGTH} characters long`);
   const problem = setPassword(process.ctx, process.host, userid, first);
   return problem === undefined ? 0 : fail(problem);
 }
 
 const settings: readonly OptionDeclaration[] = [
   commentOption,
-  word('email', 'Where mail goes.'),
+  stringOption('email', 'Where mail goes.'),
   { name: 'enable', type: 'boolean', description: 'May the user log in?' },
   { name: 'expire', type: 'integer', minimum: 0, description: 'Seconds since 1970; 0: never.' },
-  word('firstname', 'First name.'),
+  stringOption('firstname', 'First name.'),
   groupsOption,
-  word('keys', 'Keys for a second factor.'),
-  word('lastname', 'Last name.'),
+  stringOption('keys', 'Keys for a second factor.'),
+  stringOption('lastname', 'Last name.'),
 ];
 
 function command(
   verb: string,
   about: Pick<CommandDeclaration, 'options' | 'description'>,
-  run: (process: Process, text: Parameters['text']) => Run,
+  run: (process: Process, text: Parameters['text']) => ProgramRun,
 ): CommandDeclaration {
   return {
     ...about,
     words: ['user', verb],
-    implementedBy: OWNER,
+    implementedBy: API_MODULE,
     arguments: [userArgument],
-    run: (process, parameters) => catchFailure(process, () => run(process, parameters.text)),
+    run: (process, parameters) => catchPveError(process, () => run(process, parameters.text)),
   };
 }
 
@@ -171,7 +174,9 @@ const password: OptionDeclaration = {
   type: 'string',
   maxLength: 64,
   refuse: (value) =>
-    value.length < LEAST_PASSWORD ? `value must be at least ${LEAST_PASSWORD} characters long` : undefined,
+    value.length < MIN_PASSWORD_LENGTH
+      ? `value must be at least ${MIN_PASSWORD_LENGTH} characters long`
+      : undefined,
   description: 'First password.',
 };
 
@@ -194,7 +199,7 @@ export const userCommands: readonly CommandDeclaration[] = [
     { options: [], description: 'Delete a user with all permissions.' },
     (process, { userid = '' }) => remove(process, userid),
   ),
-  listing(['user', OWNER], schemas.users, userRows, [
+  declareListCommand(['user', API_MODULE], schemas.users, userRows, [
     { name: 'enabled', type: 'boolean', description: 'Those that may log in, or those that may not.' },
     { name: 'full', type: 'boolean', description: 'With groups and tokens.' },
   ]),
@@ -202,11 +207,11 @@ export const userCommands: readonly CommandDeclaration[] = [
     words: ['user', 'permissions'],
     implementedBy: ACCESS,
     arguments: [{ ...userArgument, isOptional: true }],
-    options: [word('path', 'This path only.')],
+    options: [stringOption('path', 'This path only.')],
     hasFormatOptions: true,
     description: 'Show what a user may do where.',
     run: (process, parameters) =>
-      catchFailure(process, () => immediate(() => showPermissions(process, parameters))),
+      catchPveError(process, () => syncProgram(() => showPermissions(process, parameters))),
   },
   {
     words: ['passwd'],
@@ -214,6 +219,7 @@ export const userCommands: readonly CommandDeclaration[] = [
     arguments: [userArgument],
     options: [],
     description: 'Change the password of a user.',
-    run: (process, { text: { userid = '' } }) => catchFailure(process, () => changePassword(process, userid)),
+    run: (process, { text: { userid = '' } }) =>
+      catchPveError(process, () => changePassword(process, userid)),
   },
 ];

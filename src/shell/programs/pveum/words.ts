@@ -6,19 +6,19 @@ import { rolesOf, userConfigOf } from '../../access/rows.ts';
 import { formatUserConfig, USER_CFG, type UserConfig } from '../../access/user-config.ts';
 import type { ApiObject, Returns } from '../../api/schema.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { underClusterLock } from '../../pve-cli/cluster-lock.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
-import type { Process, Run } from '../../types.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 
-type Where = Pick<Process, 'ctx' | 'host'>;
+type HostContext = Pick<Process, 'ctx' | 'host'>;
 
-export function userConfig({ ctx, host }: Where): UserConfig {
+export function userConfig({ ctx, host }: HostContext): UserConfig {
   return userConfigOf(ctx.world, host);
 }
 
-export function allRoles({ ctx, host }: Where): Readonly<Record<string, readonly string[]>> {
+export function allRoles({ ctx, host }: HostContext): Readonly<Record<string, readonly string[]>> {
   return rolesOf(ctx.world, host);
 }
 
@@ -30,7 +30,7 @@ export function* changeUserConfig(
   process: Process,
   what: string,
   change: (config: UserConfig) => UserConfig,
-): Run {
+): ProgramRun {
   const { ctx, host } = process;
   yield* waitForDelivery(ctx, host);
   return underClusterLock(process, 'file-user_cfg', what, () => {
@@ -46,7 +46,7 @@ export function without<T>(entries: Readonly<Record<string, T>>, name: string): 
 
 const MAX_USER_LENGTH = 64;
 
-function refuseBadUser(name: string): string | undefined {
+function validateUserId(name: string): string | undefined {
   if (name.length < 3) return `invalid format - user name '${name}' is too short`;
   if (name.length > MAX_USER_LENGTH)
     return `invalid format - user name '${name}' is too long (${name.length} > ${MAX_USER_LENGTH})`;
@@ -56,7 +56,7 @@ function refuseBadUser(name: string): string | undefined {
 }
 
 /** Returns a validator for group, role or pool names. */
-export function refuseBadName(kind: string): (name: string) => string | undefined {
+export function nameValidator(kind: string): (name: string) => string | undefined {
   return (name) =>
     /^[A-Za-z0-9._-]+$/.test(name)
       ? undefined
@@ -66,8 +66,8 @@ export function refuseBadName(kind: string): (name: string) => string | undefine
 export const userArgument = {
   name: 'userid',
   type: 'string',
-  refuse: refuseBadUser,
-  candidates: (where: Where) => Object.keys(userConfig(where).users).sort(),
+  refuse: validateUserId,
+  candidates: (where: HostContext) => Object.keys(userConfig(where).users).sort(),
   description: 'User with the realm: eva@pve.',
 } as const;
 
@@ -83,20 +83,20 @@ export const groupsOption: OptionDeclaration = {
   name: 'groups',
   type: 'string',
   isList: true,
-  refuse: refuseBadName('group'),
+  refuse: nameValidator('group'),
   candidates: (where) => Object.keys(userConfig(where).groups).sort(),
   description: 'Groups.',
 };
 
 /** Declares a string option without validation. */
-export function word(name: string, description: string): OptionDeclaration {
+export function stringOption(name: string, description: string): OptionDeclaration {
   return { name, type: 'string', description };
 }
 
-export const commentOption = word('comment', 'Notes.');
+export const commentOption = stringOption('comment', 'Notes.');
 
 /** Declares a `list` command that prints the rows of an API endpoint. */
-export function listing(
+export function declareListCommand(
   [what, owner]: readonly [string, string],
   returns: Returns,
   rows: (world: World, host: string, given: Parameters['text']) => readonly ApiObject[],
@@ -110,7 +110,7 @@ export function listing(
     hasFormatOptions: true,
     description: 'List them.',
     run: (process, parameters) =>
-      immediate(() =>
+      syncProgram(() =>
         printResult(process, parameters, returns, rows(process.ctx.world, process.host, parameters.text)),
       ),
   };

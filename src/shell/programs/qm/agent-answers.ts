@@ -15,12 +15,12 @@ type Answer = (process: Process, link: AgentLink) => string;
 const MEMORY_BLOCK_BYTES = 2 ** 27;
 const NANOSECONDS = 1_000_000n;
 
-function inside(process: Process, { view }: AgentLink): Process {
+function processInGuest(process: Process, { view }: AgentLink): Process {
   return { ...process, container: view };
 }
 
 function osInfo(process: Process, link: AgentLink): string {
-  const file = readFile(inside(process, link), '/etc/os-release');
+  const file = readFile(processInGuest(process, link), '/etc/os-release');
   const lines = (file.ok ? file.value : '').matchAll(/^(\w+)="?([^"\n]*)"?$/gm);
   const values = Object.fromEntries([...lines].map(([, name, value]) => [name, value]));
   const kernel = release(undefined);
@@ -58,7 +58,7 @@ function interfaces({ ctx, host }: Process, { guest }: AgentLink): string {
 }
 
 function rootOf(process: Process, link: AgentLink): FileSystemRow | undefined {
-  return fileSystemRows(inside(process, link))[0];
+  return fileSystemRows(processInGuest(process, link))[0];
 }
 
 function fileSystems(process: Process, link: AgentLink): string {

@@ -1,15 +1,15 @@
 /** `qm guest exec` and `exec-status`: programs that the agent starts in a VM. */
-import { takePid } from '../../../simulator/os/units.ts';
+import { allocatePid } from '../../../simulator/os/units.ts';
 import { makeDirectory, readFile, removeFile, writeFile } from '../../files.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
 import { fail, failParameter } from '../../pve-cli/failure.ts';
 import { prettyJson } from '../../pve-cli/perl-json.ts';
-import type { ContainerView, Process, Resume, Run, Wait } from '../../types.ts';
+import type { ContainerView, Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { shellQuoted } from '../core/shell-quote.ts';
 import { type AgentLink, requireAgent, requireLinux } from './agent-link.ts';
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     /** The guest process that `qm guest exec` is waiting for, and the deadline. */
     agentCommand: { readonly pid: number; readonly untilMs: number };
   }
@@ -18,8 +18,8 @@ declare module '../../memory.ts' {
 type Steps<T> = Generator<Wait, T, Resume>;
 
 /** The directory for the input and output of agent processes, on the host and as mounted in the VM. */
-const HERE = '/run/qemu-agent';
-const INSIDE = '/run/qemu-ga';
+const HOST_DIRECTORY = '/run/qemu-agent';
+const GUEST_DIRECTORY = '/run/qemu-ga';
 const INPUT_MAX = 2 ** 20;
 const TIMEOUT_S = 30;
 const SECOND_MS = 1000;
@@ -32,7 +32,7 @@ function stemOf({ guest }: AgentLink, pid: number): string {
 }
 
 function withResults(view: ContainerView): ContainerView {
-  return { ...view, mounts: [{ at: INSIDE, source: HERE }] };
+  return { ...view, mounts: [{ at: GUEST_DIRECTORY, source: HOST_DIRECTORY }] };
 }
 
 /** @throws Failure with the agent's error message if the program does not exist in the VM */
@@ -41,13 +41,13 @@ function* requireProgram(process: Process, container: ContainerView, words: read
   const quoted = shellQuoted(name);
   const quiet = { container, capture: () => undefined };
   if ((yield* process.spawn(process.host, `command -v ${quoted}`, quiet)) === 0) return;
-  let said = '';
+  let output = '';
   const capture = (text: string) => {
-    said += text;
+    output += text;
   };
   // This runs nothing. The shell's error message reveals whether a real VM would have the program.
   yield* process.spawn(process.host, quoted, { container, capture });
-  if (said.includes('not simulated'))
+  if (output.includes('not simulated'))
     fail(`qm guest exec ${container.vmid} -- ${words.join(' ')}: not simulated yet`);
   const error = `Failed to execute child process “${name}” (No such file or directory)`;
   fail(`Agent error: Guest agent command failed, error was '${error}'`);
@@ -58,11 +58,11 @@ function* begin(process: Process, link: AgentLink, words: readonly string[], inp
   const os = ctx.world.os[host];
   const container = withResults(link.view);
   yield* requireProgram(process, container, words);
-  const pid = os ? takePid(os) : 1;
+  const pid = os ? allocatePid(os) : 1;
   const stem = stemOf(link, pid);
-  makeDirectory(process, HERE);
-  writeFile(process, `${HERE}/${stem}.in`, input);
-  const at = `${INSIDE}/${stem}`;
+  makeDirectory(process, HOST_DIRECTORY);
+  writeFile(process, `${HOST_DIRECTORY}/${stem}.in`, input);
+  const at = `${GUEST_DIRECTORY}/${stem}`;
   const command = `${words.map(shellQuoted).join(' ')} <${at}.in >${at}.out 2>${at}.err`;
   yield* process.spawn(host, `{ ${command}; echo $? >${at}.exit; } &`, { container, env: {} });
   return pid;
@@ -70,7 +70,7 @@ function* begin(process: Process, link: AgentLink, words: readonly string[], inp
 
 /** Returns a process's status, or undefined for an unknown PID. The final result can be read only once. */
 function statusOf(process: Process, link: AgentLink, pid: number): Record<string, unknown> | undefined {
-  const stem = `${HERE}/${stemOf(link, pid)}`;
+  const stem = `${HOST_DIRECTORY}/${stemOf(link, pid)}`;
   const textOf = (ending: string) => {
     const found = readFile(process, `${stem}.${ending}`);
     return found.ok ? found.value : undefined;
@@ -95,18 +95,18 @@ function* inputOf(process: Process, isPassed: boolean): Steps<string> {
 }
 
 /** `qm guest exec`. @throws Failure */
-export function* execute(process: Process, { text, rest }: Parameters): Run {
+export function* execute(process: Process, { text, rest }: Parameters): ProgramRun {
   const { vmid = '', synchronous = '1', timeout, 'pass-stdin': passes } = text;
   if (timeout !== undefined && synchronous === '0')
     failParameter('synchronous', "needs to be set for 'timeout'");
-  const kept = process.recall('agentCommand');
-  const input = kept ? '' : yield* inputOf(process, passes === '1');
+  const saved = process.savedState('agentCommand');
+  const input = saved ? '' : yield* inputOf(process, passes === '1');
   const link = requireAgent(process, vmid);
   if (rest.length === 0) fail('command or input-data (or both) required');
   requireLinux(process, link, `qm guest exec ${vmid} -- ${rest.join(' ')}`);
-  const pid = kept?.pid ?? (yield* begin(process, link, rest, input));
+  const pid = saved?.pid ?? (yield* begin(process, link, rest, input));
   const limitMs = Number(timeout ?? TIMEOUT_S) * SECOND_MS || Number.MAX_SAFE_INTEGER;
-  const { untilMs } = process.memory('agentCommand', () => ({
+  const { untilMs } = process.ensureState('agentCommand', () => ({
     kind: 'agentCommand',
     pid,
     untilMs: process.ctx.nowMs + limitMs,
@@ -125,7 +125,7 @@ export function* execute(process: Process, { text, rest }: Parameters): Run {
 }
 
 /** `qm guest exec-status`. @throws Failure */
-export function tellStatus(process: Process, { text: { vmid = '', pid = '' } }: Parameters): number {
+export function printExecStatus(process: Process, { text: { vmid = '', pid = '' } }: Parameters): number {
   const status = statusOf(process, requireAgent(process, vmid), Number(pid));
   process.out(prettyJson(status ?? fail(`Agent error: PID ${Number(pid)} does not exist`)));
   return 0;

@@ -4,10 +4,10 @@ import { readFile, writeFile } from '../../files.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
 import { fail, failParameter } from '../../pve-cli/failure.ts';
 import { askNewPassword } from '../../pve-cli/new-password.ts';
-import type { Process, Run } from '../../types.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { requireAgent, requireLinux } from './agent-link.ts';
 
-const LEAST = 5;
+const MIN_PASSWORD_LENGTH = 5;
 
 function withLine(text: string, user: string, line: string): string {
   const others = text.split('\n').filter((other) => other !== '' && !other.startsWith(`${user}:`));
@@ -15,10 +15,11 @@ function withLine(text: string, user: string, line: string): string {
 }
 
 /** @throws Failure */
-export function* setPassword(process: Process, { text }: Parameters): Run {
+export function* setPassword(process: Process, { text }: Parameters): ProgramRun {
   const { vmid = '', username = '' } = text;
   const password = yield* askNewPassword(process);
-  if (password.length < LEAST) failParameter('password', `value must be at least ${LEAST} characters long`);
+  if (password.length < MIN_PASSWORD_LENGTH)
+    failParameter('password', `value must be at least ${MIN_PASSWORD_LENGTH} characters long`);
   const link = requireAgent(process, vmid);
   requireLinux(process, link, `qm guest passwd ${vmid}`);
   const { ctx, host } = process;

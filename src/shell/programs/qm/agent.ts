@@ -1,10 +1,10 @@
 /** `qm guest`: queries a VM's guest agent and runs programs through it. */
-import { immediate } from '../../immediate.ts';
-import { type CommandDeclaration, type Parameters, refuseUnlessIn } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
+import { syncProgram } from '../../immediate.ts';
+import { type CommandDeclaration, enumValidator, type Parameters } from '../../pve-cli/declaration.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
 import { ANSWERS } from './agent-answers.ts';
-import { execute, tellStatus } from './agent-exec.ts';
+import { execute, printExecStatus } from './agent-exec.ts';
 import { requireAgent, requireLinux } from './agent-link.ts';
 import { setPassword } from './agent-password.ts';
 import { vmidArgument } from './guest-words.ts';
@@ -33,18 +33,18 @@ const COMMANDS = [
 ];
 
 /** Commands that are simulated for every guest operating system. */
-const ANYWHERE = ['ping', 'get-host-name', 'get-time', 'shutdown', 'fsfreeze-status'];
+const OS_INDEPENDENT = ['ping', 'get-host-name', 'get-time', 'shutdown', 'fsfreeze-status'];
 
-function ask(process: Process, { text: { vmid = '', command = '' } }: Parameters): number {
+function queryAgent(process: Process, { text: { vmid = '', command = '' } }: Parameters): number {
   const link = requireAgent(process, vmid);
   const what = `qm guest cmd ${vmid} ${command}`;
   const answer = ANSWERS[command] ?? fail(`${what}: not simulated yet`);
-  if (!ANYWHERE.includes(command)) requireLinux(process, link, what);
+  if (!OS_INDEPENDENT.includes(command)) requireLinux(process, link, what);
   process.out(answer(process, link));
   return 0;
 }
 
-const askCommand: CommandDeclaration = {
+const queryCommand: CommandDeclaration = {
   words: ['guest', 'cmd'],
   implementedBy: 'PVE::API2::Qemu::Agent',
   arguments: [
@@ -52,14 +52,15 @@ const askCommand: CommandDeclaration = {
     {
       name: 'command',
       type: 'string',
-      refuse: refuseUnlessIn(COMMANDS),
+      refuse: enumValidator(COMMANDS),
       candidates: () => Object.keys(ANSWERS),
       description: 'What it is asked: ping.',
     },
   ],
   options: [],
   description: 'Ask the guest agent of a VM.',
-  run: (process, parameters) => catchFailure(process, () => immediate(() => ask(process, parameters))),
+  run: (process, parameters) =>
+    catchPveError(process, () => syncProgram(() => queryAgent(process, parameters))),
 };
 
 const executeCommand: CommandDeclaration = {
@@ -81,7 +82,7 @@ const executeCommand: CommandDeclaration = {
     { name: 'timeout', type: 'integer', minimum: 0, description: 'How long, in seconds.' },
   ],
   description: 'Run a program in a VM through its guest agent.',
-  run: (process, parameters) => catchFailure(process, () => execute(process, parameters)),
+  run: (process, parameters) => catchPveError(process, () => execute(process, parameters)),
 };
 
 const statusCommand: CommandDeclaration = {
@@ -90,7 +91,8 @@ const statusCommand: CommandDeclaration = {
   arguments: [vmidArgument, { name: 'pid', type: 'integer', description: 'What qm guest exec has given.' }],
   options: [],
   description: 'How far a program is that the guest agent has started.',
-  run: (process, parameters) => catchFailure(process, () => immediate(() => tellStatus(process, parameters))),
+  run: (process, parameters) =>
+    catchPveError(process, () => syncProgram(() => printExecStatus(process, parameters))),
 };
 
 const passwordCommand: CommandDeclaration = {
@@ -99,11 +101,11 @@ const passwordCommand: CommandDeclaration = {
   arguments: [vmidArgument, { name: 'username', type: 'string', description: 'A user in the VM: root.' }],
   options: [{ name: 'crypted', type: 'boolean', description: 'The password is a hash already.' }],
   description: 'Set the password of a user in a VM.',
-  run: (process, parameters) => catchFailure(process, () => setPassword(process, parameters)),
+  run: (process, parameters) => catchPveError(process, () => setPassword(process, parameters)),
 };
 
 export const agentCommands: readonly CommandDeclaration[] = [
-  askCommand,
+  queryCommand,
   executeCommand,
   statusCommand,
   passwordCommand,

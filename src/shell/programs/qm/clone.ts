@@ -2,10 +2,10 @@
 
 import { cloudInitDrive } from '../../../simulator/guests/cloud-init.ts';
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
-import { attachedDisks, type GuestDisk, writeDisk } from '../../../simulator/guests/disks.ts';
+import { attachedDisks, formatDiskEntry, type GuestDisk } from '../../../simulator/guests/disks.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { withNewIds } from '../../../simulator/guests/new-vm.ts';
-import { renewCard } from '../../../simulator/guests/vm-card.ts';
+import { withNewMacAddress } from '../../../simulator/guests/vm-card.ts';
 import { makeVmDisk } from '../../../simulator/guests/vm-disks.ts';
 import { cloneBase } from '../../../simulator/storage/base-volume.ts';
 import { mirrorLagBytes, mirrorVolume } from '../../../simulator/storage/mirror-volume.ts';
@@ -15,19 +15,19 @@ import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { storageOf } from '../../../simulator/storage/volume-id.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import { pendingOption } from '../../pve-cli/pending.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Resume, Run, Wait } from '../../types.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { bwlimitOption, copyLimit } from '../guest/bandwidth.ts';
-import { intoPool, poolOption } from '../guest/pool.ts';
+import { createInPool, poolOption } from '../guest/pool.ts';
 import { isRunning } from '../guest/running.ts';
 import { requireFreeVmid, requireQuorum, requireUnlocked } from '../guest/words.ts';
 import { requireStorage } from '../pvesm/words.ts';
 import { copyToNewVolume } from './copy-disk.ts';
 import { vmidArgument, writeVm } from './guest-words.ts';
 
-interface Copy {
+interface CloneOptions {
   readonly from: string;
   readonly vmid: string;
   readonly storage: string | undefined;
@@ -41,11 +41,11 @@ function copiedSettings({ ctx, host }: Process, source: GuestConfig): GuestConfi
   const { parent: _, template: __, lock: ___, ...kept } = source;
   const settings = Object.entries(kept)
     .filter(([key]) => !/^unused\d+$/.test(key))
-    .map(([key, value]) => [key, /^net\d+$/.test(key) ? renewCard(ctx, host, value) : value]);
+    .map(([key, value]) => [key, /^net\d+$/.test(key) ? withNewMacAddress(ctx, host, value) : value]);
   return withNewIds(ctx, Object.fromEntries(settings));
 }
 
-function linkedClone({ ctx, host }: Process, { volume }: GuestDisk, { vmid }: Copy): VolumeId {
+function linkedClone({ ctx, host }: Process, { volume }: GuestDisk, { vmid }: CloneOptions): VolumeId {
   const made = cloneBase(ctx, host, volume, vmid);
   return made.ok ? made.value : fail(`clone failed: ${storageRefusalText(made.refusal)}`);
 }
@@ -53,7 +53,7 @@ function linkedClone({ ctx, host }: Process, { volume }: GuestDisk, { vmid }: Co
 function* fullClone(
   worker: Process,
   { key, volume }: GuestDisk,
-  { from, vmid, storage, bwlimit }: Copy,
+  { from, vmid, storage, bwlimit }: CloneOptions,
 ): Generator<Wait, VolumeId, Resume> {
   const { ctx, host } = worker;
   const found = openDisk(ctx.world, host, volume);
@@ -71,12 +71,17 @@ function* fullClone(
   });
 }
 
-function* cloneHere(worker: Process, source: GuestConfig, copy: Copy, notes: GuestConfig): Run {
+function* runCloneTask(
+  worker: Process,
+  source: GuestConfig,
+  copy: CloneOptions,
+  notes: GuestConfig,
+): ProgramRun {
   const disks: Record<string, string> = {};
   for (const disk of attachedDisks(source)) {
     worker.out(`create ${copy.isLinked ? 'linked' : 'full'} clone of drive ${disk.key} (${disk.volume})\n`);
     const volume = copy.isLinked ? linkedClone(worker, disk, copy) : yield* fullClone(worker, disk, copy);
-    disks[disk.key] = writeDisk({ ...disk, volume });
+    disks[disk.key] = formatDiskEntry({ ...disk, volume });
   }
   const drive = cloudInitDrive(source);
   if (drive) {
@@ -96,7 +101,7 @@ function* cloneHere(worker: Process, source: GuestConfig, copy: Copy, notes: Gue
 }
 
 /** @throws Failure if the VM cannot be cloned with these options */
-function requireCopyable(process: Process, source: GuestConfig, { storage, isLinked }: Copy): void {
+function requireCopyable(process: Process, source: GuestConfig, { storage, isLinked }: CloneOptions): void {
   if (storage !== undefined) requireStorage(process, storage);
   if (!isLinked) return;
   if (storage !== undefined) fail("parameter 'storage' not allowed for linked clones");
@@ -104,7 +109,7 @@ function requireCopyable(process: Process, source: GuestConfig, { storage, isLin
   if (source.template !== '1' && disk) fail(`Linked clone feature is not supported for drive '${disk.key}'`);
 }
 
-function* clone(process: Process, { text }: Parameters): Run {
+function* clone(process: Process, { text }: Parameters): ProgramRun {
   const { vmid: from = '', newid: vmid = '', storage, name, description } = text;
   yield* waitForDelivery(process.ctx, process.host);
   requireQuorum(process);
@@ -117,12 +122,12 @@ function* clone(process: Process, { text }: Parameters): Run {
     ...(name === undefined ? {} : { name }),
     ...(description === undefined ? {} : { description: `${description}\n` }),
   };
-  return yield* asTask(process, { tool: 'qm', type: 'qmclone', id: from }, (worker) =>
-    cloneHere(worker, source, copy, notes),
+  return yield* runAsTask(process, { tool: 'qm', type: 'qmclone', id: from }, (worker) =>
+    runCloneTask(worker, source, copy, notes),
   );
 }
 
-const word = (name: string, description: string) => ({ name, type: 'string', description }) as const;
+const stringOption = (name: string, description: string) => ({ name, type: 'string', description }) as const;
 
 export const cloneCommand: CommandDeclaration = {
   words: ['clone'],
@@ -133,19 +138,19 @@ export const cloneCommand: CommandDeclaration = {
   ],
   options: [
     bwlimitOption,
-    word('description', 'Notes.'),
-    pendingOption('format'),
+    stringOption('description', 'Notes.'),
+    unsimulatedOption('format'),
     { name: 'full', type: 'boolean', description: 'Copy everything; a template is cloned otherwise.' },
-    word('name', 'Name of the copy.'),
+    stringOption('name', 'Name of the copy.'),
     poolOption,
-    pendingOption('snapname'),
-    word('storage', 'Where its disks lie.'),
-    pendingOption('target'),
+    unsimulatedOption('snapname'),
+    stringOption('storage', 'Where its disks lie.'),
+    unsimulatedOption('target'),
   ],
   description: 'Make a copy of a VM.',
   run: (process, parameters) =>
-    catchFailure(process, () => {
+    catchPveError(process, () => {
       const { newid = '', pool } = parameters.text;
-      return intoPool(process, newid, pool, () => clone(process, parameters));
+      return createInPool(process, newid, pool, () => clone(process, parameters));
     }),
 };

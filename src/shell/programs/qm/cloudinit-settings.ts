@@ -1,9 +1,9 @@
 /** The cloud-init options of a VM. */
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
-import { readOptions } from '../../../simulator/guests/disks.ts';
+import { parseDeviceOptions } from '../../../simulator/guests/disks.ts';
 import { hashOf } from '../../../simulator/os/shadow.ts';
 import { readFile } from '../../files.ts';
-import { type OptionDeclaration, refuseUnlessIn } from '../../pve-cli/declaration.ts';
+import { enumValidator, type OptionDeclaration } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
 
@@ -22,8 +22,8 @@ const PARTS: Readonly<Record<string, { readonly form: RegExp; readonly noun: str
   gw6: { form: /^[\da-f:]*:[\da-f:]*$/i, noun: 'IPv6 address' },
 };
 
-function refuseBadAddress(text: string, name: string): string | undefined {
-  const parts = readOptions(text);
+function validateIpConfig(text: string, name: string): string | undefined {
+  const parts = parseDeviceOptions(text);
   const problems = Object.entries(parts).flatMap(([key, value]) => {
     const part = Object.hasOwn(PARTS, key) ? PARTS[key] : undefined;
     if (part === undefined) {
@@ -44,46 +44,46 @@ function refuseBadAddress(text: string, name: string): string | undefined {
   return problems.length === 0 ? undefined : ['invalid format - format error', ...problems].join('\n');
 }
 
-const word = (name: string, description: string): OptionDeclaration => ({
+const stringOption = (name: string, description: string): OptionDeclaration => ({
   name,
   type: 'string',
   description,
 });
 
 export const cloudInitOptions: readonly OptionDeclaration[] = [
-  word('cipassword', 'Password of the user.'),
+  stringOption('cipassword', 'Password of the user.'),
   {
-    ...word('citype', 'How cloud-init is told.'),
-    refuse: refuseUnlessIn(TYPES),
+    ...stringOption('citype', 'How cloud-init is told.'),
+    refuse: enumValidator(TYPES),
     candidates: () => TYPES,
   },
   { name: 'ciupgrade', since: '8', type: 'boolean', description: 'Upgrade the packages at the first boot.' },
-  word('ciuser', 'User that is made; what the image has when it is not given.'),
+  stringOption('ciuser', 'User that is made; what the image has when it is not given.'),
   {
-    ...word('ipconfig[n]', 'Address of a card: ip=192.0.2.50/24,gw=192.0.2.1 or ip=dhcp.'),
+    ...stringOption('ipconfig[n]', 'Address of a card: ip=192.0.2.50/24,gw=192.0.2.1 or ip=dhcp.'),
     highestNumber: 31,
-    refuse: refuseBadAddress,
+    refuse: validateIpConfig,
   },
-  word('nameserver', 'Name servers; those of the node when it is not given.'),
-  word('searchdomain', 'Domains that names are looked for in.'),
-  word('sshkeys', 'File with public keys, one a line.'),
+  stringOption('nameserver', 'Name servers; those of the node when it is not given.'),
+  stringOption('searchdomain', 'Domains that names are looked for in.'),
+  stringOption('sshkeys', 'File with public keys, one a line.'),
 ];
 
 /**
  * Converts settings to their stored form: reads and encodes the `sshkeys` file and hashes `cipassword`.
  * @throws Failure if the key file cannot be read
  */
-export function keptSettings(process: Process, settings: GuestConfig): GuestConfig {
+export function encodeCloudInitSettings(process: Process, settings: GuestConfig): GuestConfig {
   const { sshkeys, cipassword } = settings;
-  const kept = { ...settings };
+  const encoded = { ...settings };
   if (sshkeys !== undefined) {
     const file = readFile(process, sshkeys);
     if (!file.ok) return fail(`can't open '${sshkeys}' - No such file or directory`);
-    kept.sshkeys = encodeURIComponent(file.value);
+    encoded.sshkeys = encodeURIComponent(file.value);
   }
   if (cipassword !== undefined) {
     const salt = process.ctx.randomInt('guests.salt', 0, 0xffffffff).toString(16).padStart(8, '0');
-    kept.cipassword = hashOf(cipassword, salt);
+    encoded.cipassword = hashOf(cipassword, salt);
   }
-  return kept;
+  return encoded;
 }

@@ -5,14 +5,14 @@ import {
   cloudInitDrive,
   cloudInitFormat,
 } from '../../../simulator/guests/cloud-init.ts';
-import { GENERATING, tellCloudInit } from '../../../simulator/guests/cloud-init-drive.ts';
+import { GENERATING_ISO_MESSAGE, regenerateCloudInit } from '../../../simulator/guests/cloud-init-drive.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { readList } from '../../../simulator/pmxcfs/section-config.ts';
-import { immediate } from '../../immediate.ts';
-import { type CommandDeclaration, refuseUnlessIn } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
+import { syncProgram } from '../../immediate.ts';
+import { type CommandDeclaration, enumValidator } from '../../pve-cli/declaration.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
-import { requireText } from '../guest/words.ts';
+import { requireConfigFile } from '../guest/words.ts';
 import { requireVm, vmidArgument } from './guest-words.ts';
 
 const TYPES = ['meta', 'network', 'user'];
@@ -29,16 +29,16 @@ function dump({ ctx, host, out }: Process, vmid: string, type: string): number {
 
 /** Prints the current and pending cloud-init settings. Deleted settings are not listed. */
 function showPending(process: Process, vmid: string): number {
-  const { config, cloudInit = {} } = requireText(process, VM, vmid);
-  const { added, ...told } = cloudInit;
+  const { config, cloudInit = {} } = requireConfigFile(process, VM, vmid);
+  const { added, ...applied } = cloudInit;
   const isAdded = (key: string) => readList(added).includes(key);
   const keys = Object.keys(config).filter((key) => CLOUD_INIT_SETTINGS.test(key) || isAdded(key));
   const shown = (key: string, value = '') => (key === 'cipassword' ? '**********' : value);
   for (const key of keys.sort()) {
     const now = shown(key, config[key]);
     if (isAdded(key)) process.out(`new ${key}: ${now}\n`);
-    else if (told[key] === undefined) process.out(`cur ${key}: ${now}\n`);
-    else process.out(`cur ${key}: ${shown(key, told[key])}\nnew ${key}: ${now}\n`);
+    else if (applied[key] === undefined) process.out(`cur ${key}: ${now}\n`);
+    else process.out(`cur ${key}: ${shown(key, applied[key])}\nnew ${key}: ${now}\n`);
   }
   return 0;
 }
@@ -47,8 +47,8 @@ function showPending(process: Process, vmid: string): number {
 function update(process: Process, vmid: string): number {
   const drive = cloudInitDrive(requireVm(process, vmid));
   if (drive === undefined) return 0;
-  process.out(GENERATING);
-  tellCloudInit(process.ctx, process.host, vmid);
+  process.out(GENERATING_ISO_MESSAGE);
+  regenerateCloudInit(process.ctx, process.host, vmid);
   return 0;
 }
 
@@ -60,7 +60,7 @@ function command(
   const type = {
     name: 'type',
     type: 'string',
-    refuse: refuseUnlessIn(TYPES),
+    refuse: enumValidator(TYPES),
     candidates: () => TYPES,
     description: 'Which part: user, network or meta.',
   } as const;
@@ -71,7 +71,7 @@ function command(
     options: [],
     description,
     run: (process, { text: { vmid = '', type: asked = '' } }) =>
-      catchFailure(process, () => immediate(() => run(process, vmid, asked))),
+      catchPveError(process, () => syncProgram(() => run(process, vmid, asked))),
   };
 }
 

@@ -4,12 +4,12 @@ import { mirrorError, mirrorLine } from '../../../simulator/migration/target.ts'
 import { bytesText } from '../../../simulator/os/amounts.ts';
 import { bytesPerSecond } from '../../../simulator/os/disks/block-devices.ts';
 import { allocateVolume, freeVolume } from '../../../simulator/storage/allocate.ts';
-import { hasRoomFor } from '../../../simulator/storage/mirror-volume.ts';
+import { hasSpaceForMirror } from '../../../simulator/storage/mirror-volume.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { fail } from '../../pve-cli/failure.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
-import { tellMade } from '../pvesm/words.ts';
+import { printVolumeCreated } from '../pvesm/words.ts';
 
 const SECOND_MS = 1000;
 /** A running VM's disk is mirrored this fast, in bytes per second. */
@@ -79,13 +79,13 @@ export function* copyToNewVolume(process: Process, copy: Copy): Generator<Wait, 
   const { vmid, storage, sizeBytes, mirrored, limit = Number.POSITIVE_INFINITY } = copy;
   const made = allocateVolume(ctx, host, { storage, vmid, format: 'raw', sizeBytes });
   if (!made.ok) return fail(storageRefusalText(made.refusal));
-  tellMade(process, made.value);
+  printVolumeCreated(process, made.value);
   let isDone = false;
   try {
     if (mirrored === undefined) yield* convert(process, sizeBytes, copy.bytesFor(made.value), limit);
     else
       yield* mirror(process, mirrored.key, sizeBytes, limit, (sent) =>
-        hasRoomFor(ctx, { host, target: host, volume: mirrored.volume, copy: made.value }, sent),
+        hasSpaceForMirror(ctx, { host, target: host, volume: mirrored.volume, copy: made.value }, sent),
       );
     isDone = copy.fill(made.value);
     if (!isDone) fail('copy failed: No space left on device');

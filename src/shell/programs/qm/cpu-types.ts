@@ -7,7 +7,7 @@ const TYPES = `host max kvm{32,64} qemu{32,64} x86-64-v{2,2-AES,3,4} 486 pentium
   Skylake-{Client,Server}* Cascadelake-Server* Cooperlake* Icelake-{Client,Server}*
   {Sapphire,Granite,Diamond}Rapids* {Sierra,Clearwater}Forest*`;
 
-export function refuseBadCpu(text: string): string | undefined {
+export function validateCpuType(text: string): string | undefined {
   const type = /(?:^|,)(?:cputype=)?([^,=]+)(?:,|$)/.exec(text)?.[1];
   if (type === undefined) return 'invalid format - CPU is missing cputype';
   if (type.startsWith('custom-')) return 'custom CPU models: not simulated yet';

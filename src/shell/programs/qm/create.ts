@@ -5,61 +5,65 @@ import { VM } from '../../../simulator/guests/kinds.ts';
 import { completeVm } from '../../../simulator/guests/new-vm.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, Failure, fail } from '../../pve-cli/failure.ts';
-import { pendingOption } from '../../pve-cli/pending.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
-import { intoPool, poolOption } from '../guest/pool.ts';
-import { startHere } from '../guest/running.ts';
+import { catchPveError, fail, PveError } from '../../pve-cli/failure.ts';
+import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
+import { createInPool, poolOption } from '../guest/pool.ts';
+import { startLocalGuest } from '../guest/running.ts';
 import { requireFreeVmid } from '../guest/words.ts';
 import { storageArgument } from '../pvesm/words.ts';
-import { keptSettings } from './cloudinit-settings.ts';
-import { checkDisks, completeCards, makeDisks, withoutAlias } from './devices.ts';
-import { handToHa, requireQuorum, vmidArgument, writeVm } from './guest-words.ts';
+import { encodeCloudInitSettings } from './cloudinit-settings.ts';
+import { checkDisks, completeCards, expandCdromAlias, makeDisks } from './devices.ts';
+import { requireQuorum, runHaManager, vmidArgument, writeVm } from './guest-words.ts';
 import { settingOptions } from './settings.ts';
 
 /** Options that control creation and are not stored as settings. */
-interface Manner {
+interface CreateOptions {
   readonly vmid: string;
   readonly storage?: string;
   readonly isStarted: boolean;
   readonly isHaManaged: boolean;
 }
 
-function* make(worker: Process, { vmid, storage, ...manner }: Manner, settings: GuestConfig): Run {
+function* make(
+  worker: Process,
+  { vmid, storage, ...createOptions }: CreateOptions,
+  settings: GuestConfig,
+): ProgramRun {
   const { ctx, host } = worker;
   try {
     const config = makeDisks(worker, { vmid, settings, ...(storage === undefined ? {} : { storage }) });
     writeVm(ctx, host, vmid, completeVm(ctx, host, config));
   } catch (error) {
-    if (!(error instanceof Failure)) throw error;
+    if (!(error instanceof PveError)) throw error;
     fail(`unable to create VM ${vmid} - ${error.message}`);
   }
-  if (manner.isHaManaged) {
+  if (createOptions.isHaManaged) {
     worker.out('Add as HA resource\n');
-    yield* handToHa(worker, `add vm:${vmid} --state ${manner.isStarted ? 'started' : 'stopped'}`);
+    yield* runHaManager(worker, `add vm:${vmid} --state ${createOptions.isStarted ? 'started' : 'stopped'}`);
   }
-  if (!manner.isStarted) return 0;
+  if (!createOptions.isStarted) return 0;
   worker.out('Execute autostart\n');
-  return manner.isHaManaged ? 0 : yield* startHere(worker, VM, vmid);
+  return createOptions.isHaManaged ? 0 : yield* startLocalGuest(worker, VM, vmid);
 }
 
-function* create(process: Process, { text }: Parameters): Run {
+function* create(process: Process, { text }: Parameters): ProgramRun {
   const { vmid = '', storage, start, 'ha-managed': managed, pool: _, ...typed } = text;
   yield* waitForDelivery(process.ctx, process.host);
-  const settings = keptSettings(process, withoutAlias(typed));
+  const settings = encodeCloudInitSettings(process, expandCdromAlias(typed));
   requireQuorum(process);
-  const manner = {
+  const createOptions = {
     vmid,
     ...(storage === undefined ? {} : { storage }),
     isStarted: start === '1',
     isHaManaged: managed === '1',
   };
-  checkDisks(process, { ...manner, settings });
+  checkDisks(process, { ...createOptions, settings });
   const complete = completeCards(process, settings);
   requireFreeVmid(process, VM, vmid);
-  return yield* asTask(process, { tool: 'qm', type: 'qmcreate', id: vmid }, (worker) =>
-    make(worker, manner, complete),
+  return yield* runAsTask(process, { tool: 'qm', type: 'qmcreate', id: vmid }, (worker) =>
+    make(worker, createOptions, complete),
   );
 }
 
@@ -75,12 +79,12 @@ export const createCommand: CommandDeclaration = {
     poolOption,
     { name: 'start', type: 'boolean', description: 'Start it then.' },
     { ...storageArgument, description: 'Where its disks go that name no storage.' },
-    ...RESTORE.map((name) => pendingOption(name)),
+    ...RESTORE.map((name) => unsimulatedOption(name)),
   ],
   description: 'Make a VM.',
   run: (process, parameters) =>
-    catchFailure(process, () => {
+    catchPveError(process, () => {
       const { vmid = '', pool } = parameters.text;
-      return intoPool(process, vmid, pool, () => create(process, parameters));
+      return createInPool(process, vmid, pool, () => create(process, parameters));
     }),
 };

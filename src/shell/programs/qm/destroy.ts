@@ -1,5 +1,5 @@
 /** `qm destroy` */
-import type { GuestText } from '../../../simulator/guests/config-text.ts';
+import type { GuestConfigFile } from '../../../simulator/guests/config-text.ts';
 import { guestDisks } from '../../../simulator/guests/disks.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { isOwnVolume } from '../../../simulator/guests/vm-changes.ts';
@@ -10,31 +10,31 @@ import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { storageOf } from '../../../simulator/storage/volume-id.ts';
 import { volumesOf } from '../../../simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
-import { purgeRelations, requireUnrelated } from '../guest/relations.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
+import { purgeReferences, requireUnreferenced } from '../guest/relations.ts';
 import { isRunning } from '../guest/running.ts';
-import { dropGuest, requireText, requireUnlocked } from '../guest/words.ts';
+import { removeGuestConfig, requireConfigFile, requireUnlocked } from '../guest/words.ts';
 import { requireQuorum, requireVm, vmidArgument } from './guest-words.ts';
 
 /** @throws Failure if the VM is protected, running or, without purging, referenced by HA or replication */
-function refuseNeeded(process: Process, vmid: string, hasToPurge: boolean): void {
+function requireDestroyable(process: Process, vmid: string, hasToPurge: boolean): void {
   if (requireVm(process, vmid).protection === '1') fail(`can't remove VM ${vmid} - protection mode enabled`);
-  if (!hasToPurge) requireUnrelated(process, VM, vmid);
+  if (!hasToPurge) requireUnreferenced(process, VM, vmid);
   if (isRunning(process, vmid)) fail(`VM ${vmid} is running - destroy failed`);
 }
 
 /** The VM's own volumes that its configuration or snapshots reference, attached or not. */
-function namedVolumes({ config, snapshots }: GuestText, vmid: string): VolumeId[] {
+function namedVolumes({ config, snapshots }: GuestConfigFile, vmid: string): VolumeId[] {
   const disks = [config, ...Object.values(snapshots)].flatMap(guestDisks);
   return disks.map(({ volume }) => volume).filter((volume) => isOwnVolume(volume, vmid));
 }
 
 /** All volumes with this VMID on this node's storages, except backups. */
-export function allVolumes({ ctx, host }: Process, vmid: string): VolumeId[] {
+export function volumesWithVmid({ ctx, host }: Process, vmid: string): VolumeId[] {
   const volumes = storagesOf(ctx.world, host).flatMap((storage) => volumesOf(ctx.world, host, storage));
   return volumes.filter((volume) => volume.vmid === vmid && volume.content !== 'backup').map(({ id }) => id);
 }
@@ -51,8 +51,8 @@ function remove(worker: Process, { text }: Parameters): number {
   requireQuorum(worker);
   if (skiplock !== '1') requireUnlocked(worker, VM, vmid);
   const volumes = new Set([
-    ...namedVolumes(requireText(worker, VM, vmid), vmid),
-    ...(text['destroy-unreferenced-disks'] === '1' ? allVolumes(worker, vmid) : []),
+    ...namedVolumes(requireConfigFile(worker, VM, vmid), vmid),
+    ...(text['destroy-unreferenced-disks'] === '1' ? volumesWithVmid(worker, vmid) : []),
   ]);
   const base = [...volumes].find((volume) => isCloned(worker, volume));
   if (base !== undefined) fail(`base volume '${base}' is still in use by linked cloned`);
@@ -61,17 +61,17 @@ function remove(worker: Process, { text }: Parameters): number {
     if (!gone.ok && gone.refusal.rule !== 'volume.missing')
       worker.err(`Could not remove disk '${volume}', check manually: ${storageRefusalText(gone.refusal)}\n`);
   }
-  if (purged === '1') purgeRelations(worker, VM, vmid);
-  dropGuest(worker, VM, vmid);
+  if (purged === '1') purgeReferences(worker, VM, vmid);
+  removeGuestConfig(worker, VM, vmid);
   return 0;
 }
 
-function* destroy(process: Process, parameters: Parameters): Run {
+function* destroy(process: Process, parameters: Parameters): ProgramRun {
   const { vmid = '', purge: purged } = parameters.text;
   yield* waitForDelivery(process.ctx, process.host);
-  refuseNeeded(process, vmid, purged === '1');
-  return yield* asTask(process, { tool: 'qm', type: 'qmdestroy', id: vmid }, (worker) =>
-    immediate(() => remove(worker, parameters)),
+  requireDestroyable(process, vmid, purged === '1');
+  return yield* runAsTask(process, { tool: 'qm', type: 'qmdestroy', id: vmid }, (worker) =>
+    syncProgram(() => remove(worker, parameters)),
   );
 }
 
@@ -89,5 +89,5 @@ export const destroyCommand: CommandDeclaration = {
     { name: 'skiplock', type: 'boolean', description: 'Do it though something else has locked the VM.' },
   ],
   description: 'Delete a VM with its volumes.',
-  run: (process, parameters) => catchFailure(process, () => destroy(process, parameters)),
+  run: (process, parameters) => catchPveError(process, () => destroy(process, parameters)),
 };

@@ -1,18 +1,18 @@
 /** Processes a VM's disk and network options: validates and allocates disks, and generates MAC addresses. */
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
-import { readDisk } from '../../../simulator/guests/disks.ts';
+import { parseDiskEntry } from '../../../simulator/guests/disks.ts';
 import { DRIVE_NAMES } from '../../../simulator/guests/vm-boot.ts';
 import { completeCard } from '../../../simulator/guests/vm-card.ts';
-import { askedVolume, cloudInitStorage, makeVmDisk } from '../../../simulator/guests/vm-disks.ts';
+import { cloudInitStorage, makeVmDisk, parseVolumeRequest } from '../../../simulator/guests/vm-disks.ts';
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { fail, failParameter } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
-import { requireStorage, tellMade } from '../pvesm/words.ts';
+import { printVolumeCreated, requireStorage } from '../pvesm/words.ts';
 
-interface Wanted {
+interface DiskRequest {
   readonly vmid: string;
   readonly settings: GuestConfig;
   /** Default storage for new volumes. */
@@ -20,7 +20,7 @@ interface Wanted {
 }
 
 /** `cdrom` is another name of the drive `ide2`. */
-export function withoutAlias({ cdrom, ...settings }: GuestConfig): GuestConfig {
+export function expandCdromAlias({ cdrom, ...settings }: GuestConfig): GuestConfig {
   if (cdrom === undefined) return settings;
   return { ...settings, ide2: /media=/.test(cdrom) ? cdrom : `${cdrom},media=cdrom` };
 }
@@ -30,9 +30,9 @@ function drivesOf(settings: GuestConfig): readonly string[] {
 }
 
 /** @throws Failure if a disk is requested on a storage that does not exist or does not support VM images */
-export function checkDisks(process: Process, { settings, storage }: Wanted): void {
+export function checkDisks(process: Process, { settings, storage }: DiskRequest): void {
   for (const key of drivesOf(settings)) {
-    const { volume, options } = readDisk(key, settings[key] ?? '');
+    const { volume, options } = parseDiskEntry(key, settings[key] ?? '');
     const isFile = (id: string) =>
       storagesOf(process.ctx.world, process.host).some((one) => one.id === id && one.type === 'dir');
     const forCloudInit = cloudInitStorage(volume, storage);
@@ -40,7 +40,7 @@ export function checkDisks(process: Process, { settings, storage }: Wanted): voi
     const isQcow = forCloudInit !== undefined && isFile(forCloudInit) && options.format !== 'raw';
     if (options['import-from'] !== undefined || isQcow || volume.startsWith('/dev/'))
       fail(`qm --${key} ${settings[key]}: not simulated yet`);
-    const asked = askedVolume(volume);
+    const asked = parseVolumeRequest(volume);
     if (!asked && forCloudInit === undefined) continue;
     const id =
       asked?.storage ?? (forCloudInit || storage) ?? fail('no storage ID specified (and no default storage)');
@@ -64,11 +64,15 @@ export function completeCards(process: Process, settings: GuestConfig): GuestCon
  * Sets up one disk and prints a message if a volume was allocated.
  * @throws Failure
  */
-function makeDisk(process: Process, { vmid, settings, storage }: Wanted, key: string): [string, VolumeId[]] {
+function makeDisk(
+  process: Process,
+  { vmid, settings, storage }: DiskRequest,
+  key: string,
+): [string, VolumeId[]] {
   const text = settings[key] ?? '';
-  const { volume } = readDisk(key, text);
-  const on = askedVolume(volume)
-    ? (askedVolume(volume)?.storage ?? storage ?? '')
+  const { volume } = parseDiskEntry(key, text);
+  const on = parseVolumeRequest(volume)
+    ? (parseVolumeRequest(volume)?.storage ?? storage ?? '')
     : cloudInitStorage(volume, storage);
   if (on !== undefined) requireStorage(process, on);
   const disk = makeVmDisk(process.ctx, process.host, vmid, {
@@ -79,7 +83,7 @@ function makeDisk(process: Process, { vmid, settings, storage }: Wanted, key: st
   if (!disk.ok) return fail(storageRefusalText(disk.refusal));
   const { made } = disk.value;
   if (made !== undefined) {
-    tellMade(process, made);
+    printVolumeCreated(process, made);
     process.out(`${key}: successfully created disk '${disk.value.text}'\n`);
   }
   return [disk.value.text, made === undefined ? [] : [made]];
@@ -89,7 +93,7 @@ function makeDisk(process: Process, { vmid, settings, storage }: Wanted, key: st
  * Allocates the volumes of all disks and returns the settings to store.
  * @throws Failure after freeing any volumes already allocated
  */
-export function makeDisks(process: Process, wanted: Wanted): GuestConfig {
+export function makeDisks(process: Process, wanted: DiskRequest): GuestConfig {
   const made: VolumeId[] = [];
   const disks: Record<string, string> = {};
   try {

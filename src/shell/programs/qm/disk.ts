@@ -3,13 +3,13 @@
 import { DRIVE_NAMES } from '../../../simulator/guests/vm-boot.ts';
 import {
   type CommandDeclaration,
+  enumValidator,
   type OptionDeclaration,
   type Parameters,
-  refuseUnlessIn,
 } from '../../pve-cli/declaration.ts';
-import { catchFailure } from '../../pve-cli/failure.ts';
-import { pendingOption } from '../../pve-cli/pending.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError } from '../../pve-cli/failure.ts';
+import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { bwlimitOption } from '../guest/bandwidth.ts';
 import { storageArgument } from '../pvesm/words.ts';
 import { vmidArgument } from './guest-words.ts';
@@ -25,21 +25,21 @@ const CLI = 'PVE::CLI::qm';
 const diskArgument = {
   name: 'disk',
   type: 'string',
-  refuse: refuseUnlessIn(DRIVE_NAMES.toSorted()),
+  refuse: enumValidator(DRIVE_NAMES.toSorted()),
   description: 'Name of a disk: scsi0.',
 } as const;
 
 const format: OptionDeclaration = {
   name: 'format',
   type: 'string',
-  refuse: refuseUnlessIn(['raw']),
+  refuse: enumValidator(['raw']),
   description: 'raw; others are not simulated yet.',
 };
 
 const COMMANDS: readonly (Pick<CommandDeclaration, 'arguments' | 'options' | 'description'> & {
   readonly word: string;
   readonly owner: string;
-  readonly run: (process: Process, parameters: Parameters) => Run;
+  readonly run: (process: Process, parameters: Parameters) => ProgramRun;
 })[] = [
   {
     word: 'resize',
@@ -57,7 +57,7 @@ const COMMANDS: readonly (Pick<CommandDeclaration, 'arguments' | 'options' | 'de
     ],
     options: [
       { name: 'skiplock', type: 'boolean', description: 'Do it though something else has locked the VM.' },
-      pendingOption('digest'),
+      unsimulatedOption('digest'),
     ],
     description: 'Make a disk larger.',
     run: resizeDisk,
@@ -70,10 +70,10 @@ const COMMANDS: readonly (Pick<CommandDeclaration, 'arguments' | 'options' | 'de
       { name: 'delete', type: 'boolean', description: 'Remove the old volume then.' },
       format,
       bwlimitOption,
-      pendingOption('digest'),
-      pendingOption('target-digest'),
-      pendingOption('target-disk'),
-      pendingOption('target-vmid'),
+      unsimulatedOption('digest'),
+      unsimulatedOption('target-digest'),
+      unsimulatedOption('target-disk'),
+      unsimulatedOption('target-vmid'),
     ],
     description: 'Copy a disk to another storage and use it there.',
     run: moveDisk,
@@ -119,6 +119,6 @@ export const diskCommands: readonly CommandDeclaration[] = COMMANDS.map(
     ...declared,
     words: ['disk', word],
     implementedBy: owner,
-    run: (process, parameters) => catchFailure(process, () => run(process, parameters)),
+    run: (process, parameters) => catchPveError(process, () => run(process, parameters)),
   }),
 );

@@ -1,5 +1,5 @@
 /** Removing volumes of VMs. */
-import type { GuestText } from '../../../simulator/guests/config-text.ts';
+import type { GuestConfigFile } from '../../../simulator/guests/config-text.ts';
 import { isInSnapshot } from '../../../simulator/guests/snapshots.ts';
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
@@ -11,7 +11,11 @@ import type { Process } from '../../types.ts';
  * Frees volumes that a VM no longer uses.
  * @throws Failure if a snapshot still needs one
  */
-export function freeVolumes({ ctx, host }: Process, text: GuestText, volumes: readonly VolumeId[]): void {
+export function freeVolumes(
+  { ctx, host }: Process,
+  text: GuestConfigFile,
+  volumes: readonly VolumeId[],
+): void {
   for (const volume of volumes) {
     if (isInSnapshot(text, volume)) fail(`unable to delete '${volume}' - volume is still in use (snapshot?)`);
     const gone = freeVolume(ctx, host, volume);

@@ -4,14 +4,14 @@ import { VM } from '../../../simulator/guests/kinds.ts';
 import type { Process, ShellContext } from '../../types.ts';
 import * as guest from '../guest/words.ts';
 
-export { handToHa, requireQuorum } from '../guest/words.ts';
+export { requireQuorum, runHaManager } from '../guest/words.ts';
 
-type Where = Pick<Process, 'ctx' | 'host'>;
+type HostContext = Pick<Process, 'ctx' | 'host'>;
 
 export const vmidArgument = guest.vmidArgument(VM);
 
-export const ownVms = (where: Where) => guest.ownGuests(where, VM);
-export const requireVm = (where: Where, vmid: string) => guest.requireGuest(where, VM, vmid);
+export const ownVms = (where: HostContext) => guest.localVmids(where, VM);
+export const requireVm = (where: HostContext, vmid: string) => guest.requireGuest(where, VM, vmid);
 
 export function writeVm(ctx: ShellContext, host: string, vmid: string, config: GuestConfig): void {
   guest.writeGuest({ ctx, host }, VM, vmid, config);

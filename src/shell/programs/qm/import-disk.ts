@@ -8,7 +8,7 @@ import { waitForDelivery } from '../../cluster-wait.ts';
 import { readFile } from '../../files.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/failure.ts';
-import type { Process, Run } from '../../types.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { requireUnlocked } from '../guest/words.ts';
 import { requireStorage } from '../pvesm/words.ts';
 import { copyToNewVolume } from './copy-disk.ts';
@@ -23,7 +23,7 @@ function writeImage({ ctx, host }: Process, id: VolumeId, image: string): boolea
   return found.ok && found.value.plugin.write(ctx, host, found.value.volume, 0, image);
 }
 
-export function* importDisk(process: Process, { text }: Parameters): Run {
+export function* importDisk(process: Process, { text }: Parameters): ProgramRun {
   const { vmid = '', source = '', storage = '', 'target-disk': target } = text;
   const { ctx, host } = process;
   yield* waitForDelivery(ctx, host);

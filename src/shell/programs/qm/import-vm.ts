@@ -8,9 +8,9 @@ import { usableStorage } from '../../../simulator/storage/config.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
 import { statFile } from '../../files.ts';
-import { immediate } from '../../immediate.ts';
-import { type CommandDeclaration, refuseUnlessIn } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
+import { syncProgram } from '../../immediate.ts';
+import { type CommandDeclaration, enumValidator } from '../../pve-cli/declaration.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
 import { requireFreeVmid } from '../guest/words.ts';
 import { storageArgument } from '../pvesm/words.ts';
@@ -39,7 +39,7 @@ const newVmid = { ...vmidArgument, candidates: () => [], description: 'Number of
 const format = {
   name: 'format',
   type: 'string',
-  refuse: refuseUnlessIn(FORMATS),
+  refuse: enumValidator(FORMATS),
   description: 'Format of its disks.',
 } as const;
 
@@ -61,7 +61,7 @@ export const importCommands: readonly CommandDeclaration[] = [
     ],
     description: 'Take over a VM of another hypervisor.',
     run: (process, { text: { vmid = '', source = '' } }) =>
-      catchFailure(process, () => immediate(() => importFrom(process, vmid, source))),
+      catchPveError(process, () => syncProgram(() => importFrom(process, vmid, source))),
   },
   {
     words: ['importovf'],
@@ -70,6 +70,6 @@ export const importCommands: readonly CommandDeclaration[] = [
     options: [{ name: 'dryrun', type: 'boolean', description: 'Only say what it would be.' }, format],
     description: 'Make a VM of what an OVF file describes.',
     run: (process, { text: { manifest = '', storage = '' } }) =>
-      catchFailure(process, () => immediate(() => importManifest(process, manifest, storage))),
+      catchPveError(process, () => syncProgram(() => importManifest(process, manifest, storage))),
   },
 ];

@@ -4,13 +4,13 @@ import { VM } from '../../../simulator/guests/kinds.ts';
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
 import { bootDisk } from '../../../simulator/guests/vm-boot.ts';
 import { readSize } from '../../../simulator/zfs/size-words.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure } from '../../pve-cli/failure.ts';
+import { catchPveError } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
 import {
-  askedStatusOf,
   configCommand,
+  detailedStatusOf,
   pendingChangesCommand,
   statusCommand,
   statusOf,
@@ -31,12 +31,12 @@ function row(cells: readonly [string, string, string, string, string, string]): 
   return `${vmid.padStart(10)} ${name.padEnd(20)} ${status.padEnd(10)} ${memory.padEnd(10)} ${disk.padStart(12)} ${pid.padEnd(10)}\n`;
 }
 
-function showList(process: Process, isAsking: boolean): number {
+function showList(process: Process, isFull: boolean): number {
   const { ctx, host, out } = process;
   const vms = ownVms(process);
   if (vms.length === 0) return 0;
   out(row(['VMID', 'NAME', 'STATUS', 'MEM(MB)', 'BOOTDISK(GB)', 'PID']));
-  const status = isAsking ? askedStatusOf : statusOf;
+  const status = isFull ? detailedStatusOf : statusOf;
   for (const vmid of vms) {
     const config = requireVm(process, vmid);
     const memory = String(guestMemoryBytes(config) / MIB);
@@ -46,7 +46,7 @@ function showList(process: Process, isAsking: boolean): number {
   return 0;
 }
 
-export const lookCommands: readonly CommandDeclaration[] = [
+export const queryCommands: readonly CommandDeclaration[] = [
   {
     words: ['list'],
     implementedBy: 'PVE::API2::Qemu',
@@ -54,7 +54,7 @@ export const lookCommands: readonly CommandDeclaration[] = [
     options: [{ name: 'full', type: 'boolean', description: 'Ask each VM how it is.' }],
     description: 'List the VMs of this node.',
     run: (process, { text: { full } }) =>
-      catchFailure(process, () => immediate(() => showList(process, full === '1'))),
+      catchPveError(process, () => syncProgram(() => showList(process, full === '1'))),
   },
   statusCommand(VM),
   configCommand(VM),

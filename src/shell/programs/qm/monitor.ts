@@ -1,13 +1,13 @@
 /** `qm monitor`: an interactive QEMU monitor for a VM. */
 
-import { readOptions } from '../../../simulator/guests/disks.ts';
+import { parseDeviceOptions } from '../../../simulator/guests/disks.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { resetGuest, shutDownGuest } from '../../../simulator/guests/lifecycle.ts';
 import { setPaused } from '../../../simulator/guests/pausing.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, Failure, fail } from '../../pve-cli/failure.ts';
-import type { Process, Run } from '../../types.ts';
-import { askedStatusOf } from '../guest/look.ts';
+import { catchPveError, fail, PveError } from '../../pve-cli/failure.ts';
+import type { Process, ProgramRun } from '../../types.ts';
+import { detailedStatusOf } from '../guest/look.ts';
 import { isRunning } from '../guest/running.ts';
 import { requireGuest } from '../guest/words.ts';
 import { vmidArgument } from './guest-words.ts';
@@ -41,12 +41,13 @@ const INFO: readonly MonitorCommand[] = [
   {
     words: ['status'],
     help: 'show the current VM status (running|paused)',
-    run: (process, vmid) => `VM status: ${askedStatusOf(process, vmid)}\n`,
+    run: (process, vmid) => `VM status: ${detailedStatusOf(process, vmid)}\n`,
   },
   {
     words: ['uuid'],
     help: 'show the current VM UUID',
-    run: (process, vmid) => `${readOptions(requireGuest(process, VM, vmid).smbios1 ?? '').uuid ?? ''}\n`,
+    run: (process, vmid) =>
+      `${parseDeviceOptions(requireGuest(process, VM, vmid).smbios1 ?? '').uuid ?? ''}\n`,
   },
   { words: ['version'], help: 'show the version of QEMU', run: versionText },
 ];
@@ -82,14 +83,14 @@ const HELP = [
 ].sort();
 
 /** Real monitor commands that are not simulated. */
-const PENDING =
+const UNSIMULATED =
   /^(?:balloon|block|change|chardev|commit|cpu|del|device|drive|dump|eject|expire|getfd|gpa|gva|hostfwd|i|info|log|mce|mem|migrate|mouse|nbd|netdev|nmi|o|object|p|pmem|print|qemu-io|qom|ringbuf|savevm|screendump|sendkey|set|snapshot|sum|sync|trace|watchdog|x|xp)(?:[_-].*)?$/;
 
 /**
  * Executes one monitor line and returns its output.
- * @throws Failure
+ * @throws PveError
  */
-function answer(process: Process, vmid: string, line: string): string {
+function executeLine(process: Process, vmid: string, line: string): string {
   const [word = '', second] = line.trim().split(/\s+/);
   if (!isRunning(process, vmid)) fail(`VM ${vmid} not running`);
   if (word === 'help' || word === '?') {
@@ -98,14 +99,14 @@ function answer(process: Process, vmid: string, line: string): string {
   const isInfo = word === 'info' && second !== undefined;
   const found = (isInfo ? INFO : COMMANDS).find(({ words }) => words.includes(isInfo ? second : word));
   if (found) return found.run(process, vmid);
-  if (PENDING.test(word)) return fail(`${isInfo ? `info ${second}` : word}: not simulated yet`);
+  if (UNSIMULATED.test(word)) return fail(`${isInfo ? `info ${second}` : word}: not simulated yet`);
   return `unknown command: '${word}'\n`;
 }
 
-function* converse(process: Process, vmid: string): Run {
+function* runMonitor(process: Process, vmid: string): ProgramRun {
   requireGuest(process, VM, vmid);
-  if (process.recall('begun') === undefined) {
-    process.memory('begun', () => ({ kind: 'begun' }));
+  if (process.savedState('begun') === undefined) {
+    process.ensureState('begun', () => ({ kind: 'begun' }));
     process.out(`Entering QEMU Monitor for VM ${vmid} - type 'help' for help\n`);
   }
   for (;;) {
@@ -113,9 +114,9 @@ function* converse(process: Process, vmid: string): Run {
     if (line === null || /^\s*q(?:uit)?\s*$/.test(line)) return 0;
     if (line.trim() === '') continue;
     try {
-      process.out(answer(process, vmid, line));
+      process.out(executeLine(process, vmid, line));
     } catch (error) {
-      if (!(error instanceof Failure)) throw error;
+      if (!(error instanceof PveError)) throw error;
       process.out(`ERROR: ${error.message}\n`);
     }
   }
@@ -127,5 +128,5 @@ export const monitorCommand: CommandDeclaration = {
   arguments: [vmidArgument],
   options: [],
   description: 'Talk to the QEMU that runs a VM.',
-  run: (process, { text: { vmid = '' } }) => catchFailure(process, () => converse(process, vmid)),
+  run: (process, { text: { vmid = '' } }) => catchPveError(process, () => runMonitor(process, vmid)),
 };

@@ -1,5 +1,5 @@
 /** `qm disk move` */
-import { type GuestDisk, readDisk, writeDisk } from '../../../simulator/guests/disks.ts';
+import { formatDiskEntry, type GuestDisk, parseDiskEntry } from '../../../simulator/guests/disks.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
 import { isInSnapshot } from '../../../simulator/guests/snapshots.ts';
@@ -13,11 +13,11 @@ import { findVolume } from '../../../simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
 import { fail, failParameter } from '../../pve-cli/failure.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { copyLimit } from '../guest/bandwidth.ts';
 import { isRunning } from '../guest/running.ts';
-import { requireText, requireUnlocked } from '../guest/words.ts';
+import { requireConfigFile, requireUnlocked } from '../guest/words.ts';
 import { requireStorage } from '../pvesm/words.ts';
 import { copyToNewVolume } from './copy-disk.ts';
 import { writeVm } from './guest-words.ts';
@@ -34,14 +34,14 @@ interface Move {
  * Returns the disk to move.
  * @throws Failure if it cannot be moved to the target storage
  */
-function movable(process: Process, { vmid, key, storage, isSourceDeleted }: Move): GuestDisk {
+function requireMovableDisk(process: Process, { vmid, key, storage, isSourceDeleted }: Move): GuestDisk {
   const config = requireUnlocked(process, VM, vmid);
-  const disk = readDisk(key, config[key] ?? fail(`disk '${key}' does not exist`));
+  const disk = parseDiskEntry(key, config[key] ?? fail(`disk '${key}' does not exist`));
   if (disk.isCdrom) fail("you can't move a cdrom");
   if (disk.volume.startsWith(`${storage}:`)) fail("you can't move to the same storage with same format");
   if (!requireStorage(process, storage).content.includes('images'))
     failParameter('storage', `storage '${storage}' does not support vm images`);
-  if (isSourceDeleted && isInSnapshot(requireText(process, VM, vmid), disk.volume))
+  if (isSourceDeleted && isInSnapshot(requireConfigFile(process, VM, vmid), disk.volume))
     fail("you can't move a disk with snapshots and delete the source");
   return disk;
 }
@@ -54,7 +54,7 @@ function switchDisk(
   copy: VolumeId,
 ): void {
   const { ctx, host } = worker;
-  const config = { ...requireUnlocked(worker, VM, vmid), [key]: writeDisk({ ...disk, volume: copy }) };
+  const config = { ...requireUnlocked(worker, VM, vmid), [key]: formatDiskEntry({ ...disk, volume: copy }) };
   const guest = runningGuest(ctx.world, host, vmid);
   if (guest?.phase === 'up') endWriting(ctx, host, guest);
   mirrorVolume(ctx, { host, volume: disk.volume, target: host, copy });
@@ -63,11 +63,11 @@ function switchDisk(
   if (isSourceDeleted) freeVolume(ctx, host, disk.volume);
 }
 
-function* move(worker: Process, wanted: Move): Run {
+function* move(worker: Process, wanted: Move): ProgramRun {
   const { ctx, host } = worker;
   const { vmid, key, storage } = wanted;
-  const disk = movable(worker, wanted);
-  if (isInSnapshot(requireText(worker, VM, vmid), disk.volume))
+  const disk = requireMovableDisk(worker, wanted);
+  if (isInSnapshot(requireConfigFile(worker, VM, vmid), disk.volume))
     worker.err('moving disk with snapshots, snapshots will not be moved!\n');
   const source = findVolume(ctx.world, host, disk.volume);
   if (!source.ok) return fail(`storage migration failed: ${storageRefusalText(source.refusal)}`);
@@ -87,12 +87,14 @@ function* move(worker: Process, wanted: Move): Run {
   return 0;
 }
 
-export function* moveDisk(process: Process, { text }: Parameters): Run {
+export function* moveDisk(process: Process, { text }: Parameters): ProgramRun {
   const { vmid = '', disk: key = '', storage } = text;
   yield* waitForDelivery(process.ctx, process.host);
   if (storage === undefined)
     return failParameter('storage', "both 'storage' and 'target-vmid' missing, either needs to be set");
   const wanted = { vmid, key, storage, isSourceDeleted: text.delete === '1', bwlimit: text.bwlimit };
-  movable(process, wanted);
-  return yield* asTask(process, { tool: 'qm', type: 'qmmove', id: vmid }, (worker) => move(worker, wanted));
+  requireMovableDisk(process, wanted);
+  return yield* runAsTask(process, { tool: 'qm', type: 'qmmove', id: vmid }, (worker) =>
+    move(worker, wanted),
+  );
 }

@@ -1,6 +1,6 @@
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { withAliases } from '../../pve-cli/declaration.ts';
-import { pendingCommand } from '../../pve-cli/pending.ts';
+import { unsimulatedCommand } from '../../pve-cli/pending.ts';
 import { type ToolProgram, toolProgram } from '../../pve-cli/tool.ts';
 import { migrateCommand } from '../guest/migrate.ts';
 import { powerCommands } from '../guest/power.ts';
@@ -15,7 +15,7 @@ import { createCommand } from './create.ts';
 import { destroyCommand } from './destroy.ts';
 import { diskCommands } from './disk.ts';
 import { importCommands } from './import-vm.ts';
-import { lookCommands } from './look.ts';
+import { queryCommands } from './look.ts';
 import { monitorCommand } from './monitor.ts';
 import { runningCommands } from './running.ts';
 import { sendkeyCommand } from './sendkey.ts';
@@ -25,7 +25,7 @@ import { terminalCommand } from './terminal.ts';
 import { waitCommand } from './wait.ts';
 
 /** Real `qm` commands that are not simulated, by upstream Perl module. */
-const PENDING = {
+const UNSIMULATED = {
   'PVE::CLI::qm': [
     'cleanup <vmid> <clean-shutdown> <guest-requested>',
     'mtunnel',
@@ -60,7 +60,7 @@ export const qm: ToolProgram = toolProgram(
         ...importCommands,
         migrateCommand(VM),
         remoteMigrateCommand(VM),
-        ...lookCommands,
+        ...queryCommands,
         ...powerCommands(VM),
         ...snapshotCommands(VM),
         ...runningCommands,
@@ -70,9 +70,9 @@ export const qm: ToolProgram = toolProgram(
         monitorCommand,
         unlockCommand(VM),
         showcmdCommand,
-        { ...pendingCommand('qm', 'PVE::CLI::qm', 'enroll-efi-keys <vmid>'), since: '9.1' },
-        ...Object.entries(PENDING).flatMap(([owner, usages]) =>
-          usages.map((usage) => pendingCommand('qm', owner, usage)),
+        { ...unsimulatedCommand('qm', 'PVE::CLI::qm', 'enroll-efi-keys <vmid>'), since: '9.1' },
+        ...Object.entries(UNSIMULATED).flatMap(([owner, usages]) =>
+          usages.map((usage) => unsimulatedCommand('qm', owner, usage)),
         ),
       ],
       ALIASES,

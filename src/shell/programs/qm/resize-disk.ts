@@ -1,5 +1,5 @@
 /** `qm disk resize` */
-import { diskSizeText, readDisk, writeDisk } from '../../../simulator/guests/disks.ts';
+import { diskSizeText, formatDiskEntry, parseDiskEntry } from '../../../simulator/guests/disks.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { resizeVolume } from '../../../simulator/storage/allocate.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
@@ -8,19 +8,19 @@ import { readSize } from '../../../simulator/zfs/size-words.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/failure.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { isRunning } from '../guest/running.ts';
 import { requireUnlocked } from '../guest/words.ts';
-import { tellResized } from '../pvesm/words.ts';
+import { printVolumeResized } from '../pvesm/words.ts';
 import { requireVm, writeVm } from './guest-words.ts';
 
-function* resize(worker: Process, { text }: Parameters): Run {
+function* resize(worker: Process, { text }: Parameters): ProgramRun {
   const { vmid = '', disk: key = '', size = '', skiplock } = text;
   const { ctx, host } = worker;
   yield* waitForDelivery(ctx, host);
   const config = skiplock === '1' ? requireVm(worker, vmid) : requireUnlocked(worker, VM, vmid);
-  const disk = readDisk(key, config[key] ?? fail(`disk '${key}' does not exist`));
+  const disk = parseDiskEntry(key, config[key] ?? fail(`disk '${key}' does not exist`));
   if (disk.isCdrom) fail("you can't resize a cdrom");
   const found = findVolume(ctx.world, host, disk.volume);
   if (!found.ok) return fail(storageRefusalText(found.refusal));
@@ -32,13 +32,13 @@ function* resize(worker: Process, { text }: Parameters): Run {
   if (wanted === sizeBytes) return 0;
   const resized = resizeVolume(ctx, host, found.value, wanted);
   if (!resized.ok) return fail(storageRefusalText(resized.refusal));
-  if (!isRunning(worker, vmid)) tellResized(worker, disk.volume);
-  const written = writeDisk({ ...disk, options: { ...disk.options, size: diskSizeText(wanted) } });
+  if (!isRunning(worker, vmid)) printVolumeResized(worker, disk.volume);
+  const written = formatDiskEntry({ ...disk, options: { ...disk.options, size: diskSizeText(wanted) } });
   writeVm(ctx, host, vmid, { ...config, [key]: written });
   return 0;
 }
 
-export function resizeDisk(process: Process, parameters: Parameters): Run {
+export function resizeDisk(process: Process, parameters: Parameters): ProgramRun {
   const { vmid = '' } = parameters.text;
-  return asTask(process, { tool: 'qm', type: 'resize', id: vmid }, (worker) => resize(worker, parameters));
+  return runAsTask(process, { tool: 'qm', type: 'resize', id: vmid }, (worker) => resize(worker, parameters));
 }

@@ -3,12 +3,12 @@
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { resetGuest } from '../../../simulator/guests/lifecycle.ts';
 import { setPaused } from '../../../simulator/guests/pausing.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, OptionDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import { pendingOption } from '../../pve-cli/pending.ts';
-import { asTask } from '../../pve-cli/worker.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { runAsTask } from '../../pve-cli/worker.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { isRunning } from '../guest/running.ts';
 import { requireUnlocked } from '../guest/words.ts';
 import { requireVm, vmidArgument } from './guest-words.ts';
@@ -18,10 +18,10 @@ function requireRunning(process: Process, vmid: string): void {
   if (!isRunning(process, vmid)) fail(`VM ${vmid} not running`);
 }
 
-function reset(process: Process, vmid: string): Run {
+function reset(process: Process, vmid: string): ProgramRun {
   requireRunning(process, vmid);
-  return asTask(process, { tool: 'qm', type: 'qmreset', id: vmid }, ({ ctx, host }) =>
-    immediate(() => {
+  return runAsTask(process, { tool: 'qm', type: 'qmreset', id: vmid }, ({ ctx, host }) =>
+    syncProgram(() => {
       resetGuest(ctx, host, vmid);
       return 0;
     }),
@@ -29,12 +29,12 @@ function reset(process: Process, vmid: string): Run {
 }
 
 /** Returns the handler for `qm suspend` or `resume`. The QEMU process keeps running. */
-function pause(isPaused: boolean): (process: Process, vmid: string) => Run {
+function pause(isPaused: boolean): (process: Process, vmid: string) => ProgramRun {
   const type = isPaused ? 'qmsuspend' : 'qmresume';
   return (process, vmid) => {
     requireRunning(process, vmid);
-    return asTask(process, { tool: 'qm', type, id: vmid }, ({ ctx, host }) =>
-      immediate(() => {
+    return runAsTask(process, { tool: 'qm', type, id: vmid }, ({ ctx, host }) =>
+      syncProgram(() => {
         setPaused(ctx, host, vmid, isPaused);
         return 0;
       }),
@@ -45,7 +45,7 @@ function pause(isPaused: boolean): (process: Process, vmid: string) => Run {
 function command(
   word: string,
   description: string,
-  run: (process: Process, vmid: string) => Run,
+  run: (process: Process, vmid: string) => ProgramRun,
   options: readonly OptionDeclaration[] = [],
 ): CommandDeclaration {
   return {
@@ -58,7 +58,7 @@ function command(
     ],
     description,
     run: (process, { text: { vmid = '', skiplock } }) =>
-      catchFailure(process, () => {
+      catchPveError(process, () => {
         if (skiplock === '1') requireVm(process, vmid);
         else requireUnlocked(process, VM, vmid);
         return run(process, vmid);
@@ -69,8 +69,8 @@ function command(
 export const runningCommands: readonly CommandDeclaration[] = [
   command('reset', 'Press the reset button of a VM.', reset),
   command('suspend', 'Let a VM pause.', pause(true), [
-    pendingOption('statestorage'),
-    pendingOption('todisk', 'boolean'),
+    unsimulatedOption('statestorage'),
+    unsimulatedOption('todisk', 'boolean'),
   ]),
   command('resume', 'Let a paused VM go on.', pause(false), [
     { name: 'nocheck', type: 'boolean', description: 'Do it though the VM’s file lies elsewhere.' },

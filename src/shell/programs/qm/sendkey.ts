@@ -1,8 +1,8 @@
 /** `qm sendkey`: sends key presses to a VM. */
 import { resetGuest } from '../../../simulator/guests/lifecycle.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
 import { isRunning } from '../guest/running.ts';
 import { requireVm, vmidArgument } from './guest-words.ts';
@@ -37,5 +37,5 @@ export const sendkeyCommand: CommandDeclaration = {
   ],
   description: 'Press keys on the keyboard of a VM.',
   run: (process, { text: { vmid = '', key = '' } }) =>
-    catchFailure(process, () => immediate(() => sendKey(process, vmid, key))),
+    catchPveError(process, () => syncProgram(() => sendKey(process, vmid, key))),
 };

@@ -2,29 +2,29 @@
 
 import { missingBridge } from '../../../simulator/guests/bridges.ts';
 import { cloudInitDrive } from '../../../simulator/guests/cloud-init.ts';
-import { GENERATING, tellCloudInit } from '../../../simulator/guests/cloud-init-drive.ts';
-import type { GuestConfig, GuestText } from '../../../simulator/guests/config-text.ts';
-import { readDisk, readOptions } from '../../../simulator/guests/disks.ts';
+import { GENERATING_ISO_MESSAGE, regenerateCloudInit } from '../../../simulator/guests/cloud-init-drive.ts';
+import type { GuestConfig, GuestConfigFile } from '../../../simulator/guests/config-text.ts';
+import { parseDeviceOptions, parseDiskEntry } from '../../../simulator/guests/disks.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { bootOrder, DRIVE_NAMES, writeBootOrder } from '../../../simulator/guests/vm-boot.ts';
 import { applyPending, type VmChange, withPending } from '../../../simulator/guests/vm-changes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail, failParameter } from '../../pve-cli/failure.ts';
+import { catchPveError, fail, failParameter } from '../../pve-cli/failure.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
-import { pendingOption } from '../../pve-cli/pending.ts';
-import type { Process, Run } from '../../types.ts';
+import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { isRunning } from '../guest/running.ts';
 import {
   digestOption,
-  requireText,
+  requireConfigFile,
   requireUnchanged,
   requireUnlocked,
   requireWritable,
-  writeText,
+  writeConfigFile,
 } from '../guest/words.ts';
-import { keptSettings } from './cloudinit-settings.ts';
-import { checkDisks, completeCards, makeDisks, withoutAlias } from './devices.ts';
+import { encodeCloudInitSettings } from './cloudinit-settings.ts';
+import { checkDisks, completeCards, expandCdromAlias, makeDisks } from './devices.ts';
 import { freeVolumes } from './free-volumes.ts';
 import { vmidArgument } from './guest-words.ts';
 import { settingOptions } from './settings.ts';
@@ -34,27 +34,27 @@ interface Change extends VmChange {
 }
 
 /** @throws Failure if a setting is both set and deleted */
-function refuseBoth({ settings, gone }: Change): void {
+function rejectSetAndDelete({ settings, gone }: Change): void {
   const both = gone.find((key) => settings[key] !== undefined);
   if (both !== undefined)
     failParameter('delete', `you can't use '-${both}' and -delete ${both}' at the same time`);
 }
 
 /** @throws Failure if a disk would be removed from a protected VM */
-function refuseProtected({ config }: GuestText, gone: readonly string[]): void {
+function rejectProtectedRemoval({ config }: GuestConfigFile, gone: readonly string[]): void {
   if (config.protection !== '1') return;
   for (const key of gone) {
     const text = config[key];
     if (text === undefined) continue;
     const what = key.startsWith('unused')
-      ? `unused disk '${readDisk(key, text).volume}'`
+      ? `unused disk '${parseDiskEntry(key, text).volume}'`
       : DRIVE_NAMES.includes(key) && `drive '${key}'`;
     if (what) fail(`can't remove ${what} - protection mode enabled`);
   }
 }
 
 /** @throws Failure if a cloud-init drive is already attached under another key */
-function refuseSecondDrive({ config, pending }: GuestText, { settings }: Change): void {
+function rejectSecondCloudInitDrive({ config, pending }: GuestConfigFile, { settings }: Change): void {
   const key = Object.keys(settings).find((name) => /(?:^|:)cloudinit(?:,|$)/.test(settings[name] ?? ''));
   const other = [config, pending ?? {}].map((one) => cloudInitDrive(one)?.key).find(Boolean);
   if (key !== undefined && other !== undefined && other !== key)
@@ -62,7 +62,7 @@ function refuseSecondDrive({ config, pending }: GuestText, { settings }: Change)
 }
 
 /** Returns the new boot order, or undefined if the change does not affect it. */
-function nextBoot({ config, pending }: GuestText, { settings, gone }: Change): string | undefined {
+function nextBoot({ config, pending }: GuestConfigFile, { settings, gone }: Change): string | undefined {
   if (settings.boot !== undefined) {
     const devices = bootOrder(settings);
     const all = { ...config, ...pending, ...settings };
@@ -74,18 +74,21 @@ function nextBoot({ config, pending }: GuestText, { settings, gone }: Change): s
   if (before.length === 0 || gone.includes('boot')) return undefined;
   const kept = before.filter((key) => !gone.includes(key));
   const drives = Object.keys(settings).filter((key) => DRIVE_NAMES.includes(key) && !kept.includes(key));
-  const order = [...kept, ...drives.filter((key) => readOptions(settings[key] ?? '').media === 'cdrom')];
+  const order = [
+    ...kept,
+    ...drives.filter((key) => parseDeviceOptions(settings[key] ?? '').media === 'cdrom'),
+  ];
   return order.join() === before.join() ? undefined : writeBootOrder(order);
 }
 
 /** @throws Failure if the change would unplug a running VM's boot disk, which stays attached until the VM stops */
-function refuseBootDisks({ config, pending = {} }: GuestText, { settings, gone }: Change): void {
+function rejectBootDiskUnplug({ config, pending = {} }: GuestConfigFile, { settings, gone }: Change): void {
   const waiting = splitList(pending.delete ?? '').map((word) => word.replace('!', ''));
   const isWaiting = (key: string) => (gone.includes(key) ? waiting.includes(key) : isSwapped(key));
   const isSwapped = (key: string) =>
     settings[key] !== undefined &&
     pending[key] !== undefined &&
-    readDisk(key, pending[key]).volume !== readDisk(key, config[key] ?? '').volume;
+    parseDiskEntry(key, pending[key]).volume !== parseDiskEntry(key, config[key] ?? '').volume;
   const key = bootOrder(config).find((name) => DRIVE_NAMES.includes(name) && isWaiting(name));
   if (key !== undefined) failParameter(key, `hotplug problem - can't unplug bootdisk '${key}'`);
 }
@@ -96,10 +99,10 @@ function refuseBootDisks({ config, pending = {} }: GuestText, { settings, gone }
  */
 export function changeVm(process: Process, change: Change): void {
   const { vmid, settings, gone } = change;
-  const before = requireText(process, VM, vmid);
+  const before = requireConfigFile(process, VM, vmid);
   requireWritable(process, VM, vmid);
-  refuseProtected(before, gone);
-  refuseSecondDrive(before, change);
+  rejectProtectedRemoval(before, gone);
+  rejectSecondCloudInitDrive(before, change);
   for (const key of gone) {
     if (before.config[key] === undefined && before.pending?.[key] === undefined)
       process.err(`cannot delete '${key}' - not set in current configuration!\n`);
@@ -115,32 +118,32 @@ export function changeVm(process: Process, change: Change): void {
   const noted = withPending(before, vmid, { ...change, settings: settled });
   const { text, freed } = applyPending(noted, vmid, isRunning(process, vmid));
   freeVolumes(process, text, freed);
-  writeText(process, VM, vmid, text);
+  writeConfigFile(process, VM, vmid, text);
   const drive = cloudInitDrive(text.config)?.volume;
   if (drive !== undefined && drive !== cloudInitDrive(before.config)?.volume) {
-    process.out(GENERATING);
-    tellCloudInit(process.ctx, process.host, vmid);
+    process.out(GENERATING_ISO_MESSAGE);
+    regenerateCloudInit(process.ctx, process.host, vmid);
   }
-  refuseBootDisks(text, change);
+  rejectBootDiskUnplug(text, change);
 }
 
 /**
  * Runs `qm set` with these options.
  * @throws Failure
  */
-export function* setVm(process: Process, text: GuestConfig): Run {
+export function* setVm(process: Process, text: GuestConfig): ProgramRun {
   const { vmid = '', digest, ...options } = text;
   const { delete: names = '', force, skiplock, ...typed } = options;
   yield* waitForDelivery(process.ctx, process.host);
   if (Object.keys(typed).length === 0 && names === '') fail('no options specified');
-  const settings = completeCards(process, keptSettings(process, withoutAlias(typed)));
+  const settings = completeCards(process, encodeCloudInitSettings(process, expandCdromAlias(typed)));
   const change = {
     vmid,
     settings,
     gone: splitList(names).map((key) => (key === 'cdrom' ? 'ide2' : key)),
     freesVolumes: force === '1',
   };
-  refuseBoth(change);
+  rejectSetAndDelete(change);
   checkDisks(process, change);
   requireUnchanged(process, VM, vmid, digest);
   if (skiplock !== '1') requireUnlocked(process, VM, vmid);
@@ -162,8 +165,8 @@ export const setCommand: CommandDeclaration = {
     digestOption,
     { name: 'force', type: 'boolean', description: 'Remove the volumes of disks that are taken away.' },
     { name: 'skiplock', type: 'boolean', description: 'Do it though something else has locked the VM.' },
-    pendingOption('revert'),
+    unsimulatedOption('revert'),
   ],
   description: 'Change settings of a VM.',
-  run: (process, { text }) => catchFailure(process, () => setVm(process, text)),
+  run: (process, { text }) => catchPveError(process, () => setVm(process, text)),
 };

@@ -1,58 +1,58 @@
 /** VM settings, as options of `qm create` and `qm set`. */
 
 import { cardProblems } from '../../../simulator/guests/vm-card.ts';
-import { type OptionDeclaration, refuseUnlessIn } from '../../pve-cli/declaration.ts';
-import { pendingOption } from '../../pve-cli/pending.ts';
+import { enumValidator, type OptionDeclaration } from '../../pve-cli/declaration.ts';
+import { unsimulatedOption } from '../../pve-cli/pending.ts';
 import { cloudInitOptions } from './cloudinit-settings.ts';
-import { refuseBadCpu } from './cpu-types.ts';
-import { refuseBadDrive } from './drive-parts.ts';
+import { validateCpuType } from './cpu-types.ts';
+import { validateDrive } from './drive-parts.ts';
 
 const OS_TYPES = 'l24 l26 other solaris w2k w2k3 w2k8 win10 win11 win7 win8 wvista wxp'.split(' ');
 const CONTROLLERS = 'lsi lsi53c810 megasas pvscsi virtio-scsi-pci virtio-scsi-single'.split(' ');
 const LABEL = /^[a-z0-9](?:[a-z0-9-]*[a-z0-9])?$/i;
 
-function refuseBadName(name: string): string | undefined {
+function validateVmName(name: string): string | undefined {
   return name.split('.').every((label) => LABEL.test(label))
     ? undefined
     : 'invalid format - value does not look like a valid DNS name';
 }
 
-function refuseBadCard(text: string, name: string): string | undefined {
+function validateNetworkCard(text: string, name: string): string | undefined {
   const problems = Object.entries(cardProblems(text)).map(([part, problem]) => `${name}.${part}: ${problem}`);
   return problems.length === 0 ? undefined : ['invalid format - format error', ...problems].join('\n');
 }
 
-function refuseOtherHotplug(text: string): string | undefined {
+function validateHotplug(text: string): string | undefined {
   return /\b(?:cpu|memory)\b/.test(text) ? 'plugging memory and cores: not simulated yet' : undefined;
 }
 
 const CORE: readonly OptionDeclaration[] = [
   { name: 'cores', type: 'integer', minimum: 1, description: 'Cores of each socket.' },
-  { name: 'cpu', type: 'string', refuse: refuseBadCpu, description: 'Processor type, such as host.' },
+  { name: 'cpu', type: 'string', refuse: validateCpuType, description: 'Processor type, such as host.' },
   { name: 'memory', type: 'integer', minimum: 16, description: 'Memory in MiB.' },
-  { name: 'name', type: 'string', maxLength: 63, refuse: refuseBadName, description: 'Name of the VM.' },
+  { name: 'name', type: 'string', maxLength: 63, refuse: validateVmName, description: 'Name of the VM.' },
   { name: 'onboot', type: 'boolean', description: 'Start it with its node.' },
-  { name: 'ostype', type: 'string', refuse: refuseUnlessIn(OS_TYPES), description: 'Operating system.' },
+  { name: 'ostype', type: 'string', refuse: enumValidator(OS_TYPES), description: 'Operating system.' },
   { name: 'sockets', type: 'integer', minimum: 1, description: 'Sockets.' },
   { name: 'protection', type: 'boolean', description: 'Neither the VM nor its disks can be removed.' },
   { name: 'boot', type: 'string', description: 'What it boots from: order=scsi0;net0.' },
   {
     name: 'scsihw',
     type: 'string',
-    refuse: refuseUnlessIn(CONTROLLERS),
+    refuse: enumValidator(CONTROLLERS),
     description: 'SCSI controller of its disks.',
   },
   {
     name: 'net[n]',
     type: 'string',
     highestNumber: 31,
-    refuse: refuseBadCard,
+    refuse: validateNetworkCard,
     description: 'Network card: virtio,bridge=vmbr0.',
   },
   {
     name: 'hotplug',
     type: 'string',
-    refuse: refuseOtherHotplug,
+    refuse: validateHotplug,
     description: 'What can be plugged while it runs.',
   },
 ];
@@ -62,7 +62,7 @@ const DISKS = { 'ide[n]': 3, 'sata[n]': 5, 'scsi[n]': 30, 'virtio[n]': 15 } as c
 const diskDescription = 'Disk: STORAGE:GIB makes a new one, none,media=cdrom an empty drive.';
 
 /** Written into the VM's file as given. session/ignored-settings.ts reports those whose effect is not simulated. */
-const KEPT = {
+const STORED_AS_GIVEN = {
   boolean: 'acpi allow-ksm autostart freeze keephugepages kvm localtime numa reboot tablet tdf',
   integer: 'balloon cpuunits migrate_speed shares vcpus',
   string: `affinity agent arch audio0 bios cpulimit description keyboard machine migrate_downtime rng0 smbios1
@@ -70,10 +70,9 @@ const KEPT = {
 } as const;
 
 /** Real settings that are not simulated. */
-const PENDING = 'amd-sev args bootdisk cicustom hookscript hugepages intel-tdx ivshmem smp template'.split(
-  ' ',
-);
-const PENDING_NUMBERED = {
+const UNSIMULATED =
+  'amd-sev args bootdisk cicustom hookscript hugepages intel-tdx ivshmem smp template'.split(' ');
+const UNSIMULATED_NUMBERED = {
   'hostpci[n]': 15,
   'numa[n]': 7,
   'parallel[n]': 2,
@@ -90,7 +89,7 @@ function numbered(names: Readonly<Record<string, number>>, more: Omit<OptionDecl
 
 export const settingOptions: readonly OptionDeclaration[] = [
   ...CORE,
-  ...numbered(DISKS, { refuse: refuseBadDrive, description: diskDescription }),
+  ...numbered(DISKS, { refuse: validateDrive, description: diskDescription }),
   ...numbered(
     { 'serial[n]': 3 },
     {
@@ -102,22 +101,22 @@ export const settingOptions: readonly OptionDeclaration[] = [
   { name: 'efidisk0', type: 'string', description: 'Disk for the variables of UEFI.' },
   { name: 'tpmstate0', type: 'string', description: 'Disk for the state of a TPM.' },
   ...(['boolean', 'integer', 'string'] as const).flatMap((type) =>
-    KEPT[type]
+    STORED_AS_GIVEN[type]
       .split(/\s+/)
       .map((name): OptionDeclaration => ({ name, type, description: 'Is written down.' })),
   ),
   {
     name: 'lock',
     type: 'string',
-    refuse: refuseUnlessIn(
+    refuse: enumValidator(
       'backup clone create migrate rollback snapshot snapshot-delete suspending suspended'.split(' '),
     ),
     description: 'Lock the VM.',
   },
   ...cloudInitOptions,
-  ...PENDING.map((name) => pendingOption(name)),
-  ...Object.entries(PENDING_NUMBERED).map(([name, highestNumber]) => ({
-    ...pendingOption(name),
+  ...UNSIMULATED.map((name) => unsimulatedOption(name)),
+  ...Object.entries(UNSIMULATED_NUMBERED).map(([name, highestNumber]) => ({
+    ...unsimulatedOption(name),
     highestNumber,
   })),
 ];

@@ -2,9 +2,9 @@
  * `qm terminal`: connects to a VM's serial port. It stays silent, because the guest has no serial console configured.
  */
 import { VM } from '../../../simulator/guests/kinds.ts';
-import { type CommandDeclaration, type Parameters, refuseUnlessIn } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import type { Process, Run } from '../../types.ts';
+import { type CommandDeclaration, enumValidator, type Parameters } from '../../pve-cli/declaration.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { nextKeys } from '../guest/raw-keys.ts';
 import { isRunning } from '../guest/running.ts';
 import { requireGuest } from '../guest/words.ts';
@@ -39,25 +39,25 @@ function portOf(process: Process, vmid: string, asked: string | undefined): stri
   return config[asked] === 'socket' ? asked : fail(`wrong serial type on interface '${asked}'`);
 }
 
-function* listen(process: Process, vmid: string, leave: number): Run {
+function* listen(process: Process, vmid: string, escapeCode: number): ProgramRun {
   while (isRunning(process, vmid)) {
     const keys = yield* nextKeys();
-    if (keys === undefined || (leave > 0 && keys.includes(String.fromCharCode(leave)))) break;
+    if (keys === undefined || (escapeCode > 0 && keys.includes(String.fromCharCode(escapeCode)))) break;
   }
   return 0;
 }
 
-function open(process: Process, { text }: Parameters): Run {
+function open(process: Process, { text }: Parameters): ProgramRun {
   const { vmid = '', iface, escape: typed = '^O' } = text;
-  const leave = escapeByte(typed);
+  const escapeCode = escapeByte(typed);
   const port = portOf(process, vmid, iface);
   if (!isRunning(process, vmid)) fail(`VM ${vmid} not running`);
-  if (process.recall('begun') === undefined) {
-    process.memory('begun', () => ({ kind: 'begun' }));
-    const hint = leave > 0 ? ` (press Ctrl+${String.fromCharCode(leave + LETTERS)} to exit)` : '';
+  if (process.savedState('begun') === undefined) {
+    process.ensureState('begun', () => ({ kind: 'begun' }));
+    const hint = escapeCode > 0 ? ` (press Ctrl+${String.fromCharCode(escapeCode + LETTERS)} to exit)` : '';
     process.out(`starting serial terminal on interface ${port}${hint}\n`);
   }
-  return listen(process, vmid, leave);
+  return listen(process, vmid, escapeCode);
 }
 
 export const terminalCommand: CommandDeclaration = {
@@ -69,10 +69,10 @@ export const terminalCommand: CommandDeclaration = {
     {
       name: 'iface',
       type: 'string',
-      refuse: refuseUnlessIn(PORTS),
+      refuse: enumValidator(PORTS),
       description: 'Which port; otherwise the first that is a socket.',
     },
   ],
   description: 'Open a serial port of a VM, one set with --serial0 socket.',
-  run: (process, parameters) => catchFailure(process, () => open(process, parameters)),
+  run: (process, parameters) => catchPveError(process, () => open(process, parameters)),
 };

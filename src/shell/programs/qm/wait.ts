@@ -1,13 +1,13 @@
 /** `qm wait` */
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../pve-cli/failure.ts';
-import type { Process, Run } from '../../types.ts';
+import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { vmidArgument } from './guest-words.ts';
 
 const SECOND_MS = 1000;
 
-function* waitForEnd(process: Process, vmid: string, limitS: number): Run {
+function* waitForEnd(process: Process, vmid: string, limitS: number): ProgramRun {
   const { ctx, host } = process;
   const guest = runningGuest(ctx.world, host, vmid);
   if (!guest) return 0;
@@ -25,7 +25,7 @@ export const waitCommand: CommandDeclaration = {
   options: [{ name: 'timeout', type: 'integer', minimum: 1, description: 'Seconds; for ever if not given.' }],
   description: 'Wait until a VM is off.',
   run: (process, { text: { vmid = '', timeout } }) =>
-    catchFailure(process, () =>
+    catchPveError(process, () =>
       waitForEnd(process, vmid, timeout === undefined ? Number.POSITIVE_INFINITY : Number(timeout)),
     ),
 };

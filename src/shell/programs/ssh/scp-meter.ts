@@ -30,7 +30,7 @@ function duration(seconds: number): string {
 }
 
 /** Progress of a file transfer. Sizes are in bytes; `lastsMs` is the elapsed time. */
-export interface Sending {
+export interface ScpProgress {
   readonly name: string;
   readonly bytes: number;
   readonly sentBytes: number;
@@ -38,7 +38,7 @@ export interface Sending {
 }
 
 /** Formats the progress line, which overwrites the previous one. */
-export function meterLine({ name, bytes, sentBytes, lastsMs }: Sending, columns: number): string {
+export function meterLine({ name, bytes, sentBytes, lastsMs }: ScpProgress, columns: number): string {
   const nameWidth = Math.max(0, columns - FIGURES_WIDTH - 1);
   const isDone = sentBytes >= bytes;
   const percent = isDone ? 100 : Math.floor((sentBytes / bytes) * 100);

@@ -4,21 +4,21 @@ import {
   isDirectory,
   listDirectory,
   makeDirectory,
-  type Place,
+  type PathContext,
   readFile,
   splitPath,
   statFile,
   writeFile,
 } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
-import type { Process, Program, Resume, Run, Wait } from '../../types.ts';
+import type { Process, Program, ProgramRun, Resume, Wait } from '../../types.ts';
 import { filesMatching } from '../../wildcards.ts';
 import { shellQuoted } from '../core/shell-quote.ts';
 import { isAnswering } from '../network/reach.ts';
 import { noteIgnored, type Options, parseOptions } from '../options.ts';
-import { MISSING } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/missing-options.ts';
 import { meterLine } from './scp-meter.ts';
-import { FAILED, openConnection, readDestination } from './ssh-connection.ts';
+import { openConnection, readDestination, SSH_FAILURE_EXIT } from './ssh-connection.ts';
 
 const OPTIONS = [
   { name: 'recursive', short: 'r' },
@@ -39,8 +39,8 @@ const USAGE = `usage: scp [-346ABCOpqRrsTv] [-c cipher] [-D sftp_server_path] [-
 const SECOND_MS = 1000;
 
 /** The source or target of a copy: a path and the host on which it is resolved. */
-interface End {
-  readonly place: Place;
+interface Endpoint {
+  readonly place: PathContext;
   readonly path: string;
   /** Whether it is accessed over SSH. */
   readonly isRemote: boolean;
@@ -49,19 +49,19 @@ interface End {
 /** An error that aborts the whole copy. */
 class Fatal extends Error {}
 
-interface Call {
+interface ScpInvocation {
   readonly process: Process;
   readonly options: Options;
 }
 
 const REMOTE = /^([^/:]+):(.*)$/s;
 
-function complain({ process }: Call, text: string): false {
+function printError({ process }: ScpInvocation, text: string): false {
   process.err(`scp: ${text}\n`);
   return false;
 }
 
-function* reachEnd({ process, options }: Call, text: string): Generator<Wait, End, Resume> {
+function* openEndpoint({ process, options }: ScpInvocation, text: string): Generator<Wait, Endpoint, Resume> {
   const [, name, path = ''] = REMOTE.exec(text) ?? [];
   if (name === undefined) return { place: process, path: text, isRemote: false };
   const server = yield* openConnection(process, readDestination(name, options.value('port'), options));
@@ -75,13 +75,13 @@ function* reachEnd({ process, options }: Call, text: string): Generator<Wait, En
  * down.
  */
 function* wait(
-  { process, options }: Call,
+  { process, options }: ScpInvocation,
   host: string,
   name: string,
   bytes: number,
 ): Generator<Wait, boolean, Resume> {
   const lastsMs = Math.ceil((bytes / SSH_BYTES_PER_SECOND) * SECOND_MS);
-  const tell = (atMs: number) => {
+  const printProgress = (atMs: number) => {
     if (!process.isTty || options.has('quiet')) return;
     const sentBytes = atMs >= lastsMs ? bytes : Math.floor((bytes * atMs) / lastsMs);
     process.out(meterLine({ name, bytes, sentBytes, lastsMs: atMs }, process.columns));
@@ -91,23 +91,23 @@ function* wait(
     yield { for: 'time', ms };
     if (!isAnswering(process.ctx.world, host)) break;
     atMs += ms;
-    tell(atMs);
+    printProgress(atMs);
   }
-  if (lastsMs === 0) tell(0);
+  if (lastsMs === 0) printProgress(0);
   if (process.isTty && !options.has('quiet')) process.out('\n');
   return isAnswering(process.ctx.world, host);
 }
 
-function* copyFile(call: Call, from: End, to: End): Generator<Wait, boolean, Resume> {
+function* copyFile(call: ScpInvocation, from: Endpoint, to: Endpoint): Generator<Wait, boolean, Resume> {
   const stat = statFile(from.place, from.path);
   const content = readFile(from.place, from.path);
   if (!stat.ok || !content.ok || stat.value.kind !== 'file') {
     const name = from.isRemote ? `download ${from.path}:` : `local "${from.path}" is`;
-    return complain(call, `${name} not a regular file`);
+    return printError(call, `${name} not a regular file`);
   }
   const opened = writeFile(to.place, to.path, '');
   if (!opened.ok)
-    return complain(
+    return printError(
       call,
       `${to.isRemote ? 'dest open' : 'open local'} "${to.path}": ${strerror(opened.errno)}`,
     );
@@ -118,71 +118,71 @@ function* copyFile(call: Call, from: End, to: End): Generator<Wait, boolean, Res
   if (written.ok) return true;
   // SFTP has no status code for a full disk.
   const reason = to.isRemote ? 'Failure' : strerror(written.errno);
-  return complain(call, `write ${to.isRemote ? 'remote' : 'local'} "${to.path}": ${reason}`);
+  return printError(call, `write ${to.isRemote ? 'remote' : 'local'} "${to.path}": ${reason}`);
 }
 
-function* copyTree(call: Call, from: End, to: End): Generator<Wait, boolean, Resume> {
+function* copyTree(call: ScpInvocation, from: Endpoint, to: Endpoint): Generator<Wait, boolean, Resume> {
   if (!isDirectory(to.place, to.path)) {
     const made = makeDirectory(to.place, to.path);
-    if (!made.ok) return complain(call, `mkdir ${to.path}: ${strerror(made.errno)}`);
+    if (!made.ok) return printError(call, `mkdir ${to.path}: ${strerror(made.errno)}`);
   }
   const names = listDirectory(from.place, from.path);
-  let isWhole = names.ok;
+  let isAllCopied = names.ok;
   for (const name of names.ok ? names.value : []) {
-    const inside = (end: End) => ({ ...end, path: `${end.path}/${name}` });
-    isWhole = (yield* copyOne(call, inside(from), inside(to))) && isWhole;
+    const inside = (end: Endpoint) => ({ ...end, path: `${end.path}/${name}` });
+    isAllCopied = (yield* copyOne(call, inside(from), inside(to))) && isAllCopied;
   }
-  return isWhole;
+  return isAllCopied;
 }
 
-function* copyOne(call: Call, from: End, to: End): Generator<Wait, boolean, Resume> {
+function* copyOne(call: ScpInvocation, from: Endpoint, to: Endpoint): Generator<Wait, boolean, Resume> {
   const isTree = call.options.has('recursive') && isDirectory(from.place, from.path);
   return isTree ? yield* copyTree(call, from, to) : yield* copyFile(call, from, to);
 }
 
 /** Copies one source argument. A remote glob pattern is expanded on the remote host. */
-function* copySource(call: Call, from: End, to: End): Generator<Wait, boolean, Resume> {
+function* copySource(call: ScpInvocation, from: Endpoint, to: Endpoint): Generator<Wait, boolean, Resume> {
   const matches = from.isRemote ? filesMatching(from.place, from.path) : [from.path];
   const [first] = matches;
-  if (first === undefined) return complain(call, `${from.path}: No such file or directory`);
+  if (first === undefined) return printError(call, `${from.path}: No such file or directory`);
   const stat = statFile(from.place, first);
   if (!stat.ok) throw new Fatal(`stat local "${from.path}": ${strerror(stat.errno)}`);
-  let isWhole = true;
+  let isAllCopied = true;
   for (const path of matches) {
     const name = splitPath(path.replace(/(?<=.)\/+$/, '')).name;
     const isInto = isDirectory(to.place, to.path);
     const target = isInto ? { ...to, path: `${to.path.replace(/\/+$/, '')}/${name}` } : to;
     const isCopied = yield* copyOne(call, { ...from, path }, target);
     const kind = call.options.has('recursive') && stat.value.kind === 'directory' ? 'directory' : 'file';
-    if (!isCopied && to.isRemote) complain(call, `failed to upload ${kind} ${path} to ${to.path}`);
-    isWhole = isCopied && isWhole;
+    if (!isCopied && to.isRemote) printError(call, `failed to upload ${kind} ${path} to ${to.path}`);
+    isAllCopied = isCopied && isAllCopied;
   }
-  return isWhole;
+  return isAllCopied;
 }
 
-function* copyAll(call: Call, sources: readonly string[], target: string): Run {
-  let isWhole = true;
-  let to: End | undefined;
+function* copyAll(call: ScpInvocation, sources: readonly string[], target: string): ProgramRun {
+  let isAllCopied = true;
+  let to: Endpoint | undefined;
   for (const source of sources) {
     if (!REMOTE.test(source) && !REMOTE.test(target)) {
       const flags = call.options.has('recursive') ? ' -r' : '';
       const line = `cp${flags} -- ${shellQuoted(source)} ${shellQuoted(target)}`;
-      isWhole = (yield* call.process.spawn(call.process.host, line)) === 0 && isWhole;
+      isAllCopied = (yield* call.process.spawn(call.process.host, line)) === 0 && isAllCopied;
       continue;
     }
-    const from = yield* reachEnd(call, source);
-    to ??= yield* reachEnd(call, target);
+    const from = yield* openEndpoint(call, source);
+    to ??= yield* openEndpoint(call, target);
     if (sources.length > 1 && !isDirectory(to.place, to.path)) makeDirectory(to.place, to.path);
-    isWhole = (yield* copySource(call, from, to)) && isWhole;
+    isAllCopied = (yield* copySource(call, from, to)) && isAllCopied;
   }
-  return isWhole ? 0 : 1;
+  return isAllCopied ? 0 : 1;
 }
 
 export const scp: Program = {
   name: 'scp',
   summary: { de: 'Dateien auf einen anderen Host kopieren', en: 'copy files to another host' },
   *run(process) {
-    const parsed = parseOptions(OPTIONS, process.args, { stopsAtOperand: true, missing: MISSING.scp });
+    const parsed = parseOptions(OPTIONS, process.args, { stopsAtOperand: true, missing: UNSIMULATED.scp });
     const operands = parsed.ok ? parsed.options.operands : [];
     const target = operands.at(-1);
     if (!parsed.ok || target === undefined || operands.length < 2) {
@@ -196,8 +196,8 @@ export const scp: Program = {
       return yield* copyAll(call, operands.slice(0, -1), target);
     } catch (error) {
       if (!(error instanceof Fatal)) throw error;
-      complain(call, error.message);
-      return FAILED;
+      printError(call, error.message);
+      return SSH_FAILURE_EXIT;
     }
   },
 };

@@ -7,21 +7,21 @@ import { hostKeys, isSshListening } from '../../../simulator/os/network/sshd.ts'
 import { logRefusedKeys, logUntrustedHost, type SshRoute } from '../../../simulator/pmxcfs/ssh-attempt.ts';
 import { acceptsKey, offeredMethods, permitsRoot } from '../../../simulator/pmxcfs/ssh-trust.ts';
 import { printIgnored } from '../../ignored-settings.ts';
-import type { MemoryOf } from '../../memory.ts';
+import type { ProgramStateOf } from '../../memory.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
 import { reach } from '../network/reach.ts';
 import type { Options } from '../options.ts';
 import { checkHostKey, type Destination } from './ssh-host-key.ts';
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     /** A connection attempt that will fail: the reason, and the delay until the failure. */
     'ssh-in-vain': { readonly reason: string; readonly ms: number };
   }
 }
 
 /** Exit code of ssh's own failures; anything else is the remote command's. */
-export const FAILED = 255;
+export const SSH_FAILURE_EXIT = 255;
 const NO_ROUTE_MS = 3_070;
 const TCP_TIMEOUT_MS = 134_000;
 const HANDSHAKE_MS = 180;
@@ -38,12 +38,12 @@ function refusal(call: Destination, reason: string): Connection {
   return { error: `ssh: connect to host ${call.name} port ${call.port}: ${reason}` };
 }
 
-function* waitInVain(
+function* failAfterDelay(
   process: Process,
   call: Destination,
-  { reason, ms }: Omit<MemoryOf<'ssh-in-vain'>, 'kind'>,
+  { reason, ms }: Omit<ProgramStateOf<'ssh-in-vain'>, 'kind'>,
 ): Generator<Wait, Connection, Resume> {
-  process.memory('ssh-in-vain', () => ({ kind: 'ssh-in-vain', reason, ms }));
+  process.ensureState('ssh-in-vain', () => ({ kind: 'ssh-in-vain', reason, ms }));
   yield { for: 'time', ms };
   return refusal(call, reason);
 }
@@ -51,25 +51,26 @@ function* waitInVain(
 /** Connects to the SSH port. Returns the remote host or an error message. */
 function* connect(process: Process, call: Destination): Generator<Wait, Connection, Resume> {
   const { world } = process.ctx;
-  const kept = process.recall('ssh-in-vain');
-  if (kept) return yield* waitInVain(process, call, kept);
+  const saved = process.savedState('ssh-in-vain');
+  if (saved) return yield* failAfterDelay(process, call, saved);
   const address = resolveName(world, process.host, call.name);
   if (address === undefined) {
     return { error: `ssh: Could not resolve hostname ${call.name}: Name or service not known` };
   }
-  const fate = reach(world, process.host, address);
-  if (fate.kind === 'no-route') return refusal(call, 'Network is unreachable');
-  if (fate.kind === 'unreachable')
-    return yield* waitInVain(process, call, { reason: 'No route to host', ms: NO_ROUTE_MS });
-  if (fate.kind === 'silent') {
-    const patience = Number(call.options.get('connecttimeout'));
-    const ms = patience > 0 ? patience * 1000 : TCP_TIMEOUT_MS;
-    return yield* waitInVain(process, call, { reason: 'Connection timed out', ms });
+  const reachability = reach(world, process.host, address);
+  if (reachability.kind === 'no-route') return refusal(call, 'Network is unreachable');
+  if (reachability.kind === 'unreachable')
+    return yield* failAfterDelay(process, call, { reason: 'No route to host', ms: NO_ROUTE_MS });
+  if (reachability.kind === 'silent') {
+    const timeoutS = Number(call.options.get('connecttimeout'));
+    const ms = timeoutS > 0 ? timeoutS * 1000 : TCP_TIMEOUT_MS;
+    return yield* failAfterDelay(process, call, { reason: 'Connection timed out', ms });
   }
-  yield { for: 'time', ms: HANDSHAKE_MS + 4 * fate.oneWayMs };
-  if (!isSshListening(world, fate.host, address, call.port)) return refusal(call, 'Connection refused');
-  return hostKeys(world, fate.host).length > 0
-    ? { host: fate.host, address }
+  yield { for: 'time', ms: HANDSHAKE_MS + 4 * reachability.oneWayMs };
+  if (!isSshListening(world, reachability.host, address, call.port))
+    return refusal(call, 'Connection refused');
+  return hostKeys(world, reachability.host).length > 0
+    ? { host: reachability.host, address }
     : { error: `Connection reset by ${address} port ${call.port}` };
 }
 

@@ -4,7 +4,7 @@ import { fingerprintOf } from '../../../simulator/os/network/ssh-keys.ts';
 import { hostKeys } from '../../../simulator/os/network/sshd.ts';
 import { changedKeyWarning } from '../../../simulator/pmxcfs/ssh-trust.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
-import { lookUpHost, rememberHost } from './ssh-keys.ts';
+import { addKnownHost, lookUpHost } from './ssh-keys.ts';
 
 /** The target of an SSH connection and its options. */
 export interface Destination {
@@ -40,7 +40,7 @@ export function* checkHostKey(
   const label = `${name} (${resolveName(ctx.world, process.host, call.name)})`;
   if (policy === 'ask' && !(yield* confirmKey(process, label, type, fingerprintOf(server, key))))
     return false;
-  rememberHost(process, name, key, call.options);
+  addKnownHost(process, name, key, call.options);
   process.err(`Warning: Permanently added '${name}' (${type}) to the list of known hosts.\n`);
   return true;
 }

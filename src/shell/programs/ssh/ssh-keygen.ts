@@ -7,7 +7,7 @@ import { knownHostNames, USER_KNOWN_HOSTS } from '../../../simulator/pmxcfs/ssh-
 import { isDirectory, readFile, writeFile } from '../../files.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { strerror } from '../../strerror.ts';
-import type { Process, Program, Run } from '../../types.ts';
+import type { Process, Program, ProgramRun } from '../../types.ts';
 import type { Options } from '../options.ts';
 import { declareOptions, parseOptions } from '../options.ts';
 
@@ -47,13 +47,13 @@ function createHostKeys(process: Process): number {
   return 0;
 }
 
-function* createKey(process: Process, options: Options, type: 'rsa' | 'ed25519'): Run {
-  const say = (text: string) => options.has('q') || process.out(text);
-  say(`Generating public/private ${type} key pair.\n`);
-  const usual = `/root/.ssh/id_${type}`;
+function* createKey(process: Process, options: Options, type: 'rsa' | 'ed25519'): ProgramRun {
+  const log = (text: string) => options.has('q') || process.out(text);
+  log(`Generating public/private ${type} key pair.\n`);
+  const defaultPath = `/root/.ssh/id_${type}`;
   const typed =
-    options.value('f') ?? (yield* process.ask(`Enter file in which to save the key (${usual}): `));
-  const path = normalise(typed || usual, process.cwd);
+    options.value('f') ?? (yield* process.ask(`Enter file in which to save the key (${defaultPath}): `));
+  const path = normalise(typed || defaultPath, process.cwd);
   if (!/^\/(root|root\/\.ssh|etc\/ssh|tmp)\/[^/]+$/.test(path) || isDirectory(process, path))
     throw new NotSimulated(`-f ${path}`);
   if (readFile(process, path).ok) {
@@ -66,7 +66,7 @@ function* createKey(process: Process, options: Options, type: 'rsa' | 'ed25519')
       (yield* process.ask('Enter same passphrase again: ', true)));
   if (passphrase) throw new NotSimulated('with a passphrase');
   generateKeyPair(process.ctx, process.host, path, type, options.value('C'));
-  say(`Your identification has been saved in ${path}\nYour public key has been saved in ${path}.pub\n`);
+  log(`Your identification has been saved in ${path}\nYour public key has been saved in ${path}.pub\n`);
   return 0;
 }
 

@@ -32,6 +32,6 @@ export function lookUpHost(
 }
 
 /** Appends a server's key to known_hosts under the name used to connect. */
-export function rememberHost(process: Process, name: string, key: string, settings: Settings): void {
+export function addKnownHost(process: Process, name: string, key: string, settings: Settings): void {
   writeFile(process, userFile(settings), `${name} ${key}\n`, true);
 }

@@ -2,17 +2,17 @@
 
 import { resolveName } from '../../../simulator/os/network/names.ts';
 import { recordLogin, recordLogout } from '../../session/logins.ts';
-import type { Process, Program, Run } from '../../types.ts';
+import type { Process, Program, ProgramRun } from '../../types.ts';
 import { isAnswering, outgoingNic } from '../network/reach.ts';
 import type { ParsedOptions } from '../options.ts';
 import { type Options, parseOptions } from '../options.ts';
-import { MISSING } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/missing-options.ts';
 import { wholeWords } from '../system/whole-words.ts';
-import { FAILED, openConnection, readDestination } from './ssh-connection.ts';
+import { openConnection, readDestination, SSH_FAILURE_EXIT } from './ssh-connection.ts';
 import type { Destination } from './ssh-host-key.ts';
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     /** An established connection: the server and its boot count, which reveals a reboot. */
     ssh: { readonly server: string; readonly bootCount: number };
   }
@@ -43,7 +43,7 @@ interface SshCall extends Destination {
 /** Options, and the `--` that ends them, may also follow the destination. */
 function parseArguments(args: readonly string[]): ParsedOptions {
   const parse = (words: readonly string[]) =>
-    parseOptions(OPTIONS, words, { stopsAtOperand: true, missing: MISSING.ssh });
+    parseOptions(OPTIONS, words, { stopsAtOperand: true, missing: UNSIMULATED.ssh });
   const first = parse(args);
   const [destination, ...rest] = first.ok ? first.options.operands : [];
   if (destination === undefined || !rest[0]?.startsWith('-')) return first;
@@ -70,9 +70,9 @@ function ownAddress({ ctx: { world }, host }: Process, { name }: SshCall): strin
  * Runs the remote command or login shell. "Connection closed" is not printed for a broken connection, which has
  * already been reported.
  */
-function* useConnection(process: Process, call: SshCall, server: string): Run {
+function* useConnection(process: Process, call: SshCall, server: string): ProgramRun {
   const bootCount = process.ctx.world.os[server]?.bootCount ?? 0;
-  const memory = process.memory('ssh', () => ({ kind: 'ssh', server, bootCount }));
+  const memory = process.ensureState('ssh', () => ({ kind: 'ssh', server, bootCount }));
   if (call.command !== '') return yield* process.spawn(server, call.command);
   const exitCode = yield* process.login(server);
   const { world } = process.ctx;
@@ -92,17 +92,17 @@ export const ssh: Program = {
       const letter = /'(.)'$/.exec(parsed.message)?.[1];
       const reason = parsed.message.includes('requires') ? 'option requires an argument' : 'unknown option';
       process.err(`${reason} -- ${letter ?? '-'}\n${USAGE}`);
-      return FAILED;
+      return SSH_FAILURE_EXIT;
     }
     const call = readCall(parsed.options);
     if (!call) {
       process.err(USAGE);
-      return FAILED;
+      return SSH_FAILURE_EXIT;
     }
-    const kept = process.recall('ssh');
-    if (kept) return yield* useConnection(process, call, kept.server);
+    const saved = process.savedState('ssh');
+    if (saved) return yield* useConnection(process, call, saved.server);
     const server = yield* openConnection(process, call);
-    if (server === undefined) return FAILED;
+    if (server === undefined) return SSH_FAILURE_EXIT;
     if (call.command === '')
       recordLogin(process.ctx.world, process.session.id, server, ownAddress(process, call));
     return yield* useConnection(process, call, server);

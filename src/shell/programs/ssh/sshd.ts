@@ -2,7 +2,7 @@
 
 import { readSshdConfig } from '../../../simulator/os/network/sshd.ts';
 import { printIgnored } from '../../ignored-settings.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, parseOptions } from '../options.ts';
@@ -30,7 +30,7 @@ export const sshd: Program = {
   name: 'sshd',
   directory: '/usr/sbin',
   summary: { de: 'Konfiguration des SSH-Servers prüfen', en: 'check the configuration of the SSH server' },
-  run: (process) => immediate(() => run(process)),
+  run: (process) => syncProgram(() => run(process)),
   manual: `NAME
        sshd - the SSH server
 

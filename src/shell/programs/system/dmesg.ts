@@ -3,9 +3,9 @@
 import { journalOf } from '../../../simulator/journal.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { formatDate } from '../core/dates.ts';
-import { Failure, promptProgram } from '../core/gnu.ts';
+import { GnuError, syncGnuProgram } from '../core/gnu.ts';
 import { parsePriorities } from '../systemd/journal-select.ts';
-import { MISSING } from './missing-options.ts';
+import { UNSIMULATED } from './missing-options.ts';
 
 /** `[  123.456789]` */
 function sinceBoot(ms: number): string {
@@ -15,14 +15,14 @@ function sinceBoot(ms: number): string {
 function priorityOf(level: string): number {
   if (level.includes('+')) throw new NotSimulated(`--level ${level}`);
   const priority = parsePriorities(level)?.[1];
-  if (priority === undefined) throw new Failure(`unknown level '${level}'`);
+  if (priority === undefined) throw new GnuError(`unknown level '${level}'`);
   return priority;
 }
 
-export const dmesg = promptProgram(
+export const dmesg = syncGnuProgram(
   {
     name: 'dmesg',
-    missing: MISSING.dmesg,
+    missing: UNSIMULATED.dmesg,
     synopsis: '[options]',
     summary: { de: 'Meldungen des Kernels seit dem Start', en: "the kernel's messages since it started" },
     options: ['-T/--ctime', '-t/--notime', '-l/--level=', '-k/--kernel'],

@@ -2,12 +2,17 @@
  * Formats the output of `explain` in the user's language: the story of a fault, that is, the fault and its effects in
  * order.
  */
-import { clockText, dateText, two, wallTime } from '../../../simulator/os/wall-clock.ts';
+import { clockText, dateText, twoDigits, wallTime } from '../../../simulator/os/wall-clock.ts';
 import { guestLabel, type Outage, outagesOf } from '../../../simulator/story/outages.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
-import type { Step } from '../../../simulator/story/step.ts';
+import type { StoryStep } from '../../../simulator/story/step.ts';
 import type { Story } from '../../../simulator/story/stories.ts';
-import { obstacleText, type Reader, stepText, waitText } from '../../../simulator/story/telling.ts';
+import {
+  obstacleText,
+  type StoryFormatOptions,
+  stepText,
+  waitText,
+} from '../../../simulator/story/telling.ts';
 import { CLIENT_LOG } from '../../client-log-place.ts';
 import { wrap } from '../../manual/page.ts';
 import type { Process } from '../../types.ts';
@@ -52,13 +57,13 @@ export const explainTexts = {
 
 /** In narrower terminals, an entry's text goes below its label instead of beside it. */
 const WIDE_COLUMNS = 60;
-const EDGE_COLUMNS = 17;
+const LABEL_COLUMNS = 17;
 const WIDTH_MAX = 100;
 
 /** Formats stories for one session's language, time zone and terminal width. */
-export class Teller {
+export class StoryFormatter {
   readonly #process: Process;
-  readonly #reader: Reader;
+  readonly #reader: StoryFormatOptions;
 
   constructor(process: Process) {
     const { ctx, host, session } = process;
@@ -71,19 +76,19 @@ export class Teller {
   }
 
   /** Formats a label in the left column and its sentences, each starting on a new line. */
-  #entry(edge: string, ...sentences: readonly string[]): string {
+  #entry(label: string, ...sentences: readonly string[]): string {
     const isWide = this.#process.columns >= WIDE_COLUMNS;
-    const indent = isWide ? EDGE_COLUMNS : 2;
+    const indent = isWide ? LABEL_COLUMNS : 2;
     const width = Math.min(this.#process.columns, WIDTH_MAX);
     const rows = sentences.map((sentence) => wrap(sentence, indent, width)).join('');
-    return isWide ? `${edge.padEnd(indent)}${rows.slice(indent)}` : `${edge}\n${rows}`;
+    return isWide ? `${label.padEnd(indent)}${rows.slice(indent)}` : `${label}\n${rows}`;
   }
 
-  #step(step: Step, startMs: number): string {
+  #step(step: StoryStep, startMs: number): string {
     const clock = this.#reader.clock(step.atMs);
     // Round both times down to seconds, so that the offset matches the displayed clock times.
     const sinceS = Math.floor(step.atMs / 1000) - Math.floor(startMs / 1000);
-    const since = `+${Math.floor(sinceS / 60)}:${two(sinceS % 60)}`;
+    const since = `+${Math.floor(sinceS / 60)}:${twoDigits(sinceS % 60)}`;
     const waited = step.waitedFor ? [waitText(step.waitedFor, this.#reader)] : [];
     return this.#entry(`${clock} ${since}`, stepText(step, this.#reader), ...waited);
   }

@@ -4,10 +4,10 @@
 
 import { guestLabel, guestName, outagesOf } from '../../../simulator/story/outages.ts';
 import { type Story, storiesOf, storyOfGuest } from '../../../simulator/story/stories.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { typedLine } from '../../typed-line.ts';
 import type { Process, Program } from '../../types.ts';
-import { explainTexts, Teller } from './explain-text.ts';
+import { explainTexts, StoryFormatter } from './explain-text.ts';
 import { wholeWords } from './whole-words.ts';
 
 /** Resolves a VMID or guest name to a VMID. */
@@ -21,8 +21,8 @@ function guestOf({ ctx: { world } }: Process, word: string): string | undefined 
  * story is returned.
  */
 function partOf({ ctx }: Process, story: Story, vmid: string): Story | undefined {
-  const wasAway = outagesOf(ctx.world, story).some((outage) => outage.vmid === vmid);
-  return storyOfGuest(story, vmid) ?? (wasAway ? story : undefined);
+  const hadOutage = outagesOf(ctx.world, story).some((outage) => outage.vmid === vmid);
+  return storyOfGuest(story, vmid) ?? (hadOutage ? story : undefined);
 }
 
 /** The lowest VMID. Smaller numbers select a fault, counting back from the latest. */
@@ -34,19 +34,21 @@ function runExplain(process: Process): number {
     process.err(`explain: ${text.inExam}\n`);
     return 1;
   }
-  const teller = new Teller(process);
+  const formatter = new StoryFormatter(process);
   const stories = storiesOf(process.ctx.world, typedLine);
   const [word = '1'] = process.args;
-  const tell = (...told: readonly Story[]) => {
+  const printStories = (...selected: readonly Story[]) => {
     process.out(
-      told.length === 0 ? `${text.nothing}\n` : told.map((story) => teller.story(story)).join('\n'),
+      selected.length === 0
+        ? `${text.nothing}\n`
+        : selected.map((story) => formatter.story(story)).join('\n'),
     );
     return 0;
   };
-  if (word === '--all') return tell(...stories);
+  if (word === '--all') return printStories(...stories);
   if (/^\d{1,2}$/.test(word) && Number(word) > 0 && Number(word) < FIRST_VMID) {
     const story = stories.at(-Number(word));
-    if (story !== undefined || stories.length === 0) return tell(...(story ? [story] : []));
+    if (story !== undefined || stories.length === 0) return printStories(...(story ? [story] : []));
     process.err(`explain: ${text.noSuch(stories.length)}\n`);
     return 1;
   }
@@ -56,13 +58,13 @@ function runExplain(process: Process): number {
     return 1;
   }
   const own = stories.map((story) => partOf(process, story, vmid)).findLast((story) => story !== undefined);
-  process.out(own ? teller.story(own, vmid) : `${text.neverAway(guestLabel(process.ctx.world, vmid))}\n`);
+  process.out(own ? formatter.story(own, vmid) : `${text.neverAway(guestLabel(process.ctx.world, vmid))}\n`);
   return 0;
 }
 
 export const explain: Program = {
   name: 'explain',
   summary: { de: 'den letzten Ausfall erklären', en: 'explain the last failure' },
-  run: (process) => immediate(() => runExplain(process)),
+  run: (process) => syncProgram(() => runExplain(process)),
   complete: ({ ctx }) => wholeWords(['--all', ...Object.keys(ctx.world.guests.answering)]),
 };

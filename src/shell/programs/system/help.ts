@@ -1,6 +1,6 @@
 /** `help`: lists the available commands and keys in the user's language. */
 
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { expandNames } from '../../not-simulated.ts';
 import { isInstalled } from '../../session/lookup.ts';
 import type { Process, Program } from '../../types.ts';
@@ -88,7 +88,7 @@ export function helpProgram(programs: ProgramTable): Program {
   return {
     name: 'help',
     summary: { de: 'diese Übersicht', en: 'this overview' },
-    run: (process) => immediate(() => runHelp(process, programs)),
+    run: (process) => syncProgram(() => runHelp(process, programs)),
     complete: () => wholeWords(['--all', ...otherNames(programs)]),
   };
 }

@@ -1,11 +1,11 @@
 /** `last`: boots, shutdowns and logins. Debian 13 takes it from wtmpdb, older releases from util-linux. */
 import { isVersionAtLeast } from '../../../simulator/os/version-order.ts';
-import { asctimeText, two, wallTime } from '../../../simulator/os/wall-clock.ts';
+import { asctimeText, twoDigits, wallTime } from '../../../simulator/os/wall-clock.ts';
 import type { Process, Program } from '../../types.ts';
-import { Failure, promptProgram } from '../core/gnu.ts';
+import { GnuError, syncGnuProgram } from '../core/gnu.ts';
 import type { Options } from '../options.ts';
 import { bootsOf, type LastEntry, lastEntries } from './last-entries.ts';
-import { MISSING } from './missing-options.ts';
+import { UNSIMULATED } from './missing-options.ts';
 import { wholeWords } from './whole-words.ts';
 
 const SYSTEM_USERS = ['shutdown', 'runlevel'];
@@ -14,7 +14,7 @@ const SYSTEM_USERS = ['shutdown', 'runlevel'];
 function lengthText(ms: number): string {
   const minutes = Math.floor(ms / 60_000);
   const days = Math.floor(minutes / 1440);
-  const clock = `${two(Math.floor(minutes / 60) % 24)}:${two(minutes % 60)}`;
+  const clock = `${twoDigits(Math.floor(minutes / 60) % 24)}:${twoDigits(minutes % 60)}`;
   return days > 0 ? `(${days}+${clock})` : ` (${clock})`;
 }
 
@@ -40,7 +40,7 @@ function list(process: Process, options: Options): number {
   } = process;
   const isWtmpdb = isVersionAtLeast(world.os[host]?.packages.systemd ?? '', '257');
   const limit = options.value('limit') ?? '0';
-  if (!isWtmpdb && !/^\d+$/.test(limit)) throw new Failure(`failed to parse number: '${limit}'`);
+  if (!isWtmpdb && !/^\d+$/.test(limit)) throw new GnuError(`failed to parse number: '${limit}'`);
   const names = options.operands;
   const isNamed = ({ user, terminal }: LastEntry) => {
     // wtmpdb keeps a shutdown in the record of its boot.
@@ -61,10 +61,10 @@ function list(process: Process, options: Options): number {
   return 0;
 }
 
-const program = promptProgram(
+const program = syncGnuProgram(
   {
     name: 'last',
-    missing: MISSING.last,
+    missing: UNSIMULATED.last,
     synopsis: '[options] [username...] [tty...]',
     summary: { de: 'letzte Starts, Abstürze und Anmeldungen', en: 'recent boots, crashes and logins' },
     options: ['-F/--fulltimes', '-n/--limit=', '-x/--system'],

@@ -1,7 +1,7 @@
 /** `lscpu`: the processors (util-linux 2.41). Sections on a terminal, plain lines in a pipe. */
 import { PROCESSORS, processorModel } from '../../../simulator/hardware/processors.ts';
-import { promptProgram } from '../core/gnu.ts';
-import { MISSING } from './missing-options.ts';
+import { syncGnuProgram } from '../core/gnu.ts';
+import { UNSIMULATED } from './missing-options.ts';
 import { BOGOMIPS } from './processors.ts';
 
 interface Line {
@@ -65,10 +65,10 @@ function linesOf(): readonly Line[] {
   ];
 }
 
-export const lscpu = promptProgram(
+export const lscpu = syncGnuProgram(
   {
     name: 'lscpu',
-    missing: MISSING.lscpu,
+    missing: UNSIMULATED.lscpu,
     synopsis: '[options]',
     summary: { de: 'die Prozessoren des Hosts', en: "the host's processors" },
     complete: () => [],

@@ -1,15 +1,15 @@
 /** `man`: manual pages for the simulated commands. */
 
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { headingLine, renderPage } from '../../manual/page.ts';
 import { manualPages } from '../../manual/pages.ts';
 import { topicPages } from '../../manual/topics.ts';
 import { isListed, NotSimulated, partialNote, unlistedNote } from '../../not-simulated.ts';
-import type { Process, Program, Run } from '../../types.ts';
+import type { Process, Program, ProgramRun } from '../../types.ts';
 import { declareOptions, noteIgnored, parseOptions } from '../options.ts';
 import type { ProgramTable } from '../program-table.ts';
-import { MISSING } from './missing-options.ts';
-import { isMissingInSection, isMissingPage } from './missing-pages.ts';
+import { UNSIMULATED } from './missing-options.ts';
+import { isUnsimulatedInSection, isUnsimulatedPage } from './missing-pages.ts';
 import { wholeWords } from './whole-words.ts';
 
 const OPTIONS = [
@@ -90,7 +90,7 @@ function apropos(process: Process, programs: ProgramTable, words: readonly strin
 }
 
 /** Prints a page. On a terminal, long pages use the pager if it is available. */
-function* show(process: Process, programs: ProgramTable, topic: Topic, pager: string): Run {
+function* show(process: Process, programs: ProgramTable, topic: Topic, pager: string): ProgramRun {
   const text = `${headingLine(topic.name, topic.section, process.columns)}\n${topic.text(process.columns)}`;
   const hasPager = pager !== 'cat' && programs.has(pager);
   if (hasPager && process.isTty && text.split('\n').length > process.rows) {
@@ -100,7 +100,12 @@ function* show(process: Process, programs: ProgramTable, topic: Topic, pager: st
   return 0;
 }
 
-function* showAll(process: Process, programs: ProgramTable, words: readonly string[], pager: string): Run {
+function* showAll(
+  process: Process,
+  programs: ProgramTable,
+  words: readonly string[],
+  pager: string,
+): ProgramRun {
   const [first, ...rest] = words;
   const names = first !== undefined && /^[1-9]$/.test(first) ? rest : words;
   if (names.length === 0) {
@@ -112,20 +117,21 @@ function* showAll(process: Process, programs: ProgramTable, words: readonly stri
     return 1;
   }
   // `man zpool clear` means the page zpool-clear.
-  if (names.length === 2 && isMissingPage(process, names.join('-'))) throw new NotSimulated(names.join('-'));
+  if (names.length === 2 && isUnsimulatedPage(process, names.join('-')))
+    throw new NotSimulated(names.join('-'));
   let exitCode = 0;
   for (const name of names) {
     const topic = topicOf(programs, name);
     const isMissing = !topic || (names !== words && String(topic.section) !== first);
     if (isMissing) {
-      if (topic ? isMissingInSection(name, first ?? '') : isMissingPage(process, name))
+      if (topic ? isUnsimulatedInSection(name, first ?? '') : isUnsimulatedPage(process, name))
         throw new NotSimulated(name);
       const where = names !== words ? ` in section ${first}` : '';
       process.err(`No manual entry for ${name}${where}\n`);
       if (!topic) process.err(unlistedNote(process.session.readerLang));
       exitCode = NOT_FOUND;
     } else {
-      if (names.length === 1) process.memory('begun', () => ({ kind: 'begun' }));
+      if (names.length === 1) process.ensureState('begun', () => ({ kind: 'begun' }));
       yield* show(process, programs, topic, pager);
     }
   }
@@ -139,18 +145,18 @@ export function manProgram(programs: ProgramTable): Program {
     availability: { packageName: 'man-db' },
     summary: { de: 'Handbuchseite zu einem Befehl', en: 'manual page of a command' },
     run: (process) => {
-      const parsed = parseOptions(OPTIONS, process.args, { missing: MISSING.man });
+      const parsed = parseOptions(OPTIONS, process.args, { missing: UNSIMULATED.man });
       if (!parsed.ok) {
         process.err(`man: ${parsed.message}\n`);
-        return immediate(() => 1);
+        return syncProgram(() => 1);
       }
       const { options } = parsed;
       noteIgnored(process, options, 'where help');
-      if (options.has('apropos')) return immediate(() => apropos(process, programs, options.operands));
+      if (options.has('apropos')) return syncProgram(() => apropos(process, programs, options.operands));
       if (options.has('whatis')) {
-        return immediate(() => {
+        return syncProgram(() => {
           const missing = options.operands.find(
-            (name) => !topicOf(programs, name) && isMissingPage(process, name),
+            (name) => !topicOf(programs, name) && isUnsimulatedPage(process, name),
           );
           if (missing !== undefined) throw new NotSimulated(missing);
           const topics = options.operands.flatMap((name) => topicOf(programs, name) ?? []);

@@ -1,6 +1,6 @@
 /** Real options and subcommands that are not simulated, by program. See `expandNames` for the notation. */
 
-export const MISSING = {
+export const UNSIMULATED = {
   apt: `
     -Vbcdfmotu --allow-* --assume-no --auto-remove --autoremove --download-only --fix-{broken,missing}
     --full --ignore-{hold,missing} --install-suggests --just-print --manual-installed --names-only

@@ -21,10 +21,10 @@ const PAGES = `
 /** Unsimulated pages as `name.section`. The simulator may have a page of the same name in another section. */
 const SECTION_PAGES = 'zfs.4 hostname.{5,7} {kill,mount,reboot,stat,sync,umount,uname}.2 {man,regex}.7';
 
-export function isMissingPage(process: Process, name: string): boolean {
+export function isUnsimulatedPage(process: Process, name: string): boolean {
   return isRealProgram(process.ctx, process, name) || isListed(PAGES, name);
 }
 
-export function isMissingInSection(name: string, section: string): boolean {
+export function isUnsimulatedInSection(name: string, section: string): boolean {
   return isListed(SECTION_PAGES, `${name}.${section}`);
 }

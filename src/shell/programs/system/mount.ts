@@ -11,12 +11,12 @@ import { normalise } from '../../../simulator/os/files/paths.ts';
 import type { DiskMount } from '../../../simulator/os/types.ts';
 import { contentsOf } from '../../block-devices/contents.ts';
 import { statFile } from '../../files.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process, Program } from '../../types.ts';
 import { columnsTable } from '../block/columns-table.ts';
 import { declareOptions, parseOptions } from '../options.ts';
-import { MISSING } from './missing-options.ts';
+import { UNSIMULATED } from './missing-options.ts';
 import { type Mount, mountsOf } from './mounts.ts';
 
 const USAGE_ERROR = 1;
@@ -34,7 +34,7 @@ function runMount(process: Process): number {
   const parsed = parseOptions(
     [...declareOptions('-t/--types=', '-o/--options=', '-l/--show-labels')],
     process.args,
-    { missing: MISSING.mount },
+    { missing: UNSIMULATED.mount },
   );
   if (!parsed.ok) {
     process.err(`mount: ${parsed.message}\nTry 'mount --help' for more information.\n`);
@@ -65,13 +65,13 @@ function failMount(process: Process, target: string, reason: string, isFromKerne
 /** Mounts the file system of a disk or partition. */
 function mountDevice(process: Process, typed: string, directory: string): number {
   const { ctx, host } = process;
-  const place = statFile(process, directory);
-  if (!place.ok) return failMount(process, directory, 'mount point does not exist', false);
-  if (place.value.kind !== 'directory')
+  const directoryStat = statFile(process, directory);
+  if (!directoryStat.ok) return failMount(process, directory, 'mount point does not exist', false);
+  if (directoryStat.value.kind !== 'directory')
     return failMount(process, directory, 'mount point is not a directory');
   const device = blockDevice(ctx.world, host, normalise(typed, process.cwd));
   if (!device) return failMount(process, directory, `special device ${typed} does not exist`);
-  const target = place.value.path;
+  const target = directoryStat.value.path;
   const contents = contentsOf(ctx.world, host, device);
   if (contents?.type === 'vfat') return failMount(process, directory, 'vfat: not simulated yet', false);
   if (contents && contents.type !== 'ext4')
@@ -113,7 +113,7 @@ function umountOne(process: Process, typed: string): boolean {
 
 function runUmount(process: Process): number {
   const parsed = parseOptions([...declareOptions('-f/--force', '-l/--lazy', '-v/--verbose')], process.args, {
-    missing: MISSING.umount,
+    missing: UNSIMULATED.umount,
   });
   if (!parsed.ok || parsed.options.operands.length === 0) {
     process.err(
@@ -137,7 +137,7 @@ function runFindmnt(process: Process): number {
   const parsed = parseOptions(
     [...declareOptions('-t/--types=', '-l/--list', '-n/--noheadings')],
     process.args,
-    { missing: MISSING.findmnt },
+    { missing: UNSIMULATED.findmnt },
   );
   if (!parsed.ok) {
     process.err(`findmnt: ${parsed.message}\nTry 'findmnt --help' for more information.\n`);
@@ -159,42 +159,45 @@ function runFindmnt(process: Process): number {
 const NOT_MOUNTED = 32;
 
 function runMountpoint(process: Process): number {
-  const parsed = parseOptions(declareOptions('-q/--quiet'), process.args, { missing: MISSING.mountpoint });
+  const parsed = parseOptions(declareOptions('-q/--quiet'), process.args, {
+    missing: UNSIMULATED.mountpoint,
+  });
   const [typed] = parsed.ok ? parsed.options.operands : [];
   if (!parsed.ok || typed === undefined) {
     const reason = parsed.ok ? 'bad usage' : parsed.message;
     process.err(`mountpoint: ${reason}\nTry 'mountpoint --help' for more information.\n`);
     return USAGE_ERROR;
   }
-  const place = statFile(process, typed);
+  const directoryStat = statFile(process, typed);
   const isMounted =
-    place.ok && mountsOf(process.ctx.world, process.host).some(({ target }) => target === place.value.path);
+    directoryStat.ok &&
+    mountsOf(process.ctx.world, process.host).some(({ target }) => target === directoryStat.value.path);
   if (parsed.options.has('quiet')) return isMounted ? 0 : NOT_MOUNTED;
-  if (place.ok) process.out(`${typed} is ${isMounted ? '' : 'not '}a mountpoint\n`);
+  if (directoryStat.ok) process.out(`${typed} is ${isMounted ? '' : 'not '}a mountpoint\n`);
   else process.err(`mountpoint: ${typed}: No such file or directory\n`);
-  return isMounted ? 0 : place.ok ? NOT_MOUNTED : USAGE_ERROR;
+  return isMounted ? 0 : directoryStat.ok ? NOT_MOUNTED : USAGE_ERROR;
 }
 
 export const mountpoint: Program = {
   name: 'mountpoint',
   summary: { de: 'ob dort ein Dateisystem eingehängt ist', en: 'is a file system mounted there?' },
-  run: (process) => immediate(() => runMountpoint(process)),
+  run: (process) => syncProgram(() => runMountpoint(process)),
 };
 
 export const mount: Program = {
   name: 'mount',
   summary: { de: 'Dateisysteme einhängen und zeigen', en: 'mount and show file systems' },
-  run: (process) => immediate(() => runMount(process)),
+  run: (process) => syncProgram(() => runMount(process)),
 };
 
 export const umount: Program = {
   name: 'umount',
   summary: { de: 'ein Dateisystem aushängen', en: 'unmount a file system' },
-  run: (process) => immediate(() => runUmount(process)),
+  run: (process) => syncProgram(() => runUmount(process)),
 };
 
 export const findmnt: Program = {
   name: 'findmnt',
   summary: { de: 'Dateisysteme als Tabelle', en: 'file systems as a table' },
-  run: (process) => immediate(() => runFindmnt(process)),
+  run: (process) => syncProgram(() => runFindmnt(process)),
 };

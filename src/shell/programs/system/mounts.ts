@@ -2,7 +2,7 @@
 
 import type { World } from '../../../simulator/cluster.ts';
 import { diskMounts } from '../../../simulator/os/disks/disk-file-systems.ts';
-import type { Bind } from '../../../simulator/os/types.ts';
+import type { BindMount } from '../../../simulator/os/types.ts';
 import { isMounted } from '../../../simulator/pmxcfs/cluster-link.ts';
 import { mountsOf as dataSetMounts } from '../../../simulator/zfs/dataset/mounts.ts';
 import { mountedImage } from '../../loop-devices.ts';
@@ -66,7 +66,7 @@ export function mountsOf(world: World, host: string): readonly Mount[] {
 function boundMount(
   world: World,
   host: string,
-  { at: target, source }: Bind,
+  { at: target, source }: BindMount,
   others: readonly Mount[],
 ): Mount {
   const image = mountedImage(world, host, source);

@@ -41,6 +41,6 @@ function processorText(number: number): string {
 }
 
 /** The contents of `/proc/cpuinfo`, with one block per processor. */
-export function processorsText(): string {
+export function cpuinfoText(): string {
   return Array.from({ length: PROCESSORS }, (_, number) => processorText(number)).join('');
 }

@@ -4,15 +4,15 @@
 import { release } from '../../../simulator/os/release.ts';
 import { configuredParameters } from '../../../simulator/zfs/parameters.ts';
 import { syncEsps } from '../block/esp-sync.ts';
-import { Failure, gnuProgram } from '../core/gnu.ts';
-import { MISSING } from './missing-options.ts';
+import { GnuError, gnuProgram } from '../core/gnu.ts';
+import { UNSIMULATED } from './missing-options.ts';
 
-const MAKING_MS = 9000;
+const GENERATE_MS = 9000;
 
 export const updateInitramfs = gnuProgram(
   {
     name: 'update-initramfs',
-    missing: MISSING['update-initramfs'],
+    missing: UNSIMULATED['update-initramfs'],
     synopsis: '{-c|-d|-u} [-k VERSION]',
     summary: { de: 'initramfs neu erzeugen', en: 'regenerate the initramfs' },
     options: ['-u', '-k=', '-v'],
@@ -20,11 +20,11 @@ export const updateInitramfs = gnuProgram(
   },
   function* (process, options) {
     const os = process.ctx.world.os[process.host];
-    if (!options.has('u')) throw new Failure('You must specify at least one of -c, -u, or -d.');
-    if (!process.recall('begun'))
+    if (!options.has('u')) throw new GnuError('You must specify at least one of -c, -u, or -d.');
+    if (!process.savedState('begun'))
       process.out(`update-initramfs: Generating /boot/initrd.img-${release(os).release}\n`);
-    process.memory('begun', () => ({ kind: 'begun' }));
-    yield { for: 'time', ms: MAKING_MS };
+    process.ensureState('begun', () => ({ kind: 'begun' }));
+    yield { for: 'time', ms: GENERATE_MS };
     if (os?.zfsRoot)
       os.zfsRoot = { ...os.zfsRoot, parameters: configuredParameters(process.ctx.world, process.host) };
     if (os?.pveVersion !== undefined) syncEsps(process);

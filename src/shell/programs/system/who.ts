@@ -1,14 +1,14 @@
 /** `who` and `w`: who is logged in. */
 import { formatDate } from '../core/dates.ts';
-import { promptProgram } from '../core/gnu.ts';
+import { syncGnuProgram } from '../core/gnu.ts';
 import { uptimeLine } from '../core/identity.ts';
 import { loginsOf } from '../processes/process-table.ts';
-import { MISSING } from './missing-options.ts';
+import { UNSIMULATED } from './missing-options.ts';
 
-export const who = promptProgram(
+export const who = syncGnuProgram(
   {
     name: 'who',
-    missing: MISSING.who,
+    missing: UNSIMULATED.who,
     synopsis: '[OPTION]... [ FILE | ARG1 ARG2 ]',
     summary: { de: 'wer angemeldet ist', en: 'who is logged in' },
     options: ['-H/--heading', '-q/--count', '-b/--boot'],
@@ -34,10 +34,10 @@ export const who = promptProgram(
   },
 );
 
-export const w = promptProgram(
+export const w = syncGnuProgram(
   {
     name: 'w',
-    missing: MISSING.w,
+    missing: UNSIMULATED.w,
     synopsis: '[options]',
     summary: { de: 'wer angemeldet ist und was er tut', en: 'who is logged in and what they do' },
     options: ['-h/--no-header', '-s/--short'],

@@ -1,12 +1,12 @@
 /** `hostnamectl`: shows and sets the host name, and shows system information (systemd 257). */
 import { release } from '../../../simulator/os/release.ts';
 import { readFile, writeFile } from '../../files.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process, Program } from '../../types.ts';
 import { isHostName } from '../core/identity.ts';
 import { parseOptions } from '../options.ts';
-import { MISSING } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/missing-options.ts';
 import { bootId } from './journal-select.ts';
 
 const LABEL_WIDTH = 16;
@@ -51,7 +51,7 @@ function rename(process: Process, name: string): number {
 }
 
 function runHostnamectl(process: Process): number {
-  const parsed = parseOptions([], process.args, { missing: MISSING.hostnamectl });
+  const parsed = parseOptions([], process.args, { missing: UNSIMULATED.hostnamectl });
   if (!parsed.ok) {
     process.err(`hostnamectl: ${parsed.message}\n`);
     return 1;
@@ -59,7 +59,7 @@ function runHostnamectl(process: Process): number {
   const [verb = 'status', name] = parsed.options.operands;
   if (verb === 'status') return status(process);
   if (verb !== 'hostname' && verb !== 'set-hostname') {
-    rejectIfListed(MISSING.hostnamectl, verb);
+    rejectIfListed(UNSIMULATED.hostnamectl, verb);
     process.err(`Unknown command verb '${verb}'.\n`);
     return 1;
   }
@@ -71,6 +71,6 @@ function runHostnamectl(process: Process): number {
 export const hostnamectl: Program = {
   name: 'hostnamectl',
   summary: { de: 'Name des Hosts und was auf ihm läuft', en: 'name of the host and what it runs' },
-  run: (process) => immediate(() => runHostnamectl(process)),
+  run: (process) => syncProgram(() => runHostnamectl(process)),
   complete: () => [],
 };

@@ -56,7 +56,7 @@ function fieldOf(entry: JournalLine, field: string): string | undefined {
 }
 
 /** Whether an entry passes the filter. */
-export function isWanted(filter: JournalFilter, entry: JournalLine): boolean {
+export function matchesJournalFilter(filter: JournalFilter, entry: JournalLine): boolean {
   const { units, identifiers, priorities, pattern } = filter;
   const unit = entry.unit;
   if (units.length > 0 && !(unit !== undefined && units.some((wanted) => unitMatches(wanted, unit))))

@@ -7,7 +7,7 @@ import {
   epochMsOf,
   logStamp,
   offsetText,
-  stampText,
+  systemdTimestamp,
   wallTime,
 } from '../../../simulator/os/wall-clock.ts';
 
@@ -33,7 +33,7 @@ function stamp(world: World, host: string, entry: JournalLine, format: JournalFo
   const epochMs = epochMsOf(world, entry.atMs);
   switch (format) {
     case 'short-full':
-      return stampText(time);
+      return systemdTimestamp(time);
     case 'short-iso':
       return `${dateText(time)}T${clockText(time)}${offsetText(time.offsetMinutes, ':')}`;
     case 'short-iso-precise':

@@ -1,6 +1,6 @@
 /** Parses the time arguments of `journalctl --since` and `--until`. */
 import type { World } from '../../../simulator/cluster.ts';
-import { breakDown, epochMsOf, timezoneOf, wallTime } from '../../../simulator/os/wall-clock.ts';
+import { epochMsOf, timezoneOf, toWallTime, wallTime } from '../../../simulator/os/wall-clock.ts';
 
 const UNITS: Readonly<Record<string, number>> = {
   s: 1000,
@@ -41,7 +41,7 @@ function parseSpan(text: string): number | undefined {
 function fromWall(world: World, host: string, fields: readonly number[]): number {
   const [year = 1970, month = 1, day = 1, hour = 0, minute = 0, second = 0] = fields;
   const asUtc = Date.UTC(year, month - 1, day, hour, minute, second);
-  const { offsetMinutes } = breakDown(asUtc, timezoneOf(world, host));
+  const { offsetMinutes } = toWallTime(asUtc, timezoneOf(world, host));
   return asUtc - offsetMinutes * 60_000 - world.kernel.startEpochMs;
 }
 
@@ -51,7 +51,12 @@ function startOfDay(world: World, host: string, nowMs: number, days: number): nu
 }
 
 /** Parses a timestamp into simulation time in milliseconds. Returns undefined if it is invalid. */
-export function parseMoment(world: World, host: string, nowMs: number, text: string): number | undefined {
+export function parseJournalTime(
+  world: World,
+  host: string,
+  nowMs: number,
+  text: string,
+): number | undefined {
   const trimmed = text.trim();
   if (trimmed === 'now') return nowMs;
   const days = { yesterday: -1, today: 0, tomorrow: 1 }[trimmed];

@@ -4,11 +4,11 @@ import { compileRegex } from '../../regex/on-demand.ts';
 import type { Regex } from '../../regex/types.ts';
 import type { Process } from '../../types.ts';
 import { type Options, parseOptions } from '../options.ts';
-import { MISSING } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/missing-options.ts';
 import { type JournalFilter, parsePriorities, resolveBoot } from './journal-select.ts';
 import { type JournalFormat, journalFormats } from './journal-text.ts';
-import { parseMoment } from './journal-time.ts';
-import { rejectMissingUnits } from './missing-units.ts';
+import { parseJournalTime } from './journal-time.ts';
+import { rejectUnsimulatedUnits } from './missing-units.ts';
 
 const OPTIONS = [
   { name: 'unit', short: 'u', long: 'unit', argument: 'required' },
@@ -36,13 +36,13 @@ const OPTIONS = [
   { name: 'help', short: 'h', long: 'help' },
 ] as const;
 
-const PENDING_FORMATS = ['verbose', 'export', 'json-pretty', 'json-sse', 'json-seq', 'with-unit'];
+const UNSIMULATED_FORMATS = ['verbose', 'export', 'json-pretty', 'json-sse', 'json-seq', 'with-unit'];
 
 /** Default number of lines for `-f` and a bare `-n`. */
 const TAIL_LINES = 10;
 const PAGER_END_LINES = 1000;
 
-export interface JournalCall {
+export interface JournalArguments {
   readonly filter: JournalFilter;
   readonly format: JournalFormat;
   /** Number of most recent entries to show, or undefined for all. */
@@ -81,7 +81,7 @@ function joinOptional(args: readonly string[]): readonly string[] {
 function moment(process: Process, text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   const { ctx, host } = process;
-  const atMs = parseMoment(ctx.world, host, ctx.nowMs, text);
+  const atMs = parseJournalTime(ctx.world, host, ctx.nowMs, text);
   if (atMs === undefined) throw new Refusal(`Failed to parse timestamp: ${text}`);
   return atMs;
 }
@@ -140,7 +140,7 @@ function linesOf(options: Options): number | undefined {
 }
 
 function formatOf(text: string | undefined): JournalFormat {
-  if (text !== undefined && PENDING_FORMATS.includes(text))
+  if (text !== undefined && UNSIMULATED_FORMATS.includes(text))
     throw new Refusal(`journalctl --output=${text}: not simulated yet`);
   const format = journalFormats.find((candidate) => candidate === (text ?? 'short'));
   if (!format) throw new Refusal(`Unknown output format '${text}'.`);
@@ -148,11 +148,11 @@ function formatOf(text: string | undefined): JournalFormat {
 }
 
 /** Parses the command line. Returns an error message if it is invalid. */
-export function readJournalCall(process: Process): JournalCall | string {
-  const parsed = parseOptions(OPTIONS, joinOptional(process.args), { missing: MISSING.journalctl });
+export function parseJournalArguments(process: Process): JournalArguments | string {
+  const parsed = parseOptions(OPTIONS, joinOptional(process.args), { missing: UNSIMULATED.journalctl });
   if (!parsed.ok) return `journalctl: ${parsed.message}`;
   const { options } = parsed;
-  rejectMissingUnits(process, options.values('unit'));
+  rejectUnsimulatedUnits(process, options.values('unit'));
   try {
     return {
       filter: filterOf(process, options),

@@ -1,17 +1,17 @@
 /** `journalctl`: a host's journal, rendered from the simulation's events. */
 
 import { type JournalLine, journalOf } from '../../../simulator/journal.ts';
-import { stampText, wallTime } from '../../../simulator/os/wall-clock.ts';
-import type { MemoryOf } from '../../memory.ts';
-import type { Process, Program, Run } from '../../types.ts';
+import { systemdTimestamp, wallTime } from '../../../simulator/os/wall-clock.ts';
+import type { ProgramStateOf } from '../../memory.ts';
+import type { Process, Program, ProgramRun } from '../../types.ts';
 import { wholeWords } from '../system/whole-words.ts';
-import { bootId, isWanted } from './journal-select.ts';
+import { bootId, matchesJournalFilter } from './journal-select.ts';
 import { formatEntry } from './journal-text.ts';
-import { type JournalCall, readJournalCall } from './journalctl-call.ts';
+import { type JournalArguments, parseJournalArguments } from './journalctl-call.ts';
 import { allUnits } from './unit-view.ts';
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     /** State of `-f`: the number of World events processed, and the boot and time filters as resolved at the start. */
     journalctl: {
       seen: number;
@@ -44,13 +44,13 @@ Options:
      --no-pager              Everything at once
 `;
 
-function wantedEntries(process: Process, call: JournalCall, fromEvent: number): readonly JournalLine[] {
+function wantedEntries(process: Process, call: JournalArguments, fromEvent: number): readonly JournalLine[] {
   const { ctx, host } = process;
-  return journalOf(ctx.world, host, fromEvent).filter((entry) => isWanted(call.filter, entry));
+  return journalOf(ctx.world, host, fromEvent).filter((entry) => matchesJournalFilter(call.filter, entry));
 }
 
 /** Prints entries, with a separator line between boots. */
-function print(process: Process, call: JournalCall, entries: readonly JournalLine[]): void {
+function print(process: Process, call: JournalArguments, entries: readonly JournalLine[]): void {
   let boot = entries[0]?.boot;
   for (const entry of entries) {
     if (entry.boot !== boot && call.format !== 'json' && !call.isQuiet) {
@@ -61,7 +61,7 @@ function print(process: Process, call: JournalCall, entries: readonly JournalLin
   }
 }
 
-function show(process: Process, call: JournalCall): void {
+function show(process: Process, call: JournalArguments): void {
   const all = wantedEntries(process, call, 0);
   const { lines } = call;
   const some =
@@ -80,13 +80,13 @@ function listBoots(process: Process): number {
   const present = Math.max(...rows.keys());
   process.out(`IDX BOOT ID                          FIRST ENTRY                 LAST ENTRY\n`);
   for (const [boot, { first, last }] of rows) {
-    const [from, to] = [first, last].map((atMs) => stampText(wallTime(world, process.host, atMs)));
+    const [from, to] = [first, last].map((atMs) => systemdTimestamp(wallTime(world, process.host, atMs)));
     process.out(`${String(boot - present).padStart(3)} ${bootId(process.host, boot)} ${from} ${to}\n`);
   }
   return 0;
 }
 
-function newMemory(process: Process, { filter }: JournalCall): MemoryOf<'journalctl'> {
+function initialFollowState(process: Process, { filter }: JournalArguments): ProgramStateOf<'journalctl'> {
   return {
     kind: 'journalctl',
     seen: process.ctx.world.events.length,
@@ -97,10 +97,10 @@ function newMemory(process: Process, { filter }: JournalCall): MemoryOf<'journal
 }
 
 /** Prints the existing entries, then each new one as it is written. */
-function* follow(process: Process, given: JournalCall): Run {
+function* follow(process: Process, given: JournalArguments): ProgramRun {
   const { world } = process.ctx;
-  if (!process.recall('journalctl')) show(process, given);
-  const memory = process.memory('journalctl', () => newMemory(process, given));
+  if (!process.savedState('journalctl')) show(process, given);
+  const memory = process.ensureState('journalctl', () => initialFollowState(process, given));
   const boot = memory.boot ?? undefined;
   const sinceMs = memory.sinceMs ?? undefined;
   const untilMs = memory.untilMs ?? undefined;
@@ -117,7 +117,7 @@ export const journalctl: Program = {
   name: 'journalctl',
   summary: { de: 'das Protokoll eines Hosts lesen', en: "read a host's log" },
   *run(process) {
-    const call = readJournalCall(process);
+    const call = parseJournalArguments(process);
     if (typeof call === 'string') {
       process.err(`${call}\n`);
       return 1;

@@ -1,10 +1,16 @@
 /** `poweroff`, `reboot`, `halt` and `shutdown`: shut a host down cleanly. */
 import { reboot as rebootHost, shutDown } from '../../../simulator/os/boot.ts';
-import { breakDown, clockText, epochMsOf, stampText, timezoneOf } from '../../../simulator/os/wall-clock.ts';
-import { immediate } from '../../immediate.ts';
-import type { Process, Program, Run } from '../../types.ts';
+import {
+  clockText,
+  epochMsOf,
+  systemdTimestamp,
+  timezoneOf,
+  toWallTime,
+} from '../../../simulator/os/wall-clock.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Process, Program, ProgramRun } from '../../types.ts';
 import { noteIgnored, parseOptions } from '../options.ts';
-import { MISSING } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/missing-options.ts';
 
 export type PowerAction = 'poweroff' | 'reboot' | 'halt';
 
@@ -13,7 +19,7 @@ const REQUEST_MS = 40;
 const MINUTE_MS = 60_000;
 
 /** Requests a shutdown or reboot. Fails if the host is already shutting down. */
-export function* powerCommand(process: Process, action: PowerAction): Run {
+export function* powerCommand(process: Process, action: PowerAction): ProgramRun {
   yield { for: 'time', ms: REQUEST_MS };
   const act = action === 'reboot' ? rebootHost : shutDown;
   if (act(process.ctx, process.host)) return 0;
@@ -37,19 +43,19 @@ function powerProgram(name: PowerAction, summary: Program['summary']): Program {
     directory: '/usr/sbin',
     summary,
     run: (process) => {
-      const parsed = parseOptions(POWER_OPTIONS, process.args, { missing: MISSING.reboot });
+      const parsed = parseOptions(POWER_OPTIONS, process.args, { missing: UNSIMULATED.reboot });
       if (!parsed.ok) {
         process.err(`${name}: ${parsed.message}\n`);
-        return immediate(() => 1);
+        return syncProgram(() => 1);
       }
       if (parsed.options.has('help')) {
         process.out(`${name} [OPTIONS...]\n\n${summary.en.charAt(0).toUpperCase()}${summary.en.slice(1)}.\n`);
-        return immediate(() => 0);
+        return syncProgram(() => 0);
       }
       noteIgnored(process, parsed.options, 'force');
       if (parsed.options.operands.length > 0) {
         process.err('Too many arguments.\n');
-        return immediate(() => 1);
+        return syncProgram(() => 1);
       }
       const action = POWER_ACTIONS.find((candidate) => parsed.options.has(candidate));
       return powerCommand(process, action ?? name);
@@ -103,15 +109,15 @@ function delayOf(process: Process, text: string): number | undefined {
   const clock = /^([01]?\d|2[0-3]):([0-5]\d)$/.exec(text);
   if (!clock) return undefined;
   const { ctx, host } = process;
-  const now = breakDown(epochMsOf(ctx.world, ctx.nowMs), timezoneOf(ctx.world, host));
+  const now = toWallTime(epochMsOf(ctx.world, ctx.nowMs), timezoneOf(ctx.world, host));
   const seconds = (time: { h: number; m: number; s: number }) => time.h * 3600 + time.m * 60 + time.s;
   const wanted = seconds({ h: Number(clock[1]), m: Number(clock[2]), s: 0 });
   const left = wanted - seconds({ h: now.hour, m: now.minute, s: now.second });
   return (left >= 0 ? left : left + 86_400) * 1000;
 }
 
-function* runShutdown(process: Process): Run {
-  const parsed = parseOptions(SHUTDOWN_OPTIONS, process.args, { missing: MISSING.shutdown });
+function* runShutdown(process: Process): ProgramRun {
+  const parsed = parseOptions(SHUTDOWN_OPTIONS, process.args, { missing: UNSIMULATED.shutdown });
   if (!parsed.ok) {
     process.err(`shutdown: ${parsed.message}\n`);
     return 1;
@@ -131,15 +137,15 @@ function* runShutdown(process: Process): Run {
   }
   const action = options.has('reboot') ? 'reboot' : options.has('halt') ? 'halt' : 'poweroff';
   if (delayMs === 0) return yield* powerCommand(process, action);
-  return yield* waitAndEnd(process, action, delayMs);
+  return yield* runScheduledShutdown(process, action, delayMs);
 }
 
 /** Blocks the terminal until the scheduled shutdown. Ctrl-C cancels it. */
-function* waitAndEnd(process: Process, action: PowerAction, delayMs: number): Run {
+function* runScheduledShutdown(process: Process, action: PowerAction, delayMs: number): ProgramRun {
   const { ctx, host } = process;
-  const at = breakDown(epochMsOf(ctx.world, ctx.nowMs + delayMs), timezoneOf(ctx.world, host));
+  const at = toWallTime(epochMsOf(ctx.world, ctx.nowMs + delayMs), timezoneOf(ctx.world, host));
   const noun = action === 'reboot' ? 'Reboot' : action === 'halt' ? 'Halt' : 'Shutdown';
-  process.err(`${noun} scheduled for ${stampText(at)}, use 'shutdown -c' to cancel.\n`);
+  process.err(`${noun} scheduled for ${systemdTimestamp(at)}, use 'shutdown -c' to cancel.\n`);
   yield { for: 'time', ms: delayMs };
   process.err(`The system will ${action === 'reboot' ? 'reboot' : 'power off'} now! (${clockText(at)})\n`);
   return yield* powerCommand(process, action);

@@ -1,5 +1,5 @@
 /** `service`: the legacy wrapper around a few `systemctl` commands. */
-import type { Program, Run } from '../../types.ts';
+import type { Program, ProgramRun } from '../../types.ts';
 import { wholeWords } from '../system/whole-words.ts';
 import { allUnits } from './unit-view.ts';
 
@@ -10,7 +10,7 @@ export const service: Program = {
   name: 'service',
   directory: '/usr/sbin',
   summary: { de: 'Dienste starten und anhalten (alte Form)', en: 'start and stop services (the old way)' },
-  *run(process): Run {
+  *run(process): ProgramRun {
     const [name, command] = process.args;
     if (name === '--status-all') {
       for (const view of allUnits(process.ctx.world, process.host)) {

@@ -13,16 +13,16 @@ function counted(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }
 
-function two(ms: number, big: number, bigNoun: string, small: number, smallNoun: string): string {
+function agoInTwoUnits(ms: number, big: number, bigNoun: string, small: number, smallNoun: string): string {
   const rest = Math.floor((ms % big) / small);
   return `${counted(Math.floor(ms / big), bigNoun)} ${counted(rest, smallNoun)} ago`;
 }
 
 /** `3min 4s ago`, `2h 5min ago`, `1 day 3h ago`: format_timestamp_relative of systemd. */
 export function agoText(ms: number): string {
-  if (ms >= YEAR) return two(ms, YEAR, 'year', MONTH, 'month');
-  if (ms >= MONTH) return two(ms, MONTH, 'month', DAY, 'day');
-  if (ms >= WEEK) return two(ms, WEEK, 'week', DAY, 'day');
+  if (ms >= YEAR) return agoInTwoUnits(ms, YEAR, 'year', MONTH, 'month');
+  if (ms >= MONTH) return agoInTwoUnits(ms, MONTH, 'month', DAY, 'day');
+  if (ms >= WEEK) return agoInTwoUnits(ms, WEEK, 'week', DAY, 'day');
   if (ms >= 2 * DAY) return `${counted(Math.floor(ms / DAY), 'day')} ago`;
   if (ms >= 25 * HOUR) return `1 day ${Math.floor((ms - DAY) / HOUR)}h ago`;
   if (ms >= 6 * HOUR) return `${Math.floor(ms / HOUR)}h ago`;

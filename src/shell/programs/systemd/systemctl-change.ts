@@ -16,9 +16,9 @@ import {
   stopUnit,
 } from '../../../simulator/os/units.ts';
 import { withIgnoredSettings } from '../../ignored-settings.ts';
-import type { Process, Resume, Run, ShellContext, Wait } from '../../types.ts';
+import type { Process, ProgramRun, Resume, ShellContext, Wait } from '../../types.ts';
 import { unitFacts } from './unit-facts.ts';
-import { createdWants, maskUnit, removedWants, unmaskUnit } from './unit-files.ts';
+import { maskUnit, symlinkCreatedMessage, symlinkRemovedMessage, unmaskUnit } from './unit-files.ts';
 import { findUnit, type UnitView, withSuffix } from './unit-view.ts';
 
 export type JobVerb =
@@ -33,8 +33,8 @@ export type JobVerb =
 const STOP_MS = 120;
 const RELOAD_MS = 60;
 /** Polling interval and timeout while waiting for a service to stop (`TimeoutStopSec` of the HA daemons). */
-const LOOK_MS = 1000;
-const PATIENCE_MS = 95_000;
+const POLL_MS = 1000;
+const STOP_TIMEOUT_MS = 95_000;
 /** Exit code for an unknown unit. */
 const NOT_FOUND = 5;
 
@@ -56,13 +56,13 @@ function resolveVerb(verb: JobVerb, view: UnitView): 'start' | 'stop' | 'restart
   return verb;
 }
 
-function refuseUnknown(process: Process, verb: JobVerb, id: string): number {
+function reportUnknownUnit(process: Process, verb: JobVerb, id: string): number {
   const state = verb === 'stop' || verb === 'reload' ? 'not loaded' : 'not found';
   process.err(`Failed to ${verb} ${id}: Unit ${id} ${state}.\n`);
   return NOT_FOUND;
 }
 
-function* reload(process: Process, view: UnitView): Run {
+function* reload(process: Process, view: UnitView): ProgramRun {
   if (!unitFacts(view.unit).canReload) {
     process.err(
       `Failed to reload ${view.id}: Job type reload is not applicable for unit ${view.id}.\nSee system logs and 'systemctl status ${view.id}' for details.\n`,
@@ -91,16 +91,16 @@ function* reload(process: Process, view: UnitView): Run {
 /** Waits until the service is ready to stop or systemd's timeout expires. */
 function* awaitEnd({ ctx, host }: Process, { unit, state }: UnitView): Generator<Wait, void, Resume> {
   if (state.active !== 'active') return;
-  const untilMs = ctx.nowMs + PATIENCE_MS;
+  const untilMs = ctx.nowMs + STOP_TIMEOUT_MS;
   while (!isReadyToStop(ctx, host, unit, 'nothing') && ctx.nowMs < untilMs)
-    yield { for: 'time', ms: LOOK_MS };
+    yield { for: 'time', ms: POLL_MS };
 }
 
 /** Runs one job on one unit and waits for it to finish. */
-function* runJob(process: Process, verb: JobVerb, name: string): Run {
+function* runJob(process: Process, verb: JobVerb, name: string): ProgramRun {
   const { ctx, host } = process;
   const view = findUnit(ctx.world, host, name);
-  if (!view) return refuseUnknown(process, verb, withSuffix(name));
+  if (!view) return reportUnknownUnit(process, verb, withSuffix(name));
   const action = resolveVerb(verb, view);
   if (action === 'nothing') return 0;
   if (action === 'reload') return yield* reload(process, view);
@@ -139,7 +139,7 @@ function* runJob(process: Process, verb: JobVerb, name: string): Run {
 }
 
 /** Runs a job on each unit. Returns the exit code of the last failure, or 0. */
-export function* runJobs(process: Process, verb: JobVerb, names: readonly string[]): Run {
+export function* runJobs(process: Process, verb: JobVerb, names: readonly string[]): ProgramRun {
   let exitCode = 0;
   for (const name of names) {
     const result = yield* runJob(process, verb, name);
@@ -156,7 +156,7 @@ function setEnabled(process: Process, view: UnitView, isOn: boolean): number {
     return 1;
   }
   if (view.state.enabled !== isOn) {
-    process.err(`${isOn ? createdWants(view.unit) : removedWants(view.unit)}\n`);
+    process.err(`${isOn ? symlinkCreatedMessage(view.unit) : symlinkRemovedMessage(view.unit)}\n`);
   }
   enableUnit(process.ctx, process.host, view.unit, isOn);
   return 0;
@@ -181,7 +181,7 @@ function changeFile(process: Process, verb: FileVerb, name: string): number {
 }
 
 /** `enable`, `disable`, `mask`, `unmask`, each with `--now`. */
-export function* changeFiles(
+export function* changeUnitFiles(
   process: Process,
   verb: FileVerb,
   names: readonly string[],

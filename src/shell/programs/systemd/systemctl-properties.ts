@@ -8,7 +8,7 @@ import { presetOf, unitPath } from './unit-files.ts';
 import { unitUsage } from './unit-usage.ts';
 import { findUnit, lastUnitEvent, type UnitView, withSuffix } from './unit-view.ts';
 
-const MISSING_PROPERTIES = `
+const UNSIMULATED_PROPERTIES = `
   {Active,CPU,Condition,Environment,Exec,Inactive,Kill,Limit,Memory,OOM,Require,Restart,Tasks,Timeout,Want}*
   After Before BindsTo Conflicts DropInPaths FragmentPath NRestarts PIDFile PartOf Type User Watchdog*`;
 
@@ -60,7 +60,7 @@ export function showProperties(
     const view = findUnit(process.ctx.world, process.host, name);
     const id = withSuffix(name);
     for (const property of view ? selected.filter((each) => !(each in propertiesOf(process, view))) : [])
-      rejectIfListed(MISSING_PROPERTIES, property);
+      rejectIfListed(UNSIMULATED_PROPERTIES, property);
     const properties: Readonly<Record<string, string>> = view
       ? propertiesOf(process, view)
       : {

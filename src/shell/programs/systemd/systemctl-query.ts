@@ -1,7 +1,7 @@
 /** `systemctl status`, `is-active`, `is-failed`, `is-enabled` and the state of the whole system. */
 
 import { journalOf } from '../../../simulator/journal.ts';
-import { stampText, wallTime } from '../../../simulator/os/wall-clock.ts';
+import { systemdTimestamp, wallTime } from '../../../simulator/os/wall-clock.ts';
 import type { Process } from '../../types.ts';
 import { formatEntry } from './journal-text.ts';
 import { agoText } from './span.ts';
@@ -38,7 +38,7 @@ function systemBlock(process: Process): string {
   const os = ctx.world.os[host];
   const failed = allUnits(ctx.world, host).filter((view) => view.state.active === 'failed').length;
   const since = os?.upSinceMs ?? 0;
-  const when = `${stampText(wallTime(ctx.world, host, since))}; ${agoText(ctx.nowMs - since)}`;
+  const when = `${systemdTimestamp(wallTime(ctx.world, host, since))}; ${agoText(ctx.nowMs - since)}`;
   return (
     `● ${os?.hostname ?? host}\n    State: ${systemState(process)}\n    Units: ${Object.keys(os?.units ?? {}).length} loaded (incl. loaded aliases)\n` +
     `     Jobs: 0 queued\n   Failed: ${failed} units\n    Since: ${when}\n  systemd: 257.9-1~deb13u1\n`
@@ -46,7 +46,7 @@ function systemBlock(process: Process): string {
 }
 
 /** `systemctl status [UNIT…]`. Returns 0 if all units are active, 3 if one is not and 4 if one does not exist. */
-export function statusOf(process: Process, names: readonly string[], lines: number): number {
+export function runStatus(process: Process, names: readonly string[], lines: number): number {
   if (names.length === 0) {
     process.out(systemBlock(process));
     return 0;
@@ -69,7 +69,7 @@ export function statusOf(process: Process, names: readonly string[], lines: numb
 }
 
 /** `systemctl is-active`. Returns 0 if at least one unit is active. */
-export function isActive(process: Process, names: readonly string[], isQuiet: boolean): number {
+export function runIsActive(process: Process, names: readonly string[], isQuiet: boolean): number {
   const views = names.map((name) => findUnit(process.ctx.world, process.host, name));
   for (const view of views) {
     if (!isQuiet) process.out(`${view?.state.active ?? 'inactive'}\n`);
@@ -79,7 +79,7 @@ export function isActive(process: Process, names: readonly string[], isQuiet: bo
 }
 
 /** `systemctl is-failed`. Returns 0 if at least one unit has failed. Without names, checks the whole system. */
-export function isFailed(process: Process, names: readonly string[], isQuiet: boolean): number {
+export function runIsFailed(process: Process, names: readonly string[], isQuiet: boolean): number {
   if (names.length === 0) {
     const state = systemState(process);
     if (!isQuiet) process.out(`${state}\n`);
@@ -95,7 +95,7 @@ export function isFailed(process: Process, names: readonly string[], isQuiet: bo
 }
 
 /** `systemctl is-enabled`. Returns 0 if all units are enabled and 4 if one does not exist. */
-export function isEnabled(process: Process, names: readonly string[], isQuiet: boolean): number {
+export function runIsEnabled(process: Process, names: readonly string[], isQuiet: boolean): number {
   let exitCode = 0;
   for (const name of names) {
     const file = findUnit(process.ctx.world, process.host, name)?.file;
@@ -116,7 +116,7 @@ function systemState(process: Process): string {
   return hasFailed ? 'degraded' : 'running';
 }
 
-export function isSystemRunning(process: Process): number {
+export function runIsSystemRunning(process: Process): number {
   const state = systemState(process);
   process.out(`${state}\n`);
   return state === 'running' ? 0 : 1;

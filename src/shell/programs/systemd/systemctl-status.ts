@@ -2,7 +2,7 @@
 
 import { exitCodeName, signalName } from '../../../simulator/os/exit-status.ts';
 import { isVersionAtLeast } from '../../../simulator/os/version-order.ts';
-import { stampText, wallTime } from '../../../simulator/os/wall-clock.ts';
+import { systemdTimestamp, wallTime } from '../../../simulator/os/wall-clock.ts';
 import type { Process } from '../../types.ts';
 import { workerPids } from '../processes/process-table.ts';
 import { agoText, spanText } from './span.ts';
@@ -29,7 +29,7 @@ export function statusDot(view: UnitView): string {
 
 function moment(process: Process, atMs: number): string {
   const { ctx, host } = process;
-  return `${stampText(wallTime(ctx.world, host, atMs))}; ${agoText(ctx.nowMs - atMs)}`;
+  return `${systemdTimestamp(wallTime(ctx.world, host, atMs))}; ${agoText(ctx.nowMs - atMs)}`;
 }
 
 /** Does this host have systemd of this version, or a newer one? */

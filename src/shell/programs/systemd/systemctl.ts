@@ -1,16 +1,23 @@
 /** `systemctl`: option parsing and dispatch of its verbs. */
 
 import { rejectIfListed } from '../../not-simulated.ts';
-import type { Process, Program, Run } from '../../types.ts';
+import type { Process, Program, ProgramRun } from '../../types.ts';
 import { noteIgnored, type Options, parseOptions } from '../options.ts';
-import { MISSING } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/missing-options.ts';
 import { wholeWords } from '../system/whole-words.ts';
-import { rejectMissingUnits } from './missing-units.ts';
+import { rejectUnsimulatedUnits } from './missing-units.ts';
 import { powerCommand } from './power.ts';
-import { changeFiles, runJobs, sendSignal } from './systemctl-change.ts';
+import { changeUnitFiles, runJobs, sendSignal } from './systemctl-change.ts';
 import { type ListFilter, listUnitFiles, listUnits } from './systemctl-list.ts';
 import { catUnits, showProperties } from './systemctl-properties.ts';
-import { isActive, isEnabled, isFailed, isSystemRunning, resetFailed, statusOf } from './systemctl-query.ts';
+import {
+  resetFailed,
+  runIsActive,
+  runIsEnabled,
+  runIsFailed,
+  runIsSystemRunning,
+  runStatus,
+} from './systemctl-query.ts';
 import { type ChangeVerb, changeVerbs, operandsNeeded, powerVerbs } from './systemctl-verbs.ts';
 import { allUnits } from './unit-view.ts';
 
@@ -90,15 +97,15 @@ function query(
     case 'list-unit-files':
       return listUnitFiles(process, filterOf(options, names));
     case 'status':
-      return statusOf(process, names, Number(options.value('lines') ?? '10'));
+      return runStatus(process, names, Number(options.value('lines') ?? '10'));
     case 'is-active':
-      return isActive(process, names, isQuiet);
+      return runIsActive(process, names, isQuiet);
     case 'is-failed':
-      return isFailed(process, names, isQuiet);
+      return runIsFailed(process, names, isQuiet);
     case 'is-enabled':
-      return isEnabled(process, names, isQuiet);
+      return runIsEnabled(process, names, isQuiet);
     case 'is-system-running':
-      return isSystemRunning(process);
+      return runIsSystemRunning(process);
     case 'reset-failed':
       return resetFailed(process, names);
     case 'show':
@@ -118,21 +125,21 @@ function query(
   }
 }
 
-function* change(process: Process, options: Options, verb: ChangeVerb, names: readonly string[]): Run {
+function* change(process: Process, options: Options, verb: ChangeVerb, names: readonly string[]): ProgramRun {
   switch (verb) {
     case 'enable':
     case 'disable':
     case 'reenable':
     case 'mask':
     case 'unmask':
-      return yield* changeFiles(process, verb, names, options.has('now'));
+      return yield* changeUnitFiles(process, verb, names, options.has('now'));
     default:
       return yield* runJobs(process, verb, names);
   }
 }
 
-function* runSystemctl(process: Process): Run {
-  const parsed = parseOptions(OPTIONS, process.args, { missing: MISSING.systemctl });
+function* runSystemctl(process: Process): ProgramRun {
+  const parsed = parseOptions(OPTIONS, process.args, { missing: UNSIMULATED.systemctl });
   if (!parsed.ok) {
     process.err(`systemctl: ${parsed.message}\n`);
     return 1;
@@ -151,7 +158,7 @@ function* runSystemctl(process: Process): Run {
     process.err('Too few arguments.\n');
     return 1;
   }
-  rejectMissingUnits(process, names);
+  rejectUnsimulatedUnits(process, names);
   noteIgnored(process, options, 'force no-block output');
   const power = powerVerbs[verb];
   if (power) return yield* powerCommand(process, power);
@@ -159,7 +166,7 @@ function* runSystemctl(process: Process): Run {
   if (changing) return yield* change(process, options, changing, names);
   const exitCode = query(process, options, verb, names);
   if (exitCode !== undefined) return exitCode;
-  rejectIfListed(MISSING.systemctl, verb);
+  rejectIfListed(UNSIMULATED.systemctl, verb);
   process.err(`Unknown command verb '${verb}'.\n`);
   return 1;
 }

@@ -1,19 +1,19 @@
 /** `timedatectl`: clock, time zone and synchronisation of a host. */
 
 import {
-  breakDown,
   epochMsOf,
   isTimezone,
   offsetText,
-  stampText,
+  systemdTimestamp,
   timezoneOf,
+  toWallTime,
   wallTime,
 } from '../../../simulator/os/wall-clock.ts';
 import { linkFile, removeFile, writeFile } from '../../files.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process, Program } from '../../types.ts';
 import { parseOptions } from '../options.ts';
-import { MISSING } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/missing-options.ts';
 
 const OPTIONS = [
   { name: 'no-pager', long: 'no-pager' },
@@ -42,12 +42,12 @@ function isSynchronised(process: Process): boolean {
 function status(process: Process): number {
   const { ctx, host } = process;
   const local = wallTime(ctx.world, host, ctx.nowMs);
-  const universal = breakDown(epochMsOf(ctx.world, ctx.nowMs), 'UTC');
+  const universal = toWallTime(epochMsOf(ctx.world, ctx.nowMs), 'UTC');
   const isSynced = isSynchronised(process);
   const rows = [
-    ['Local time', stampText(local)],
-    ['Universal time', stampText(universal)],
-    ['RTC time', stampText(universal).replace(/ UTC$/, '')],
+    ['Local time', systemdTimestamp(local)],
+    ['Universal time', systemdTimestamp(universal)],
+    ['RTC time', systemdTimestamp(universal).replace(/ UTC$/, '')],
     ['Time zone', `${timezoneOf(ctx.world, host)} (${local.zone}, ${offsetText(local.offsetMinutes)})`],
     ['System clock synchronized', isSynced ? 'yes' : 'no'],
     ['NTP service', isSynced ? 'active' : 'inactive'],
@@ -66,7 +66,7 @@ function show(process: Process, property: string | undefined, isValueOnly: boole
     CanNTP: 'yes',
     NTP: yesNo,
     NTPSynchronized: yesNo,
-    TimeUSec: stampText(wallTime(ctx.world, host, ctx.nowMs)),
+    TimeUSec: systemdTimestamp(wallTime(ctx.world, host, ctx.nowMs)),
   };
   for (const [name, value] of Object.entries(properties)) {
     if (property !== undefined && !property.split(',').includes(name)) continue;
@@ -102,7 +102,7 @@ export const timedatectl: Program = {
   name: 'timedatectl',
   summary: { de: 'Uhr, Zeitzone und Zeitabgleich', en: 'clock, time zone and synchronisation' },
   *run(process) {
-    const parsed = parseOptions(OPTIONS, process.args, { missing: MISSING.timedatectl });
+    const parsed = parseOptions(OPTIONS, process.args, { missing: UNSIMULATED.timedatectl });
     if (!parsed.ok) {
       process.err(`timedatectl: ${parsed.message}\n`);
       return 1;
@@ -126,7 +126,7 @@ export const timedatectl: Program = {
       return 0;
     }
     if (verb === 'set-ntp') return yield* setSynchronisation(process, rest[0]);
-    rejectIfListed(MISSING.timedatectl, verb);
+    rejectIfListed(UNSIMULATED.timedatectl, verb);
     process.err(`Unknown command verb '${verb}'.\n`);
     return 1;
   },

@@ -17,11 +17,11 @@ export function unitPath(unit: string): string {
 }
 
 /** The "Created symlink" message printed when a unit is enabled. */
-export function createdWants(unit: string): string {
+export function symlinkCreatedMessage(unit: string): string {
   return `Created symlink '${WANTS}/${unit}.service' → '${unitPath(unit)}'.`;
 }
 
-export function removedWants(unit: string): string {
+export function symlinkRemovedMessage(unit: string): string {
   return `Removed '${WANTS}/${unit}.service'.`;
 }
 

@@ -46,7 +46,7 @@ const WORK: Readonly<Record<string, Work>> = {
 const counted = new WeakMap<object, Map<string, number>>();
 
 /** Counts the events that have caused work for this unit since it started. */
-function piecesOfWork(world: World, host: string, state: UnitState, work: Work): number {
+function countWorkEvents(world: World, host: string, state: UnitState, work: Work): number {
   const key = `${host} ${state.name} ${state.sinceMs}`;
   let count = 0;
   for (let at = world.events.length - 1; at >= 0; at--) {
@@ -74,7 +74,7 @@ function heldBytes(world: World, host: string, unit: string): number {
 export function unitUsage(world: World, host: string, state: UnitState): UnitUsage {
   const facts = unitFacts(state.name);
   const work = WORK[state.name];
-  const pieces = work === undefined ? 0 : piecesOfWork(world, host, state, work);
+  const pieces = work === undefined ? 0 : countWorkEvents(world, host, state, work);
   const ranMs = world.kernel.nowMs - state.sinceMs;
   const cpuMs = facts.startCpuMs + (facts.cpuMsPerHour * ranMs) / HOUR_MS + pieces * (work?.cpuMs ?? 0);
   const base = facts.memoryMiB * MIB;

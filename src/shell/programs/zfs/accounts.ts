@@ -2,7 +2,7 @@
 import type { OwnerProperty } from '../../../simulator/zfs/dataset-properties.ts';
 import type { Process } from '../../types.ts';
 
-export type AccountPlace = Pick<Process, 'ctx' | 'host'>;
+export type AccountContext = Pick<Process, 'ctx' | 'host'>;
 
 interface Account {
   readonly name: string;
@@ -10,7 +10,7 @@ interface Account {
 }
 
 /** The accounts in /etc/passwd. Each group has the same name and id as its user. */
-function accounts({ ctx, host }: AccountPlace): readonly Account[] {
+function accounts({ ctx, host }: AccountContext): readonly Account[] {
   const text = ctx.world.os[host]?.files['/etc/passwd']?.content ?? '';
   return text.split('\n').flatMap((line) => {
     const [name = '', , id] = line.split(':');
@@ -19,22 +19,22 @@ function accounts({ ctx, host }: AccountPlace): readonly Account[] {
 }
 
 /** The numeric id of a user or group, or `name` itself if it is unknown. */
-export function accountId(place: AccountPlace, name: string): string {
-  return accounts(place).find((account) => account.name === name)?.id ?? name;
+export function accountId(context: AccountContext, name: string): string {
+  return accounts(context).find((account) => account.name === name)?.id ?? name;
 }
 
 /** The name of a user or group by its number; undefined when there is none. */
-export function accountName(place: AccountPlace, id: string): string | undefined {
-  return accounts(place).find((account) => account.id === id)?.name;
+export function accountName(context: AccountContext, id: string): string | undefined {
+  return accounts(context).find((account) => account.id === id)?.name;
 }
 
 /** Resolves an owner given by name or id. An unassigned id is accepted, but an unknown name returns undefined. */
 export function ownerName(
-  place: AccountPlace,
+  context: AccountContext,
   { kind, owner }: Pick<OwnerProperty, 'kind' | 'owner'>,
 ): string | undefined {
   const isNumber = /^\d+$/.test(owner);
   if (kind === 'project') return isNumber ? owner : undefined;
-  const account = accounts(place).find(({ name, id }) => owner === (isNumber ? id : name));
+  const account = accounts(context).find(({ name, id }) => owner === (isNumber ? id : name));
   return account?.name ?? (isNumber ? owner : undefined);
 }

@@ -1,5 +1,5 @@
 /** Parses the arguments of `zfs allow` and `unallow` (`parse_allow_args()`). */
-import type { Call, Given } from '../openzfs/call.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
 import { permissionHelp } from './permissions.ts';
 
 const USAGE_EXIT = 2;
@@ -13,40 +13,42 @@ export interface AllowRequest {
   readonly permissions: string | undefined;
 }
 
-function explain(call: Call, isRemoving: boolean, problem: string): never {
+function failWithHelp(call: Invocation, isRemoving: boolean, problem: string): never {
   call.process.err(`${permissionHelp(call.subcommand.synopsis, isRemoving)}\nzfs: error: ${problem}\n`);
   return call.end(USAGE_EXIT);
 }
 
-const count = (given: Given, letters: string) => [...letters].filter((letter) => given.has(letter)).length;
+const count = (given: ParsedArgs, letters: string) =>
+  [...letters].filter((letter) => given.has(letter)).length;
 
-function helpItself(call: Call, given: Given, isRemoving: boolean): never {
+function printHelp(call: Invocation, given: ParsedArgs, isRemoving: boolean): never {
   if (given.operands.length > 0 || count(given, 'csugeldr') > 0) call.usage();
   call.out(permissionHelp(call.subcommand.synopsis, isRemoving));
   return call.end(0);
 }
 
 /** Parses the last operands: the permissions, which are optional for `unallow`, and the dataset. */
-function lastWords(
-  call: Call,
+function trailingOperands(
+  call: Invocation,
   isRemoving: boolean,
   words: readonly string[],
   expected: number,
 ): Pick<AllowRequest, 'permissions' | 'dataset'> {
   const dataset = words.at(-1) ?? '';
   if (isRemoving && words.length === expected - 1) return { permissions: undefined, dataset };
-  if (words.length !== expected) explain(call, isRemoving, 'wrong number of parameters');
+  if (words.length !== expected) failWithHelp(call, isRemoving, 'wrong number of parameters');
   return { permissions: words.at(-2), dataset };
 }
 
 /** Parses the request. Ends the command if the arguments are invalid. */
-export function allowRequest(call: Call, given: Given, isRemoving: boolean): AllowRequest {
+export function parseAllowRequest(call: Invocation, given: ParsedArgs, isRemoving: boolean): AllowRequest {
   const { operands } = given;
-  const refuse = (problem: string) => explain(call, isRemoving, problem);
-  const last = (words: readonly string[], expected: number) => lastWords(call, isRemoving, words, expected);
+  const refuse = (problem: string) => failWithHelp(call, isRemoving, problem);
+  const last = (words: readonly string[], expected: number) =>
+    trailingOperands(call, isRemoving, words, expected);
   const [first = ''] = operands;
   if (count(given, 'uge') > 1) refuse('-u, -g, and -e are mutually exclusive');
-  if (given.has('h')) helpItself(call, given, isRemoving);
+  if (given.has('h')) printHelp(call, given, isRemoving);
   if (given.has('s')) {
     if (count(given, 'csuge') > 1) refuse('invalid options combined with -s');
     const words = last(operands, 3);

@@ -1,11 +1,11 @@
 /** Formats the delegated permissions that `zfs allow` prints (`print_fs_perms()`). */
 import type { Granted } from '../../../simulator/zfs/dataset/delegation.ts';
-import type { Who } from '../../../simulator/zfs/dataset/delegation-keys.ts';
+import type { Grantee } from '../../../simulator/zfs/dataset/delegation-keys.ts';
 
 const WIDTH = 70;
 
 /** One section, with a row of permissions for each grantee. */
-function section(title: string, granted: readonly Granted[], nameOf: (who: Who) => string): string {
+function section(title: string, granted: readonly Granted[], nameOf: (who: Grantee) => string): string {
   if (granted.length === 0) return '';
   const rows = [...Map.groupBy(granted, ({ who }) => nameOf(who))].map(([name, own]) => {
     const permissions = own.map(({ permission }) => permission).join(',');
@@ -23,9 +23,9 @@ export function permissionsText(
   granted: readonly Granted[],
   accountName: (id: string) => string | undefined,
 ): string {
-  const ofKind = (kind: Who['kind']) => granted.filter(({ who }) => who.kind === kind);
+  const ofKind = (kind: Grantee['kind']) => granted.filter(({ who }) => who.kind === kind);
   const people = granted.filter(({ who }) => !['set', 'create'].includes(who.kind));
-  const nameOf = ({ kind, name }: Who) =>
+  const nameOf = ({ kind, name }: Grantee) =>
     kind === 'everyone' ? kind : `${kind} ${accountName(name) ?? `(unknown: ${name})`}`;
   const reaching = (isLocal: boolean, isDescendent: boolean) =>
     people.filter((one) => one.isLocal === isLocal && one.isDescendent === isDescendent);

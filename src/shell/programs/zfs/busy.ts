@@ -4,17 +4,17 @@ import { guestConfig } from '../../../simulator/guests/config.ts';
 import { attachedDisks } from '../../../simulator/guests/disks.ts';
 import { datasetOf } from '../../../simulator/storage/volumes.ts';
 import { isBelow } from '../../../simulator/zfs/dataset/mounts.ts';
-import type { Place } from '../../files.ts';
+import type { PathContext } from '../../files.ts';
 import { type Frame, framesOf } from '../../frames.ts';
-import type { Call } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/call.ts';
 
-type Seat = Pick<Place, 'host' | 'container' | 'cwd'>;
+type WorkingDirectory = Pick<PathContext, 'host' | 'container' | 'cwd'>;
 
 /**
  * The working directory that a stack frame holds: a program's, a subshell's, or that of the shell suspended by a
  * login.
  */
-function seatOf(frame: Frame): readonly Seat[] {
+function workingDirectoriesOf(frame: Frame): readonly WorkingDirectory[] {
   switch (frame.kind) {
     case 'program':
       return [frame];
@@ -32,18 +32,22 @@ function seatOf(frame: Frame): readonly Seat[] {
  * Returns a predicate: does any shell or program on this host, including background jobs, have its working directory
  * under a mount point?
  */
-export function busyIn({ ctx, host }: Call): (mountpoint: string) => boolean {
-  const { sessions, strands } = ctx.world.shell;
-  const seats: readonly Seat[] = [
+export function busyMountCheck({ ctx, host }: Invocation): (mountpoint: string) => boolean {
+  const { sessions, coroutines } = ctx.world.shell;
+  const locations: readonly WorkingDirectory[] = [
     ...Object.values(sessions).filter(({ mode }) => mode !== 'closed'),
-    ...strands.flatMap(({ root, unkept }) => [...framesOf(root ?? unkept ?? null)].flatMap(seatOf)),
+    ...coroutines.flatMap(({ root, unkept }) =>
+      [...framesOf(root ?? unkept ?? null)].flatMap(workingDirectoriesOf),
+    ),
   ];
-  const directories = seats.filter((seat) => seat.host === host && !seat.container).map(({ cwd }) => cwd);
+  const directories = locations
+    .filter((location) => location.host === host && !location.container)
+    .map(({ cwd }) => cwd);
   return (mountpoint) => directories.some((directory) => isBelow(directory, mountpoint));
 }
 
 /** The datasets that running guests of this host hold open. */
-export function openDatasets({ ctx: { world }, host }: Call): readonly string[] {
+export function datasetsUsedByGuests({ ctx: { world }, host }: Invocation): readonly string[] {
   return Object.values(world.guests.running[host] ?? {})
     .flatMap(({ type, vmid }) => attachedDisks(guestConfig(world, host, type, vmid) ?? {}))
     .map(({ volume }) => datasetOf(world, host, volume));

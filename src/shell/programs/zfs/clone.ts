@@ -3,16 +3,16 @@ import { cloneSnapshot, renameDataset, renameSnapshot } from '../../../simulator
 import { createDataset } from '../../../simulator/zfs/dataset/create.ts';
 import { promoteClone } from '../../../simulator/zfs/dataset/promote.ts';
 import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
-import { immediate } from '../../immediate.ts';
-import type { Call } from '../openzfs/call.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
-import { missingParents, poolForNew } from './new-name.ts';
-import { DATASETS, LIVE, openNamed } from './open-dataset.ts';
+import { missingParents, poolForNewDataset } from './new-name.ts';
+import { DATASETS, FILESYSTEM_OR_VOLUME, openNamed } from './open-dataset.ts';
 import { type Assignments, addAssignment } from './property-arguments.ts';
 import { storedValues } from './stored-values.ts';
 
-function sourceAndTarget(call: Call, operands: readonly string[]): readonly [string, string] {
+function sourceAndTarget(call: Invocation, operands: readonly string[]): readonly [string, string] {
   const [source, target, ...more] = operands;
   if (source === undefined) call.usage('missing source dataset argument');
   if (target === undefined) call.usage('missing target dataset argument');
@@ -20,13 +20,13 @@ function sourceAndTarget(call: Call, operands: readonly string[]): readonly [str
   return [source, target];
 }
 
-function makeParents(call: Call, name: string, isWanted: boolean): void {
-  const pool = poolForNew(call, name);
+function makeParents(call: Invocation, name: string, isWanted: boolean): void {
+  const pool = poolForNewDataset(call, name);
   const parents = isWanted ? missingParents(pool, name) : [];
   for (const parent of parents) createDataset(call.ctx, call.host, pool, { name: parent, properties: {} });
 }
 
-function clone(call: Call): number {
+function clone(call: Invocation): number {
   const props: Assignments = new Map();
   const given = call.options({
     o: (value) => {
@@ -35,7 +35,7 @@ function clone(call: Call): number {
   });
   const [source, target] = sourceAndTarget(call, given.operands);
   const { dataset } = openNamed(call, source, ['snapshot']);
-  const pool = poolForNew(call, target);
+  const pool = poolForNewDataset(call, target);
   const what = `cannot create '${target}'`;
   const values = storedValues(call, props, { type: dataset.type, isCreating: true }, what);
   makeParents(call, target, given.has('p'));
@@ -50,15 +50,15 @@ export const cloneCommand: Subcommand = {
   synopsis: ['clone [-pu] [-o property=value] ... <snapshot> <filesystem|volume>'],
   options: { short: 'o:pu' },
   operands: ['snapshot', 'dataset'],
-  run: (call) => immediate(() => clone(call)),
+  run: (call) => syncProgram(() => clone(call)),
 };
 
-function promote(call: Call): number {
+function promote(call: Invocation): number {
   const [first, ...more] = call.args;
   if (first?.startsWith('-') === true) call.usage(`invalid option '${first.charAt(1) || '\0'}'`);
   if (first === undefined) call.usage('missing clone filesystem argument');
   if (more.length > 0) call.usage('too many arguments');
-  const { pool } = openNamed(call, first, LIVE);
+  const { pool } = openNamed(call, first, FILESYSTEM_OR_VOLUME);
   const result = promoteClone(call.ctx, call.host, pool, first);
   if (!result.ok) call.fail(`cannot promote '${first}': ${refusalText(result.refusal)}`);
   logHistory(call, pool);
@@ -70,10 +70,10 @@ export const promoteCommand: Subcommand = {
   synopsis: ['promote <clone-filesystem>'],
   options: { short: '' },
   operands: ['dataset'],
-  run: (call) => immediate(() => promote(call)),
+  run: (call) => syncProgram(() => promote(call)),
 };
 
-function rename(call: Call): number {
+function rename(call: Invocation): number {
   const given = call.options();
   const [source, target] = sourceAndTarget(call, given.operands);
   if (given.has('r') && given.has('p')) call.usage('-p and -r options are mutually exclusive');
@@ -84,10 +84,10 @@ function rename(call: Call): number {
   const { pool, type } = openNamed(
     call,
     source,
-    given.has('u') ? ['filesystem'] : given.has('p') ? LIVE : DATASETS,
+    given.has('u') ? ['filesystem'] : given.has('p') ? FILESYSTEM_OR_VOLUME : DATASETS,
   );
   if (type === 'snapshot') return renameOneSnapshot(call, source, target);
-  poolForNew(call, target);
+  poolForNewDataset(call, target);
   makeParents(call, target, given.has('p'));
   const result = renameDataset(call.ctx, call.host, pool, source, target, given.has('u'));
   if (!result.ok) {
@@ -103,7 +103,7 @@ function rename(call: Call): number {
   return 0;
 }
 
-function renameOneSnapshot(call: Call, source: string, target: string): number {
+function renameOneSnapshot(call: Invocation, source: string, target: string): number {
   const { pool } = openNamed(call, source, ['snapshot']);
   const [dataset] = source.split('@');
   const full = target.startsWith('@')
@@ -130,5 +130,5 @@ export const renameCommand: Subcommand = {
   ],
   options: { short: 'pruf' },
   operands: ['dataset'],
-  run: (call) => immediate(() => rename(call)),
+  run: (call) => syncProgram(() => rename(call)),
 };

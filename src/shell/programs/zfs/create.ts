@@ -7,23 +7,23 @@ import { volumeSizeRefusal } from '../../../simulator/zfs/dataset/set.ts';
 import { readSize } from '../../../simulator/zfs/size-words.ts';
 import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
 import { sizeProblem } from '../../../simulator/zfs/texts/size-check.ts';
-import type { Run } from '../../types.ts';
-import type { Call, Given } from '../openzfs/call.ts';
+import type { ProgramRun } from '../../types.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
 import { openPool } from '../openzfs/open-pool.ts';
 import { askForEncryption } from './new-encryption.ts';
-import { missingParents, poolForNew } from './new-name.ts';
+import { missingParents, poolForNewDataset } from './new-name.ts';
 import { type Assignments, addAssignment } from './property-arguments.ts';
 import { storedValues } from './stored-values.ts';
 
-function takeSize(call: Call, props: Assignments, property: string, what: string, value: string): void {
+function takeSize(call: Invocation, props: Assignments, property: string, what: string, value: string): void {
   const problem = sizeProblem(value);
   if (problem !== undefined) call.fail(`bad ${what} size '${value}': ${problem}`);
   props.set(property, value);
 }
 
-function* create(call: Call): Run {
+function* create(call: Invocation): ProgramRun {
   const props: Assignments = new Map();
   const given = call.options(
     {
@@ -50,13 +50,13 @@ function* create(call: Call): Run {
 }
 
 /** Volume blocks below this size waste space on most pools. */
-const USUAL_BLOCK = 16384;
+const DEFAULT_BLOCK_BYTES = 16384;
 
-function warnOfSmallBlocks(call: Call, blockBytes: number): void {
-  if (blockBytes >= USUAL_BLOCK) return;
+function warnOfSmallBlocks(call: Invocation, blockBytes: number): void {
+  if (blockBytes >= DEFAULT_BLOCK_BYTES) return;
   call.err(
-    `Warning: volblocksize (${blockBytes}) is less than the default minimum block size (${USUAL_BLOCK}).\n` +
-      `To reduce wasted space a volblocksize of ${USUAL_BLOCK} is recommended.`,
+    `Warning: volblocksize (${blockBytes}) is less than the default minimum block size (${DEFAULT_BLOCK_BYTES}).\n` +
+      `To reduce wasted space a volblocksize of ${DEFAULT_BLOCK_BYTES} is recommended.`,
   );
 }
 
@@ -67,16 +67,16 @@ function volumeBytes(props: Assignments, blockBytes: number): number {
 }
 
 function* make(
-  call: Call,
-  given: Given,
+  call: Invocation,
+  given: ParsedArgs,
   name: string,
   type: 'filesystem' | 'volume',
   props: Assignments,
-): Run {
-  const pool = poolForNew(call, name);
+): ProgramRun {
+  const pool = poolForNewDataset(call, name);
   const what = `cannot create '${name}'`;
   const values = storedValues(call, props, { type, isCreating: true }, what);
-  const blockBytes = Number(values.volblocksize ?? USUAL_BLOCK);
+  const blockBytes = Number(values.volblocksize ?? DEFAULT_BLOCK_BYTES);
   const bytes = type === 'volume' ? volumeBytes(props, blockBytes) : undefined;
   if (bytes !== undefined) {
     const wrong = volumeSizeRefusal(bytes, blockBytes);
@@ -115,7 +115,7 @@ export const createCommand: Subcommand = {
     'create [-Pnpuv] [-o property=value] ... <filesystem>',
     'create [-Pnpsv] [-b blocksize] [-o property=value] ... -V <size> <volume>',
   ],
-  options: { short: 'PV:b:nso:puv', tellsMissing: true },
+  options: { short: 'PV:b:nso:puv', reportsMissingValue: true },
   operands: ['dataset'],
   run: create,
 };

@@ -1,16 +1,16 @@
 /** Datasets in the JSON output of `zfs list` and `zfs get`. */
-import { datasetNameOf, type Named } from '../../../simulator/zfs/views/named.ts';
+import { type DatasetHandle, datasetNameOf } from '../../../simulator/zfs/views/named.ts';
 import type { Json } from '../openzfs/json.ts';
 import { jsonNumber } from '../openzfs/property-json.ts';
 
-function createTxg(named: Named): number {
+function createTxg(named: DatasetHandle): number {
   if (named.type === 'snapshot') return named.snapshot.createTxg;
   return named.type === 'bookmark' ? named.bookmark.createTxg : named.dataset.createTxg;
 }
 
 /** The JSON object for a dataset, snapshot or bookmark with the given properties. */
 export function jsonDataset(
-  named: Named,
+  named: DatasetHandle,
   properties: readonly (readonly [string, Json])[],
   asNumber: boolean,
 ): Json {

@@ -2,8 +2,8 @@
 import type { NamedType } from '../../../simulator/zfs/names.ts';
 import { importedPools } from '../../../simulator/zfs/pool-state.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import type { Named } from '../../../simulator/zfs/views/named.ts';
-import type { Call } from '../openzfs/call.ts';
+import type { DatasetHandle } from '../../../simulator/zfs/views/named.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import { findNamed } from './open-dataset.ts';
 
 export interface Walk {
@@ -16,7 +16,7 @@ export interface Walk {
 }
 
 /** Sorts names like strcmp(), with each dataset before its snapshots and snapshots by creation order. */
-export function compareNamed(a: Named, b: Named): number {
+export function compareNamed(a: DatasetHandle, b: DatasetHandle): number {
   const [left = '', right = ''] = [a.name.split('@', 1)[0], b.name.split('@', 1)[0]];
   if (left !== right) return left < right ? -1 : 1;
   if (a.type !== 'snapshot') return b.type === 'snapshot' ? -1 : 0;
@@ -34,7 +34,7 @@ function showsSnapshots(walk: Walk, pool: Pool): boolean {
   return walk.asksPoolForSnapshots !== true || pool.properties.listsnapshots === 'on';
 }
 
-function snapshotsOf({ pool, name, dataset }: Named): readonly Named[] {
+function snapshotsOf({ pool, name, dataset }: DatasetHandle): readonly DatasetHandle[] {
   return dataset.snapshots.map((snapshot) => ({
     name: `${name}@${snapshot.name}`,
     pool,
@@ -44,7 +44,7 @@ function snapshotsOf({ pool, name, dataset }: Named): readonly Named[] {
   }));
 }
 
-function bookmarksOf({ pool, name, dataset }: Named): readonly Named[] {
+function bookmarksOf({ pool, name, dataset }: DatasetHandle): readonly DatasetHandle[] {
   return dataset.bookmarks.map((bookmark) => ({
     name: `${name}#${bookmark.name}`,
     pool,
@@ -54,7 +54,7 @@ function bookmarksOf({ pool, name, dataset }: Named): readonly Named[] {
   }));
 }
 
-function* visit(walk: Walk, named: Named, depth: number): Generator<Named> {
+function* visit(walk: Walk, named: DatasetHandle, depth: number): Generator<DatasetHandle> {
   if (walk.types.includes(named.type)) yield named;
   const goesOn = walk.isRecursive && (walk.depth === undefined || depth < walk.depth);
   if (!goesOn || named.type === 'snapshot' || named.type === 'bookmark') return;
@@ -67,7 +67,7 @@ function* visit(walk: Walk, named: Named, depth: number): Generator<Named> {
   if (walk.types.includes('bookmark')) yield* bookmarksOf(named);
 }
 
-function roots({ ctx, host }: Call): readonly Named[] {
+function roots({ ctx, host }: Invocation): readonly DatasetHandle[] {
   return importedPools(ctx.world, host).flatMap((pool) => {
     const dataset = pool.content.datasets[pool.name];
     return dataset ? [{ name: pool.name, pool, dataset, type: dataset.type }] : [];
@@ -85,10 +85,10 @@ function namedTypes({ types, isRecursive }: Walk): readonly NamedType[] {
 
 /** Returns all matching objects, sorted and without duplicates. Prints an error for each name that is not found. */
 export function walkDatasets(
-  call: Call,
+  call: Invocation,
   names: readonly string[],
   walk: Walk,
-): { readonly found: readonly Named[]; readonly areAllThere: boolean } {
+): { readonly found: readonly DatasetHandle[]; readonly areAllThere: boolean } {
   const isAll = names.length === 0;
   const starts = isAll ? roots(call) : names.map((name) => findNamed(call, name, namedTypes(walk)));
   const known = starts.filter((start) => start !== undefined);

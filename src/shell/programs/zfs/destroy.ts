@@ -1,11 +1,11 @@
 /** `zfs destroy`. */
 import {
-  type DestroyReach,
+  type DestroyScope,
   destroyBookmark,
   destroyDataset,
   destroyRefusal,
   destroySnapshots,
-  doomedBy,
+  destroyTargets,
 } from '../../../simulator/zfs/dataset/destroy.ts';
 import { subtree } from '../../../simulator/zfs/dataset/lookup.ts';
 import { reclaimedBytes } from '../../../simulator/zfs/dataset/reclaim.ts';
@@ -13,18 +13,18 @@ import type { DatasetRefusal } from '../../../simulator/zfs/dataset/refusal.ts';
 import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
 import { nicebytes } from '../../../simulator/zfs/texts/nicenum.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import type { Named } from '../../../simulator/zfs/views/named.ts';
-import { immediate } from '../../immediate.ts';
-import type { Call, Given } from '../openzfs/call.ts';
+import type { DatasetHandle } from '../../../simulator/zfs/views/named.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
-import { busyIn, openDatasets } from './busy.ts';
-import { DATASETS, LIVE, lookUp, openNamed } from './open-dataset.ts';
+import { busyMountCheck, datasetsUsedByGuests } from './busy.ts';
+import { DATASETS, FILESYSTEM_OR_VOLUME, lookUp, openNamed } from './open-dataset.ts';
 
 /** The exit status that results from `return (-1)` in C. */
 const FAILED = 255;
 
-function destroyOneBookmark(call: Call, given: Given, name: string): number {
+function destroyOneBookmark(call: Invocation, given: ParsedArgs, name: string): number {
   if (given.has('n')) call.fail('dryrun is not supported with bookmark', FAILED);
   if (given.has('d')) call.fail('defer destroy is not supported with bookmark', FAILED);
   if (given.has('r') || given.has('R')) call.fail('recursive is not supported with bookmark', FAILED);
@@ -36,7 +36,7 @@ function destroyOneBookmark(call: Call, given: Given, name: string): number {
 }
 
 /** Expands one item of a snapshot list (`a`, the range `a%c`, or `%`) to a dataset's snapshot names. */
-function snapshotsMeant({ dataset }: Named, part: string): readonly string[] {
+function expandSnapshotRange({ dataset }: DatasetHandle, part: string): readonly string[] {
   const names = dataset.snapshots.map(({ name }) => name);
   if (!part.includes('%')) return names.filter((name) => name === part);
   const [first = '', last = ''] = part.split('%');
@@ -46,9 +46,9 @@ function snapshotsMeant({ dataset }: Named, part: string): readonly string[] {
 }
 
 /** Expands the list after `@` to full snapshot names. With `-r`, includes descendant datasets. */
-function listedSnapshots(call: Call, name: string, isRecursive: boolean): readonly string[] {
+function listedSnapshots(call: Invocation, name: string, isRecursive: boolean): readonly string[] {
   const at = name.indexOf('@');
-  const root = openNamed(call, name.slice(0, at), LIVE);
+  const root = openNamed(call, name.slice(0, at), FILESYSTEM_OR_VOLUME);
   const datasets = isRecursive ? subtree(root.pool, root.name) : [root.name];
   return datasets.flatMap((each) => {
     const found = lookUp(call, each);
@@ -56,12 +56,18 @@ function listedSnapshots(call: Call, name: string, isRecursive: boolean): readon
     const meant = name
       .slice(at + 1)
       .split(',')
-      .flatMap((part) => snapshotsMeant(found, part));
+      .flatMap((part) => expandSnapshotRange(found, part));
     return meant.map((snapshot) => `${each}@${snapshot}`);
   });
 }
 
-function report(call: Call, given: Given, pool: Pool, names: readonly string[], isSnapshots: boolean): void {
+function report(
+  call: Invocation,
+  given: ParsedArgs,
+  pool: Pool,
+  names: readonly string[],
+  isSnapshots: boolean,
+): void {
   const isDry = given.has('n');
   if (!given.has('v') && !given.has('p')) return;
   for (const name of names) {
@@ -74,7 +80,7 @@ function report(call: Call, given: Given, pool: Pool, names: readonly string[], 
   );
 }
 
-function failWith(call: Call, what: string, refusal: DatasetRefusal, type: string): never {
+function failWith(call: Invocation, what: string, refusal: DatasetRefusal, type: string): never {
   const listed = (reason: string, option: string, names: readonly string[]): never => {
     call.err(`cannot destroy '${what}': ${type} has ${reason}`);
     call.err(`use '${option}' to destroy the following datasets:`);
@@ -97,8 +103,8 @@ function failWith(call: Call, what: string, refusal: DatasetRefusal, type: strin
   return call.fail(`cannot destroy '${what}': ${refusalText(refusal)}`);
 }
 
-function destroyListed(call: Call, given: Given, name: string): number {
-  const { pool } = openNamed(call, name.slice(0, name.indexOf('@')), LIVE);
+function destroyListed(call: Invocation, given: ParsedArgs, name: string): number {
+  const { pool } = openNamed(call, name.slice(0, name.indexOf('@')), FILESYSTEM_OR_VOLUME);
   const names = listedSnapshots(call, name, given.has('r') || given.has('R'));
   if (names.length === 0) call.fail('could not find any snapshots to destroy; check snapshot names.');
   report(call, given, pool, names, true);
@@ -112,7 +118,7 @@ function destroyListed(call: Call, given: Given, name: string): number {
   return 0;
 }
 
-function destroy(call: Call): number {
+function destroy(call: Invocation): number {
   const given = call.options();
   const [name, ...more] = given.operands;
   if (name === undefined) call.usage('missing dataset argument');
@@ -120,15 +126,15 @@ function destroy(call: Call): number {
   if (name.includes('@')) return destroyListed(call, given, name);
   if (name.includes('#')) return destroyOneBookmark(call, given, name);
   const { pool, type } = openNamed(call, name, given.has('d') ? ['snapshot'] : DATASETS);
-  const reach: DestroyReach = given.has('R') ? 'clones' : given.has('r') ? 'children' : 'alone';
+  const reach: DestroyScope = given.has('R') ? 'clones' : given.has('r') ? 'children' : 'alone';
   const refusal = destroyRefusal(pool, name, reach);
   if (refusal) failWith(call, name, refusal.refusal, type);
-  const doomed = doomedBy(pool, name, reach);
+  const doomed = destroyTargets(pool, name, reach);
   report(call, given, pool, doomed, false);
   if (given.has('n')) return 0;
-  const open = openDatasets(call).find((dataset) => doomed.includes(dataset));
+  const open = datasetsUsedByGuests(call).find((dataset) => doomed.includes(dataset));
   if (open) call.fail(`cannot destroy '${open}': dataset is busy`);
-  const result = destroyDataset(call.ctx, call.host, pool, name, reach, busyIn(call));
+  const result = destroyDataset(call.ctx, call.host, pool, name, reach, busyMountCheck(call));
   if (!result.ok) failWith(call, name, result.refusal, type);
   logHistory(call, pool);
   return 0;
@@ -143,5 +149,5 @@ export const destroyCommand: Subcommand = {
   ],
   options: { short: 'vpndfrR' },
   operands: ['dataset'],
-  run: (call) => immediate(() => destroy(call)),
+  run: (call) => syncProgram(() => destroy(call)),
 };

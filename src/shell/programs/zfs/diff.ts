@@ -1,9 +1,9 @@
 /** `zfs diff`. */
-import { type Compared, type DiffRefusal, diffDataset } from '../../../simulator/zfs/dataset/diff.ts';
+import { type DiffRefusal, type DiffRequest, diffDataset } from '../../../simulator/zfs/dataset/diff.ts';
 import { datasetNameProblem } from '../../../simulator/zfs/names.ts';
 import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
-import { immediate } from '../../immediate.ts';
-import type { Call } from '../openzfs/call.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { nameProblemText } from '../openzfs/name-text.ts';
 import { changeLine } from './diff-text.ts';
@@ -17,7 +17,7 @@ function parts(name: string): { readonly dataset: string; readonly snapshot: str
 }
 
 /** A clone may be compared with its origin snapshot. Fails the command if `from` is not that origin. */
-function expectOrigin(call: Call, dataset: string, from: string): void {
+function expectOrigin(call: Invocation, dataset: string, from: string): void {
   const named = findNamed(call, dataset, ['filesystem']);
   const origin = named?.dataset.origin;
   // Upstream compares only as many characters as the snapshot's short name has (`strncmp(origin, fromsnap, fsnlen)`).
@@ -28,7 +28,7 @@ function expectOrigin(call: Call, dataset: string, from: string): void {
 }
 
 /** Resolves the two operands to the snapshots to compare (`get_snapshot_names()`). */
-function comparedBy(call: Call, from: string, to: string | undefined): Compared {
+function comparedBy(call: Invocation, from: string, to: string | undefined): DiffRequest {
   if (to === undefined) {
     const problem = datasetNameProblem(from, ['snapshot']);
     if (problem) call.fail(`Badly formed snapshot name ${from}: ${nameProblemText(problem, 'dataset')}`);
@@ -60,7 +60,7 @@ function diffRefusalText(refusal: DiffRefusal): string {
   }
 }
 
-function diff(call: Call): number {
+function diff(call: Invocation): number {
   const given = call.options();
   const [from, to, ...more] = given.operands;
   if (from === undefined) call.usage('must provide at least one snapshot name');
@@ -89,5 +89,5 @@ export const diffCommand: Subcommand = {
   synopsis: ['diff [-FHth] <snapshot> [snapshot|filesystem]'],
   options: { short: 'FHth' },
   operands: ['snapshot', 'dataset'],
-  run: (call) => immediate(() => diff(call)),
+  run: (call) => syncProgram(() => diff(call)),
 };

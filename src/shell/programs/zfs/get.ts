@@ -1,13 +1,13 @@
 /** `zfs get`. */
 
 import { userPropertiesOf } from '../../../simulator/zfs/views/dataset-values.ts';
-import type { Named } from '../../../simulator/zfs/views/named.ts';
+import type { DatasetHandle } from '../../../simulator/zfs/views/named.ts';
 import { datasetNameOf } from '../../../simulator/zfs/views/named.ts';
-import { immediate } from '../../immediate.ts';
-import type { Call, Given } from '../openzfs/call.ts';
-import { type Column, freeColumn, grownColumns } from '../openzfs/columns.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
+import { type Column, customColumn, fitColumns } from '../openzfs/columns.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
-import { type Field, type GetRow, getTable, type SourceKind } from '../openzfs/get-table.ts';
+import { type Field, formatGetTable, type GetRow, type SourceKind } from '../openzfs/get-table.ts';
 import { jsonText, outputVersion } from '../openzfs/json.ts';
 import { jsonProperty } from '../openzfs/property-json.ts';
 import { valueText } from '../openzfs/value-text.ts';
@@ -21,7 +21,7 @@ const DEFAULT_FIELDS: readonly Field[] = ['name', 'property', 'value', 'source']
 const SOURCES: readonly SourceKind[] = ['local', 'default', 'inherited', 'received', 'temporary', 'none'];
 
 /** Parses the columns of `-o`. An invalid one ends the command. */
-function readFields(call: Call, list: string): readonly Field[] {
+function readFields(call: Invocation, list: string): readonly Field[] {
   const fields: Field[] = [];
   for (const word of list.split(',')) {
     if (fields.length === FIELDS.length) call.usage('too many fields given to -o option');
@@ -34,27 +34,27 @@ function readFields(call: Call, list: string): readonly Field[] {
   return fields;
 }
 
-function readSources(call: Call, list: string): readonly SourceKind[] {
+function readSources(call: Invocation, list: string): readonly SourceKind[] {
   return list
     .split(',')
     .map((word) => SOURCES.find((source) => source === word) ?? call.usage(`invalid source '${word}'`));
 }
 
 /** Expands `all`: the native properties, then the datasets' user properties. */
-function everything(found: readonly Named[]): readonly Column[] {
+function columnsForAll(found: readonly DatasetHandle[]): readonly Column[] {
   const names = new Set(found.flatMap(userPropertiesOf));
-  return [...allColumns(), ...[...names].sort().map((name) => freeColumn(name))];
+  return [...allColumns(), ...[...names].sort().map((name) => customColumn(name))];
 }
 
-function receivedText(named: Named, property: string): { readonly received?: string } {
+function receivedText(named: DatasetHandle, property: string): { readonly received?: string } {
   const received = named.pool.content.datasets[datasetNameOf(named)]?.received[property];
   return received === undefined || named.type === 'snapshot' ? {} : { received };
 }
 
 /** One row per property. With `isAll`, properties that do not apply are omitted. */
 function rowsOf(
-  call: Call,
-  named: Named,
+  call: Invocation,
+  named: DatasetHandle,
   columns: readonly Column[],
   isAll: boolean,
   isLiteral: boolean,
@@ -68,7 +68,12 @@ function rowsOf(
   });
 }
 
-function printJson(call: Call, found: readonly Named[], rows: readonly GetRow[], given: Given): void {
+function printJson(
+  call: Invocation,
+  found: readonly DatasetHandle[],
+  rows: readonly GetRow[],
+  given: ParsedArgs,
+): void {
   const asNumber = given.has('json-int');
   const datasets = found.flatMap((named) => {
     const own = rows.filter(({ name }) => name === named.name);
@@ -79,11 +84,11 @@ function printJson(call: Call, found: readonly Named[], rows: readonly GetRow[],
 }
 
 function printTable(
-  call: Call,
-  found: readonly Named[],
+  call: Invocation,
+  found: readonly DatasetHandle[],
   rows: readonly GetRow[],
   columns: readonly Column[],
-  given: Given,
+  given: ParsedArgs,
 ): void {
   const isLiteral = given.has('p');
   const values = found.map((named) =>
@@ -99,10 +104,10 @@ function printTable(
     isScripted: given.has('H'),
   };
   const nameWidth = Math.max(0, ...found.map(({ name }) => name.length));
-  call.out(getTable(rows, grownColumns(columns, values, isLiteral), nameWidth, style));
+  call.out(formatGetTable(rows, fitColumns(columns, values, isLiteral), nameWidth, style));
 }
 
-function get(call: Call): number {
+function get(call: Invocation): number {
   const given = call.options({
     d: (value) => checkDepth(call, value),
     o: (value) => {
@@ -121,7 +126,7 @@ function get(call: Call): number {
   const types = readTypes(call, given.value('t') ?? 'all');
   const asked = readColumns(call, list);
   const { found, areAllThere } = walkDatasets(call, names, readWalk(given, types, names.length > 0));
-  const columns = asked ?? everything(found);
+  const columns = asked ?? columnsForAll(found);
   const isLiteral = given.has('p') || given.has('json-int');
   const rows = found.flatMap((named) => rowsOf(call, named, columns, asked === undefined, isLiteral));
   if (given.has('j')) {
@@ -137,7 +142,7 @@ export const getCommand: Subcommand = {
     '    [-t type[,...]] [-s source[,...]]',
     '    <"all" | property[,...]> [filesystem|volume|snapshot|bookmark] ...',
   ],
-  options: { short: 'd:o:s:jrt:Hp', long: JSON_OPTIONS, tellsMissing: true },
+  options: { short: 'd:o:s:jrt:Hp', long: JSON_OPTIONS, reportsMissingValue: true },
   operands: ['property', 'dataset'],
-  run: (call) => immediate(() => get(call)),
+  run: (call) => syncProgram(() => get(call)),
 };

@@ -4,16 +4,16 @@ import { dropDeferred } from '../../../simulator/zfs/dataset/destroy.ts';
 import { subtree } from '../../../simulator/zfs/dataset/lookup.ts';
 import { holdSnapshot, releaseSnapshot } from '../../../simulator/zfs/dataset/snapshot.ts';
 import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
-import type { Named } from '../../../simulator/zfs/views/named.ts';
-import { immediate } from '../../immediate.ts';
-import type { Call } from '../openzfs/call.ts';
+import type { DatasetHandle } from '../../../simulator/zfs/views/named.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
 import { walkDatasets } from './dataset-walk.ts';
-import { findNamed, LIVE, lookUp } from './open-dataset.ts';
+import { FILESYSTEM_OR_VOLUME, findNamed, lookUp } from './open-dataset.ts';
 
 /** The snapshot and, with `-r`, the snapshots of the same name in descendant datasets. */
-function snapshotsMeant(call: Call, name: string, isRecursive: boolean): readonly string[] {
+function targetSnapshots(call: Invocation, name: string, isRecursive: boolean): readonly string[] {
   const [dataset = '', short] = name.split('@');
   const found = lookUp(call, dataset);
   if (!isRecursive || !found) return [name];
@@ -22,7 +22,7 @@ function snapshotsMeant(call: Call, name: string, isRecursive: boolean): readonl
     .filter((each) => lookUp(call, each) !== undefined);
 }
 
-function holdOne(call: Call, name: string, tag: string, isHolding: boolean): number {
+function holdOne(call: Invocation, name: string, tag: string, isHolding: boolean): number {
   const found = findNamed(call, name, ['snapshot']);
   if (!found) return 1;
   const act = isHolding ? holdSnapshot : releaseSnapshot;
@@ -37,7 +37,7 @@ function holdOne(call: Call, name: string, tag: string, isHolding: boolean): num
   return 0;
 }
 
-function holdOrRelease(call: Call, isHolding: boolean): number {
+function holdOrRelease(call: Invocation, isHolding: boolean): number {
   const given = call.options();
   const [tag, ...names] = given.operands;
   if (tag === undefined || names.length === 0) call.usage();
@@ -45,8 +45,8 @@ function holdOrRelease(call: Call, isHolding: boolean): number {
   const results = names.map((name) => {
     const at = name.indexOf('@');
     if (at < 0) call.err(`'${name}' is not a snapshot`);
-    if (at < 0 || findNamed(call, name.slice(0, at), LIVE) === undefined) return 1;
-    const meant = snapshotsMeant(call, name, given.has('r'));
+    if (at < 0 || findNamed(call, name.slice(0, at), FILESYSTEM_OR_VOLUME) === undefined) return 1;
+    const meant = targetSnapshots(call, name, given.has('r'));
     return Math.max(...meant.map((each) => holdOne(call, each, tag, isHolding)));
   });
   return results.includes(1) ? 1 : 0;
@@ -57,7 +57,7 @@ export const holdCommand: Subcommand = {
   synopsis: ['hold [-r] <tag> <snapshot> ...'],
   options: { short: 'rt' },
   operands: ['snapshot'],
-  run: (call) => immediate(() => holdOrRelease(call, true)),
+  run: (call) => syncProgram(() => holdOrRelease(call, true)),
 };
 
 export const releaseCommand: Subcommand = {
@@ -65,17 +65,17 @@ export const releaseCommand: Subcommand = {
   synopsis: ['release [-r] <tag> <snapshot> ...'],
   options: { short: 'r' },
   operands: ['snapshot'],
-  run: (call) => immediate(() => holdOrRelease(call, false)),
+  run: (call) => syncProgram(() => holdOrRelease(call, false)),
 };
 
 /** `Sun Nov 22 08:01 2026` */
-function holdTime(call: Call, atMs: number): string {
+function holdTime(call: Invocation, atMs: number): string {
   const written = asctimeText(wallTime(call.ctx.world, call.host, atMs));
   const [weekday, month, day = '', time = '', year] = written.split(/\s+/);
   return `${weekday} ${month} ${day.padStart(2)} ${time.slice(0, 5)} ${year}`;
 }
 
-function listHolds(call: Call, found: readonly Named[], isBare: boolean): number {
+function listHolds(call: Invocation, found: readonly DatasetHandle[], isBare: boolean): number {
   const rows = found.flatMap((named) =>
     named.type === 'snapshot'
       ? Object.entries(named.snapshot.holds).map(([tag, atMs]) => [named.name, tag, holdTime(call, atMs)])
@@ -94,7 +94,7 @@ function listHolds(call: Call, found: readonly Named[], isBare: boolean): number
   return 0;
 }
 
-function showHolds(call: Call): number {
+function showHolds(call: Invocation): number {
   const given = call.options();
   if (given.operands.length === 0) call.usage();
   const [only] = given.operands.filter((name) => !name.includes('@'));
@@ -114,5 +114,5 @@ export const holdsCommand: Subcommand = {
   synopsis: ['holds [-rHp] <snapshot> ...'],
   options: { short: 'rHp' },
   operands: ['snapshot'],
-  run: (call) => immediate(() => showHolds(call)),
+  run: (call) => syncProgram(() => showHolds(call)),
 };

@@ -10,9 +10,9 @@ import {
 import { readFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
 import type { Resume, Wait } from '../../types.ts';
-import type { Call } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/call.ts';
 
-export interface KeyQuestion {
+export interface KeyRequest {
   readonly format: KeyFormat;
   readonly location: string;
   /** The dataset name shown in the prompt. Absent while the dataset is being created. */
@@ -21,7 +21,7 @@ export interface KeyQuestion {
   readonly isNew: boolean;
 }
 
-export type KeyAnswer =
+export type KeyInputResult =
   | { readonly ok: true; readonly digest: string; readonly isTyped: boolean }
   /** `text` is the error message. */
   | { readonly ok: false; readonly text: string; readonly isTyped: boolean };
@@ -29,7 +29,7 @@ export type KeyAnswer =
 /** The fallback error message. */
 const UNKNOWN = 'encryption failure';
 
-const WORDS: Readonly<Record<KeyFormat, string>> = {
+const FORMAT_NAMES: Readonly<Record<KeyFormat, string>> = {
   passphrase: 'passphrase',
   hex: 'hex key',
   raw: 'raw key',
@@ -56,42 +56,42 @@ export function encryptionRefusalText(refusal: EncryptionRefusal): string {
   }
 }
 
-function checked({ format }: KeyQuestion, material: string, isTyped: boolean): KeyAnswer {
+function checked({ format }: KeyRequest, material: string, isTyped: boolean): KeyInputResult {
   const plain = format === 'raw' ? material : material.replace(/\n$/, '');
   const problem = keyProblem(format, plain);
   if (problem) return { ok: false, text: keyProblemText(problem), isTyped };
   return { ok: true, digest: keyDigest(format, plain), isTyped };
 }
 
-function fromFile(call: Call, question: KeyQuestion): KeyAnswer {
-  const path = question.location.replace(/^file:\/\//, '');
+function fromFile(call: Invocation, request: KeyRequest): KeyInputResult {
+  const path = request.location.replace(/^file:\/\//, '');
   const read = readFile(call.process, path);
-  if (read.ok) return checked(question, read.value, false);
+  if (read.ok) return checked(request, read.value, false);
   return { ok: false, text: `Failed to open key material file: ${strerror(read.errno)}`, isTyped: false };
 }
 
-function prompt({ format, name, isNew }: KeyQuestion, isAgain: boolean): string {
+function prompt({ format, name, isNew }: KeyRequest, isAgain: boolean): string {
   const whose = name === undefined ? '' : ` for '${name}'`;
-  return `${isAgain ? 'Re-enter' : 'Enter'} ${isNew ? 'new ' : ''}${WORDS[format]}${whose}: `;
+  return `${isAgain ? 'Re-enter' : 'Enter'} ${isNew ? 'new ' : ''}${FORMAT_NAMES[format]}${whose}: `;
 }
 
-function* fromTerminal(call: Call, question: KeyQuestion): Generator<Wait, KeyAnswer, Resume> {
-  const typed = yield* call.process.ask(prompt(question, false), true);
+function* fromTerminal(call: Invocation, request: KeyRequest): Generator<Wait, KeyInputResult, Resume> {
+  const typed = yield* call.process.ask(prompt(request, false), true);
   if (typed === null) return { ok: false, text: UNKNOWN, isTyped: true };
-  const answer = checked(question, typed, true);
-  if (!answer.ok || !question.isNew) return answer;
-  const again = yield* call.process.ask(prompt(question, true), true);
-  const name = question.format === 'passphrase' ? 'Passphrases' : 'Keys';
+  const answer = checked(request, typed, true);
+  if (!answer.ok || !request.isNew) return answer;
+  const again = yield* call.process.ask(prompt(request, true), true);
+  const name = request.format === 'passphrase' ? 'Passphrases' : 'Keys';
   return again === typed ? answer : { ok: false, text: `${name} do not match.`, isTyped: true };
 }
 
 /** Reads and validates a key. Returns its digest or an error message. */
-export function* askForKey(call: Call, question: KeyQuestion): Generator<Wait, KeyAnswer, Resume> {
-  const { location, format } = question;
-  if (location.startsWith('file://')) return fromFile(call, question);
+export function* askForKey(call: Invocation, request: KeyRequest): Generator<Wait, KeyInputResult, Resume> {
+  const { location, format } = request;
+  if (location.startsWith('file://')) return fromFile(call, request);
   if (location !== 'prompt') return { ok: false, text: UNKNOWN, isTyped: false };
-  if (!call.process.hasPipedInput) return yield* fromTerminal(call, question);
+  if (!call.process.hasPipedInput) return yield* fromTerminal(call, request);
   const given = format === 'raw' ? yield* call.process.readAll() : yield* call.process.readLine();
   if (given === null || given === '') return { ok: false, text: UNKNOWN, isTyped: false };
-  return checked(question, given, false);
+  return checked(request, given, false);
 }

@@ -9,15 +9,15 @@ import { inheritedEncryption } from '../../../simulator/zfs/dataset/encryption-s
 import { parentName } from '../../../simulator/zfs/dataset/names.ts';
 import { setProperty } from '../../../simulator/zfs/dataset/set.ts';
 import type { Encryption } from '../../../simulator/zfs/dataset-types.ts';
-import type { Named } from '../../../simulator/zfs/views/named.ts';
-import type { Resume, Run, Wait } from '../../types.ts';
-import type { Call } from '../openzfs/call.ts';
+import type { DatasetHandle } from '../../../simulator/zfs/views/named.ts';
+import type { ProgramRun, Resume, Wait } from '../../types.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
 import { walkDatasets } from './dataset-walk.ts';
 import { askForKey, encryptionRefusalText } from './key-material.ts';
 import { keyRefusalText, loadOneKey } from './load-key.ts';
-import { findNamed, LIVE, lookUp } from './open-dataset.ts';
+import { FILESYSTEM_OR_VOLUME, findNamed, lookUp } from './open-dataset.ts';
 import { type Assignments, addAssignment } from './property-arguments.ts';
 import { storedValues } from './stored-values.ts';
 
@@ -25,11 +25,11 @@ import { storedValues } from './stored-values.ts';
 const FAILED = 255;
 
 /** With `-r` or `-a`, selects only encryption roots whose key is not yet in the requested state. */
-function isWanted({ name, dataset: { encryption } }: Named, isLoading: boolean): boolean {
+function isWanted({ name, dataset: { encryption } }: DatasetHandle, isLoading: boolean): boolean {
   return encryption?.root === name && encryption.isLoaded !== isLoading;
 }
 
-function* loadOrUnload(call: Call, isLoading: boolean): Run {
+function* loadOrUnload(call: Invocation, isLoading: boolean): ProgramRun {
   // Both subcommands share one option string, but unload-key rejects `-n` and `-L`.
   const refuse = () => {
     if (!isLoading) call.usage("invalid option '\0'");
@@ -43,7 +43,7 @@ function* loadOrUnload(call: Call, isLoading: boolean): Run {
   if (isRecursive && location !== undefined && location !== 'prompt') {
     call.usage("alternate keylocation may only be 'prompt' with -r or -a");
   }
-  const { found, areAllThere } = walkDatasets(call, operands, { types: LIVE, isRecursive });
+  const { found, areAllThere } = walkDatasets(call, operands, { types: FILESYSTEM_OR_VOLUME, isRecursive });
   const tried = isRecursive ? found.filter((named) => isWanted(named, isLoading)) : found;
   let done = 0;
   for (const named of tried) {
@@ -60,7 +60,7 @@ function* loadOrUnload(call: Call, isLoading: boolean): Run {
   return done < tried.length ? FAILED : areAllThere ? 0 : 1;
 }
 
-function unloadOne(call: Call, { name, pool, dataset }: Named): boolean {
+function unloadOne(call: Invocation, { name, pool, dataset }: DatasetHandle): boolean {
   const refusal = unloadKey(pool, name, dataset);
   if (refusal) call.err(`Key unload error: ${keyRefusalText(refusal, name, 'unload')}`);
   return refusal === undefined;
@@ -82,24 +82,24 @@ export const unloadKeyCommand: Subcommand = {
   run: (call) => loadOrUnload(call, false),
 };
 
-function refuseChange(call: Call, text: string): never {
+function failKeyChange(call: Invocation, text: string): never {
   return call.fail(`Key change error: ${text}`, FAILED);
 }
 
-function inheritFromParent(call: Call, { name, pool, dataset }: Named): void {
+function inheritFromParent(call: Invocation, { name, pool, dataset }: DatasetHandle): void {
   if (dataset.encryption?.root !== name) {
-    refuseChange(call, 'Key inheritting can only be performed on encryption roots.');
+    failKeyChange(call, 'Key inheritting can only be performed on encryption roots.');
   }
   const above = inheritedEncryption(pool, parentName(name) ?? name);
-  const parent = above ?? refuseChange(call, 'Parent must be encrypted.');
-  if (!parent.isLoaded) refuseChange(call, 'Parent key must be loaded.');
+  const parent = above ?? failKeyChange(call, 'Parent must be encrypted.');
+  if (!parent.isLoaded) failKeyChange(call, 'Parent key must be loaded.');
   inheritKey(call.ctx, call.host, pool, name, parent);
   setProperty(call.ctx, call.host, pool, name, 'keylocation', undefined);
 }
 
 function* takeNewKey(
-  call: Call,
-  { name, pool, dataset }: Named,
+  call: Invocation,
+  { name, pool, dataset }: DatasetHandle,
   encryption: Encryption,
   values: Readonly<Record<string, string>>,
 ): Generator<Wait, void, Resume> {
@@ -111,12 +111,12 @@ function* takeNewKey(
       }
     : {};
   const next = newEncryption(encryption, { encryption: encryption.suite, ...kept, ...values });
-  if (!next.ok) return refuseChange(call, encryptionRefusalText(next.refusal));
-  if (!next.wanted) return refuseChange(call, 'Keyformat required for new encryption root.');
+  if (!next.ok) return failKeyChange(call, encryptionRefusalText(next.refusal));
+  if (!next.wanted) return failKeyChange(call, 'Keyformat required for new encryption root.');
   const { format, location } = next.wanted;
   const answer = yield* askForKey(call, { format, location, name, isNew: true });
-  if (!answer.ok) return refuseChange(call, answer.text);
-  if (!encryption.isLoaded) refuseChange(call, 'Key must be loaded.');
+  if (!answer.ok) return failKeyChange(call, answer.text);
+  if (!encryption.isLoaded) failKeyChange(call, 'Key must be loaded.');
   const key = { keyFormat: format, keyLocation: location, keyDigest: answer.digest };
   changeKeyOf(call.ctx, call.host, pool, name, key);
   setProperty(call.ctx, call.host, pool, name, 'keylocation', location);
@@ -124,7 +124,7 @@ function* takeNewKey(
   if (pbkdf2iters !== undefined) setProperty(call.ctx, call.host, pool, name, 'pbkdf2iters', pbkdf2iters);
 }
 
-function* changeKey(call: Call): Run {
+function* changeKey(call: Invocation): ProgramRun {
   const props: Assignments = new Map();
   const given = call.options({
     o: (value) => {
@@ -135,14 +135,14 @@ function* changeKey(call: Call): Run {
   const [name, ...more] = given.operands;
   if (name === undefined) call.usage('Missing dataset argument');
   if (more.length > 0) call.usage('Too many arguments');
-  const named = findNamed(call, name, LIVE);
+  const named = findNamed(call, name, FILESYSTEM_OR_VOLUME);
   if (named === undefined) call.usage();
   if (given.has('l') && named.dataset.encryption?.isLoaded === false) {
     if (!(yield* loadOneKey(call, named, { isTest: false }))) return FAILED;
   }
   const current = lookUp(call, name) ?? named;
   const { encryption } = current.dataset;
-  if (!encryption) return refuseChange(call, 'Dataset not encrypted.');
+  if (!encryption) return failKeyChange(call, 'Dataset not encrypted.');
   if (given.has('i')) inheritFromParent(call, current);
   else {
     const type = current.dataset.type;

@@ -1,27 +1,27 @@
 /** `zfs list`. */
-import type { Named } from '../../../simulator/zfs/views/named.ts';
-import { immediate } from '../../immediate.ts';
-import type { Call, Given } from '../openzfs/call.ts';
-import { type Column, grownColumns, listHeading, listRow, nativeColumn } from '../openzfs/columns.ts';
+import type { DatasetHandle } from '../../../simulator/zfs/views/named.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
+import { type Column, fitColumns, listHeading, listRow, nativeColumn } from '../openzfs/columns.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { jsonText, outputVersion } from '../openzfs/json.ts';
 import { jsonProperty } from '../openzfs/property-json.ts';
 import { valueText } from '../openzfs/value-text.ts';
 import { jsonDataset } from './dataset-json.ts';
 import { walkDatasets } from './dataset-walk.ts';
-import { DATASETS, LIVE } from './open-dataset.ts';
+import { DATASETS, FILESYSTEM_OR_VOLUME } from './open-dataset.ts';
 import { allColumns, columnOf, readColumns, valueIn } from './property-columns.ts';
-import { type SortKey, sorted } from './sort.ts';
+import { type SortKey, sortDatasets } from './sort.ts';
 import { checkDepth, JSON_OPTIONS, readTypes, readWalk } from './walk-options.ts';
 
 /** The columns shown without `-o`. */
 const DEFAULT_COLUMNS = 'name,used,available,referenced,mountpoint';
 
-function checkSortKey(call: Call, name: string): void {
+function checkSortKey(call: Invocation, name: string): void {
   if (columnOf(name) === undefined) call.usage(`invalid property '${name}'`);
 }
 
-function readOptions(call: Call): Given {
+function readOptions(call: Invocation): ParsedArgs {
   const given = call.options({
     d: (value) => checkDepth(call, value),
     s: (value) => checkSortKey(call, value),
@@ -34,13 +34,18 @@ function readOptions(call: Call): Given {
   return given;
 }
 
-function sortKeys({ uses }: Given): readonly SortKey[] {
+function sortKeys({ uses }: ParsedArgs): readonly SortKey[] {
   return uses
     .filter(({ key }) => key === 's' || key === 'S')
     .map(({ key, value }) => ({ property: columnOf(value)?.name ?? value, isReverse: key === 'S' }));
 }
 
-function printJson(call: Call, found: readonly Named[], columns: readonly Column[], asNumber: boolean): void {
+function printJson(
+  call: Invocation,
+  found: readonly DatasetHandle[],
+  columns: readonly Column[],
+  asNumber: boolean,
+): void {
   const datasets = found.map((named) => {
     const properties = columns
       .filter(({ name }) => name !== 'name')
@@ -55,7 +60,12 @@ function printJson(call: Call, found: readonly Named[], columns: readonly Column
   call.out(jsonText({ ...outputVersion('zfs list'), datasets: Object.fromEntries(datasets) }));
 }
 
-function printTable(call: Call, given: Given, found: readonly Named[], columns: readonly Column[]): void {
+function printTable(
+  call: Invocation,
+  given: ParsedArgs,
+  found: readonly DatasetHandle[],
+  columns: readonly Column[],
+): void {
   const isLiteral = given.has('p');
   const isScripted = given.has('H');
   const rows = found.map((named) =>
@@ -64,23 +74,23 @@ function printTable(call: Call, given: Given, found: readonly Named[], columns: 
       return shown ? valueText(call, shown.value, isLiteral) : '-';
     }),
   );
-  const grown = grownColumns(columns, rows, isLiteral);
+  const grown = fitColumns(columns, rows, isLiteral);
   if (!isScripted) call.out(listHeading(grown));
   for (const row of rows) call.out(listRow(grown, row, isScripted));
 }
 
-function listDatasets(call: Call): number {
+function listDatasets(call: Invocation): number {
   const given = readOptions(call);
   const list = given.value('o') ?? DEFAULT_COLUMNS;
   const typeList = given.value('t');
-  const untyped = list === 'space' ? LIVE : DATASETS;
+  const untyped = list === 'space' ? FILESYSTEM_OR_VOLUME : DATASETS;
   const types = typeList === undefined ? untyped : readTypes(call, typeList);
   const name = nativeColumn({ name: 'name', header: 'NAME', type: 'text' });
   const columns = readColumns(call, list) ?? [name, ...allColumns()];
   const walk = readWalk(given, types, given.operands.length > 0);
   const asksPoolForSnapshots = typeList === undefined;
   const { found, areAllThere } = walkDatasets(call, given.operands, { ...walk, asksPoolForSnapshots });
-  const rows = sorted(found, sortKeys(given));
+  const rows = sortDatasets(found, sortKeys(given));
   if (given.has('j')) {
     if (areAllThere) printJson(call, rows, columns, given.has('json-int'));
   } else if (rows.length > 0) printTable(call, given, rows, columns);
@@ -96,5 +106,5 @@ export const listCommand: Subcommand = {
   ],
   options: { short: 'jHS:d:o:prs:t:', long: JSON_OPTIONS },
   operands: ['dataset'],
-  run: (call) => immediate(() => listDatasets(call)),
+  run: (call) => syncProgram(() => listDatasets(call)),
 };

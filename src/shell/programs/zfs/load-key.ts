@@ -1,10 +1,10 @@
 /** Loads an encryption root's key from its key location (zfs_crypto_load_key()). */
-import { type KeyRefusal, loadKey, loadRefusal } from '../../../simulator/zfs/dataset/encryption.ts';
+import { type KeyRefusal, loadKey, loadKeyRefusal } from '../../../simulator/zfs/dataset/encryption.ts';
 import { datasetNamed, subtree } from '../../../simulator/zfs/dataset/lookup.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import type { Named } from '../../../simulator/zfs/views/named.ts';
+import type { DatasetHandle } from '../../../simulator/zfs/views/named.ts';
 import type { Resume, Wait } from '../../types.ts';
-import type { Call } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import { askForKey } from './key-material.ts';
 
 /** Maximum number of attempts at the key prompt. */
@@ -31,15 +31,15 @@ export function keyRefusalText(refusal: KeyRefusal, name: string, verb: Verb): s
 
 /** Loads one key from `location` or the dataset's `keylocation`. Returns whether it succeeded. */
 export function* loadOneKey(
-  call: Call,
-  { name, pool, dataset }: Named,
+  call: Invocation,
+  { name, pool, dataset }: DatasetHandle,
   { isTest, location }: { readonly isTest: boolean; readonly location?: string | undefined },
 ): Generator<Wait, boolean, Resume> {
   const refuse = (text: string) => {
     call.err(`Key load error: ${text}`);
     return false;
   };
-  const refusal = loadRefusal(name, dataset, isTest);
+  const refusal = loadKeyRefusal(name, dataset, isTest);
   const { encryption } = dataset;
   if (refusal || !encryption) return refuse(refusal ? keyRefusalText(refusal, name, 'load') : '');
   const from = location ?? dataset.properties.keylocation ?? encryption.keyLocation;
@@ -53,13 +53,17 @@ export function* loadOneKey(
   }
 }
 
-export interface Attempted {
+export interface KeyLoadCounts {
   readonly tried: number;
   readonly loaded: number;
 }
 
 /** Tries to load the missing key of each file system at or below `start` that is an encryption root. */
-export function* loadKeysBelow(call: Call, pool: Pool, start: string): Generator<Wait, Attempted, Resume> {
+export function* loadKeysBelow(
+  call: Invocation,
+  pool: Pool,
+  start: string,
+): Generator<Wait, KeyLoadCounts, Resume> {
   let [tried, loaded] = [0, 0];
   for (const name of subtree(pool, start)) {
     const dataset = datasetNamed(pool, name);

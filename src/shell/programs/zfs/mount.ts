@@ -5,19 +5,19 @@ import { mountsOf } from '../../../simulator/zfs/dataset/mounts.ts';
 import { importedPools } from '../../../simulator/zfs/pool-state.ts';
 import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { NotSimulated } from '../../not-simulated.ts';
-import type { Run } from '../../types.ts';
-import type { Call, Given } from '../openzfs/call.ts';
+import type { ProgramRun } from '../../types.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
-import { busyIn } from './busy.ts';
+import { busyMountCheck } from './busy.ts';
 import { loadKeysBelow, loadOneKey } from './load-key.ts';
 import { findNamed, openNamed } from './open-dataset.ts';
 
 const PROTOCOLS = ['nfs', 'smb'];
 
 /** With `-a`, the only operand allowed is a protocol. */
-function checkProtocol(call: Call, operands: readonly string[]): void {
+function checkProtocol(call: Invocation, operands: readonly string[]): void {
   const [protocol, ...more] = operands;
   if (protocol !== undefined && !PROTOCOLS.includes(protocol)) {
     call.usage(`share type must be one of: ${PROTOCOLS.join(', ')}`);
@@ -25,13 +25,13 @@ function checkProtocol(call: Call, operands: readonly string[]): void {
   if (more.length > 0) call.usage('too many arguments');
 }
 
-function* mountFrom(call: Call, given: Given, pool: Pool, name: string): Run {
+function* mountFrom(call: Invocation, given: ParsedArgs, pool: Pool, name: string): ProgramRun {
   const keys = given.has('l') ? yield* loadKeysBelow(call, pool, name) : undefined;
   mountBelow(call.ctx, call.host, pool, name);
   return keys && keys.loaded < keys.tried ? 1 : 0;
 }
 
-function* mountSeveral(call: Call, given: Given): Run {
+function* mountSeveral(call: Invocation, given: ParsedArgs): ProgramRun {
   const { operands } = given;
   if (operands.length > 0 && given.has('a')) call.usage('too many arguments');
   if (operands.length === 0 && given.has('R')) call.usage('no dataset provided');
@@ -51,14 +51,14 @@ function* mountSeveral(call: Call, given: Given): Run {
 /** Width of the name column before the mount points. */
 const NAME_WIDTH = 30;
 
-function listMounts(call: Call): number {
+function listMounts(call: Invocation): number {
   for (const { dataset, mountpoint } of mountsOf(call.ctx.world, call.host)) {
     call.out(`${dataset.padEnd(NAME_WIDTH)}  ${mountpoint}\n`);
   }
   return 0;
 }
 
-function* mount(call: Call): Run {
+function* mount(call: Invocation): ProgramRun {
   const given = call.options({
     o: (value) => {
       if (value === '') call.usage('empty mount options (-o) specified');
@@ -84,7 +84,7 @@ function* mount(call: Call): Run {
 export const mountCommand: Subcommand = {
   name: 'mount',
   synopsis: ['mount [-j]', 'mount [-flvO] [-o opts] <-a|-R filesystem|filesystem>'],
-  options: { short: 'ajRlvo:Of', long: [{ name: 'json', key: 'j' }], tellsMissing: true },
+  options: { short: 'ajRlvo:Of', long: [{ name: 'json', key: 'j' }], reportsMissingValue: true },
   operands: ['filesystem'],
   run: mount,
 };
@@ -96,7 +96,7 @@ function rejectShared(pool: Pool, name: string): void {
     throw new NotSimulated('share over NFS or SMB');
 }
 
-function share(call: Call): number {
+function share(call: Invocation): number {
   const given = call.options();
   const [name, ...more] = given.operands;
   if (given.has('a')) {
@@ -115,11 +115,11 @@ export const shareCommand: Subcommand = {
   synopsis: ['share [-l] <-a [nfs|smb] | filesystem>'],
   options: { short: 'al' },
   operands: ['filesystem'],
-  run: (call) => immediate(() => share(call)),
+  run: (call) => syncProgram(() => share(call)),
 };
 
 /** Checks and returns the single operand: a file system's name or mount point. */
-function oneFilesystem(call: Call, operands: readonly string[]): string {
+function oneFilesystem(call: Invocation, operands: readonly string[]): string {
   const [name, ...more] = operands;
   if (name === undefined) call.usage('missing filesystem argument');
   if (more.length > 0) call.usage('too many arguments');
@@ -127,17 +127,17 @@ function oneFilesystem(call: Call, operands: readonly string[]): string {
   return name;
 }
 
-function unmountOne(call: Call, typed: string): number {
+function unmountOne(call: Invocation, typed: string): number {
   const name = typed.startsWith('/') ? datasetAt(call, typed) : typed;
   const { pool } = openNamed(call, name, ['filesystem']);
-  const result = unmountDataset(call.ctx, call.host, pool, name, busyIn(call), false);
+  const result = unmountDataset(call.ctx, call.host, pool, name, busyMountCheck(call), false);
   if (result.ok) return 0;
   const { refusal } = result;
   const what = refusal.rule === 'mount.busy' ? refusal.mountpoint : name;
   return call.fail(`cannot unmount '${what}': ${refusalText(refusal)}`);
 }
 
-function datasetAt(call: Call, path: string): string {
+function datasetAt(call: Invocation, path: string): string {
   const mount = mountsOf(call.ctx.world, call.host).find(({ mountpoint }) => mountpoint === path);
   if (mount) return mount.dataset;
   call.err(`cannot open '${path}': No such file or directory`);
@@ -145,12 +145,12 @@ function datasetAt(call: Call, path: string): string {
   return call.fail(`${path}: No such file or directory`);
 }
 
-function unmount(call: Call): number {
+function unmount(call: Invocation): number {
   const given = call.options();
   if (given.has('a')) {
     if (given.operands.length > 0) call.usage('too many arguments');
     for (const pool of importedPools(call.ctx.world, call.host)) {
-      unmountDataset(call.ctx, call.host, pool, pool.name, busyIn(call), false);
+      unmountDataset(call.ctx, call.host, pool, pool.name, busyMountCheck(call), false);
     }
     return 0;
   }
@@ -163,10 +163,10 @@ export const unmountCommand: Subcommand = {
   synopsis: ['unmount [-fu] <-a | filesystem|mountpoint>'],
   options: { short: 'afu' },
   operands: ['filesystem'],
-  run: (call) => immediate(() => unmount(call)),
+  run: (call) => syncProgram(() => unmount(call)),
 };
 
-function unshare(call: Call): number {
+function unshare(call: Invocation): number {
   const given = call.options();
   if (given.has('a')) checkProtocol(call, given.operands);
   else oneFilesystem(call, given.operands);
@@ -176,7 +176,7 @@ function unshare(call: Call): number {
 export const unshareCommand: Subcommand = {
   name: 'unshare',
   synopsis: ['unshare <-a [nfs|smb] | filesystem|mountpoint>'],
-  options: { short: 'a', tellsMissing: true },
+  options: { short: 'a', reportsMissingValue: true },
   operands: ['filesystem'],
-  run: (call) => immediate(() => unshare(call)),
+  run: (call) => syncProgram(() => unshare(call)),
 };

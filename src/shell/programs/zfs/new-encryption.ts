@@ -2,7 +2,7 @@
 import { newEncryption } from '../../../simulator/zfs/dataset/encryption.ts';
 import type { Encryption } from '../../../simulator/zfs/dataset-types.ts';
 import type { Resume, Wait } from '../../types.ts';
-import type { Call } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import { askForKey, encryptionRefusalText } from './key-material.ts';
 
 /**
@@ -11,7 +11,7 @@ import { askForKey, encryptionRefusalText } from './key-material.ts';
  * @param values the properties in stored form
  */
 export function* askForEncryption(
-  call: Call,
+  call: Invocation,
   name: string,
   inherited: Encryption | undefined,
   values: Readonly<Record<string, string>>,

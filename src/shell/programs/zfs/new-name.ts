@@ -3,11 +3,11 @@ import { parentName } from '../../../simulator/zfs/dataset/names.ts';
 import { datasetNameProblem } from '../../../simulator/zfs/names.ts';
 import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import type { Call } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import { nameProblemText } from '../openzfs/name-text.ts';
 
 /** Returns the pool for a new dataset. Ends the command if the name is invalid or the pool does not exist. */
-export function poolForNew(call: Call, name: string): Pool {
+export function poolForNewDataset(call: Invocation, name: string): Pool {
   const refuse = (reason: string): never => call.fail(`cannot create '${name}': ${reason}`);
   const problem = datasetNameProblem(name, ['filesystem', 'volume'], true);
   if (problem) refuse(nameProblemText(problem, 'dataset'));

@@ -1,15 +1,18 @@
 /** Looks up the datasets, snapshots and bookmarks that a command names. */
 import { datasetNameProblem, type NamedType } from '../../../simulator/zfs/names.ts';
 import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
-import type { Named } from '../../../simulator/zfs/views/named.ts';
-import type { Call } from '../openzfs/call.ts';
+import type { DatasetHandle } from '../../../simulator/zfs/views/named.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import { nameProblemText } from '../openzfs/name-text.ts';
 
-export const LIVE: readonly NamedType[] = ['filesystem', 'volume'];
+export const FILESYSTEM_OR_VOLUME: readonly NamedType[] = ['filesystem', 'volume'];
 export const DATASETS: readonly NamedType[] = ['filesystem', 'volume', 'snapshot'];
 
 /** Looks up a dataset, snapshot or bookmark. Returns undefined, without printing an error, if it does not exist. */
-export function lookUp({ ctx, host }: Pick<Call, 'ctx' | 'host'>, name: string): Named | undefined {
+export function lookUp(
+  { ctx, host }: Pick<Invocation, 'ctx' | 'host'>,
+  name: string,
+): DatasetHandle | undefined {
   const pool = poolByName(ctx.world, host, poolNameOf(name));
   const [datasetName = '', part = ''] = name.split(/[@#]/, 2);
   const dataset = pool?.content.datasets[datasetName];
@@ -25,14 +28,18 @@ export function lookUp({ ctx, host }: Pick<Call, 'ctx' | 'host'>, name: string):
   return { name, pool, dataset, type: dataset.type };
 }
 
-function absence(call: Call, name: string): string {
+function notFoundText(call: Invocation, name: string): string {
   const [datasetName = ''] = name.split('#', 1);
   const isBookmark = name.includes('#') && lookUp(call, datasetName) !== undefined;
   return isBookmark ? 'no such pool or dataset' : 'dataset does not exist';
 }
 
 /** Looks up an object of one of the given types. Prints an error and returns undefined if there is none. */
-export function findNamed(call: Call, name: string, types: readonly NamedType[]): Named | undefined {
+export function findNamed(
+  call: Invocation,
+  name: string,
+  types: readonly NamedType[],
+): DatasetHandle | undefined {
   const refuse = (reason: string) => {
     call.err(`cannot open '${name}': ${reason}`);
     return undefined;
@@ -40,12 +47,17 @@ export function findNamed(call: Call, name: string, types: readonly NamedType[])
   const problem = datasetNameProblem(name, types);
   if (problem) return refuse(nameProblemText(problem, 'dataset'));
   const found = lookUp(call, name);
-  if (found === undefined) return refuse(absence(call, name));
+  if (found === undefined) return refuse(notFoundText(call, name));
   if (!types.includes(found.type)) return refuse('operation not applicable to datasets of this type');
   return found;
 }
 
 /** Like `findNamed`, but ends the command if there is none. */
-export function openNamed(call: Call, name: string, types: readonly NamedType[], exitCode = 1): Named {
+export function openNamed(
+  call: Invocation,
+  name: string,
+  types: readonly NamedType[],
+  exitCode = 1,
+): DatasetHandle {
   return findNamed(call, name, types) ?? call.end(exitCode);
 }

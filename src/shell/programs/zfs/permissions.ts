@@ -6,26 +6,26 @@ import {
 import { datasetProperties } from '../../../simulator/zfs/dataset-property-table.ts';
 
 /** A line break that continues in the NOTES column. */
-const ON = '\n\t\t\t\t';
+const WRAP = '\n\t\t\t\t';
 
 /** The notes on permissions that are named after subcommands. */
 const SUBCOMMANDS: Readonly<Record<(typeof SUBCOMMAND_PERMISSIONS)[number], string>> = {
-  allow: `Must also have the permission that is being${ON}allowed`,
-  clone: `Must also have the 'create' ability and 'mount'${ON}ability in the origin file system`,
+  allow: `Must also have the permission that is being${WRAP}allowed`,
+  clone: `Must also have the 'create' ability and 'mount'${WRAP}ability in the origin file system`,
   create: "Must also have the 'mount' ability",
   destroy: "Must also have the 'mount' ability",
-  diff: `Allows lookup of paths within a dataset;${ON}given an object number. Ordinary users need this${ON}in order to use zfs diff`,
+  diff: `Allows lookup of paths within a dataset;${WRAP}given an object number. Ordinary users need this${WRAP}in order to use zfs diff`,
   hold: 'Allows adding a user hold to a snapshot',
   mount: 'Allows mount/umount of ZFS datasets',
-  promote: `Must also have the 'mount'${ON}and 'promote' ability in the origin file system`,
+  promote: `Must also have the 'mount'${WRAP}and 'promote' ability in the origin file system`,
   receive: "Must also have the 'mount' and 'create' ability",
-  release: `Allows releasing a user hold which${ON}might destroy the snapshot`,
-  rename: `Must also have the 'mount' and 'create'${ON}ability in the new parent`,
+  release: `Allows releasing a user hold which${WRAP}might destroy the snapshot`,
+  rename: `Must also have the 'mount' and 'create'${WRAP}ability in the new parent`,
   rollback: '',
   send: 'Allow sending datasets',
-  'send:raw': `Allow sending datasets, but only in 'raw'${ON}replication mode`,
-  'send:encrypted': `Allow sending only encrypted datasets, and${ON}only in 'raw' replication mode`,
-  share: `Allows sharing file systems over NFS or SMB${ON}protocols`,
+  'send:raw': `Allow sending datasets, but only in 'raw'${WRAP}replication mode`,
+  'send:encrypted': `Allow sending only encrypted datasets, and${WRAP}only in 'raw' replication mode`,
+  share: `Allows sharing file systems over NFS or SMB${WRAP}protocols`,
   snapshot: '',
   bookmark: '',
   'load-key': 'Allows loading or unloading an encryption key',
@@ -35,8 +35,8 @@ const SUBCOMMANDS: Readonly<Record<(typeof SUBCOMMAND_PERMISSIONS)[number], stri
 function otherNote(name: (typeof OTHER_PERMISSIONS)[number]): string {
   if (name === 'userprop') return 'Allows changing any user property';
   const isRead = name.endsWith('used') && name !== 'projectobjused';
-  const isBroken = ['groupobjquota', 'projectobjused', 'projectobjquota'].includes(name);
-  return `Allows ${isRead ? 'reading' : 'accessing'} any ${isBroken ? ON : ''}${name}@... property`;
+  const isWrapped = ['groupobjquota', 'projectobjused', 'projectobjquota'].includes(name);
+  return `Allows ${isRead ? 'reading' : 'accessing'} any ${isWrapped ? WRAP : ''}${name}@... property`;
 }
 
 const OPTIONS = [

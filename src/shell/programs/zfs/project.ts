@@ -1,15 +1,15 @@
 /** `zfs project`. */
-import { immediate } from '../../immediate.ts';
-import type { Call, Given } from '../openzfs/call.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
-import { pending } from '../openzfs/pending.ts';
+import { failUnsimulated } from '../openzfs/pending.ts';
 
 const MAX_PROJECT = 2 ** 32 - 1;
 
 type Operation = 'list' | 'check' | 'clear' | 'set';
 
 /** Parses the options and determines the operation. Conflicting operations end the command. */
-function readOperation(call: Call): readonly [Given, Operation] {
+function readOperation(call: Invocation): readonly [ParsedArgs, Operation] {
   let operation: Operation | undefined;
   const choose = (next: Operation) => () => {
     if (operation !== undefined) call.usage("cannot specify '-C' '-c' '-s' together");
@@ -27,7 +27,7 @@ function readOperation(call: Call): readonly [Given, Operation] {
   return [given, operation ?? (given.has('p') ? 'set' : 'list')];
 }
 
-function refuseCombination(call: Call, given: Given, operation: Operation): void {
+function checkOptionCombination(call: Invocation, given: ParsedArgs, operation: Operation): void {
   const isOnlyDirectory = given.uses.findLast(({ key }) => key === 'd' || key === 'r')?.key === 'd';
   if (operation === 'clear' && isOnlyDirectory) call.usage("'-d' is useless together with '-C'");
   if (operation === 'set' && isOnlyDirectory) {
@@ -38,12 +38,12 @@ function refuseCombination(call: Call, given: Given, operation: Operation): void
   if (operation === 'clear' && given.has('p')) call.usage("'-p' is useless together with '-C'");
 }
 
-function project(call: Call): number {
+function project(call: Invocation): number {
   if (call.args.length === 0) call.usage();
   const [given, operation] = readOperation(call);
-  refuseCombination(call, given, operation);
+  checkOptionCombination(call, given, operation);
   if (given.operands.length === 0) call.usage('missing file or directory target(s)');
-  return pending(call);
+  return failUnsimulated(call);
 }
 
 export const projectCommand: Subcommand = {
@@ -55,5 +55,5 @@ export const projectCommand: Subcommand = {
     'project [-p id] [-r] [-s] <directory ...>',
   ],
   options: { short: '0Ccdkp:rs' },
-  run: (call) => immediate(() => project(call)),
+  run: (call) => syncProgram(() => project(call)),
 };

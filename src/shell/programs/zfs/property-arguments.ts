@@ -1,11 +1,11 @@
 /** `-o property=value` of zfs. */
-import type { Call } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/call.ts';
 
 /** Property names and values as typed, in order. */
 export type Assignments = Map<string, string>;
 
 /** Adds `name=value`. Prints an error and returns false if it is malformed or a duplicate. */
-export function addAssignment(call: Call, props: Assignments, word: string): boolean {
+export function addAssignment(call: Invocation, props: Assignments, word: string): boolean {
   const at = word.indexOf('=');
   const name = word.slice(0, at);
   if (at < 0) {
@@ -21,7 +21,11 @@ export function addAssignment(call: Call, props: Assignments, word: string): boo
 }
 
 /** Adds a `receive -x` property, whose value in the stream is ignored. */
-export function addExclusion(call: Call, props: Map<string, string | undefined>, name: string): boolean {
+export function addExclusion(
+  call: Invocation,
+  props: Map<string, string | undefined>,
+  name: string,
+): boolean {
   if (name.includes('=')) {
     call.err("property name cannot contain '='");
     return false;

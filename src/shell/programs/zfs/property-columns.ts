@@ -7,12 +7,12 @@ import {
   ownerProperty,
 } from '../../../simulator/zfs/dataset-properties.ts';
 import { datasetProperties } from '../../../simulator/zfs/dataset-property-table.ts';
-import { nativeValue, otherValue } from '../../../simulator/zfs/views/dataset-values.ts';
-import type { Named } from '../../../simulator/zfs/views/named.ts';
+import { nativeValue, nonNativeValue } from '../../../simulator/zfs/views/dataset-values.ts';
+import type { DatasetHandle } from '../../../simulator/zfs/views/named.ts';
 import type { SourcedValue } from '../../../simulator/zfs/views/plain-value.ts';
-import type { Call } from '../openzfs/call.ts';
-import { type Column, freeColumn, nativeColumn } from '../openzfs/columns.ts';
-import { type AccountPlace, ownerName } from './accounts.ts';
+import type { Invocation } from '../openzfs/call.ts';
+import { type Column, customColumn, nativeColumn } from '../openzfs/columns.ts';
+import { type AccountContext, ownerName } from './accounts.ts';
 
 /** The expansion of `space`. */
 const SPACE = 'name,avail,used,usedsnap,usedds,usedrefreserv,usedchild';
@@ -30,12 +30,12 @@ export function allColumns(): readonly Column[] {
 export function columnOf(name: string): Column | undefined {
   const known = findDatasetProperty(name);
   if (known) return nativeColumn(known);
-  if (isUserQuota(name) || isWrittenSince(name)) return freeColumn(name, true);
-  return isUserProperty(name) ? freeColumn(name) : undefined;
+  if (isUserQuota(name) || isWrittenSince(name)) return customColumn(name, true);
+  return isUserProperty(name) ? customColumn(name) : undefined;
 }
 
 /** Parses a comma-separated property list. Returns undefined for `all`. An invalid property ends the command. */
-export function readColumns(call: Call, list: string): readonly Column[] | undefined {
+export function readColumns(call: Invocation, list: string): readonly Column[] | undefined {
   if (list === 'all') return undefined;
   if (list === '') call.usage('bad property list: no properties specified');
   return list
@@ -48,11 +48,17 @@ export function readColumns(call: Call, list: string): readonly Column[] | undef
 }
 
 /** A dataset's value for a column. `accounts` resolves user and group ids. */
-export function valueIn(named: Named, { name }: Column, place?: AccountPlace): SourcedValue | undefined {
+export function valueIn(
+  named: DatasetHandle,
+  { name }: Column,
+  accounts?: AccountContext,
+): SourcedValue | undefined {
   const known = findDatasetProperty(name);
   if (known) return nativeValue(named, known);
-  const owned = place && ownerProperty(name);
-  if (!owned) return otherValue(named, name);
-  const owner = ownerName(place, owned);
-  return owner === undefined ? undefined : otherValue(named, `${name.slice(0, name.indexOf('@'))}@${owner}`);
+  const owned = accounts && ownerProperty(name);
+  if (!owned) return nonNativeValue(named, name);
+  const owner = ownerName(accounts, owned);
+  return owner === undefined
+    ? undefined
+    : nonNativeValue(named, `${name.slice(0, name.indexOf('@'))}@${owner}`);
 }

@@ -3,16 +3,16 @@ import { isValidFor } from '../../../simulator/zfs/dataset/property-reach.ts';
 import { type ReceiveRequest, receiveStream } from '../../../simulator/zfs/stream/receive.ts';
 import { abortReceive } from '../../../simulator/zfs/stream/resume.ts';
 import { receivedText, receiveRefusalLines } from '../../../simulator/zfs/texts/receive.ts';
-import type { Run } from '../../types.ts';
-import type { Call, Given } from '../openzfs/call.ts';
+import type { ProgramRun } from '../../types.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
-import { findNamed, LIVE } from './open-dataset.ts';
+import { FILESYSTEM_OR_VOLUME, findNamed } from './open-dataset.ts';
 import { type Assignments, addAssignment, addExclusion } from './property-arguments.ts';
 import { storedValues } from './stored-values.ts';
 
-function abort(call: Call, name: string): number {
-  const named = findNamed(call, name, LIVE);
+function abort(call: Invocation, name: string): number {
+  const named = findNamed(call, name, FILESYSTEM_OR_VOLUME);
   if (named === undefined) call.usage();
   if (named.dataset.resume === undefined) {
     call.fail(`'${name}' does not have any resumable receive state to abort`);
@@ -25,7 +25,7 @@ function abort(call: Call, name: string): number {
 type Properties = Map<string, string | undefined>;
 
 /** Converts the `-o` properties to stored form, including those that apply only to volumes. */
-function valuesOf(call: Call, props: Properties): Record<string, string> {
+function valuesOf(call: Invocation, props: Properties): Record<string, string> {
   let values: Record<string, string> = {};
   for (const [name, value] of props) {
     if (value === undefined || name === 'origin') continue;
@@ -36,7 +36,7 @@ function valuesOf(call: Call, props: Properties): Record<string, string> {
   return values;
 }
 
-function requestOf(call: Call, given: Given, target: string, props: Properties): ReceiveRequest {
+function requestOf(call: Invocation, given: ParsedArgs, target: string, props: Properties): ReceiveRequest {
   return {
     target,
     ...(given.has('d') ? { below: 'd' } : given.has('e') ? { below: 'e' } : {}),
@@ -49,7 +49,7 @@ function requestOf(call: Call, given: Given, target: string, props: Properties):
   };
 }
 
-function* takeStream(call: Call, given: Given, target: string, props: Properties): Run {
+function* takeStream(call: Invocation, given: ParsedArgs, target: string, props: Properties): ProgramRun {
   if (!call.process.hasPipedInput) {
     call.fail('Error: Backup stream can not be read from a terminal.\nYou must redirect standard input.');
   }
@@ -63,7 +63,7 @@ function* takeStream(call: Call, given: Given, target: string, props: Properties
   return 1;
 }
 
-function* receive(call: Call): Run {
+function* receive(call: Invocation): ProgramRun {
   const props: Properties = new Map();
   let naming: string | undefined;
   const chooseNaming = (letter: string) => () => {
@@ -91,7 +91,7 @@ function* receive(call: Call): Run {
 }
 
 /** `-o` shares its list with `-x`. */
-function addReceived(call: Call, props: Properties, word: string): boolean {
+function addReceived(call: Invocation, props: Properties, word: string): boolean {
   const assigned: Assignments = new Map();
   const name = word.split('=', 1)[0] ?? '';
   if (props.has(name)) assigned.set(name, '');
@@ -110,7 +110,7 @@ export const receiveCommand: Subcommand = {
     '    [-d | -e] <filesystem>',
     'receive -A <filesystem|volume>',
   ],
-  options: { short: 'o:x:dehMnuvFsAc', tellsMissing: true },
+  options: { short: 'o:x:dehMnuvFsAc', reportsMissingValue: true },
   operands: ['dataset'],
   run: receive,
 };

@@ -2,9 +2,9 @@
 import { mountAt } from '../../../simulator/zfs/dataset/mounts.ts';
 import { rewriteFile } from '../../../simulator/zfs/dataset/rewrite.ts';
 import { isDirectory, listDirectory, realPath, statFile } from '../../files.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { errorNumber, strerror } from '../../strerror.ts';
-import type { Call, Given } from '../openzfs/call.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 
 /** The byte range to rewrite in each file. */
@@ -14,7 +14,7 @@ interface Extent {
 }
 
 /** Rewrites one file. Returns the errno value, or 0 on success. */
-function rewriteOne(call: Call, given: Given, path: string, extent: Extent): number {
+function rewriteOne(call: Invocation, given: ParsedArgs, path: string, extent: Extent): number {
   const real = realPath(call.process, path);
   const done = real.ok ? rewriteFile(call.ctx, call.host, real.value, extent) : real;
   if (!done.ok) {
@@ -26,7 +26,7 @@ function rewriteOne(call: Call, given: Given, path: string, extent: Extent): num
 }
 
 /** Whether `path` is in a different dataset from its parent directory. */
-function isElsewhere(call: Call, directory: string, path: string): boolean {
+function crossesMountPoint(call: Invocation, directory: string, path: string): boolean {
   const [above, here] = [directory, path].map((one) => {
     const real = realPath(call.process, one);
     return real.ok ? mountAt(call.ctx.world, call.host, real.value)?.mount : undefined;
@@ -36,8 +36,8 @@ function isElsewhere(call: Call, directory: string, path: string): boolean {
 
 /** Rewrites a directory's files and queues its subdirectories in `waiting`. */
 function rewriteDirectory(
-  call: Call,
-  given: Given,
+  call: Invocation,
+  given: ParsedArgs,
   directory: string,
   extent: Extent,
   waiting: string[],
@@ -53,7 +53,7 @@ function rewriteDirectory(
     const found = statFile(call.process, path, false);
     if (!found.ok) continue;
     if (found.value.kind === 'directory') {
-      if (!(given.has('x') && isElsewhere(call, directory, path))) waiting.push(path);
+      if (!(given.has('x') && crossesMountPoint(call, directory, path))) waiting.push(path);
     } else if (found.value.kind === 'file') {
       exitCode = rewriteOne(call, given, path, extent) || exitCode;
     }
@@ -61,7 +61,13 @@ function rewriteDirectory(
   return exitCode;
 }
 
-function rewritePath(call: Call, given: Given, path: string, extent: Extent, waiting: string[]): number {
+function rewritePath(
+  call: Invocation,
+  given: ParsedArgs,
+  path: string,
+  extent: Extent,
+  waiting: string[],
+): number {
   const found = statFile(call.process, path);
   if (!found.ok) {
     call.err(`failed to stat ${path}: ${strerror(found.errno)}`);
@@ -77,7 +83,7 @@ function byteCount(text: string | undefined, byDefault: number): number {
   return digits === undefined ? (text === undefined ? byDefault : 0) : Number(digits);
 }
 
-function rewrite(call: Call): number {
+function rewrite(call: Invocation): number {
   const given = call.options();
   if (given.operands.length === 0) call.usage();
   const length = byteCount(given.value('l'), 0) || Number.POSITIVE_INFINITY;
@@ -105,5 +111,5 @@ export const rewriteCommand: Subcommand = {
       options: { short: 'l:o:rvx' },
     },
   ],
-  run: (call) => immediate(() => rewrite(call)),
+  run: (call) => syncProgram(() => rewrite(call)),
 };

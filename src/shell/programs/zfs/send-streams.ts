@@ -16,53 +16,59 @@ import {
 } from '../../../simulator/zfs/texts/send.ts';
 import { syncPool } from '../../../simulator/zfs/txg.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import type { Named } from '../../../simulator/zfs/views/named.ts';
-import type { Call, Given } from '../openzfs/call.ts';
-import { DATASETS, findNamed, LIVE, lookUp, openNamed } from './open-dataset.ts';
+import type { DatasetHandle } from '../../../simulator/zfs/views/named.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
+import { DATASETS, FILESYSTEM_OR_VOLUME, findNamed, lookUp, openNamed } from './open-dataset.ts';
 
 /** A stream to send, with the name of its incremental source for verbose output. */
-interface Told {
+interface StreamToSend {
   readonly job: SendJob;
   readonly source?: string;
 }
 
-function optionsOf(given: Given): SendJob['options'] {
+function optionsOf(given: ParsedArgs): SendJob['options'] {
   return { isCompressed: given.has('c'), isRaw: given.has('w'), hasLargeBlocks: given.has('L') };
 }
 
 /** Verbose output goes to standard output in a dry run, and otherwise to standard error. */
-function say(call: Call, given: Given, text: string): void {
+function printVerbose(call: Invocation, given: ParsedArgs, text: string): void {
   if (given.has('n')) call.out(text);
   else call.process.err(text);
 }
 
-function refuseSend(call: Call, refusal: SendRefusal): never {
+function failSend(call: Invocation, refusal: SendRefusal): never {
   for (const line of sendRefusalLines(refusal)) call.err(line);
   return call.end(1);
 }
 
 /** With `-v`, prints the estimated size of each stream and the total. */
-function tellSizes(call: Call, given: Given, pool: Pool, streams: readonly Told[], already = 0): void {
+function printSizes(
+  call: Invocation,
+  given: ParsedArgs,
+  pool: Pool,
+  streams: readonly StreamToSend[],
+  already = 0,
+): void {
   if (!given.has('v')) return;
   const isParsable = given.has('P');
   let total = 0;
   for (const { job, source } of streams) {
     const bytes = estimate(pool, job) - already;
     total += bytes;
-    say(call, given, streamLine(job.name, source, bytes, isParsable));
+    printVerbose(call, given, streamLine(job.name, source, bytes, isParsable));
   }
-  say(call, given, totalLine(total, isParsable));
+  printVerbose(call, given, totalLine(total, isParsable));
 }
 
-function emit(call: Call, given: Given, pool: Pool, { job }: Told): void {
+function emit(call: Invocation, given: ParsedArgs, pool: Pool, { job }: StreamToSend): void {
   if (given.has('v') && !given.has('P')) call.process.err(progressHeading(job.name));
   const { stream, refusal } = sendSnapshot(call.ctx, call.host, pool, job);
   call.out(stream);
-  if (refusal) refuseSend(call, refusal);
+  if (refusal) failSend(call, refusal);
 }
 
 /** The full name of the `-i` source, whose dataset part may be omitted on the command line. */
-function sourceName(call: Call, given: Given, name: string): string | undefined {
+function sourceName(call: Invocation, given: ParsedArgs, name: string): string | undefined {
   const typed = given.value('i');
   if (typed === undefined) return undefined;
   const isTyped = /[@#]/.test(typed);
@@ -76,7 +82,7 @@ function sourceName(call: Call, given: Given, name: string): string | undefined 
 }
 
 /** Whether `earlier` precedes `later`, in the same dataset or along its chain of clone origins. */
-function isBefore(call: Call, earlier: Named, later: Named): boolean {
+function isBefore(call: Invocation, earlier: DatasetHandle, later: DatasetHandle): boolean {
   const [earlierDataset, laterDataset] = [earlier, later].map(({ name }) => name.split('@', 1)[0]);
   if (earlierDataset === laterDataset) {
     if (later.type !== 'snapshot' || earlier.type !== 'snapshot') return true;
@@ -89,31 +95,31 @@ function isBefore(call: Call, earlier: Named, later: Named): boolean {
   return origin === earlier.name || (parent !== undefined && isBefore(call, earlier, parent));
 }
 
-function sourceFor(call: Call, name: string, to: Named): SendSource {
+function sourceFor(call: Invocation, name: string, to: DatasetHandle): SendSource {
   if (name.includes('@')) {
     const from = findNamed(call, name, DATASETS) ?? call.end(1);
     if (!isBefore(call, from, to) || from.type !== 'snapshot') {
-      return refuseSend(call, { rule: 'send.not-earlier', name: to.name });
+      return failSend(call, { rule: 'send.not-earlier', name: to.name });
     }
     const isOrigin = name.split('@', 1)[0] !== to.name.split('@', 1)[0];
     return { ...from.snapshot, isOrigin };
   }
   const mark = lookUp(call, name);
   if (mark?.type !== 'bookmark') {
-    return refuseSend(call, { rule: 'send.source-missing', name: to.name, source: name });
+    return failSend(call, { rule: 'send.source-missing', name: to.name, source: name });
   }
   const { guid, createTxg } = mark.bookmark;
   const isTooLate = to.type === 'snapshot' && to.snapshot.createTxg < createTxg;
-  if (isTooLate) return refuseSend(call, { rule: 'send.not-earlier', name: to.name });
+  if (isTooLate) return failSend(call, { rule: 'send.not-earlier', name: to.name });
   return { guid, createTxg, isOrigin: false };
 }
 
 /** Whether properties or holds are sent, which requires a package header. */
-function needsHead(given: Given): boolean {
+function needsHead(given: ParsedArgs): boolean {
   return given.has('p') || given.has('h') || given.has('b');
 }
 
-function packageRequest(given: Given, dataset: string, toSnapshot: string): PackageRequest {
+function packageRequest(given: ParsedArgs, dataset: string, toSnapshot: string): PackageRequest {
   const typed = given.value('I') ?? given.value('i');
   const fromSnapshot = typed?.slice(typed.indexOf('@') + 1);
   const isReplicated = given.has('R');
@@ -132,28 +138,28 @@ function packageRequest(given: Given, dataset: string, toSnapshot: string): Pack
 }
 
 /** Sends one snapshot, or the current state of a file system or volume. */
-export function sendSingle(call: Call, given: Given, name: string): number {
+export function sendSingle(call: Invocation, given: ParsedArgs, name: string): number {
   const to = openNamed(call, name, DATASETS);
   if (to.pool.onDisk) syncPool(call.ctx, to.pool);
   const from = sourceName(call, given, name);
   const source = from === undefined ? undefined : sourceFor(call, from, to);
   const options = optionsOf(given);
   const job = { name, options, ...(source ? { source } : {}) };
-  const told = { job, ...(from === undefined ? {} : { source: from }) };
+  const outgoing = { job, ...(from === undefined ? {} : { source: from }) };
   const [dataset = '', snapshot = ''] = name.split('@');
   const hasHead = needsHead(given) && to.type === 'snapshot';
   const head = hasHead ? planPackage(to.pool, packageRequest(given, dataset, snapshot)) : undefined;
-  if (head?.ok === false) refuseSend(call, head.refusal);
-  tellSizes(call, given, to.pool, [told]);
+  if (head?.ok === false) failSend(call, head.refusal);
+  printSizes(call, given, to.pool, [outgoing]);
   if (given.has('n')) return 0;
   if (head?.ok === true) call.out(encodeRecords([head.plan.head]));
-  emit(call, given, to.pool, told);
+  emit(call, given, to.pool, outgoing);
   if (head) call.out(encodeRecords([{ kind: 'package-end' }]));
   return 0;
 }
 
 /** Checks that the incremental source is a snapshot of the dataset being sent. */
-function checkPackageSource(call: Call, given: Given, dataset: string): void {
+function checkPackageSource(call: Invocation, given: ParsedArgs, dataset: string): void {
   const typed = given.value('I') ?? given.value('i');
   if (typed === undefined) return;
   if (typed.includes('#')) call.fail('Error: multiple snapshots cannot be sent from a bookmark.');
@@ -165,40 +171,40 @@ function checkPackageSource(call: Call, given: Given, dataset: string): void {
 }
 
 /** Sends a package of streams (`-R` or `-I`). */
-export function sendPackage(call: Call, given: Given, name: string): number {
+export function sendPackage(call: Invocation, given: ParsedArgs, name: string): number {
   const at = name.indexOf('@');
   if (at < 0) call.fail('Error: Unsupported flag with filesystem or bookmark.');
   const [dataset, snapshot] = [name.slice(0, at), name.slice(at + 1)];
-  const { pool } = openNamed(call, dataset, LIVE);
+  const { pool } = openNamed(call, dataset, FILESYSTEM_OR_VOLUME);
   checkPackageSource(call, given, dataset);
   openNamed(call, name, ['snapshot']);
   const planned = planPackage(pool, packageRequest(given, dataset, snapshot));
-  if (!planned.ok) return refuseSend(call, planned.refusal);
+  if (!planned.ok) return failSend(call, planned.refusal);
   const { head, streams, warnings } = planned.plan;
-  const told = streams.map(({ name: to, source, sourceName: from }): Told => {
+  const outgoing = streams.map(({ name: to, source, sourceName: from }): StreamToSend => {
     const job = { name: to, options: optionsOf(given), ...(source ? { source } : {}) };
     return { job, ...(from === undefined ? {} : { source: from }) };
   });
   for (const line of warnings.flatMap(packageWarningLines)) call.err(line);
-  tellSizes(call, given, pool, told);
+  printSizes(call, given, pool, outgoing);
   if (!given.has('n')) {
     call.out(encodeRecords([head]));
-    for (const one of told) emit(call, given, pool, one);
+    for (const one of outgoing) emit(call, given, pool, one);
     call.out(encodeRecords([{ kind: 'package-end' }]));
   }
   return warnings.length > 0 ? 1 : 0;
 }
 
 /** Resumes an interrupted send from a token (`-t`). */
-export function sendRest(call: Call, given: Given, text: string): number {
+export function resumeSend(call: Invocation, given: ParsedArgs, text: string): number {
   const read = readToken(text);
   if (!read.ok) return call.fail(`cannot resume send: ${tokenProblemText(read.problem)}`);
-  if (given.has('v')) for (const line of tokenLines(read.token)) say(call, given, `${line}\n`);
+  if (given.has('v')) for (const line of tokenLines(read.token)) printVerbose(call, given, `${line}\n`);
   const found = resumedSend(importedPools(call.ctx.world, call.host), read.token);
   if (!found.ok) return call.fail(`cannot resume send: ${resumeRefusalText(found.refusal)}`);
   const { pool, job, source } = found.resumed;
-  const told = { job, ...(source === undefined ? {} : { source }) };
-  tellSizes(call, given, pool, [told], read.token.bytes);
-  if (!given.has('n')) emit(call, given, pool, told);
+  const outgoing = { job, ...(source === undefined ? {} : { source }) };
+  printSizes(call, given, pool, [outgoing], read.token.bytes);
+  if (!given.has('n')) emit(call, given, pool, outgoing);
   return 0;
 }

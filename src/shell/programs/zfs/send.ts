@@ -1,11 +1,11 @@
 /** `zfs send`, and `zfs redact`, which prepares a redacted send. */
 import { datasetNameProblem } from '../../../simulator/zfs/names.ts';
-import { immediate } from '../../immediate.ts';
-import type { Call, Given } from '../openzfs/call.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
-import { pending } from '../openzfs/pending.ts';
+import { failUnsimulated } from '../openzfs/pending.ts';
 import { DATASETS, openNamed } from './open-dataset.ts';
-import { sendPackage, sendRest, sendSingle } from './send-streams.ts';
+import { resumeSend, sendPackage, sendSingle } from './send-streams.ts';
 
 const LONG = [
   ['replicate', 'R'],
@@ -30,7 +30,7 @@ const LONG = [
 
 const WITH_ARGUMENT: readonly string[] = ['redact', 'resume', 'exclude'];
 
-function readOptions(call: Call): Given {
+function readOptions(call: Invocation): ParsedArgs {
   let hasFrom = false;
   const takeFrom = () => {
     if (hasFrom) call.usage();
@@ -56,9 +56,9 @@ function readOptions(call: Call): Given {
   );
 }
 
-const hasAny = (given: Given, letters: string) => [...letters].some((letter) => given.has(letter));
+const hasAny = (given: ParsedArgs, letters: string) => [...letters].some((letter) => given.has(letter));
 
-function checkOperands(call: Call, given: Given): void {
+function checkOperands(call: Invocation, given: ParsedArgs): void {
   if (hasAny(given, 'X') && !hasAny(given, 'R')) {
     call.fail('Cannot specify dataset exclusion (-X) on a non-recursive send.');
   }
@@ -68,7 +68,7 @@ function checkOperands(call: Call, given: Given): void {
   if (given.operands.length > (isResuming ? 0 : 1)) call.usage('too many arguments');
 }
 
-function checkCombination(call: Call, given: Given, name: string): void {
+function checkCombination(call: Invocation, given: ParsedArgs, name: string): void {
   if (given.has('S')) {
     if (hasAny(given, 'iIRpbhLecwd')) call.usage('incompatible flags combined with saved send flag');
     if (name.includes('@')) {
@@ -78,24 +78,24 @@ function checkCombination(call: Call, given: Given, name: string): void {
   if (given.has('w') && given.has('d')) call.fail('Error: raw sends may not be redacted.');
 }
 
-function checkOutput(call: Call, given: Given): void {
+function checkOutput(call: Invocation, given: ParsedArgs): void {
   if (given.has('n') || !call.process.isTty) return;
   call.fail('Error: Stream can not be written to a terminal.\nYou must redirect standard output.');
 }
 
-function send(call: Call): number {
+function send(call: Invocation): number {
   const given = readOptions(call);
   checkOperands(call, given);
   const [name = ''] = given.operands;
   checkCombination(call, given, name);
   checkOutput(call, given);
   const token = given.value('t');
-  if (token !== undefined) return sendRest(call, given, token);
+  if (token !== undefined) return resumeSend(call, given, token);
   if (given.has('s') && !given.has('R')) {
     call.usage('skip-missing flag can only be used in conjunction with replicate');
   }
   openNamed(call, name, DATASETS);
-  if (given.has('S') || given.has('d')) return pending(call);
+  if (given.has('S') || given.has('d')) return failUnsimulated(call);
   return given.has('R') || given.has('I') ? sendPackage(call, given, name) : sendSingle(call, given, name);
 }
 
@@ -111,18 +111,18 @@ export const sendCommand: Subcommand = {
   ],
   options: {
     short: 'i:I:RsDpVvnPLeht:cwbd:SX:',
-    tellsMissing: true,
+    reportsMissingValue: true,
     long: LONG.map(([name, key]) =>
       WITH_ARGUMENT.includes(name) ? { name, key, argument: 'required' as const } : { name, key },
     ),
   },
   operands: ['snapshot'],
-  run: (call) => immediate(() => send(call)),
+  run: (call) => syncProgram(() => send(call)),
 };
 
-function redact(call: Call): number {
+function redact(call: Invocation): number {
   if (call.args.length < 3) call.usage('too few arguments');
-  return pending(call);
+  return failUnsimulated(call);
 }
 
 export const redactCommand: Subcommand = {
@@ -130,5 +130,5 @@ export const redactCommand: Subcommand = {
   synopsis: ['redact <snapshot> <bookmark> <redaction_snapshot> ...'],
   options: { short: '' },
   operands: ['snapshot'],
-  run: (call) => immediate(() => redact(call)),
+  run: (call) => syncProgram(() => redact(call)),
 };

@@ -4,9 +4,9 @@ import { setProperty } from '../../../simulator/zfs/dataset/set.ts';
 import { changeSnapshot } from '../../../simulator/zfs/dataset/snapshot.ts';
 import { findDatasetProperty, isUserProperty } from '../../../simulator/zfs/dataset-properties.ts';
 import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
-import type { Named } from '../../../simulator/zfs/views/named.ts';
-import { immediate } from '../../immediate.ts';
-import type { Call } from '../openzfs/call.ts';
+import type { DatasetHandle } from '../../../simulator/zfs/views/named.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
 import { walkDatasets } from './dataset-walk.ts';
@@ -18,7 +18,7 @@ import { storedValues } from './stored-values.ts';
 const FAILED = 255;
 
 /** Counts the leading `property=value` operands. */
-function countAssignments(call: Call, operands: readonly string[]): number {
+function countAssignments(call: Invocation, operands: readonly string[]): number {
   const [first] = operands;
   if (first === undefined) call.usage('missing arguments');
   if (operands.length === 1) {
@@ -33,7 +33,7 @@ function countAssignments(call: Call, operands: readonly string[]): number {
   return count;
 }
 
-function set(call: Call): number {
+function set(call: Invocation): number {
   const { operands } = call.options();
   const count = countAssignments(call, operands);
   const props: Assignments = new Map();
@@ -48,7 +48,7 @@ function set(call: Call): number {
   return areAllThere ? 0 : 1;
 }
 
-function assign(call: Call, { name, pool, dataset, type }: Named, props: Assignments): void {
+function assign(call: Invocation, { name, pool, dataset, type }: DatasetHandle, props: Assignments): void {
   const what = `cannot set property for '${name}'`;
   const values = storedValues(call, props, { type: dataset.type, isCreating: false }, what, FAILED);
   if (type === 'snapshot') {
@@ -70,13 +70,13 @@ export const setCommand: Subcommand = {
   synopsis: ['set [-u] <property=value> ... <filesystem|volume|snapshot> ...'],
   options: { short: 'u' },
   operands: ['property', 'dataset'],
-  run: (call) => immediate(() => set(call)),
+  run: (call) => syncProgram(() => set(call)),
 };
 
 /** Properties that are cleared rather than inherited. */
 const LIMITS = ['quota', 'reservation', 'refquota', 'refreservation'];
 
-function refuseToInherit(call: Call, typed: string, isReverting: boolean): void {
+function requireInheritable(call: Invocation, typed: string, isReverting: boolean): void {
   const property = findDatasetProperty(typed);
   if (property === undefined) {
     if (!isUserProperty(typed)) call.usage(`invalid property '${typed}'`);
@@ -98,12 +98,12 @@ function refuseToInherit(call: Call, typed: string, isReverting: boolean): void 
   }
 }
 
-function inherit(call: Call): number {
+function inherit(call: Invocation): number {
   const given = call.options();
   const [property, ...names] = given.operands;
   if (property === undefined) call.usage('missing property argument');
   if (names.length === 0) call.usage('missing dataset argument');
-  refuseToInherit(call, property, given.has('S'));
+  requireInheritable(call, property, given.has('S'));
   const { found, areAllThere } = walkDatasets(call, names, { types: DATASETS, isRecursive: given.has('r') });
   for (const { name, pool, type } of found) {
     if (type === 'snapshot' || type === 'bookmark') continue;
@@ -119,5 +119,5 @@ export const inheritCommand: Subcommand = {
   synopsis: ['inherit [-rS] <property> <filesystem|volume|snapshot> ...'],
   options: { short: 'rS' },
   operands: ['property', 'dataset'],
-  run: (call) => immediate(() => inherit(call)),
+  run: (call) => syncProgram(() => inherit(call)),
 };

@@ -3,15 +3,15 @@ import { subtree } from '../../../simulator/zfs/dataset/lookup.ts';
 import { addBookmark, rollBack, takeSnapshots } from '../../../simulator/zfs/dataset/snapshot.ts';
 import { datasetNameProblem } from '../../../simulator/zfs/names.ts';
 import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
-import { immediate } from '../../immediate.ts';
-import type { Call } from '../openzfs/call.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
 import { nameProblemText } from '../openzfs/name-text.ts';
-import { findNamed, LIVE, lookUp, openNamed } from './open-dataset.ts';
+import { FILESYSTEM_OR_VOLUME, findNamed, lookUp, openNamed } from './open-dataset.ts';
 import { type Assignments, addAssignment } from './property-arguments.ts';
 
-function snapshot(call: Call): number {
+function snapshot(call: Invocation): number {
   const props: Assignments = new Map();
   const given = call.options({
     o: (value) => {
@@ -21,7 +21,7 @@ function snapshot(call: Call): number {
   if (given.operands.length === 0) call.usage('missing snapshot argument');
   for (const name of given.operands) {
     const at = name.indexOf('@');
-    if (at < 0 || findNamed(call, name.slice(0, at), LIVE) === undefined) call.usage();
+    if (at < 0 || findNamed(call, name.slice(0, at), FILESYSTEM_OR_VOLUME) === undefined) call.usage();
   }
   const names = [...new Set(given.operands.flatMap((name) => snapshotNames(call, name, given.has('r'))))];
   if (new Set(names.map((name) => name.split('@')[0])).size < names.length)
@@ -30,7 +30,7 @@ function snapshot(call: Call): number {
 }
 
 /** The snapshot's name and, with `-r`, the same snapshot name for every descendant dataset. */
-function snapshotNames(call: Call, name: string, isRecursive: boolean): readonly string[] {
+function snapshotNames(call: Invocation, name: string, isRecursive: boolean): readonly string[] {
   const problem = datasetNameProblem(name, ['snapshot']);
   if (problem) call.fail(`cannot create snapshot '${name}': ${nameProblemText(problem, 'dataset')}`);
   const [dataset = '', short = ''] = name.split('@');
@@ -44,7 +44,7 @@ function snapshotNames(call: Call, name: string, isRecursive: boolean): readonly
  * affected snapshot.
  */
 function take(
-  call: Call,
+  call: Invocation,
   names: readonly string[],
   isSingle: boolean,
   properties: Readonly<Record<string, string>>,
@@ -67,10 +67,10 @@ export const snapshotCommand: Subcommand = {
   synopsis: ['snapshot [-r] [-o property=value] ... <filesystem|volume>@<snap> ...'],
   options: { short: 'ro:' },
   operands: ['dataset'],
-  run: (call) => immediate(() => snapshot(call)),
+  run: (call) => syncProgram(() => snapshot(call)),
 };
 
-function rollback(call: Call): number {
+function rollback(call: Invocation): number {
   const given = call.options();
   const [name, ...more] = given.operands;
   if (name === undefined) call.usage('missing dataset argument');
@@ -102,11 +102,11 @@ export const rollbackCommand: Subcommand = {
   synopsis: ['rollback [-rRf] <snapshot>'],
   options: { short: 'rRf' },
   operands: ['snapshot'],
-  run: (call) => immediate(() => rollback(call)),
+  run: (call) => syncProgram(() => rollback(call)),
 };
 
 /** Completes both names. Either may omit the dataset, which is then taken from the other. */
-function fullNames(call: Call, source: string, bookmark: string): readonly [string, string] {
+function fullNames(call: Invocation, source: string, bookmark: string): readonly [string, string] {
   const isShort = (name: string) => /^[@#]/.test(name);
   const datasetOf = (name: string) => name.split(/[@#]/, 1)[0] ?? '';
   if (isShort(source) && bookmark.startsWith('#')) {
@@ -117,7 +117,7 @@ function fullNames(call: Call, source: string, bookmark: string): readonly [stri
   return bookmark.startsWith('#') ? [source, datasetOf(source) + bookmark] : [source, bookmark];
 }
 
-function bookmark(call: Call): number {
+function bookmark(call: Invocation): number {
   const [source, name] = call.options().operands;
   if (source === undefined) call.usage('missing source argument');
   if (name === undefined) call.usage('missing bookmark argument');
@@ -138,5 +138,5 @@ export const bookmarkCommand: Subcommand = {
   synopsis: ['bookmark <snapshot|bookmark> <newbookmark>'],
   options: { short: '' },
   operands: ['snapshot', 'dataset'],
-  run: (call) => immediate(() => bookmark(call)),
+  run: (call) => syncProgram(() => bookmark(call)),
 };

@@ -1,6 +1,6 @@
 /** The order of `zfs list -s PROPERTY`. */
 import { findDatasetProperty } from '../../../simulator/zfs/dataset-properties.ts';
-import type { Named } from '../../../simulator/zfs/views/named.ts';
+import type { DatasetHandle } from '../../../simulator/zfs/views/named.ts';
 import type { PlainValue } from '../../../simulator/zfs/views/plain-value.ts';
 import { compareNamed } from './dataset-walk.ts';
 import { columnOf, valueIn } from './property-columns.ts';
@@ -41,7 +41,7 @@ function compareValues(property: string, a: PlainValue, b: PlainValue): number {
 }
 
 /** Objects without the property come last in either direction. */
-function compareBy({ property, isReverse }: SortKey, a: Named, b: Named): number {
+function compareBy({ property, isReverse }: SortKey, a: DatasetHandle, b: DatasetHandle): number {
   if (property === 'name') return isReverse ? -compareNamed(a, b) : compareNamed(a, b);
   const column = columnOf(property);
   const [left, right] = [column && valueIn(a, column)?.value, column && valueIn(b, column)?.value];
@@ -50,7 +50,10 @@ function compareBy({ property, isReverse }: SortKey, a: Named, b: Named): number
   return isReverse ? -order : order;
 }
 
-export function sorted(found: readonly Named[], keys: readonly SortKey[]): readonly Named[] {
+export function sortDatasets(
+  found: readonly DatasetHandle[],
+  keys: readonly SortKey[],
+): readonly DatasetHandle[] {
   if (keys.length === 0) return found;
   return found.toSorted((a, b) => {
     for (const key of keys) {

@@ -1,12 +1,12 @@
 /** `zfs userspace`, `groupspace`, `projectspace`. */
 
 import { mountAt } from '../../../simulator/zfs/dataset/mounts.ts';
-import type { Named } from '../../../simulator/zfs/views/named.ts';
+import type { DatasetHandle } from '../../../simulator/zfs/views/named.ts';
 import { countedTree, type OwnerKind, ownerSpace } from '../../../simulator/zfs/views/owner-space.ts';
 import { realPath } from '../../files.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { strerror } from '../../strerror.ts';
-import type { Call, Given } from '../openzfs/call.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { accountId } from './accounts.ts';
 import { openNamed } from './open-dataset.ts';
@@ -21,8 +21,8 @@ type OwnerType = (typeof OWNERS)[number];
 
 /** Parses a comma-separated option value. An item not in `known` ends the command. */
 function readList<T extends string>(
-  call: Call,
-  given: Given,
+  call: Invocation,
+  given: ParsedArgs,
   letter: string,
   known: readonly T[],
 ): T[] | undefined {
@@ -37,7 +37,7 @@ function readList<T extends string>(
 }
 
 /** Opens a dataset by name or by a path inside it (`zfs_path_to_zhandle()`). */
-function openTarget(call: Call, target: string): Named {
+function openTarget(call: Invocation, target: string): DatasetHandle {
   if (!target.startsWith('/') && !target.startsWith('./')) {
     return openNamed(call, target, ['filesystem', 'snapshot']);
   }
@@ -49,7 +49,12 @@ function openTarget(call: Call, target: string): Named {
   return openNamed(call, name, ['filesystem', 'snapshot']);
 }
 
-function rowsOf(call: Call, named: Named, kind: OwnerKind, isNumeric: boolean): readonly SpaceRow[] {
+function rowsOf(
+  call: Invocation,
+  named: DatasetHandle,
+  kind: OwnerKind,
+  isNumeric: boolean,
+): readonly SpaceRow[] {
   const { pool, dataset, name } = named;
   const tree = named.type === 'snapshot' ? named.snapshot.tree : countedTree(pool, name, dataset);
   return ownerSpace(tree, dataset.properties, kind).map((space) => ({
@@ -68,7 +73,7 @@ function shownKinds(types: readonly OwnerType[]): readonly OwnerKind[] {
   ];
 }
 
-function showSpace(call: Call, kind: OwnerKind): number {
+function showSpace(call: Invocation, kind: OwnerKind): number {
   if (call.args.length === 0) call.usage();
   const checkField = (value: string) => {
     if (!isKnownProperty(value)) call.usage(`invalid field '${value}'`);
@@ -109,7 +114,7 @@ function spaceCommand(name: string, kind: OwnerKind, synopsis: readonly string[]
     synopsis,
     options: { short: 'nHpo:s:S:t:i' },
     operands: ['dataset'],
-    run: (call) => immediate(() => showSpace(call, kind)),
+    run: (call) => syncProgram(() => showSpace(call, kind)),
   };
 }
 

@@ -1,6 +1,6 @@
 /** `zfs upgrade`. */
-import { immediate } from '../../immediate.ts';
-import type { Call } from '../openzfs/call.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { walkDatasets } from './dataset-walk.ts';
 
@@ -23,7 +23,12 @@ function describeVersions(): string {
   );
 }
 
-function upgradeAll(call: Call, names: readonly string[], wanted: number, isRecursive: boolean): number {
+function upgradeAll(
+  call: Invocation,
+  names: readonly string[],
+  wanted: number,
+  isRecursive: boolean,
+): number {
   const { found, areAllThere } = walkDatasets(call, names, { types: ['filesystem'], isRecursive });
   // The simulator creates only file systems of the newest version.
   const isOlder = wanted < VERSIONS.length;
@@ -37,7 +42,7 @@ function upgradeAll(call: Call, names: readonly string[], wanted: number, isRecu
   return areAllThere && !(isOlder && found.length > 0) ? 0 : 1;
 }
 
-function upgrade(call: Call): number {
+function upgrade(call: Invocation): number {
   const given = call.options({
     V: (value) => {
       if (!/^([1-5]|current)$/.test(value)) call.usage(`invalid version ${value}`);
@@ -67,5 +72,5 @@ export const upgradeCommand: Subcommand = {
   synopsis: ['upgrade [-v]', 'upgrade [-r] [-V version] <-a | filesystem ...>'],
   options: { short: 'rvV:a' },
   operands: ['filesystem'],
-  run: (call) => immediate(() => upgrade(call)),
+  run: (call) => syncProgram(() => upgrade(call)),
 };

@@ -1,12 +1,12 @@
 /** `zfs wait`, `program`, `zone`, `unzone`. */
-import { immediate } from '../../immediate.ts';
-import type { Call } from '../openzfs/call.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { findPool } from '../openzfs/open-pool.ts';
-import { pending } from '../openzfs/pending.ts';
+import { failUnsimulated } from '../openzfs/pending.ts';
 import { openNamed } from './open-dataset.ts';
 
-function wait(call: Call): number {
+function wait(call: Invocation): number {
   const given = call.options({
     t: (value) => {
       const wrong = value.split(',').find((word) => word !== 'deleteq');
@@ -26,17 +26,17 @@ export const waitCommand: Subcommand = {
   synopsis: ['wait [-t <activity>] <filesystem>'],
   options: { short: 't:' },
   operands: ['filesystem'],
-  run: (call) => immediate(() => wait(call)),
+  run: (call) => syncProgram(() => wait(call)),
 };
 
-function runProgram(call: Call): number {
+function runProgram(call: Invocation): number {
   const checkLimit = (value: string) => {
     if (!/^\d+$/.test(value)) call.usage(`invalid argument '${value}': expected integer`);
   };
   const [pool, file] = call.options({ t: checkLimit, m: checkLimit }).operands;
   if (pool === undefined || file === undefined) call.usage('invalid number of arguments');
   if (findPool(call, pool) === undefined) call.fail(`cannot open pool '${pool}'`);
-  return pending(call);
+  return failUnsimulated(call);
 }
 
 export const programCommand: Subcommand = {
@@ -47,15 +47,15 @@ export const programCommand: Subcommand = {
   ],
   options: { short: 'nt:m:j', long: [{ name: 'json', key: 'j' }] },
   operands: ['pool'],
-  run: (call) => immediate(() => runProgram(call)),
+  run: (call) => syncProgram(() => runProgram(call)),
 };
 
-function zone(call: Call): number {
+function zone(call: Invocation): number {
   const [file, name, ...more] = call.args;
   if (file === undefined || name === undefined) call.usage('missing argument(s)');
   if (more.length > 0) call.usage('too many arguments');
   openNamed(call, name, ['filesystem']);
-  return pending(call);
+  return failUnsimulated(call);
 }
 
 function namespaceCommand(name: string): Subcommand {
@@ -64,7 +64,7 @@ function namespaceCommand(name: string): Subcommand {
     synopsis: [`${name} <nsfile> <filesystem>`],
     options: { short: '' },
     operands: ['filesystem'],
-    run: (call) => immediate(() => zone(call)),
+    run: (call) => syncProgram(() => zone(call)),
   };
 }
 

@@ -1,6 +1,6 @@
 /** Options shared by `zfs list` and `zfs get`: object types and recursion depth. */
 import type { NamedType } from '../../../simulator/zfs/names.ts';
-import type { Call, Given } from '../openzfs/call.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
 import type { LongOption } from '../openzfs/getopt.ts';
 import type { Walk } from './dataset-walk.ts';
 
@@ -23,7 +23,7 @@ const TYPES: Readonly<Record<string, readonly NamedType[]>> = {
 };
 
 /** Parses the types of `-t`. An invalid one ends the command. */
-export function readTypes(call: Call, list: string): readonly NamedType[] {
+export function readTypes(call: Invocation, list: string): readonly NamedType[] {
   const types = list.split(',').flatMap((word) => {
     if (!Object.hasOwn(TYPES, word)) call.usage(`invalid type '${word}'`);
     return TYPES[word] ?? [];
@@ -32,13 +32,13 @@ export function readTypes(call: Call, list: string): readonly NamedType[] {
 }
 
 /** Ends the command unless the value of `-d` is a non-negative integer. */
-export function checkDepth(call: Call, text: string): void {
+export function checkDepth(call: Invocation, text: string): void {
   if (!/^\s*[+-]?\d+$/.test(text)) call.usage(`${text} is not an integer`);
   if (Number(text) < 0) call.usage('Depth can not be negative.');
 }
 
 /** Builds the traversal options. Requesting only snapshots or only bookmarks of named datasets implies a depth of 1. */
-export function readWalk(given: Given, types: readonly NamedType[], hasNames: boolean): Walk {
+export function readWalk(given: ParsedArgs, types: readonly NamedType[], hasNames: boolean): Walk {
   const depth = Number(given.value('d') ?? 0);
   const [only] = types;
   const wantsDependents = types.length === 1 && (only === 'snapshot' || only === 'bookmark');

@@ -1,12 +1,12 @@
 import { addVdevs as addToPool } from '../../../simulator/zfs/pool/add.ts';
-import { immediate } from '../../immediate.ts';
-import type { Call } from '../openzfs/call.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
 import { openPool } from '../openzfs/open-pool.ts';
 import { ashiftOption } from './ashift-option.ts';
 import { checkDevices } from './device-use.ts';
-import { additionText } from './pool-refusal-text.ts';
+import { addErrorText } from './pool-refusal-text.ts';
 import { previewLines } from './preview.ts';
 import { type PropertyValues, takeAshift } from './property-arguments.ts';
 import { checkReplication } from './replication.ts';
@@ -14,7 +14,7 @@ import { readVdevSpecs } from './spec-devices.ts';
 
 const ALLOWANCES = ['allow-in-use', 'allow-replication-mismatch', 'allow-ashift-mismatch'];
 
-function addVdevs(call: Call): number {
+function addVdevs(call: Invocation): number {
   const props: PropertyValues = new Map();
   const given = call.options({ o: (word) => takeAshift(call, props, word) });
   const [name, ...vdevs] = given.operands;
@@ -38,7 +38,7 @@ function addVdevs(call: Call): number {
   }
   const mayMixAshift = given.has('f') || given.has('allow-ashift-mismatch');
   const result = addToPool(call.ctx, call.host, pool, specs, { ashift, mayMixAshift });
-  if (!result.ok) call.fail(`cannot add to '${name}': ${additionText(result.refusal)}`);
+  if (!result.ok) call.fail(`cannot add to '${name}': ${addErrorText(result.refusal)}`);
   logHistory(call, pool);
   return 0;
 }
@@ -48,5 +48,5 @@ export const add: Subcommand = {
   synopsis: ['add [-afgLnP] [-o property=value] <pool> <vdev> ...'],
   options: { short: 'fgLno:P', long: ALLOWANCES.map((name) => ({ name, key: name })) },
   operands: ['pool', 'device'],
-  run: (call) => immediate(() => addVdevs(call)),
+  run: (call) => syncProgram(() => addVdevs(call)),
 };

@@ -1,11 +1,11 @@
 import { ASHIFT_LIMITS } from '../../../simulator/zfs/pool-property-value.ts';
-import type { Call } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/call.ts';
 
 /**
  * Parses `-o ashift=`, the base-2 logarithm of the sector size. Returns 0 if it is absent and ends the command if it
  * is invalid.
  */
-export function ashiftOption(call: Call, text: string | undefined): number {
+export function ashiftOption(call: Invocation, text: string | undefined): number {
   if (text === undefined) return 0;
   if (!/^\d+$/.test(text)) call.fail('ashift must be a number.');
   const value = Number(text);

@@ -2,7 +2,7 @@
 import { attachDevice } from '../../../simulator/zfs/pool/attach.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import { findVdev } from '../../../simulator/zfs/vdev/find.ts';
-import type { Call } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
 import { openPool } from '../openzfs/open-pool.ts';
@@ -11,7 +11,7 @@ import { checkDevices } from './device-use.ts';
 import { type PropertyValues, takeAshift } from './property-arguments.ts';
 import { attachReason, FAILED_REQUEST, reasonText } from './refusal-text.ts';
 import { readVdevSpecs } from './spec-devices.ts';
-import { type Awaited, actAndWait } from './waiting.ts';
+import { actAndWait, type PoolWaitRequest } from './waiting.ts';
 
 /** The activity that `-w` waits for. */
 function activityOf(old: string, isReplacing: boolean): string {
@@ -23,7 +23,7 @@ function activityOf(old: string, isReplacing: boolean): string {
  * Ends the command if the existing vdev is unknown, a spare or a cache device. This is reported before errors in the
  * new device's layout.
  */
-function checkTarget(call: Call, pool: Pool, old: string, what: string): void {
+function checkTarget(call: Invocation, pool: Pool, old: string, what: string): void {
   const found = findVdev(pool, old);
   const rule = !found
     ? 'vdev.unknown'
@@ -35,7 +35,7 @@ function checkTarget(call: Call, pool: Pool, old: string, what: string): void {
   if (rule) call.fail(`${what}: ${reasonText({ rule, vdev: old })}`, FAILED_REQUEST);
 }
 
-function attachDisk(call: Call, isReplacing: boolean): Awaited {
+function attachDisk(call: Invocation, isReplacing: boolean): PoolWaitRequest {
   const props: PropertyValues = new Map();
   const given = call.options({ o: (word) => takeAshift(call, props, word) });
   const [name, old, fresh = isReplacing ? old : undefined, ...more] = given.operands;

@@ -1,14 +1,14 @@
 /** `zpool checkpoint`, `prefetch` and `ddtprune`. */
 import { discardCheckpoint, takeCheckpoint } from '../../../simulator/zfs/pool/checkpoint.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { immediate } from '../../immediate.ts';
-import type { Call } from '../openzfs/call.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
 import { findPool, openPool } from '../openzfs/open-pool.ts';
 import { FAILED_REQUEST, reasonText } from './refusal-text.ts';
 
-function changeCheckpoint(call: Call, pool: Pool, isDiscarding: boolean): number {
+function changeCheckpoint(call: Invocation, pool: Pool, isDiscarding: boolean): number {
   const result = isDiscarding ? discardCheckpoint(call.ctx, pool) : takeCheckpoint(call.ctx, pool);
   if (!result.ok) {
     const what = isDiscarding ? `discard checkpoint in '${pool.name}'` : `checkpoint '${pool.name}'`;
@@ -18,7 +18,7 @@ function changeCheckpoint(call: Call, pool: Pool, isDiscarding: boolean): number
   return 0;
 }
 
-function checkpointPool(call: Call): number {
+function checkpointPool(call: Invocation): number {
   const given = call.options();
   if (given.has('w') && !given.has('d')) call.usage('--wait only valid when --discard also specified');
   const [name, ...more] = given.operands;
@@ -39,17 +39,17 @@ export const checkpoint: Subcommand = {
   synopsis: ['checkpoint [-d [-w]] <pool> ...'],
   options: {
     short: 'dw',
-    tellsMissing: true,
+    reportsMissingValue: true,
     long: [
       { name: 'discard', key: 'd' },
       { name: 'wait', key: 'w' },
     ],
   },
   operands: ['pool'],
-  run: (call) => immediate(() => checkpointPool(call)),
+  run: (call) => syncProgram(() => checkpointPool(call)),
 };
 
-function prefetchTables(call: Call): number {
+function prefetchTables(call: Invocation): number {
   const given = call.options();
   const [name, ...more] = given.operands;
   if (name === undefined) call.usage('missing pool name argument');
@@ -67,16 +67,16 @@ export const prefetch: Subcommand = {
   synopsis: ['prefetch [-t <type>] <pool>'],
   options: { short: 't:' },
   operands: ['pool'],
-  run: (call) => immediate(() => prefetchTables(call)),
+  run: (call) => syncProgram(() => prefetchTables(call)),
 };
 
-function amountOf(call: Call, text: string, most: number, unit: string): number {
+function amountOf(call: Invocation, text: string, most: number, unit: string): number {
   const amount = /^\d+$/.test(text) ? Number(text) : 0;
   if (amount === 0 || amount > most) call.usage(`invalid ${unit} value`);
   return amount;
 }
 
-function pruneTable(call: Call): number {
+function pruneTable(call: Invocation): number {
   const seen = new Set<string>();
   const given = call.options({
     d: (text) => {
@@ -105,5 +105,5 @@ export const ddtprune: Subcommand = {
   synopsis: ['ddtprune -d|-p <amount> <pool>'],
   options: { short: 'd:p:' },
   operands: ['pool'],
-  run: (call) => immediate(() => pruneTable(call)),
+  run: (call) => syncProgram(() => pruneTable(call)),
 };

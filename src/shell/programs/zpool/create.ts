@@ -3,10 +3,10 @@ import { mountDataset } from '../../../simulator/zfs/dataset/mount.ts';
 import { newFeatures, wantedFeatures } from '../../../simulator/zfs/features.ts';
 import { poolNameProblem } from '../../../simulator/zfs/names.ts';
 import { createPool as makePool } from '../../../simulator/zfs/pool/create.ts';
-import { storedPoolValue } from '../../../simulator/zfs/pool-property-value.ts';
+import { parsePoolProperty } from '../../../simulator/zfs/pool-property-value.ts';
 import type { VdevSpec } from '../../../simulator/zfs/vdev/spec.ts';
-import type { Run } from '../../types.ts';
-import type { Call } from '../openzfs/call.ts';
+import type { ProgramRun } from '../../types.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
 import { nameProblemText } from '../openzfs/name-text.ts';
@@ -15,7 +15,7 @@ import { storedValues } from '../zfs/stored-values.ts';
 import { ashiftOption } from './ashift-option.ts';
 import { checkDevices } from './device-use.ts';
 import { checkMountpoint } from './mountpoint-check.ts';
-import { creationText } from './pool-refusal-text.ts';
+import { createErrorText } from './pool-refusal-text.ts';
 import { previewLines } from './preview.ts';
 import {
   addFilesystemProperty,
@@ -44,7 +44,7 @@ export interface CreateRequest {
 /** The pool version that denotes feature flags. */
 const FEATURE_VERSION = 5000;
 
-function readRequest(call: Call): CreateRequest {
+function readRequest(call: Invocation): CreateRequest {
   const poolProperties: PropertyValues = new Map();
   const filesystemProperties: PropertyValues = new Map();
   let [mountpoint, altroot]: (string | undefined)[] = [];
@@ -92,7 +92,7 @@ function readRequest(call: Call): CreateRequest {
   };
 }
 
-function* createPool(call: Call): Run {
+function* createPool(call: Invocation): ProgramRun {
   const request = readRequest(call);
   if (request.name.includes('/')) {
     call.err(`cannot create '${request.name}': invalid character '/' in pool name`);
@@ -111,22 +111,25 @@ function* createPool(call: Call): Run {
     call.out(`${previewLines(request.name, specs).join('\n')}\n`);
     return 0;
   }
-  return yield* carryOut(call, request, specs);
+  return yield* execute(call, request, specs);
 }
 
 /** libzfs explicitly enables every feature, which conflicts with a `version` property. */
-function refuseVersionWithFeatures(call: Call, { enablesFeatures, poolProperties }: CreateRequest): void {
+function rejectVersionWithFeatures(
+  call: Invocation,
+  { enablesFeatures, poolProperties }: CreateRequest,
+): void {
   if (!enablesFeatures || !poolProperties.has('version')) return;
   call.err("'feature@' and 'version' properties cannot be specified together");
   call.end(2);
 }
 
 /** Converts the pool properties to stored form, with feature flags returned separately. */
-function poolValues(call: Call, { name, poolProperties }: CreateRequest) {
+function poolValues(call: Invocation, { name, poolProperties }: CreateRequest) {
   const properties: Record<string, string> = {};
   const features: Record<string, string> = {};
   for (const [typed, text] of poolProperties) {
-    const stored = storedPoolValue(typed, text, { occasion: 'create', pool: name });
+    const stored = parsePoolProperty(typed, text, { occasion: 'create', pool: name });
     if (!stored.ok) call.fail(`cannot create '${name}': ${poolValueProblemText(stored.problem)}`);
     const isFeature = stored.name.startsWith('feature@');
     if (isFeature) features[stored.name.slice('feature@'.length)] = stored.value;
@@ -135,9 +138,9 @@ function poolValues(call: Call, { name, poolProperties }: CreateRequest) {
   return { properties, features };
 }
 
-function* carryOut(call: Call, request: CreateRequest, specs: readonly VdevSpec[]): Run {
+function* execute(call: Invocation, request: CreateRequest, specs: readonly VdevSpec[]): ProgramRun {
   const { name } = request;
-  refuseVersionWithFeatures(call, request);
+  rejectVersionWithFeatures(call, request);
   const problem = poolNameProblem(name);
   if (problem) {
     call.err(`cannot create '${name}': ${nameProblemText(problem, 'pool')}`);
@@ -164,7 +167,7 @@ function* carryOut(call: Call, request: CreateRequest, specs: readonly VdevSpec[
     rootProperties: withoutEncryption(rootProperties),
     ...(rootEncryption && rootEncryption !== 'off' ? { rootEncryption } : {}),
   });
-  if (!result.ok) call.fail(`${what}: ${creationText(result.refusal)}`);
+  if (!result.ok) call.fail(`${what}: ${createErrorText(result.refusal)}`);
   mountDataset(call.ctx, call.host, result.pool, result.pool.name);
   logHistory(call, result.pool);
   return 0;
@@ -177,7 +180,7 @@ export const create: Subcommand = {
     '    [-O file-system-property=value] ... ',
     '    [-m mountpoint] [-R root] <pool> <vdev> ...',
   ],
-  options: { short: 'fndR:m:o:O:t:', tellsMissing: true },
+  options: { short: 'fndR:m:o:O:t:', reportsMissingValue: true },
   operands: ['pool', 'device'],
   run: createPool,
 };

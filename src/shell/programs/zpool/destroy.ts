@@ -2,16 +2,16 @@
 import { mountPool, unmountDataset } from '../../../simulator/zfs/dataset/mount.ts';
 import { destroyPool as endPool, exportPool } from '../../../simulator/zfs/pool/export.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { immediate } from '../../immediate.ts';
-import type { Call } from '../openzfs/call.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
 import { findPool, forEachPool } from '../openzfs/open-pool.ts';
-import { busyIn, openDatasets } from '../zfs/busy.ts';
+import { busyMountCheck, datasetsUsedByGuests } from '../zfs/busy.ts';
 
 /** Unmounts all of the pool's datasets or none. Prints the busy mount point and returns false on failure. */
-function unmountAll(call: Call, pool: Pool, isForced: boolean): boolean {
-  const isBusy = isForced ? () => false : busyIn(call);
+function unmountAll(call: Invocation, pool: Pool, isForced: boolean): boolean {
+  const isBusy = isForced ? () => false : busyMountCheck(call);
   const result = unmountDataset(call.ctx, call.host, pool, pool.name, isBusy);
   if (result.ok || result.refusal.rule !== 'mount.busy') return true;
   call.err(`cannot unmount '${result.refusal.mountpoint}': pool or dataset is busy`);
@@ -19,14 +19,15 @@ function unmountAll(call: Call, pool: Pool, isForced: boolean): boolean {
 }
 
 /** Reports a pool that a running guest holds open; `-f` does not override this. */
-function refuseIfOpen(call: Call, pool: Pool, verb: string): boolean {
-  const isOpen = !pool.isSuspended && openDatasets(call).some((name) => name.startsWith(`${pool.name}/`));
+function reportIfOpen(call: Invocation, pool: Pool, verb: string): boolean {
+  const isOpen =
+    !pool.isSuspended && datasetsUsedByGuests(call).some((name) => name.startsWith(`${pool.name}/`));
   if (isOpen) call.err(`cannot ${verb} '${pool.name}': pool is busy`);
   return isOpen;
 }
 
-function destroyOne(call: Call, pool: Pool): number {
-  if (refuseIfOpen(call, pool, 'destroy')) return 1;
+function destroyOne(call: Invocation, pool: Pool): number {
+  if (reportIfOpen(call, pool, 'destroy')) return 1;
   if (!unmountAll(call, pool, false)) {
     call.fail(`could not destroy '${pool.name}': could not unmount datasets`);
   }
@@ -38,8 +39,8 @@ function destroyOne(call: Call, pool: Pool): number {
   return call.fail(`cannot destroy '${pool.name}': ${reason}`);
 }
 
-function exportOne(call: Call, pool: Pool, isForced: boolean): number {
-  if (refuseIfOpen(call, pool, 'export') || !unmountAll(call, pool, isForced)) return 1;
+function exportOne(call: Invocation, pool: Pool, isForced: boolean): number {
+  if (reportIfOpen(call, pool, 'export') || !unmountAll(call, pool, isForced)) return 1;
   logHistory(call, pool);
   const result = exportPool(call.ctx, call.host, pool, isForced);
   if (result.ok) return 0;
@@ -51,7 +52,7 @@ function exportOne(call: Call, pool: Pool, isForced: boolean): number {
   return 1;
 }
 
-function destroyPool(call: Call): number {
+function destroyPool(call: Invocation): number {
   const { operands } = call.options();
   const [name, ...more] = operands;
   if (name === undefined) call.usage('missing pool argument');
@@ -67,10 +68,10 @@ export const destroy: Subcommand = {
   synopsis: ['destroy [-f] <pool>'],
   options: { short: 'f' },
   operands: ['pool'],
-  run: (call) => immediate(() => destroyPool(call)),
+  run: (call) => syncProgram(() => destroyPool(call)),
 };
 
-function exportPools(call: Call): number {
+function exportPools(call: Invocation): number {
   const given = call.options();
   const names = given.operands;
   if (given.has('a') && names.length > 0) call.usage('too many arguments');
@@ -83,5 +84,5 @@ export const exportCommand: Subcommand = {
   synopsis: ['export [-af] <pool> ...'],
   options: { short: 'afF' },
   operands: ['pool'],
-  run: (call) => immediate(() => exportPools(call)),
+  run: (call) => syncProgram(() => exportPools(call)),
 };

@@ -1,12 +1,12 @@
 import { detachDevice } from '../../../simulator/zfs/pool/detach.ts';
-import { immediate } from '../../immediate.ts';
-import type { Call } from '../openzfs/call.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
 import { openPool } from '../openzfs/open-pool.ts';
 import { FAILED_REQUEST, reasonText } from './refusal-text.ts';
 
-function detachDisk(call: Call): number {
+function detachDisk(call: Invocation): number {
   const [name, device] = call.options().operands;
   if (name === undefined) call.usage('missing pool name argument');
   if (device === undefined) call.usage('missing <device> specification');
@@ -22,5 +22,5 @@ export const detach: Subcommand = {
   synopsis: ['detach <pool> <device>'],
   options: { short: '' },
   operands: ['pool', 'vdev'],
-  run: (call) => immediate(() => detachDisk(call)),
+  run: (call) => syncProgram(() => detachDisk(call)),
 };

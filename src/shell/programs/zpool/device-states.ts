@@ -13,8 +13,8 @@ import type { Pool } from '../../../simulator/zfs/types.ts';
 import { findVdev } from '../../../simulator/zfs/vdev/find.ts';
 import { vdevHealth } from '../../../simulator/zfs/vdev/state.ts';
 import type { VdevState } from '../../../simulator/zfs/vdev/types.ts';
-import { immediate } from '../../immediate.ts';
-import type { Call, Given } from '../openzfs/call.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { forLoggedPools, logHistory } from '../openzfs/history.ts';
 import { findPool, openPool } from '../openzfs/open-pool.ts';
@@ -24,12 +24,12 @@ const POWER = [{ name: 'power', key: 'power' }];
 /** `ENOTSUP`: no simulated enclosure can switch a slot's power. */
 const NO_POWER_CONTROL = 95;
 
-interface Named {
+interface PoolDevices {
   readonly pool: Pool;
   readonly devices: readonly string[];
 }
 
-function poolAndDevices(call: Call, given: Given): Named {
+function poolAndDevices(call: Invocation, given: ParsedArgs): PoolDevices {
   const [name, ...devices] = given.operands;
   if (name === undefined) call.usage('missing pool name');
   if (devices.length === 0) call.usage('missing device name');
@@ -40,7 +40,7 @@ function poolAndDevices(call: Call, given: Given): Named {
   return call.end(1);
 }
 
-function finish(call: Call, pool: Pool, exitCode: number): number {
+function finish(call: Invocation, pool: Pool, exitCode: number): number {
   if (exitCode === 0) logHistory(call, pool);
   return exitCode;
 }
@@ -50,8 +50,8 @@ function isServing(state: VdevState | undefined): boolean {
 }
 
 /** Warns that a device is still faulted after being brought online. Returns false if the command must stop. */
-function tellFaulty(
-  call: Call,
+function warnStillFaulted(
+  call: Invocation,
   device: string,
   state: VdevState,
   before: VdevState | undefined,
@@ -71,7 +71,12 @@ function tellFaulty(
   return !wasServing;
 }
 
-function onlineOne(call: Call, pool: Pool, device: string, isExpanding: boolean): 'done' | 'failed' | 'end' {
+function onlineOne(
+  call: Invocation,
+  pool: Pool,
+  device: string,
+  isExpanding: boolean,
+): 'done' | 'failed' | 'end' {
   const found = findVdev(pool, device);
   if (!found) {
     call.err(`couldn't find device "${device}" in pool "${pool.name}"`);
@@ -85,10 +90,10 @@ function onlineOne(call: Call, pool: Pool, device: string, isExpanding: boolean)
     return 'failed';
   }
   if (result.state === 'online') return 'done';
-  return tellFaulty(call, device, result.state, before, isExpanding) ? 'done' : 'end';
+  return warnStillFaulted(call, device, result.state, before, isExpanding) ? 'done' : 'end';
 }
 
-function onlineDevices(call: Call): number {
+function onlineDevices(call: Invocation): number {
   const given = call.options();
   const { pool, devices } = poolAndDevices(call, given);
   if (given.has('power')) call.fail('Power control not supported', NO_POWER_CONTROL);
@@ -106,11 +111,11 @@ export const online: Subcommand = {
   synopsis: ['online [--power][-e] <pool> <device> ...'],
   options: { short: 'e', long: POWER },
   operands: ['pool', 'vdev'],
-  run: (call) => immediate(() => onlineDevices(call)),
+  run: (call) => syncProgram(() => onlineDevices(call)),
 };
 
 /** `offline -f` names the device by GUID in errors, and fails silently if it does not exist. */
-function faultOne(call: Call, pool: Pool, device: string): boolean {
+function faultOne(call: Invocation, pool: Pool, device: string): boolean {
   const found = findVdev(pool, device);
   if (!found) return false;
   const result = forceFault(call.ctx, call.host, pool, device);
@@ -118,13 +123,13 @@ function faultOne(call: Call, pool: Pool, device: string): boolean {
   return result.ok;
 }
 
-function offlineOne(call: Call, pool: Pool, device: string, isTemporary: boolean): boolean {
+function offlineOne(call: Invocation, pool: Pool, device: string, isTemporary: boolean): boolean {
   const result: PoolResult = takeOffline(call.ctx, call.host, pool, device, isTemporary);
   if (!result.ok) call.err(`cannot offline ${device}: ${reasonText(result.refusal)}`);
   return result.ok;
 }
 
-function offlineDevices(call: Call): number {
+function offlineDevices(call: Invocation): number {
   const given = call.options();
   if (given.has('power') && given.has('f')) call.usage('-0 and -f cannot be used together');
   if (given.has('power') && given.has('t')) call.usage('-0 and -t cannot be used together');
@@ -145,10 +150,10 @@ export const offline: Subcommand = {
   synopsis: ['offline [--power]|[[-f][-t]] <pool> <device> ...'],
   options: { short: 'ft', long: POWER },
   operands: ['pool', 'vdev'],
-  run: (call) => immediate(() => offlineDevices(call)),
+  run: (call) => syncProgram(() => offlineDevices(call)),
 };
 
-function clearPool(call: Call): number {
+function clearPool(call: Invocation): number {
   const given = call.options();
   const [name, device, ...more] = given.operands;
   if (name === undefined) call.usage('missing pool name');
@@ -165,10 +170,10 @@ export const clear: Subcommand = {
   synopsis: ['clear [[--power]|[-nF]] <pool> [device]'],
   options: { short: 'FnX', long: POWER },
   operands: ['pool', 'vdev'],
-  run: (call) => immediate(() => clearPool(call)),
+  run: (call) => syncProgram(() => clearPool(call)),
 };
 
-function reopenOne(call: Call, pool: Pool): number {
+function reopenOne(call: Invocation, pool: Pool): number {
   reopenPool(call.ctx, call.host, pool);
   return 0;
 }
@@ -179,13 +184,13 @@ export const reopen: Subcommand = {
   options: { short: 'n' },
   operands: ['pool'],
   run: (call) =>
-    immediate(() => forLoggedPools(call, call.options().operands, (pool) => reopenOne(call, pool))),
+    syncProgram(() => forLoggedPools(call, call.options().operands, (pool) => reopenOne(call, pool))),
 };
 
 /** The largest unsigned 64-bit value. */
 const MAX_GUID = 2n ** 64n - 1n;
 
-function newGuidFor(call: Call): number {
+function newGuidFor(call: Invocation): number {
   const given = call.options({
     g: (text) => {
       if (!/^\d+$/.test(text) || BigInt(text) > MAX_GUID) call.usage(`invalid GUID: ${text}`);
@@ -211,5 +216,5 @@ export const reguid: Subcommand = {
   synopsis: ['reguid [-g guid] <pool>'],
   options: { short: 'g:' },
   operands: ['pool'],
-  run: (call) => immediate(() => newGuidFor(call)),
+  run: (call) => syncProgram(() => newGuidFor(call)),
 };

@@ -9,7 +9,7 @@ import { findVdev } from '../../../simulator/zfs/vdev/find.ts';
 import type { DeviceSpec, VdevSpec } from '../../../simulator/zfs/vdev/spec.ts';
 import { contentsOf } from '../../block-devices/contents.ts';
 import { isBusy } from '../../block-devices/use.ts';
-import type { Call } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/call.ts';
 
 export interface UseCheck {
   /** `-f`: accepts devices with old contents, unless a pool is actively using them. */
@@ -18,14 +18,18 @@ export interface UseCheck {
   readonly replacingIn?: Pool;
 }
 
-interface Complaint {
+interface InUseError {
   readonly text: string;
   /** Whether it is printed under the heading that states if `-f` would help. */
   readonly isHeaded: boolean;
 }
 
 /** The paths to check: a whole disk's partitions, or else the named device itself. */
-function slicesOf(call: Call, { path, isWholeDisk }: DeviceSpec, disk: Disk | undefined): readonly string[] {
+function slicesOf(
+  call: Invocation,
+  { path, isWholeDisk }: DeviceSpec,
+  disk: Disk | undefined,
+): readonly string[] {
   if (!isWholeDisk || !disk?.table?.intact.includes('main')) return [path];
   const nodeOf = (number: number) =>
     path.startsWith('/dev/disk/') ? `${path}-part${number}` : `/dev/${partitionName(disk.device, number)}`;
@@ -42,12 +46,12 @@ const STATES = {
 } as const;
 
 /** Spares can be shared between pools; nothing else can be taken from a pool that is in use. */
-function labelComplaint(
-  call: Call,
+function labelError(
+  call: Invocation,
   path: string,
   isSpare: boolean,
   isForced: boolean,
-): Complaint | undefined {
+): InUseError | undefined {
   const use = deviceUse(call.ctx.world, call.host, path);
   if (!use || (use.state === 'spare' && isSpare)) return undefined;
   const isTaken = use.state === 'active' || use.state === 'spare';
@@ -60,25 +64,25 @@ function labelComplaint(
 }
 
 /** Checks the contents of a partition or file (`check_slice()`). */
-function sliceComplaint(
-  call: Call,
+function sliceError(
+  call: Invocation,
   path: string,
   isSpare: boolean,
   isForced: boolean,
-): Complaint | undefined {
+): InUseError | undefined {
   const device = blockDevice(call.ctx.world, call.host, path);
   const type = device && contentsOf(call.ctx.world, call.host, device)?.type;
-  if (type === undefined || type === 'zfs_member') return labelComplaint(call, path, isSpare, isForced);
+  if (type === undefined || type === 'zfs_member') return labelError(call, path, isSpare, isForced);
   return isForced ? undefined : { text: `${path} contains a filesystem of type '${type}'`, isHeaded: true };
 }
 
 /** Checks a disk that is to be used whole (`check_disk()`). */
-function wholeDiskComplaint(
-  call: Call,
+function wholeDiskError(
+  call: Invocation,
   path: string,
   disk: Disk | undefined,
   { isForced }: UseCheck,
-): Complaint | undefined {
+): InUseError | undefined {
   const { world } = call.ctx;
   if (isBusy(world, call.host, path)) {
     const device = blockDevice(world, call.host, path);
@@ -91,23 +95,23 @@ function wholeDiskComplaint(
   return { text: `${path} contains a corrupt primary EFI label.`, isHeaded: true };
 }
 
-function complaintOf(
-  call: Call,
+function inUseErrorOf(
+  call: Invocation,
   device: DeviceSpec,
   isSpare: boolean,
   check: UseCheck,
-): Complaint | undefined {
+): InUseError | undefined {
   const { path, isWholeDisk } = device;
   const { isForced, replacingIn } = check;
   const isOwnSpare = replacingIn !== undefined && findVdev(replacingIn, path)?.kind === 'spare';
   if (isOwnSpare) return undefined;
   const { disk: name } = blockDevice(call.ctx.world, call.host, path) ?? {};
   const disk = name === undefined ? undefined : findDisk(call.ctx.world, call.host, name);
-  const whole = isWholeDisk && !isSpare ? wholeDiskComplaint(call, path, disk, check) : undefined;
+  const whole = isWholeDisk && !isSpare ? wholeDiskError(call, path, disk, check) : undefined;
   if (whole) return whole;
   for (const slice of slicesOf(call, device, disk)) {
-    const complaint = sliceComplaint(call, slice, isSpare, isForced);
-    if (complaint) return complaint;
+    const inUseError = sliceError(call, slice, isSpare, isForced);
+    if (inUseError) return inUseError;
   }
   return undefined;
 }
@@ -127,18 +131,18 @@ const ORDER = [
 ];
 
 /** Ends the command when devices are in use. */
-export function checkDevices(call: Call, specs: readonly VdevSpec[], check: UseCheck): void {
-  let isHeadingSaid = false;
+export function checkDevices(call: Invocation, specs: readonly VdevSpec[], check: UseCheck): void {
+  let isHeadingPrinted = false;
   let isRefused = false;
   for (const { purpose, devices } of ORDER.flatMap((belongs) => specs.filter(belongs))) {
     for (const device of devices) {
-      const complaint = complaintOf(call, device, purpose === 'spare', check);
-      if (!complaint) continue;
-      if (complaint.isHeaded && !isHeadingSaid) {
+      const inUseError = inUseErrorOf(call, device, purpose === 'spare', check);
+      if (!inUseError) continue;
+      if (inUseError.isHeaded && !isHeadingPrinted) {
         call.err(heading(check.isForced));
-        isHeadingSaid = true;
+        isHeadingPrinted = true;
       }
-      call.err(complaint.text);
+      call.err(inUseError.text);
       isRefused = true;
     }
   }
@@ -146,6 +150,6 @@ export function checkDevices(call: Call, specs: readonly VdevSpec[], check: UseC
 }
 
 /** Ends the command with errors that `-f` would override. */
-export function refuseUnlessForced(call: Call, lines: readonly string[]): never {
+export function failWithForceHint(call: Invocation, lines: readonly string[]): never {
   return call.fail([heading(false), ...lines].join('\n'));
 }

@@ -5,18 +5,18 @@ import type { KernelEvent } from '../../../simulator/zfs/kernel-event-types.ts';
 import { clearKernelEvents, kernelEvents } from '../../../simulator/zfs/kernel-events.ts';
 import { poolNameProblem } from '../../../simulator/zfs/names.ts';
 import { type EventPair, type EventValue, eventPairs } from '../../../simulator/zfs/views/event-pairs.ts';
-import type { Run } from '../../types.ts';
-import type { Call } from '../openzfs/call.ts';
+import type { ProgramRun } from '../../types.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     /** State of `-f`: the id of the last event printed. */
     'zpool.events': { last: number };
   }
 }
 
-interface Wanted {
+interface EventOptions {
   readonly pool: string | undefined;
   readonly isVerbose: boolean;
   readonly isScripted: boolean;
@@ -52,14 +52,14 @@ function pairText([name, value]: EventPair, depth: number): string {
 }
 
 /** `Nov 22 2026 07:00:12.345000000`. */
-function timeText(call: Call, { atMs }: KernelEvent): string {
+function timeText(call: Invocation, { atMs }: KernelEvent): string {
   const { world } = call.ctx;
   const stamp = asctimeText(wallTime(world, call.host, atMs));
   const ns = (epochMsOf(world, atMs) % 1000) * 1_000_000;
   return `${stamp.slice(4, 10)} ${stamp.slice(20)} ${stamp.slice(11, 19)}.${String(ns).padStart(9, '0')}`;
 }
 
-function eventText(call: Call, event: KernelEvent, { isVerbose, isScripted }: Wanted): string {
+function eventText(call: Invocation, event: KernelEvent, { isVerbose, isScripted }: EventOptions): string {
   const head = `${timeText(call, event)}${isScripted ? '\t' : ' '}${event.class}\n`;
   if (!isVerbose) return head;
   const pairs = eventPairs(call.ctx.world, call.host, event);
@@ -67,7 +67,7 @@ function eventText(call: Call, event: KernelEvent, { isVerbose, isScripted }: Wa
 }
 
 /** Prints the events after id `last` and returns the newest id. */
-function showFrom(call: Call, wanted: Wanted, last: number): number {
+function showFrom(call: Invocation, wanted: EventOptions, last: number): number {
   const events = kernelEvents(call.ctx.world, call.host).filter(({ id }) => id > last);
   for (const event of events)
     if (wanted.pool === undefined || event.pool.name === wanted.pool)
@@ -76,15 +76,15 @@ function showFrom(call: Call, wanted: Wanted, last: number): number {
 }
 
 /** Prints the existing events, then each new one as it is posted. */
-function* follow(call: Call, wanted: Wanted): Run {
-  const memory = call.process.memory('zpool.events', () => ({ kind: 'zpool.events', last: 0 }));
+function* follow(call: Invocation, wanted: EventOptions): ProgramRun {
+  const memory = call.process.ensureState('zpool.events', () => ({ kind: 'zpool.events', last: 0 }));
   for (;;) {
     memory.last = showFrom(call, wanted, memory.last);
     yield { for: 'event' };
   }
 }
 
-function* showEvents(call: Call): Run {
+function* showEvents(call: Invocation): ProgramRun {
   const given = call.options();
   const [pool, ...more] = given.operands;
   if (more.length > 0) call.usage('too many arguments');
@@ -96,7 +96,7 @@ function* showEvents(call: Call): Run {
     return 0;
   }
   const wanted = { pool, isVerbose: given.has('v'), isScripted: given.has('H') };
-  const isBegun = call.process.recall('zpool.events') !== undefined;
+  const isBegun = call.process.savedState('zpool.events') !== undefined;
   if (!wanted.isScripted && !isBegun) call.out(`${'TIME'.padEnd(30)} CLASS\n`);
   if (given.has('f')) return yield* follow(call, wanted);
   showFrom(call, wanted, 0);

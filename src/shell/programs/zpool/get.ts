@@ -6,11 +6,11 @@ import { vdevName } from '../../../simulator/zfs/vdev/names.ts';
 import { findVdevProperty, vdevProperties } from '../../../simulator/zfs/vdev/properties.ts';
 import { vdevHealth } from '../../../simulator/zfs/vdev/state.ts';
 import { vdevValue } from '../../../simulator/zfs/views/vdev-values.ts';
-import { immediate } from '../../immediate.ts';
-import type { Call, Given } from '../openzfs/call.ts';
-import { type Column, grownColumns, nativeColumn } from '../openzfs/columns.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
+import { type Column, fitColumns, nativeColumn } from '../openzfs/columns.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
-import { type Field, type GetRow, getTable, type SourceKind } from '../openzfs/get-table.ts';
+import { type Field, formatGetTable, type GetRow, type SourceKind } from '../openzfs/get-table.ts';
 import { jsonText, outputVersion } from '../openzfs/json.ts';
 import { jsonProperty } from '../openzfs/property-json.ts';
 import { valueText } from '../openzfs/value-text.ts';
@@ -26,7 +26,7 @@ const JSON_OPTIONS = [
 ];
 
 /** Parses the columns of `-o`. An invalid one ends the command. */
-function readFields(call: Call, text: string): readonly Field[] {
+function readFields(call: Invocation, text: string): readonly Field[] {
   const fields: Field[] = [];
   for (const word of text.split(',')) {
     if (fields.length === FIELDS.length) call.usage('too many fields given to -o option');
@@ -40,8 +40,8 @@ function readFields(call: Call, text: string): readonly Field[] {
 }
 
 function printRows(
-  call: Call,
-  given: Given,
+  call: Invocation,
+  given: ParsedArgs,
   rows: readonly GetRow[],
   columns: readonly Column[],
   names: readonly string[],
@@ -58,10 +58,15 @@ function printRows(
     sources: SOURCES,
     isScripted: given.has('H'),
   };
-  call.out(getTable(rows, grownColumns(columns, values, given.has('p')), nameWidth, style));
+  call.out(formatGetTable(rows, fitColumns(columns, values, given.has('p')), nameWidth, style));
 }
 
-function poolRows(call: Call, pool: Pool, columns: readonly Column[], isLiteral: boolean): readonly GetRow[] {
+function poolRows(
+  call: Invocation,
+  pool: Pool,
+  columns: readonly Column[],
+  isLiteral: boolean,
+): readonly GetRow[] {
   return columns.flatMap((column) => {
     const shown = poolValueIn(pool, column);
     if (!shown) return [];
@@ -70,7 +75,7 @@ function poolRows(call: Call, pool: Pool, columns: readonly Column[], isLiteral:
   });
 }
 
-function getOfPools(call: Call, given: Given, list: string, pools: readonly Pool[]): number {
+function getOfPools(call: Invocation, given: ParsedArgs, list: string, pools: readonly Pool[]): number {
   const columns = readPoolColumns(call, list) ?? allPoolColumns(call, pools);
   const asNumber = given.has('json-int');
   const rows = pools.flatMap((pool) => poolRows(call, pool, columns, given.has('p') || asNumber));
@@ -91,7 +96,7 @@ function getOfPools(call: Call, given: Given, list: string, pools: readonly Pool
   return 0;
 }
 
-function readVdevColumns(call: Call, list: string): readonly Column[] {
+function readVdevColumns(call: Invocation, list: string): readonly Column[] {
   if (list === 'all') return vdevProperties.filter(({ isHidden }) => isHidden !== true).map(nativeColumn);
   return list.split(',').map((name) => {
     const known = findVdevProperty(name);
@@ -107,7 +112,7 @@ interface WantedVdev {
 }
 
 /** Resolves vdev names. A name that is not in the pool ends the command. */
-function wantedVdevs(call: Call, pool: Pool, names: readonly string[]): readonly WantedVdev[] {
+function wantedVdevs(call: Invocation, pool: Pool, names: readonly string[]): readonly WantedVdev[] {
   if (names.length === 1 && names[0] === 'all-vdevs') {
     return [...placedVdevs(pool)].map((placed) => ({ name: vdevName(placed.vdev, placed.place), placed }));
   }
@@ -122,7 +127,13 @@ function wantedVdevs(call: Call, pool: Pool, names: readonly string[]): readonly
   return call.usage();
 }
 
-function getOfVdevs(call: Call, given: Given, list: string, pool: Pool, names: readonly string[]): number {
+function getOfVdevs(
+  call: Invocation,
+  given: ParsedArgs,
+  list: string,
+  pool: Pool,
+  names: readonly string[],
+): number {
   const vdevs = wantedVdevs(call, pool, names);
   const columns = readVdevColumns(call, list);
   const asNumber = given.has('json-int');
@@ -161,7 +172,7 @@ function getOfVdevs(call: Call, given: Given, list: string, pool: Pool, names: r
   return 0;
 }
 
-function getProperties(call: Call): number {
+function getProperties(call: Invocation): number {
   call.properties = 'pool';
   const given = call.options({
     o: (text) => {
@@ -192,7 +203,7 @@ export const get: Subcommand = {
     'get [-Hp] [-j [--json-int, --json-pool-key-guid]] ...',
     '    [-o "all" | field[,...]] <"all" | property[,...]> <pool> ...',
   ],
-  options: { short: 'jHpo:', tellsMissing: true, long: JSON_OPTIONS },
+  options: { short: 'jHpo:', reportsMissingValue: true, long: JSON_OPTIONS },
   operands: ['property', 'pool', 'vdev'],
-  run: (call) => immediate(() => getProperties(call)),
+  run: (call) => syncProgram(() => getProperties(call)),
 };

@@ -2,13 +2,13 @@
 
 import { clockText, dateText, wallTime } from '../../../simulator/os/wall-clock.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { immediate } from '../../immediate.ts';
-import type { Call } from '../openzfs/call.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { forEachPool, selectPools } from '../openzfs/open-pool.ts';
 
 /** Formats a pool's history. The long format adds the user and host. */
-function historyText(call: Call, pool: Pool, isLong: boolean): string {
+function historyText(call: Invocation, pool: Pool, isLong: boolean): string {
   const name = call.ctx.world.os[call.host]?.hostname ?? call.host;
   const rows = pool.history.map(({ atMs, line }) => {
     const time = wallTime(call.ctx.world, call.host, atMs);
@@ -18,7 +18,7 @@ function historyText(call: Call, pool: Pool, isLong: boolean): string {
   return `History for '${pool.name}':\n${rows.join('')}\n`;
 }
 
-function showHistory(call: Call): number {
+function showHistory(call: Invocation): number {
   const given = call.options();
   if (given.operands.length === 0 && selectPools(call, []).pools.length === 0) {
     call.fail('no pools available', 0);
@@ -34,5 +34,5 @@ export const history: Subcommand = {
   synopsis: ['history [-il] [<pool>] ...'],
   options: { short: 'li' },
   operands: ['pool'],
-  run: (call) => immediate(() => showHistory(call)),
+  run: (call) => syncProgram(() => showHistory(call)),
 };

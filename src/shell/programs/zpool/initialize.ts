@@ -7,13 +7,13 @@ import { sizeProblem } from '../../../simulator/zfs/texts/size-check.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import { findVdev } from '../../../simulator/zfs/vdev/find.ts';
 import { poolLeaves } from '../../../simulator/zfs/vdev/tree.ts';
-import type { Call, Given } from '../openzfs/call.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import type { LongOption } from '../openzfs/getopt.ts';
 import { logHistory } from '../openzfs/history.ts';
 import { openPool } from '../openzfs/open-pool.ts';
 import { FAILED_REQUEST, reasonText } from './refusal-text.ts';
-import { type Awaited, actAndWait } from './waiting.ts';
+import { actAndWait, type PoolWaitRequest } from './waiting.ts';
 
 const TEXTS: Readonly<Record<Pass, Readonly<Partial<Record<PoolRefusal['rule'], string>>>>> = {
   initialize: {
@@ -40,7 +40,7 @@ interface Target {
  * undefined.
  */
 function targetsIn(
-  call: Call,
+  call: Invocation,
   pool: Pool,
   names: readonly string[],
   what: Pass,
@@ -59,7 +59,13 @@ function targetsIn(
   return targets.length === names.length ? targets : undefined;
 }
 
-function passIn(call: Call, pool: Pool, names: readonly string[], what: Pass, request: PassRequest): boolean {
+function applyPassToPool(
+  call: Invocation,
+  pool: Pool,
+  names: readonly string[],
+  what: Pass,
+  request: PassRequest,
+): boolean {
   const targets = targetsIn(call, pool, names, what);
   if (!targets) return false;
   let isDone = true;
@@ -73,22 +79,22 @@ function passIn(call: Call, pool: Pool, names: readonly string[], what: Pass, re
   return isDone;
 }
 
-function pass(call: Call, given: Given, what: Pass, request: PassRequest): Awaited {
+function pass(call: Invocation, given: ParsedArgs, what: Pass, request: PassRequest): PoolWaitRequest {
   const [name, ...devices] = given.operands;
   const pools =
     name === undefined ? importedPools(call.ctx.world, call.host) : [openPool(call, name, FAILED_REQUEST)];
-  const results = pools.map((pool) => passIn(call, pool, devices, what, request));
+  const results = pools.map((pool) => applyPassToPool(call, pool, devices, what, request));
   const exitCode = results.every(Boolean) ? 0 : FAILED_REQUEST;
   const isWaiting = given.has('w') && exitCode === 0;
   return { exitCode, pools: pools.map(({ guid }) => guid), activities: isWaiting ? [what] : [] };
 }
 
-const ALONE = (letter: string) => `-${letter} cannot be combined with other options`;
+const exclusiveOptionMessage = (letter: string) => `-${letter} cannot be combined with other options`;
 
-function initializeDevices(call: Call): Awaited {
+function initializeDevices(call: Invocation): PoolWaitRequest {
   let request: string | undefined;
   const takes = (letter: string) => () => {
-    if (request !== undefined && request !== letter) call.usage(ALONE(letter));
+    if (request !== undefined && request !== letter) call.usage(exclusiveOptionMessage(letter));
     request = letter;
   };
   const given = call.options({ c: takes('c'), s: takes('s'), u: takes('u') }, { namesWord: true });
@@ -122,10 +128,10 @@ export const initialize: Subcommand = {
   run: (call) => actAndWait(call, () => initializeDevices(call)),
 };
 
-function trimDevices(call: Call): Awaited {
+function trimDevices(call: Invocation): PoolWaitRequest {
   let request: string | undefined;
   const takes = (letter: string) => () => {
-    if (request !== undefined && request !== letter) call.usage(ALONE(letter));
+    if (request !== undefined && request !== letter) call.usage(exclusiveOptionMessage(letter));
     request = letter;
   };
   const refusesRequest = (letter: string) => {

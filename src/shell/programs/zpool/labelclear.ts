@@ -1,12 +1,12 @@
 import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
 import { clearLabelAt, type LabelUse, labelUse } from '../../../simulator/zfs/pool/labelclear.ts';
 import { partitionPath } from '../../../simulator/zfs/vdev/names.ts';
-import { immediate } from '../../immediate.ts';
-import type { Call } from '../openzfs/call.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 
 /** Resolves the path to open. A short name is looked up in /dev and, for a whole disk, means its first partition. */
-function labelPath(call: Call, word: string): string {
+function labelPath(call: Invocation, word: string): string {
   const path = word.startsWith('/') ? word : `/dev/${word}`;
   const device = blockDevice(call.ctx.world, call.host, path);
   if (!device) {
@@ -25,7 +25,7 @@ const MEMBER: Readonly<Partial<Record<LabelUse['state'], string>>> = {
 };
 
 /** Fails for a device that belongs to a pool. `-f` overrides this only if the pool is not imported. */
-function refuse(call: Call, path: string, { state, pool }: LabelUse, isForced: boolean): never {
+function failInUse(call: Invocation, path: string, { state, pool }: LabelUse, isForced: boolean): never {
   const member = MEMBER[state];
   if (member !== undefined) {
     const advice = isForced ? '\nOffline the disk first to clear its label.' : '';
@@ -37,7 +37,7 @@ function refuse(call: Call, path: string, { state, pool }: LabelUse, isForced: b
   );
 }
 
-function clearLabel(call: Call): number {
+function clearLabel(call: Invocation): number {
   const given = call.options();
   const [device, ...more] = given.operands;
   if (device === undefined) call.usage('missing vdev name');
@@ -46,7 +46,7 @@ function clearLabel(call: Call): number {
   const use = labelUse(call.ctx.world, call.host, path);
   if (use === undefined) call.fail(`failed to read label from ${path}`);
   const isFree = use.state === 'destroyed' || (given.has('f') && MEMBER[use.state] === undefined);
-  if (!isFree) refuse(call, path, use, given.has('f'));
+  if (!isFree) failInUse(call, path, use, given.has('f'));
   clearLabelAt(call.ctx, call.host, path);
   return 0;
 }
@@ -55,5 +55,5 @@ export const labelclear: Subcommand = {
   name: 'labelclear',
   synopsis: ['labelclear [-f] <vdev>'],
   options: { short: 'f' },
-  run: (call) => immediate(() => clearLabel(call)),
+  run: (call) => syncProgram(() => clearLabel(call)),
 };

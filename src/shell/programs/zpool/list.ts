@@ -1,14 +1,14 @@
 /** `zpool list`. */
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import { poolTree } from '../../../simulator/zfs/views/pool-tree.ts';
-import type { Call, Given } from '../openzfs/call.ts';
-import { type Column, grownColumns, listHeading, listRow } from '../openzfs/columns.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
+import { type Column, fitColumns, listHeading, listRow } from '../openzfs/columns.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { takeInterval } from '../openzfs/intervals.ts';
 import { jsonText, outputVersion } from '../openzfs/json.ts';
 import { selectPools } from '../openzfs/open-pool.ts';
 import { jsonProperty } from '../openzfs/property-json.ts';
-import { repeatedly } from '../openzfs/repeat.ts';
+import { repeatListing } from '../openzfs/repeat.ts';
 import { checkTimestamp, timestampLine } from '../openzfs/timestamp.ts';
 import { valueText } from '../openzfs/value-text.ts';
 import { vdevRows } from './list-text.ts';
@@ -22,16 +22,26 @@ import { statsSections } from './vdev-stats.ts';
 const DEFAULT_COLUMNS =
   'name,size,allocated,free,checkpoint,expandsize,fragmentation,capacity,dedupratio,health,altroot';
 
-const LEAST_NAME_WIDTH = 9;
+const MIN_NAME_WIDTH = 9;
 
-function valuesOf(call: Call, pool: Pool, columns: readonly Column[], isLiteral: boolean): readonly string[] {
+function valuesOf(
+  call: Invocation,
+  pool: Pool,
+  columns: readonly Column[],
+  isLiteral: boolean,
+): readonly string[] {
   return columns.map((column) => {
     const shown = poolValueIn(pool, column);
     return shown ? valueText(call, shown.value, isLiteral) : '-';
   });
 }
 
-function printJson(call: Call, given: Given, pools: readonly Pool[], columns: readonly Column[]): void {
+function printJson(
+  call: Invocation,
+  given: ParsedArgs,
+  pools: readonly Pool[],
+  columns: readonly Column[],
+): void {
   const asNumber = given.has('json-int');
   const entries = pools.map((pool) => {
     const properties = columns
@@ -54,8 +64,8 @@ function printJson(call: Call, given: Given, pools: readonly Pool[], columns: re
 }
 
 function printTable(
-  call: Call,
-  given: Given,
+  call: Invocation,
+  given: ParsedArgs,
   pools: readonly Pool[],
   columns: readonly Column[],
   hasHeading: boolean,
@@ -64,8 +74,8 @@ function printTable(
   const label = labelFor(call, given);
   const rows = pools.map((pool) => valuesOf(call, pool, columns, isLiteral));
   const trees = pools.map((pool) => poolTree(call.ctx.world, call.host, pool));
-  const width = Math.max(LEAST_NAME_WIDTH, ...trees.map((tree) => nameWidth(tree, label, 0)));
-  const grown = grownColumns(columns, rows, isLiteral).map((column, index) =>
+  const width = Math.max(MIN_NAME_WIDTH, ...trees.map((tree) => nameWidth(tree, label, 0)));
+  const grown = fitColumns(columns, rows, isLiteral).map((column, index) =>
     index === 0 && isVerbose ? { ...column, width } : column,
   );
   if (!isScripted && hasHeading) call.out(listHeading(grown));
@@ -77,7 +87,7 @@ function printTable(
   }
 }
 
-function readOptions(call: Call): Given {
+function readOptions(call: Invocation): ParsedArgs {
   call.properties = 'pool';
   const given = call.options({ T: (value) => checkTimestamp(call, value) });
   if (given.has('json-int') && !given.has('j')) call.usage("'--json-int' only works with '-j' option");
@@ -87,11 +97,11 @@ function readOptions(call: Call): Given {
   return given;
 }
 
-function* listPools(call: Call) {
+function* listPools(call: Invocation) {
   const given = readOptions(call);
   const repetition = takeInterval(call, given.operands);
   const asked = readPoolColumns(call, given.value('o') ?? DEFAULT_COLUMNS);
-  return yield* repeatedly(call.process, repetition, (round) => {
+  return yield* repeatListing(call.process, repetition, (round) => {
     const { pools, areAllThere } = selectPools(call, repetition.operands);
     const columns = asked ?? allPoolColumns(call, pools);
     if (pools.length === 0) {
@@ -116,7 +126,7 @@ export const list: Subcommand = {
   ],
   options: {
     short: 'gjHLo:pPT:v',
-    tellsMissing: true,
+    reportsMissingValue: true,
     long: [
       { name: 'json', key: 'j' },
       { name: 'json-int', key: 'json-int' },

@@ -1,6 +1,6 @@
 /** Checks that a new pool's mount point is valid and unused. */
 import { isDirectory, listDirectory, statFile } from '../../files.ts';
-import type { Call } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/call.ts';
 
 export interface MountRequest {
   readonly name: string;
@@ -8,20 +8,20 @@ export interface MountRequest {
   readonly altroot: string | undefined;
 }
 
-const NOWHERE = ['none', 'legacy'];
+const NOT_AUTO_MOUNTED = ['none', 'legacy'];
 
 /** Ends the command if the mount point is not an absolute path, or exists and is not an empty directory. */
-export function checkMountpoint(call: Call, { name, mountpoint, altroot }: MountRequest): void {
+export function checkMountpoint(call: Invocation, { name, mountpoint, altroot }: MountRequest): void {
   if (altroot !== undefined && !altroot.startsWith('/')) {
     call.fail(`invalid alternate root '${altroot}': must be an absolute path`);
   }
-  const place = mountpoint ?? `/${name}`;
-  if (NOWHERE.includes(place)) return;
-  if (!place.startsWith('/')) {
-    call.fail(`invalid mountpoint '${place}': must be an absolute path, 'legacy', or 'none'`);
+  const target = mountpoint ?? `/${name}`;
+  if (NOT_AUTO_MOUNTED.includes(target)) return;
+  if (!target.startsWith('/')) {
+    call.fail(`invalid mountpoint '${target}': must be an absolute path, 'legacy', or 'none'`);
   }
   const at = { ctx: call.ctx, host: call.host, cwd: '/' };
-  const path = altroot === undefined ? place : `${altroot}${place}`;
+  const path = altroot === undefined ? target : `${altroot}${target}`;
   if (!statFile(at, path).ok) return;
   if (!isDirectory(at, path))
     call.fail(`mountpoint '${path}' : Not a directory\nuse '-m' option to provide a different default`);

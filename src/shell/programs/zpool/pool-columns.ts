@@ -4,9 +4,13 @@ import { featuresOf } from '../../../simulator/zfs/features.ts';
 import { findPoolProperty, poolProperties } from '../../../simulator/zfs/pool-properties.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import type { SourcedValue } from '../../../simulator/zfs/views/plain-value.ts';
-import { otherPoolValue, ownPropertiesOf, poolValue } from '../../../simulator/zfs/views/pool-values.ts';
-import type { Call } from '../openzfs/call.ts';
-import { type Column, freeColumn, nativeColumn } from '../openzfs/columns.ts';
+import {
+  nonNativePoolValue,
+  poolUserProperties,
+  poolValue,
+} from '../../../simulator/zfs/views/pool-values.ts';
+import type { Invocation } from '../openzfs/call.ts';
+import { type Column, customColumn, nativeColumn } from '../openzfs/columns.ts';
 
 /** `health` is numeric internally, but is shown as a word such as `ONLINE` in a column of eight characters. */
 const HEALTH_WIDTH = 8;
@@ -15,7 +19,7 @@ function poolColumn(name: string): Column | undefined {
   const known = findPoolProperty(name);
   if (known === undefined) {
     return name.startsWith('feature@') || name.startsWith('unsupported@') || isUserProperty(name)
-      ? freeColumn(name)
+      ? customColumn(name)
       : undefined;
   }
   const column = nativeColumn(known);
@@ -23,7 +27,7 @@ function poolColumn(name: string): Column | undefined {
 }
 
 /** Parses a comma-separated property list. Returns undefined for `all`. An invalid property ends the command. */
-export function readPoolColumns(call: Call, list: string): readonly Column[] | undefined {
+export function readPoolColumns(call: Invocation, list: string): readonly Column[] | undefined {
   if (list === 'all') return undefined;
   if (list === '') call.usage('bad property list: no properties specified');
   return list.split(',').map((name) => {
@@ -34,16 +38,16 @@ export function readPoolColumns(call: Call, list: string): readonly Column[] | u
 
 /** Expands `all`: native properties, feature flags and user properties. */
 export function allPoolColumns(
-  { ctx, host }: Pick<Call, 'ctx' | 'host'>,
+  { ctx, host }: Pick<Invocation, 'ctx' | 'host'>,
   pools: readonly Pool[],
 ): readonly Column[] {
   const native = poolProperties.filter(({ isHidden }) => isHidden !== true);
   const features = featuresOf(ctx.world.zfs[host]?.version ?? '2.4').map(({ name }) => `feature@${name}`);
-  const own = new Set(pools.flatMap(ownPropertiesOf));
+  const own = new Set(pools.flatMap(poolUserProperties));
   return [...native.map(({ name }) => name), ...features, ...own].flatMap((name) => poolColumn(name) ?? []);
 }
 
 export function poolValueIn(pool: Pool, { name }: Pick<Column, 'name'>): SourcedValue | undefined {
   const known = findPoolProperty(name);
-  return known ? poolValue(pool, known) : otherPoolValue(pool, name);
+  return known ? poolValue(pool, known) : nonNativePoolValue(pool, name);
 }

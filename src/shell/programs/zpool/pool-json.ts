@@ -5,7 +5,7 @@ import { isDevicePath } from '../../../simulator/zfs/vdev/names.ts';
 import type { VdevHealth } from '../../../simulator/zfs/vdev/state.ts';
 import type { AllocationClass, Vdev } from '../../../simulator/zfs/vdev/types.ts';
 import { poolStateName, stateName } from '../../../simulator/zfs/views/pool-tree.ts';
-import type { Call } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import type { Json } from '../openzfs/json.ts';
 import { jsonNumber } from '../openzfs/property-json.ts';
 
@@ -29,7 +29,7 @@ export function jsonPool(pool: Pool, hasType: boolean, asNumber: boolean): JsonF
 }
 
 /** The udev id of a disk or partition: the bus, then the disk's serial number. */
-function deviceId({ ctx, host }: Pick<Call, 'ctx' | 'host'>, path: string): string | undefined {
+function deviceId({ ctx, host }: Pick<Invocation, 'ctx' | 'host'>, path: string): string | undefined {
   const device = blockDevice(ctx.world, host, path);
   const disk = ctx.world.hardware.hosts[host]?.disks.find((candidate) => candidate.device === device?.disk);
   if (!disk) return undefined;
@@ -46,7 +46,7 @@ function kindOf(vdev: Vdev): string {
 
 /** The fields common to all vdevs. */
 export function jsonVdev(
-  call: Pick<Call, 'ctx' | 'host'>,
+  call: Pick<Invocation, 'ctx' | 'host'>,
   { vdev, health }: { readonly vdev: Vdev; readonly health: VdevHealth },
   name: string,
   purpose: AllocationClass | 'cache' | 'spare',

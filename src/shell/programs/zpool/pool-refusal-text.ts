@@ -3,9 +3,9 @@ import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';
 import { nicebytes } from '../../../simulator/zfs/texts/nicenum.ts';
 import { reasonText } from './refusal-text.ts';
 
-const LEAST_DEVICE = 64 * 1024 * 1024;
+const MIN_DEVICE_BYTES = 64 * 1024 * 1024;
 
-export function creationText(refusal: PoolRefusal): string {
+export function createErrorText(refusal: PoolRefusal): string {
   switch (refusal.rule) {
     case 'pool.exists':
       return 'pool already exists';
@@ -15,7 +15,7 @@ export function creationText(refusal: PoolRefusal): string {
     case 'device.busy':
       return 'one or more vdevs refer to the same device, or one of\nthe devices is part of an active md or lvm device';
     case 'device.below-minimum':
-      return `one or more devices is less than the minimum size (${nicebytes(LEAST_DEVICE).replace(/B$/, '')})`;
+      return `one or more devices is less than the minimum size (${nicebytes(MIN_DEVICE_BYTES).replace(/B$/, '')})`;
     case 'device.missing':
       return 'no such device';
     case 'device.sectors-above-ashift':
@@ -27,13 +27,13 @@ export function creationText(refusal: PoolRefusal): string {
   }
 }
 
-export function additionText(refusal: PoolRefusal): string {
+export function addErrorText(refusal: PoolRefusal): string {
   switch (refusal.rule) {
     case 'device.twice':
     case 'device.busy':
       return 'one or more vdevs refer to the same device';
     case 'device.below-minimum':
-      return `device is less than the minimum size (${nicebytes(LEAST_DEVICE).replace(/B$/, '')})`;
+      return `device is less than the minimum size (${nicebytes(MIN_DEVICE_BYTES).replace(/B$/, '')})`;
     case 'add.ashift-mismatch':
       return 'adding devices with different physical sector sizes is not allowed';
     case 'add.parity-after-removal':

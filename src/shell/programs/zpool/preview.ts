@@ -1,12 +1,12 @@
 /** `-n`: the layout that a pool would have. */
 
-import { layoutWord } from '../../../simulator/zfs/planner/words.ts';
+import { layoutKeyword } from '../../../simulator/zfs/planner/words.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import { pathName, vdevName } from '../../../simulator/zfs/vdev/names.ts';
 import type { VdevSpec } from '../../../simulator/zfs/vdev/spec.ts';
 import { liveTopLevels } from '../../../simulator/zfs/vdev/tree.ts';
 import type { TopLevel, Vdev } from '../../../simulator/zfs/vdev/types.ts';
-import { deviceWord } from './spec-words-text.ts';
+import { specDeviceName } from './spec-words-text.ts';
 
 const SECTIONS = [
   ['normal', undefined],
@@ -25,10 +25,10 @@ function vdevLines(vdev: Vdev, place: number, indent: string): readonly string[]
 }
 
 function specLines({ purpose, layout, devices }: VdevSpec): readonly string[] {
-  const words = devices.map(deviceWord);
+  const words = devices.map(specDeviceName);
   if (layout.type === 'disk' || purpose === 'spare' || purpose === 'cache')
     return words.map((word) => `  ${word}`);
-  return [`  ${layoutWord(layout)}`, ...words.map((word) => `    ${word}`)];
+  return [`  ${layoutKeyword(layout)}`, ...words.map((word) => `    ${word}`)];
 }
 
 function existingLines(pool: Pool | undefined, purpose: VdevSpec['purpose']): readonly string[] {

@@ -6,7 +6,7 @@ import {
 } from '../../../simulator/zfs/dataset-properties.ts';
 import { findPoolProperty } from '../../../simulator/zfs/pool-properties.ts';
 import { findVdevProperty } from '../../../simulator/zfs/vdev/properties.ts';
-import type { Call } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/call.ts';
 
 /** Property values by full name, in command-line order. */
 export type PropertyValues = Map<string, string>;
@@ -25,7 +25,13 @@ function clashesWithCompatibility(props: PropertyValues, name: string, value: st
   return name === 'version' && (props.get('compatibility') ?? 'legacy') !== 'legacy';
 }
 
-function addChecked(call: Call, props: PropertyValues, typed: string, name: string, value: string): boolean {
+function addChecked(
+  call: Invocation,
+  props: PropertyValues,
+  typed: string,
+  name: string,
+  value: string,
+): boolean {
   if (props.has(name) && name !== 'cachefile') {
     call.err(`property '${typed}' specified multiple times`);
     return false;
@@ -37,7 +43,12 @@ function addChecked(call: Call, props: PropertyValues, typed: string, name: stri
 /**
  * Adds a pool property. Prints an error and returns false if it is unknown, a duplicate or in conflict with another.
  */
-export function addPoolProperty(call: Call, props: PropertyValues, typed: string, value: string): boolean {
+export function addPoolProperty(
+  call: Invocation,
+  props: PropertyValues,
+  typed: string,
+  value: string,
+): boolean {
   const known = findPoolProperty(typed);
   if (known === undefined && !isFeature(typed) && findVdevProperty(typed) === undefined) {
     call.err(`property '${typed}' is not a valid pool or vdev property`);
@@ -59,7 +70,7 @@ export function addPoolProperty(call: Call, props: PropertyValues, typed: string
  * Adds a property of the pool's root file system. Prints an error and returns false if it is unknown or a duplicate.
  */
 export function addFilesystemProperty(
-  call: Call,
+  call: Invocation,
   props: PropertyValues,
   typed: string,
   value: string,
@@ -80,7 +91,7 @@ export function splitProperty(word: string): readonly [string, string] | undefin
 }
 
 /** `-o ashift=…` of add, attach and replace, the only property they take. */
-export function takeAshift(call: Call, props: PropertyValues, word: string): void {
+export function takeAshift(call: Invocation, props: PropertyValues, word: string): void {
   const pair = splitProperty(word);
   if (pair === undefined) call.usage("missing '=' for -o option");
   const [name, value] = pair;

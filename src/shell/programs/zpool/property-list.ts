@@ -3,23 +3,23 @@ import { poolProperties } from '../../../simulator/zfs/pool-properties.ts';
 import { vdevProperties } from '../../../simulator/zfs/vdev/properties.ts';
 import type { PropertyList } from '../openzfs/shape.ts';
 
-interface Listed {
+interface ListedProperty {
   readonly name: string;
   readonly isReadOnly: boolean;
   readonly values: string;
   readonly isHidden?: boolean;
 }
 
-function byName(a: Listed, b: Listed): number {
+function byName(a: ListedProperty, b: ListedProperty): number {
   return a.name < b.name ? -1 : 1;
 }
 
-function row({ name, isReadOnly, values }: Listed): string {
+function row({ name, isReadOnly, values }: ListedProperty): string {
   return `\t${name.padEnd(19)}  ${isReadOnly ? '  NO' : ' YES'}   ${values}\n`;
 }
 
 /** Read-only properties come first. */
-function rows(all: readonly Listed[]): string {
+function rows(all: readonly ListedProperty[]): string {
   const shown = all.filter(({ isHidden }) => isHidden !== true);
   const [fixed, free] = [shown.filter((one) => one.isReadOnly), shown.filter((one) => !one.isReadOnly)];
   return [...fixed.toSorted(byName), ...free.toSorted(byName)].map(row).join('');

@@ -4,18 +4,18 @@ import { removeDevice } from '../../../simulator/zfs/pool/remove.ts';
 import { nicenum } from '../../../simulator/zfs/texts/nicenum.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import { findVdev } from '../../../simulator/zfs/vdev/find.ts';
-import type { Call } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
 import { openPool } from '../openzfs/open-pool.ts';
 import { reasonText } from './refusal-text.ts';
-import { type Awaited, actAndWait } from './waiting.ts';
+import { actAndWait, type PoolWaitRequest } from './waiting.ts';
 
 /**
  * Estimated memory for a removed vdev's mapping; 0 unless it holds data. Ends the command for a child of another
  * vdev.
  */
-function mappingBytes(call: Call, pool: Pool, device: string): number {
+function mappingBytes(call: Invocation, pool: Pool, device: string): number {
   const what = `cannot determine indirect size of ${device}`;
   const found = findVdev(pool, device);
   if (!found) return call.fail(`${what}: ${reasonText({ rule: 'vdev.unknown', vdev: device })}`);
@@ -24,7 +24,7 @@ function mappingBytes(call: Call, pool: Pool, device: string): number {
   return estimatedMappingBytes(pool, found.top);
 }
 
-function tellMemory(call: Call, pool: Pool, device: string, isExact: boolean): void {
+function printMappingMemory(call: Invocation, pool: Pool, device: string, isExact: boolean): void {
   const bytes = mappingBytes(call, pool, device);
   call.out(
     isExact
@@ -33,13 +33,13 @@ function tellMemory(call: Call, pool: Pool, device: string, isExact: boolean): v
   );
 }
 
-function removeOne(call: Call, pool: Pool, device: string): boolean {
+function removeOne(call: Invocation, pool: Pool, device: string): boolean {
   const result = removeDevice(call.ctx, call.host, pool, device);
   if (!result.ok) call.err(`cannot remove ${device}: ${reasonText(result.refusal)}`);
   return result.ok;
 }
 
-function stopRemoval(call: Call, pool: Pool, isWaiting: boolean): number {
+function stopRemoval(call: Invocation, pool: Pool, isWaiting: boolean): number {
   const result = cancelRemoval(call.ctx, call.host, pool);
   if (!result.ok) call.err(`cannot cancel removal: ${reasonText(result.refusal)}`);
   if (isWaiting) call.usage('invalid option combination: -w cannot be used with -s');
@@ -47,7 +47,7 @@ function stopRemoval(call: Call, pool: Pool, isWaiting: boolean): number {
   return result.ok ? 0 : 1;
 }
 
-function removeVdevs(call: Call): Awaited {
+function removeVdevs(call: Invocation): PoolWaitRequest {
   const given = call.options();
   const [name, ...vdevs] = given.operands;
   if (name === undefined) call.usage('missing pool name argument');
@@ -56,7 +56,7 @@ function removeVdevs(call: Call): Awaited {
   if (given.has('s') && vdevs.length > 0) call.usage('too many arguments');
   if (given.has('s')) return { exitCode: stopRemoval(call, pool, given.has('w')), pools: [], activities: [] };
   if (vdevs.length === 0) call.usage('missing device');
-  if (given.has('n')) for (const device of vdevs) tellMemory(call, pool, device, given.has('p'));
+  if (given.has('n')) for (const device of vdevs) printMappingMemory(call, pool, device, given.has('p'));
   const results = given.has('n') ? [] : vdevs.map((device) => removeOne(call, pool, device));
   const exitCode = results.every(Boolean) ? 0 : 1;
   if (exitCode === 0 && !given.has('n')) logHistory(call, pool);

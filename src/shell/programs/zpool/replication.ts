@@ -5,24 +5,24 @@ import { type ReplicationGroup, replicationRefusals } from '../../../simulator/z
 import { topLevelSpecs, type VdevSpec } from '../../../simulator/zfs/vdev/spec.ts';
 import { layoutOf, leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev/tree.ts';
 import type { TopLevel } from '../../../simulator/zfs/vdev/types.ts';
-import type { Call } from '../openzfs/call.ts';
-import { refuseUnlessForced } from './device-use.ts';
-import { betweenText, replicationText } from './spec-text.ts';
+import type { Invocation } from '../openzfs/call.ts';
+import { failWithForceHint } from './device-use.ts';
+import { poolMismatchText, replicationText } from './spec-text.ts';
 
 /** `word` is the vdev's type in messages: a single file is a `file`, not a `disk`. */
 interface NamedGroup extends ReplicationGroup {
   readonly word: string;
 }
 
-function sizeOf(call: Call, path: string): number {
+function sizeOf(call: Invocation, path: string): number {
   return blockDevice(call.ctx.world, call.host, path)?.sizeBytes ?? 0;
 }
 
-function isFile(call: Call, path: string): boolean {
+function isFile(call: Invocation, path: string): boolean {
   return blockDevice(call.ctx.world, call.host, path)?.kind === 'file';
 }
 
-function specGroups(call: Call, specs: readonly VdevSpec[]): readonly NamedGroup[] {
+function specGroups(call: Invocation, specs: readonly VdevSpec[]): readonly NamedGroup[] {
   return topLevelSpecs(specs)
     .filter(({ purpose }) => purpose !== 'log')
     .map(({ layout, devices }) => {
@@ -33,7 +33,7 @@ function specGroups(call: Call, specs: readonly VdevSpec[]): readonly NamedGroup
 }
 
 /** In an active replacing or spare group, only the first device counts, which is the one being replaced. */
-function poolGroup(call: Call, { vdev }: TopLevel): NamedGroup {
+function poolGroup(call: Invocation, { vdev }: TopLevel): NamedGroup {
   const layout = layoutOf(vdev);
   const [leaf] = leavesOf(vdev);
   const word = layout.type === 'disk' && leaf && isFile(call, leaf.path) ? 'file' : layout.type;
@@ -47,14 +47,13 @@ function withWords(text: string, groups: readonly NamedGroup[]): string {
 }
 
 /** Ends the command if the redundancy levels do not match. */
-export function checkReplication(call: Call, specs: readonly VdevSpec[], pool?: Pool): void {
+export function checkReplication(call: Invocation, specs: readonly VdevSpec[], pool?: Pool): void {
   const groups = specGroups(call, specs);
   if (pool && groups.length === 0) return;
-  if (groups.length === 0)
-    refuseUnlessForced(call, ['at least one general top-level vdev must be specified']);
+  if (groups.length === 0) failWithForceHint(call, ['at least one general top-level vdev must be specified']);
   const own = replicationRefusals(groups);
   if (own.length > 0)
-    refuseUnlessForced(
+    failWithForceHint(
       call,
       own.map((refusal) => withWords(replicationText(refusal), groups)),
     );
@@ -64,7 +63,7 @@ export function checkReplication(call: Call, specs: readonly VdevSpec[], pool?: 
   const [last, first] = [current.at(-1), groups[0]];
   if (!last || !first || replicationRefusals(current).length > 0) return;
   for (const refusal of replicationRefusals([last, first])) {
-    const text = betweenText(refusal, last.word, first.word);
-    if (text !== undefined) refuseUnlessForced(call, [text]);
+    const text = poolMismatchText(refusal, last.word, first.word);
+    if (text !== undefined) failWithForceHint(call, [text]);
   }
 }

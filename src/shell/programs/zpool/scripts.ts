@@ -1,10 +1,10 @@
-import type { Call } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/call.ts';
 
 /**
  * Fails `-c SCRIPT` of `zpool iostat` and `zpool status`. Root needs `ZPOOL_SCRIPTS_AS_ROOT`, and no scripts are
  * installed anyway.
  */
-export function refuseScripts(call: Call): never {
+export function rejectScriptOption(call: Invocation): never {
   const { ZPOOL_SCRIPTS_ENABLED: isEnabled, ZPOOL_SCRIPTS_AS_ROOT: isForRoot } = call.process.env;
   if (isEnabled !== undefined && !/^(1|yes|on|true)$/i.test(isEnabled)) {
     call.fail("Can't run -c, disabled by ZPOOL_SCRIPTS_ENABLED.");

@@ -6,12 +6,12 @@ import {
   stopScrub,
 } from '../../../simulator/zfs/scan.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { immediate } from '../../immediate.ts';
-import type { Call, Given } from '../openzfs/call.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { forLoggedPools } from '../openzfs/history.ts';
 import { selectPools } from '../openzfs/open-pool.ts';
-import { type Awaited, actAndWait } from './waiting.ts';
+import { actAndWait, type PoolWaitRequest } from './waiting.ts';
 
 const EXCLUSIVE = [
   ['p', 's', '-s and -p'],
@@ -21,14 +21,14 @@ const EXCLUSIVE = [
 ] as const;
 
 /** Parses `YYYY-MM-DD [HH:MM]` into Unix seconds. */
-function dateOf(call: Call, text: string): number {
+function dateOf(call: Invocation, text: string): number {
   const [, year, month, day, hour = '0', minute = '0'] =
     /^\s*(\d{1,4})-(\d{1,2})-(\d{1,2})(?:\s+(\d{1,2}):(\d{1,2}))?/.exec(text) ?? [];
   if (year === undefined) call.usage('Failed to parse the date.');
   return Date.UTC(Number(year), Number(month) - 1, Number(day), Number(hour), Number(minute)) / 1000;
 }
 
-function scrubPools(call: Call): Given {
+function parseScrubOptions(call: Invocation): ParsedArgs {
   let [start, end] = [0, 0];
   const given = call.options({
     S: (text) => {
@@ -64,7 +64,7 @@ const TEXTS: Readonly<Record<ScanRefusal['rule'], string>> = {
   'scrub.device-missing': 'one or more devices is currently unavailable',
 };
 
-function scrubOne(call: Call, given: Given, pool: Pool): number {
+function scrubOne(call: Invocation, given: ParsedArgs, pool: Pool): number {
   const result = given.has('s')
     ? stopScrub(call.ctx, call.host, pool)
     : given.has('p')
@@ -84,8 +84,8 @@ function scrubOne(call: Call, given: Given, pool: Pool): number {
   return 1;
 }
 
-function scrubAll(call: Call): Awaited {
-  const given = scrubPools(call);
+function scrubAll(call: Invocation): PoolWaitRequest {
+  const given = parseScrubOptions(call);
   const exitCode = forLoggedPools(call, given.operands, (pool) => scrubOne(call, given, pool));
   if (!given.has('w') || exitCode !== 0) return { exitCode, pools: [], activities: [] };
   const { pools } = selectPools(call, given.operands);
@@ -105,7 +105,7 @@ export const scrub: Subcommand = {
   run: (call) => actAndWait(call, () => scrubAll(call)),
 };
 
-function restartResilver(call: Call): number {
+function restartResilver(call: Invocation): number {
   const { operands } = call.options();
   if (operands.length === 0) call.usage('missing pool name argument');
   return forLoggedPools(call, operands, (pool) => {
@@ -119,5 +119,5 @@ export const resilver: Subcommand = {
   synopsis: ['resilver <pool> ...'],
   options: { short: '' },
   operands: ['pool'],
-  run: (call) => immediate(() => restartResilver(call)),
+  run: (call) => syncProgram(() => restartResilver(call)),
 };

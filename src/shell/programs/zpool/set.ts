@@ -1,22 +1,22 @@
 /** `zpool set`. */
-import { enabled, wantedFeatures } from '../../../simulator/zfs/features.ts';
+import { wantedFeatures, withEnabledFeatures } from '../../../simulator/zfs/features.ts';
 import { writeCacheFile } from '../../../simulator/zfs/pool/cache-file.ts';
-import { storedPoolValue } from '../../../simulator/zfs/pool-property-value.ts';
+import { parsePoolProperty } from '../../../simulator/zfs/pool-property-value.ts';
 import { poolByName } from '../../../simulator/zfs/pool-state.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import { findVdev } from '../../../simulator/zfs/vdev/find.ts';
-import { changeSetting, storedSetting } from '../../../simulator/zfs/vdev/settings.ts';
-import { immediate } from '../../immediate.ts';
-import type { Call } from '../openzfs/call.ts';
+import { changeSetting, parseVdevSetting } from '../../../simulator/zfs/vdev/settings.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
-import { pending } from '../openzfs/pending.ts';
+import { failUnsimulated } from '../openzfs/pending.ts';
 import { poolValueProblemText } from './property-text.ts';
 
 /** EINVAL, which upstream returns directly as the exit status. */
 const INVALID = 22;
 
-function warnOfCompatibility(call: Call, pool: Pool, compatibility: string): void {
+function warnOfCompatibility(call: Invocation, pool: Pool, compatibility: string): void {
   const wanted = wantedFeatures(call.ctx.world.zfs[call.host]?.version ?? '2.4', compatibility);
   const hasMore = Object.entries(pool.features).some(
     ([name, state]) => state !== 'disabled' && !wanted.has(name),
@@ -26,7 +26,7 @@ function warnOfCompatibility(call: Call, pool: Pool, compatibility: string): voi
   call.err('are not present in this compatibility set.');
 }
 
-function enableFeature(call: Call, pool: Pool, feature: string): void {
+function enableFeature(call: Invocation, pool: Pool, feature: string): void {
   const version = call.ctx.world.zfs[call.host]?.version ?? '2.4';
   if (!wantedFeatures(version, pool.properties.compatibility ?? 'off').has(feature)) {
     call.fail(
@@ -35,11 +35,11 @@ function enableFeature(call: Call, pool: Pool, feature: string): void {
         "Consider setting 'compatibility' to a less restrictive set, or to 'off'.",
     );
   }
-  pool.features = enabled(pool.features, [feature]);
+  pool.features = withEnabledFeatures(pool.features, [feature]);
 }
 
-function assign(call: Call, pool: Pool, typed: string, text: string): void {
-  const stored = storedPoolValue(typed, text, { occasion: 'set', pool: pool.name });
+function assign(call: Invocation, pool: Pool, typed: string, text: string): void {
+  const stored = parsePoolProperty(typed, text, { occasion: 'set', pool: pool.name });
   if (!stored.ok) {
     const reason = poolValueProblemText(stored.problem);
     const isUnreadable = stored.problem.rule === 'pool-property.compatibility';
@@ -55,20 +55,20 @@ function assign(call: Call, pool: Pool, typed: string, text: string): void {
   if (name === 'cachefile') writeCacheFile(call.ctx, call.host);
 }
 
-function assignToVdev(call: Call, pool: Pool, name: string, typed: string, text: string): void {
+function assignToVdev(call: Invocation, pool: Pool, name: string, typed: string, text: string): void {
   const found = findVdev(pool, name);
   if (found?.kind !== 'vdev')
     call.fail(`cannot find '${name}' in '${pool.name}': device not in pool`, INVALID);
-  const stored = storedSetting(typed, text);
+  const stored = parseVdevSetting(typed, text);
   if (!stored.ok) {
-    if ('isPending' in stored) pending(call);
+    if ('isPending' in stored) failUnsimulated(call);
     const reason = poolValueProblemText(stored.problem);
     call.fail(`cannot set property ${typed} for ${name} on ${pool.name}: ${reason}`);
   }
   changeSetting(pool, found, stored.name, stored.value);
 }
 
-function setProperty(call: Call): number {
+function setProperty(call: Invocation): number {
   call.properties = 'pool';
   const [word, name, vdev, ...more] = call.args;
   if (word?.startsWith('-') === true) call.usage(`invalid option '${word.charAt(1) || '\0'}'`);
@@ -90,5 +90,5 @@ export const set: Subcommand = {
   synopsis: ['set <property=value> <pool>', 'set <vdev_property=value> <pool> <vdev>'],
   options: { short: '' },
   operands: ['property', 'pool', 'vdev'],
-  run: (call) => immediate(() => setProperty(call)),
+  run: (call) => syncProgram(() => setProperty(call)),
 };

@@ -3,9 +3,9 @@
 import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import type { DeviceSpec, VdevSpec } from '../../../simulator/zfs/vdev/spec.ts';
-import { findSpecs } from '../../../simulator/zfs/vdev/spec-words.ts';
+import { resolveVdevSpecs } from '../../../simulator/zfs/vdev/spec-words.ts';
 import { statFile } from '../../files.ts';
-import type { Call } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import { specText } from './spec-text.ts';
 
 /** Directories below /dev that a short name is looked up in, in this order. */
@@ -19,21 +19,21 @@ const SEARCHED = [
 /** Distributed spares have no device of their own. */
 const DRAID_SPARE = /^draid\d-\d+-\d+$/;
 
-function isThere(call: Call, path: string): boolean {
+function isThere(call: Invocation, path: string): boolean {
   return blockDevice(call.ctx.world, call.host, path) !== undefined;
 }
 
 /** Resolves an argument to a path. Returns undefined for a short name that matches no device. */
-function meantPath(call: Call, word: string): string | undefined {
+function resolveDevicePath(call: Invocation, word: string): string | undefined {
   if (word.startsWith('/')) return normalise(word);
   if (word.startsWith('./') || word.startsWith('../')) return normalise(word, call.process.cwd);
   return SEARCHED.map((directory) => normalise(`${directory}/${word}`)).find((path) => isThere(call, path));
 }
 
 /** Resolves an argument to a device. Ends the command if there is none. */
-function findDevice(call: Call, word: string): DeviceSpec {
+function findDevice(call: Invocation, word: string): DeviceSpec {
   if (DRAID_SPARE.test(word)) return { path: word, isWholeDisk: false };
-  const path = meantPath(call, word);
+  const path = resolveDevicePath(call, word);
   if (path === undefined) {
     call.err(`cannot open '${word}': no such device in /dev`);
     return call.fail('must be a full path or shorthand device name');
@@ -46,7 +46,7 @@ function findDevice(call: Call, word: string): DeviceSpec {
 }
 
 /** Parses a vdev specification. Ends the command if it is invalid. */
-export function readVdevSpecs(call: Call, words: readonly string[]): readonly VdevSpec[] {
-  const read = findSpecs(words, (word) => findDevice(call, word));
+export function readVdevSpecs(call: Invocation, words: readonly string[]): readonly VdevSpec[] {
+  const read = resolveVdevSpecs(words, (word) => findDevice(call, word));
   return read.ok ? read.groups : call.fail(specText(read.refusal));
 }

@@ -58,7 +58,11 @@ export function overridableText(refusals: readonly ReplicationRefusal[]): string
 }
 
 /** Describes a redundancy mismatch between the pool and a new vdev. Returns undefined if the difference is allowed. */
-export function betweenText(refusal: ReplicationRefusal, pool: string, added: string): string | undefined {
+export function poolMismatchText(
+  refusal: ReplicationRefusal,
+  pool: string,
+  added: string,
+): string | undefined {
   const mismatched = 'mismatched replication level: pool';
   switch (refusal.rule) {
     case 'replication.sizes':

@@ -2,6 +2,6 @@
 import type { DeviceSpec } from '../../../simulator/zfs/vdev/spec.ts';
 
 /** A device's name without its /dev directory. Files keep their full path. */
-export function deviceWord({ path }: DeviceSpec): string {
+export function specDeviceName({ path }: DeviceSpec): string {
   return path.replace(/^\/dev\/(?:disk\/by-id\/)?/, '');
 }

@@ -1,18 +1,18 @@
 import { mountPool } from '../../../simulator/zfs/dataset/mount.ts';
 import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';
 import { chooseSplit, splitPool as makeSplit } from '../../../simulator/zfs/pool/split.ts';
-import { storedPoolValue } from '../../../simulator/zfs/pool-property-value.ts';
+import { parsePoolProperty } from '../../../simulator/zfs/pool-property-value.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import { vdevName } from '../../../simulator/zfs/vdev/names.ts';
-import { immediate } from '../../immediate.ts';
-import type { Call } from '../openzfs/call.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
 import { openPool } from '../openzfs/open-pool.ts';
 import { addPoolProperty, type PropertyValues, splitProperty } from './property-arguments.ts';
 import { poolValueProblemText } from './property-text.ts';
 
-function splitPool(call: Call): number {
+function splitPool(call: Invocation): number {
   const props: PropertyValues = new Map();
   let mountOptions: string | undefined;
   const given = call.options({
@@ -41,22 +41,26 @@ function splitPool(call: Call): number {
     wanted,
     properties: storedProperties(call, pool, props),
   });
-  if (!result.ok) refuseSplit(call, pool, result.refusal);
+  if (!result.ok) failSplit(call, pool, result.refusal);
   if (isImported) mountPool(call.ctx, call.host, result.pool);
   logHistory(call, pool);
   return 0;
 }
 
-function storedProperties(call: Call, pool: Pool, props: PropertyValues): Readonly<Record<string, string>> {
+function storedProperties(
+  call: Invocation,
+  pool: Pool,
+  props: PropertyValues,
+): Readonly<Record<string, string>> {
   const stored = [...props].map(([typed, text]) => {
-    const value = storedPoolValue(typed, text, { occasion: 'import', pool: pool.name });
+    const value = parsePoolProperty(typed, text, { occasion: 'import', pool: pool.name });
     if (!value.ok) call.fail(`Unable to split ${pool.name}: ${poolValueProblemText(value.problem)}`);
     return [value.name, value.value] as const;
   });
   return Object.fromEntries(stored);
 }
 
-function refuseSplit(call: Call, pool: Pool, refusal: PoolRefusal): never {
+function failSplit(call: Invocation, pool: Pool, refusal: PoolRefusal): never {
   return call.fail(`Unable to split ${pool.name}: ${splitText(refusal)}`);
 }
 
@@ -77,9 +81,9 @@ function splitText({ rule }: PoolRefusal): string {
   }
 }
 
-function preview(call: Call, pool: Pool, fresh: string, wanted: readonly string[]): number {
+function preview(call: Invocation, pool: Pool, fresh: string, wanted: readonly string[]): number {
   const chosen = chooseSplit(pool, wanted);
-  if (!chosen.ok) refuseSplit(call, pool, chosen.refusal);
+  if (!chosen.ok) failSplit(call, pool, chosen.refusal);
   const names = chosen.choices.map(({ top, vdev }) => `\t  ${vdevName(vdev, top.id)}\n`);
   call.out(`would create '${fresh}' with the following layout:\n\n\t${fresh}\n${names.join('')}`);
   return 0;
@@ -91,7 +95,7 @@ export const split: Subcommand = {
     'split [-gLnPl] [-R altroot] [-o mntopts]',
     '    [-o property=value] <pool> <newpool> [<device> ...]',
   ],
-  options: { short: 'gLR:lno:P', tellsMissing: true },
+  options: { short: 'gLR:lno:P', reportsMissingValue: true },
   operands: ['pool', 'pool', 'vdev'],
-  run: (call) => immediate(() => splitPool(call)),
+  run: (call) => syncProgram(() => splitPool(call)),
 };

@@ -1,16 +1,16 @@
 /** `zpool upgrade`. */
 import {
-  enabled,
   type FeatureStates,
   featuresOf,
   isEnabled,
   wantedFeatures,
+  withEnabledFeatures,
 } from '../../../simulator/zfs/features.ts';
 import type { Feature } from '../../../simulator/zfs/features-table.ts';
 import { importedPools } from '../../../simulator/zfs/pool-state.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { immediate } from '../../immediate.ts';
-import type { Call } from '../openzfs/call.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
 import { forEachPool } from '../openzfs/open-pool.ts';
@@ -25,16 +25,16 @@ function isSupported(text: string): boolean {
   return (version >= 1 && version <= LAST_NUMBERED_VERSION) || version === FEATURE_VERSION;
 }
 
-function known(call: Call): readonly Feature[] {
+function supportedFeatures(call: Invocation): readonly Feature[] {
   return featuresOf(call.ctx.world.zfs[call.host]?.version ?? '2.4');
 }
 
-function lackingFeatures(call: Call, features: FeatureStates): readonly Feature[] {
-  return known(call).filter(({ name }) => !isEnabled(features, name));
+function lackingFeatures(call: Invocation, features: FeatureStates): readonly Feature[] {
+  return supportedFeatures(call).filter(({ name }) => !isEnabled(features, name));
 }
 
 /** The features that an upgrade enables: those that the pool lacks and its `compatibility` allows. */
-function upgradable(call: Call, pool: Pool): readonly string[] {
+function upgradable(call: Invocation, pool: Pool): readonly string[] {
   const version = call.ctx.world.zfs[call.host]?.version ?? '2.4';
   const wanted = wantedFeatures(version, pool.properties.compatibility ?? 'off');
   return lackingFeatures(call, pool.features)
@@ -43,10 +43,10 @@ function upgradable(call: Call, pool: Pool): readonly string[] {
 }
 
 /** Enables the upgradable features and returns their number. */
-function upgradeFeatures(call: Call, pool: Pool): number {
+function upgradeFeatures(call: Invocation, pool: Pool): number {
   const names = upgradable(call, pool);
   if (names.length === 0) return 0;
-  pool.features = enabled(pool.features, names);
+  pool.features = withEnabledFeatures(pool.features, names);
   call.out(
     `Enabled the following features on '${pool.name}':\n${names.map((name) => `  ${name}\n`).join('')}\n`,
   );
@@ -54,7 +54,7 @@ function upgradeFeatures(call: Call, pool: Pool): number {
   return names.length;
 }
 
-function upgradeOne(call: Call, pool: Pool, version: number): number {
+function upgradeOne(call: Invocation, pool: Pool, version: number): number {
   if (version < FEATURE_VERSION) {
     call.out(`Pool '${pool.name}' is already formatted using more current version '${FEATURE_VERSION}'.\n\n`);
   } else if (upgradeFeatures(call, pool) === 0) {
@@ -63,7 +63,7 @@ function upgradeOne(call: Call, pool: Pool, version: number): number {
   return 0;
 }
 
-function upgradeAll(call: Call, pools: readonly Pool[], version: number): number {
+function upgradeAll(call: Invocation, pools: readonly Pool[], version: number): number {
   const counts = version < FEATURE_VERSION ? [] : pools.map((pool) => upgradeFeatures(call, pool));
   if (counts.some((count) => count > 0)) return 0;
   call.out(
@@ -83,7 +83,7 @@ const EXPLANATION =
   'Features marked with (*) are not applied automatically on upgrade, and\n' +
   'must be applied explicitly with zpool-set(7).\n\nPOOL  FEATURE\n---------------\n';
 
-function listLacking(call: Call, pools: readonly Pool[]): number {
+function listLacking(call: Invocation, pools: readonly Pool[]): number {
   const rows = pools.flatMap((pool) => {
     const lacking = lackingFeatures(call, pool.features);
     const names = lacking.map(
@@ -100,8 +100,8 @@ function listLacking(call: Call, pools: readonly Pool[]): number {
   return 0;
 }
 
-function listVersions(call: Call): number {
-  const features = known(call).map(({ name, isReadOnlyCompatible }) => {
+function listVersions(call: Invocation): number {
+  const features = supportedFeatures(call).map(({ name, isReadOnlyCompatible }) => {
     const note = isReadOnlyCompatible === true ? ' (read-only compatible)' : '';
     return `${name.padEnd(37)}${note}\n     ${FEATURE_DESCRIPTIONS[name] ?? ''}\n`;
   });
@@ -116,7 +116,7 @@ function listVersions(call: Call): number {
   return 0;
 }
 
-function upgradePools(call: Call): number {
+function upgradePools(call: Invocation): number {
   const given = call.options({
     V: (text) => {
       if (!/^-?\d+$/.test(text) || !isSupported(text)) call.usage(`invalid version '${text}'`);
@@ -144,7 +144,7 @@ function upgradePools(call: Call): number {
 export const upgrade: Subcommand = {
   name: 'upgrade',
   synopsis: ['upgrade', 'upgrade -v', 'upgrade [-V version] <-a | pool ...>'],
-  options: { short: 'avV:', tellsMissing: true },
+  options: { short: 'avV:', reportsMissingValue: true },
   operands: ['pool'],
-  run: (call) => immediate(() => upgradePools(call)),
+  run: (call) => syncProgram(() => upgradePools(call)),
 };

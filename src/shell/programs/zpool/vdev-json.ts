@@ -2,7 +2,7 @@
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import type { AllocationClass } from '../../../simulator/zfs/vdev/types.ts';
 import { poolTree, type VdevView } from '../../../simulator/zfs/views/pool-tree.ts';
-import type { Call, Given } from '../openzfs/call.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
 import type { Column } from '../openzfs/columns.ts';
 import type { Json } from '../openzfs/json.ts';
 import { jsonProperty } from '../openzfs/property-json.ts';
@@ -12,7 +12,12 @@ import { labelFor } from './vdev-label.ts';
 import { statsOf } from './vdev-stats.ts';
 
 /** The pool's vdevs by name, with their children nested. */
-export function jsonVdevList(call: Call, given: Given, pool: Pool, columns: readonly Column[]): JsonFields {
+export function jsonVdevList(
+  call: Invocation,
+  given: ParsedArgs,
+  pool: Pool,
+  columns: readonly Column[],
+): JsonFields {
   const label = labelFor(call, given);
   const asNumber = given.has('json-int');
   const isLiteral = asNumber || given.has('p');

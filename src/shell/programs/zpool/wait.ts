@@ -1,13 +1,13 @@
 /** `zpool sync` and `zpool wait`. */
 import { syncPool } from '../../../simulator/zfs/txg.ts';
-import { immediate } from '../../immediate.ts';
-import type { Call } from '../openzfs/call.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { takeInterval } from '../openzfs/intervals.ts';
 import { forEachPool, openPool } from '../openzfs/open-pool.ts';
-import { type Awaited, actAndWait } from './waiting.ts';
+import { actAndWait, type PoolWaitRequest } from './waiting.ts';
 
-function syncAll(call: Call): number {
+function syncAll(call: Invocation): number {
   return forEachPool(call, call.options().operands, (pool) => {
     if (pool.isSuspended) {
       call.err(`sync '${pool.name}' failed: pool I/O is currently suspended`);
@@ -23,7 +23,7 @@ export const sync: Subcommand = {
   synopsis: ['sync [pool] ...'],
   options: { short: 'f' },
   operands: ['pool'],
-  run: (call) => immediate(() => syncAll(call)),
+  run: (call) => syncProgram(() => syncAll(call)),
 };
 
 /** The activities that `zpool wait -t` accepts. */
@@ -31,7 +31,7 @@ const ACTIVITIES = [
   ...['discard', 'free', 'initialize', 'replace', 'remove', 'resilver', 'scrub', 'trim', 'raidz_expand'],
 ];
 
-function awaited(call: Call): Awaited {
+function parseWaitRequest(call: Invocation): PoolWaitRequest {
   const given = call.options({
     T: (value) => {
       if (!/^[ud]/.test(value)) call.usage();
@@ -55,5 +55,5 @@ export const wait: Subcommand = {
   synopsis: ['wait [-Hp] [-T d|u] [-t <activity>[,...]] <pool> [interval]'],
   options: { short: 'HpT:t:' },
   operands: ['pool'],
-  run: (call) => actAndWait(call, () => awaited(call)),
+  run: (call) => actAndWait(call, () => parseWaitRequest(call)),
 };

@@ -4,14 +4,14 @@ import { isRebuilding, isScanning } from '../../../simulator/zfs/scan.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import { leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev/tree.ts';
 import type { Vdev } from '../../../simulator/zfs/vdev/types.ts';
-import type { Run } from '../../types.ts';
-import type { Call } from '../openzfs/call.ts';
+import type { ProgramRun } from '../../types.ts';
+import type { Invocation } from '../openzfs/call.ts';
 
 function hasReplacing(vdev: Vdev): boolean {
   return vdev.type !== 'leaf' && (vdev.type === 'replacing' || vdev.children.some(hasReplacing));
 }
 
-function isPassing(pool: Pool, what: 'trim' | 'initialize'): boolean {
+function hasActivePass(pool: Pool, what: 'trim' | 'initialize'): boolean {
   return liveTopLevels(pool).some(({ vdev }) =>
     leavesOf(vdev).some((leaf) => leaf[what]?.state === 'active'),
   );
@@ -32,14 +32,14 @@ function isActive(pool: Pool, activity: string): boolean {
       return pool.expansion?.state === 'running';
     case 'trim':
     case 'initialize':
-      return isPassing(pool, activity);
+      return hasActivePass(pool, activity);
     default:
       return false;
   }
 }
 
 /** A command's exit code, and the activities to wait for before returning it. */
-export interface Awaited {
+export interface PoolWaitRequest {
   readonly exitCode: number;
   /** Pool GUIDs. */
   readonly pools: readonly string[];
@@ -47,19 +47,19 @@ export interface Awaited {
 }
 
 declare module '../../memory.ts' {
-  interface MemoryMap {
-    'zpool.wait': Awaited;
+  interface ProgramStateMap {
+    'zpool.wait': PoolWaitRequest;
   }
 }
 
-function isBusy(call: Call, guid: string, activities: readonly string[]): boolean {
+function isBusy(call: Invocation, guid: string, activities: readonly string[]): boolean {
   const pool = poolByGuid(call.ctx.world, call.host, guid);
   return pool !== undefined && activities.some((activity) => isActive(pool, activity));
 }
 
 /** Runs `act` once, then waits until the activities that it returns have finished in its pools. */
-export function* actAndWait(call: Call, act: () => Awaited): Run {
-  const memory = call.process.memory('zpool.wait', () => ({ kind: 'zpool.wait', ...act() }));
+export function* actAndWait(call: Invocation, act: () => PoolWaitRequest): ProgramRun {
+  const memory = call.process.ensureState('zpool.wait', () => ({ kind: 'zpool.wait', ...act() }));
   const { pools, activities, exitCode } = memory;
   while (pools.some((guid) => isBusy(call, guid, activities))) yield { for: 'event' };
   return exitCode;

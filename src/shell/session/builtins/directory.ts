@@ -3,17 +3,17 @@
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { exportVariable, getVariable } from '../../environment.ts';
 import { realPath, statFile } from '../../files.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { strerror } from '../../strerror.ts';
-import { placeOf } from '../place.ts';
-import { type Builtin, complain, type Shell } from '../shell.ts';
+import { pathContextOf } from '../place.ts';
+import { type Builtin, printError, type Shell } from '../shell.ts';
 
 function changeDirectory(shell: Shell, target: string): number {
   const { environment } = shell;
-  const place = placeOf(shell);
-  const found = statFile(place, target);
+  const context = pathContextOf(shell);
+  const found = statFile(context, target);
   if (!found.ok || found.value.kind !== 'directory') {
-    complain(shell, `cd: ${target}: ${found.ok ? 'Not a directory' : strerror(found.errno)}`);
+    printError(shell, `cd: ${target}: ${found.ok ? 'Not a directory' : strerror(found.errno)}`);
     return 1;
   }
   environment.previousCwd = environment.cwd;
@@ -27,11 +27,11 @@ export const directoryBuiltins: readonly Builtin[] = [
   {
     name: 'cd',
     run: (shell, args) =>
-      immediate(() => {
+      syncProgram(() => {
         const words = args.filter((arg) => !['-L', '-P', '-e', '--'].includes(arg));
         const [word] = words;
         if (words.length > 1) {
-          complain(shell, 'cd: too many arguments');
+          printError(shell, 'cd: too many arguments');
           return 1;
         }
         if (word === undefined)
@@ -39,12 +39,12 @@ export const directoryBuiltins: readonly Builtin[] = [
         if (word === '') return 0;
         if (word !== '-') {
           if (!/^-./.test(word)) return changeDirectory(shell, word);
-          complain(shell, `cd: ${word.slice(0, 2)}: invalid option`);
+          printError(shell, `cd: ${word.slice(0, 2)}: invalid option`);
           shell.streams.stderr.write('cd: usage: cd [-L|[-P [-e]] [-@]] [dir]\n');
           return 2;
         }
         if (shell.environment.previousCwd === '') {
-          complain(shell, 'cd: OLDPWD not set');
+          printError(shell, 'cd: OLDPWD not set');
           return 1;
         }
         const exitCode = changeDirectory(shell, shell.environment.previousCwd);
@@ -55,8 +55,8 @@ export const directoryBuiltins: readonly Builtin[] = [
   {
     name: 'pwd',
     run: (shell, args) =>
-      immediate(() => {
-        const real = args.includes('-P') ? realPath(placeOf(shell), '.') : undefined;
+      syncProgram(() => {
+        const real = args.includes('-P') ? realPath(pathContextOf(shell), '.') : undefined;
         shell.streams.stdout.write(`${real?.ok ? real.value : shell.environment.cwd}\n`);
         return 0;
       }),

@@ -1,13 +1,13 @@
 /** The interactive builtins: `history`, `type`, `which` and `read`. */
 
 import { getVariable, setVariable } from '../../environment.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { NotSimulated, rejectIfListed } from '../../not-simulated.ts';
-import type { Resume, Run, Wait } from '../../types.ts';
-import { isLeftOut } from '../left-out.ts';
+import type { ProgramRun, Resume, Wait } from '../../types.ts';
+import { isUnsimulatedProgram } from '../left-out.ts';
 import { findProgram, pathOf } from '../lookup.ts';
 import { ask, readLine } from '../process.ts';
-import { type Builtin, complain, type Shell } from '../shell.ts';
+import { type Builtin, printError, type Shell } from '../shell.ts';
 
 /** Reserved words, which `type` reports as keywords. */
 const KEYWORDS = [
@@ -38,7 +38,7 @@ function describe(shell: Shell, name: string): string | undefined {
   if (Object.hasOwn(aliases, name)) return `${name} is aliased to \`${aliases[name]}'\n`;
   if (KEYWORDS.includes(name)) return `${name} is a shell keyword\n`;
   if (Object.hasOwn(functions, name)) return `${name} is a function\n`;
-  if (shell.machine.builtins.has(name)) return `${name} is a shell builtin\n`;
+  if (shell.runtime.builtins.has(name)) return `${name} is a shell builtin\n`;
   const program = findProgram(shell, name);
   return program && `${name} is ${pathOf(program)}\n`;
 }
@@ -49,14 +49,18 @@ function kindOf(shell: Shell, name: string): string | undefined {
   return /is (?:an? )?(?:shell )?(alias|keyword|function|builtin)/.exec(text)?.[1] ?? 'file';
 }
 
-function* readWords(shell: Shell, prompt: string, isSecret: boolean): Generator<Wait, string | null, Resume> {
+function* readInputLine(
+  shell: Shell,
+  prompt: string,
+  isSecret: boolean,
+): Generator<Wait, string | null, Resume> {
   const { stdin } = shell.streams;
   if (stdin !== 'terminal') return yield* readLine(shell, shell.frame);
   return yield* ask(shell, prompt, isSecret, shell.frame);
 }
 
 /** Splits a line at `IFS` and assigns the fields to variables. The last variable gets the rest. */
-function distribute(shell: Shell, names: readonly string[], line: string): void {
+function assignFields(shell: Shell, names: readonly string[], line: string): void {
   const separators = getVariable(shell.environment, 'IFS') ?? ' \t\n';
   const isSeparator = (char: string) => separators.includes(char);
   const skip = (from: number) => {
@@ -79,7 +83,7 @@ function distribute(shell: Shell, names: readonly string[], line: string): void 
   }
 }
 
-function* read(shell: Shell, args: readonly string[]): Run {
+function* read(shell: Shell, args: readonly string[]): ProgramRun {
   const rest = [...args];
   let prompt = '';
   let isRaw = false;
@@ -93,20 +97,20 @@ function* read(shell: Shell, args: readonly string[]): Run {
       else if ('tnNdu'.includes(letter)) rest.shift();
       else if (letter !== 'e') {
         rejectIfListed('-ai', `-${letter}`);
-        complain(shell, `read: -${letter}: invalid option`);
+        printError(shell, `read: -${letter}: invalid option`);
         return 2;
       }
     }
   }
   const invalid = rest.find((name) => !/^[A-Za-z_]\w*$/.test(name));
   if (invalid !== undefined) {
-    complain(shell, `read: \`${invalid}': not a valid identifier`);
+    printError(shell, `read: \`${invalid}': not a valid identifier`);
     return 1;
   }
-  const line = yield* readWords(shell, prompt, isSecret);
+  const line = yield* readInputLine(shell, prompt, isSecret);
   const text = isRaw ? (line ?? '') : (line ?? '').replace(/\\(.)/g, '$1');
   if (rest.length === 0) setVariable(shell.environment, 'REPLY', text);
-  else distribute(shell, rest, text);
+  else assignFields(shell, rest, text);
   return line === null ? 1 : 0;
 }
 
@@ -114,7 +118,7 @@ export const interactiveBuiltins: readonly Builtin[] = [
   {
     name: 'history',
     run: (shell, args) =>
-      immediate(() => {
+      syncProgram(() => {
         const { history } = shell.session;
         if (args[0] === '-c') {
           shell.session.history = [];
@@ -122,7 +126,7 @@ export const interactiveBuiltins: readonly Builtin[] = [
         }
         if (args[0] !== undefined && !/^\d+$/.test(args[0])) {
           rejectIfListed('-adnprsw', args[0]);
-          complain(shell, `history: ${args[0]}: numeric argument required`);
+          printError(shell, `history: ${args[0]}: numeric argument required`);
           return 1;
         }
         const first = args[0] === undefined ? 0 : Math.max(0, history.length - Number(args[0]));
@@ -136,14 +140,14 @@ export const interactiveBuiltins: readonly Builtin[] = [
   {
     name: 'type',
     run: (shell, args) =>
-      immediate(() => {
+      syncProgram(() => {
         const names = args.filter((arg) => !/^-[tapP]+$/.test(arg));
         let exitCode = 0;
         for (const name of names) {
           const text = args[0] === '-t' ? kindOf(shell, name) : describe(shell, name);
           if (text === undefined) {
-            if (isLeftOut(shell, name)) throw new NotSimulated(name);
-            if (args[0] !== '-t') complain(shell, `type: ${name}: not found`);
+            if (isUnsimulatedProgram(shell, name)) throw new NotSimulated(name);
+            if (args[0] !== '-t') printError(shell, `type: ${name}: not found`);
             exitCode = 1;
           } else shell.streams.stdout.write(text.endsWith('\n') ? text : `${text}\n`);
         }
@@ -154,11 +158,11 @@ export const interactiveBuiltins: readonly Builtin[] = [
   {
     name: 'which',
     run: (shell, args) =>
-      immediate(() => {
+      syncProgram(() => {
         const names = args.filter((arg) => !arg.startsWith('-'));
         const found = names.map((name) => findProgram(shell, name));
         for (const program of found) if (program) shell.streams.stdout.write(`${pathOf(program)}\n`);
-        const missing = names.find((name, index) => !found[index] && isLeftOut(shell, name));
+        const missing = names.find((name, index) => !found[index] && isUnsimulatedProgram(shell, name));
         if (missing !== undefined) throw new NotSimulated(missing);
         return names.length > 0 && found.every((program) => program !== undefined) ? 0 : 1;
       }),

@@ -1,10 +1,10 @@
 /** Builtins about jobs: `jobs`, `fg`, `bg`, `wait`, `kill`. */
-import { begin, enter, type FrameSlot, recall, waitIn } from '../../frames.ts';
-import { immediate } from '../../immediate.ts';
-import type { Run } from '../../types.ts';
+import { begin, enterFrame, type FrameSlot, restoredFrame, waitIn } from '../../frames.ts';
+import { syncProgram } from '../../immediate.ts';
+import type { ProgramRun } from '../../types.ts';
 import type { Job } from '../jobs.ts';
 import { killJob, resumeJob } from '../kill.ts';
-import { type Builtin, complain, type Shell } from '../shell.ts';
+import { type Builtin, printError, type Shell } from '../shell.ts';
 
 declare module '../../frames.ts' {
   interface FrameMap {
@@ -28,54 +28,54 @@ const SIGNALS: Readonly<Record<string, number>> = {
 };
 
 function jobOf(shell: Shell, command: string, word: string | undefined): Job | undefined {
-  const job = shell.machine.jobs.find(shell.session.id, word);
-  if (!job) complain(shell, `${command}: ${word ?? 'current'}: no such job`);
+  const job = shell.runtime.jobs.find(shell.session.id, word);
+  if (!job) printError(shell, `${command}: ${word ?? 'current'}: no such job`);
   return job;
 }
 
-function* waitFor(frame: FrameSlot, job: Job): Run {
+function* waitFor(frame: FrameSlot, job: Job): ProgramRun {
   yield waitIn(frame, {
     for: 'condition' as const,
     isForJob: true,
-    isMet: () => job.strand.exitCode !== undefined || job.strand.isStopped,
+    isMet: () => job.coroutine.exitCode !== undefined || job.coroutine.isStopped,
   });
-  return job.strand.exitCode ?? 148;
+  return job.coroutine.exitCode ?? 148;
 }
 
 /** Waits for the given jobs in turn, or for all jobs if there are no arguments. */
-function* wait(shell: Shell, args: readonly string[]): Run {
-  const { jobs } = shell.machine;
+function* wait(shell: Shell, args: readonly string[]): ProgramRun {
+  const { jobs } = shell.runtime;
   const { id } = shell.session;
-  const frame = enter(shell, 'waiting', () => {
+  const frame = enterFrame(shell, 'waiting', () => {
     const chosen = args.length === 0 ? jobs.of(id) : args.map((arg) => jobs.find(id, arg));
     return { kind: 'waiting', pids: chosen.map((job) => job?.pid ?? null), index: 0, exitCode: 0 };
   });
   for (; frame.index < frame.pids.length; frame.index++) {
     const job = jobs.withPid(id, frame.pids[frame.index]);
-    if (!job) complain(shell, `wait: pid ${args[frame.index]} is not a child of this shell`);
+    if (!job) printError(shell, `wait: pid ${args[frame.index]} is not a child of this shell`);
     frame.exitCode = job ? yield* waitFor(frame, job) : 127;
   }
   return args.length === 0 ? 0 : frame.exitCode;
 }
 
 /** Brings a job to the foreground and waits until it ends or is stopped. */
-function* foreground(shell: Shell, args: readonly string[]): Run {
-  const kept = recall(shell, 'foreground');
-  const job = kept ? shell.machine.jobs.withPid(shell.session.id, kept.pid) : jobOf(shell, 'fg', args[0]);
+function* foreground(shell: Shell, args: readonly string[]): ProgramRun {
+  const saved = restoredFrame(shell, 'foreground');
+  const job = saved ? shell.runtime.jobs.withPid(shell.session.id, saved.pid) : jobOf(shell, 'fg', args[0]);
   if (!job) return 1;
-  if (!kept) {
+  if (!saved) {
     shell.streams.stdout.write(`${job.source}\n`);
     resumeJob(shell, job, true);
   }
-  const frame = kept ?? begin<'foreground'>(shell, { kind: 'foreground', pid: job.pid });
+  const frame = saved ?? begin<'foreground'>(shell, { kind: 'foreground', pid: job.pid });
   yield waitIn(frame, {
     for: 'condition' as const,
     isJoin: true,
     isForJob: true,
-    isMet: () => job.strand.exitCode !== undefined || job.strand.isStopped,
+    isMet: () => job.coroutine.exitCode !== undefined || job.coroutine.isStopped,
   });
-  if (job.strand.exitCode !== undefined) job.isReported = true;
-  return job.strand.exitCode ?? 148;
+  if (job.coroutine.exitCode !== undefined) job.isReported = true;
+  return job.coroutine.exitCode ?? 148;
 }
 
 /** Signal number of `-9`, `-KILL`, `-SIGKILL`; undefined when there is none of that name. */
@@ -89,15 +89,16 @@ function signalOf(word: string): number | undefined {
 }
 
 function killOne(shell: Shell, target: string, signal: number): boolean {
-  const job = shell.machine.jobs.find(shell.session.id, target);
+  const job = shell.runtime.jobs.find(shell.session.id, target);
   if (job) {
     killJob(shell, job, signal);
     return true;
   }
-  if (target.startsWith('%')) complain(shell, `kill: ${target}: no such job`);
-  else if (!/^-?\d+$/.test(target)) complain(shell, `kill: ${target}: arguments must be process or job IDs`);
+  if (target.startsWith('%')) printError(shell, `kill: ${target}: no such job`);
+  else if (!/^-?\d+$/.test(target))
+    printError(shell, `kill: ${target}: arguments must be process or job IDs`);
   else if (Number(target) === shell.environment.pid) return true;
-  else return shell.machine.killProcess(shell, Number(target), signal);
+  else return shell.runtime.killProcess(shell, Number(target), signal);
   return false;
 }
 
@@ -105,12 +106,12 @@ export const jobBuiltins: readonly Builtin[] = [
   {
     name: 'jobs',
     run: (shell) =>
-      immediate(() => {
-        const { jobs } = shell.machine;
+      syncProgram(() => {
+        const { jobs } = shell.runtime;
         for (const job of jobs.of(shell.session.id)) {
           if (job.isReported && shell.environment === shell.session) continue;
           shell.streams.stdout.write(jobs.describe(shell.session.id, job));
-          if (job.strand.exitCode !== undefined) job.isReported = true;
+          if (job.coroutine.exitCode !== undefined) job.isReported = true;
         }
         return 0;
       }),
@@ -119,7 +120,7 @@ export const jobBuiltins: readonly Builtin[] = [
   {
     name: 'bg',
     run: (shell, args) =>
-      immediate(() => {
+      syncProgram(() => {
         const job = jobOf(shell, 'bg', args[0]);
         if (!job) return 1;
         resumeJob(shell, job, false);
@@ -131,7 +132,7 @@ export const jobBuiltins: readonly Builtin[] = [
   {
     name: 'kill',
     run: (shell, args) =>
-      immediate(() => {
+      syncProgram(() => {
         const [first, ...rest] = args;
         if (first === '-l') {
           shell.streams.stdout.write(`${Object.keys(SIGNALS).join(' ')}\n`);
@@ -143,7 +144,7 @@ export const jobBuiltins: readonly Builtin[] = [
         const signal = isOption ? signalOf(word) : SIGNALS.TERM;
         const targets = isSpelledOut ? rest.slice(1) : isOption ? rest : args;
         if (signal === undefined) {
-          complain(shell, `kill: ${word.slice(1)}: invalid signal specification`);
+          printError(shell, `kill: ${word.slice(1)}: invalid signal specification`);
           return 1;
         }
         if (targets.length === 0) {

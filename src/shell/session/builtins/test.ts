@@ -1,7 +1,7 @@
 /** `test` and `[`. */
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { compareFiles, compareNumbers, isComparison, unaryTest } from '../conditions.ts';
-import { type Builtin, complain, type Shell } from '../shell.ts';
+import { type Builtin, printError, type Shell } from '../shell.ts';
 
 /** An invalid expression. The message is the one that bash prints after `[: `. */
 class TestFault extends Error {}
@@ -117,7 +117,7 @@ function test(shell: Shell, name: string, words: readonly string[]): number {
     return new TestParser(shell, words).evaluate() ? 0 : 1;
   } catch (error) {
     if (!(error instanceof TestFault)) throw error;
-    complain(shell, `${name}: ${error.message}`);
+    printError(shell, `${name}: ${error.message}`);
     return 2;
   }
 }
@@ -126,16 +126,16 @@ export const testBuiltins: readonly Builtin[] = [
   {
     name: 'test',
     run: (shell, args) =>
-      immediate(() => {
+      syncProgram(() => {
         return test(shell, 'test', args);
       }),
   },
   {
     name: '[',
     run: (shell, args) =>
-      immediate(() => {
+      syncProgram(() => {
         if (args.at(-1) === ']') return test(shell, '[', args.slice(0, -1));
-        complain(shell, "[: missing `]'");
+        printError(shell, "[: missing `]'");
         return 2;
       }),
   },

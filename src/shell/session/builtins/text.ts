@@ -1,15 +1,15 @@
 /** The builtins `echo`, `printf`, `:`, `true` and `false`. */
 
 import { setVariable } from '../../environment.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { echoText, formatPrintf } from '../../programs/printf.ts';
-import { type Builtin, complain } from '../shell.ts';
+import { type Builtin, printError } from '../shell.ts';
 
 export const textBuiltins: readonly Builtin[] = [
   {
     name: 'echo',
     run: (shell, args) =>
-      immediate(() => {
+      syncProgram(() => {
         shell.streams.stdout.write(echoText(args));
         return 0;
       }),
@@ -17,7 +17,7 @@ export const textBuiltins: readonly Builtin[] = [
   {
     name: 'printf',
     run: (shell, args) =>
-      immediate(() => {
+      syncProgram(() => {
         const [variable, rest] = args[0] === '-v' ? [args[1], args.slice(2)] : [undefined, args];
         const [format, ...values] = rest[0] === '--' ? rest.slice(1) : rest;
         if (format === undefined) {
@@ -27,28 +27,28 @@ export const textBuiltins: readonly Builtin[] = [
         const { text, errors } = formatPrintf(format, values);
         if (variable === undefined) shell.streams.stdout.write(text);
         else setVariable(shell.environment, variable, text);
-        for (const error of errors) complain(shell, `printf: ${error}`);
+        for (const error of errors) printError(shell, `printf: ${error}`);
         return errors.length === 0 ? 0 : 1;
       }),
   },
   {
     name: ':',
     run: () =>
-      immediate(() => {
+      syncProgram(() => {
         return 0;
       }),
   },
   {
     name: 'true',
     run: () =>
-      immediate(() => {
+      syncProgram(() => {
         return 0;
       }),
   },
   {
     name: 'false',
     run: () =>
-      immediate(() => {
+      syncProgram(() => {
         return 1;
       }),
   },

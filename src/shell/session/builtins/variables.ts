@@ -1,10 +1,10 @@
 /** Builtins that set, show and unset variables and aliases. */
 
 import { exportVariable, getVariable, setVariable, unsetVariable } from '../../environment.ts';
-import { immediate } from '../../immediate.ts';
+import { syncProgram } from '../../immediate.ts';
 import { evaluateSource } from '../../language/expansion.ts';
-import { type Builtin, complain, type Shell } from '../shell.ts';
-import { surroundings } from '../surroundings.ts';
+import { type Builtin, printError, type Shell } from '../shell.ts';
+import { expansionContextOf } from '../surroundings.ts';
 
 const NAME = /^[A-Za-z_][A-Za-z0-9_]*$/;
 
@@ -29,7 +29,7 @@ function declare(
     const { name, value } = split(word);
     if (NAME.test(name)) set(name, value);
     else {
-      complain(shell, `${command}: \`${word}': not a valid identifier`);
+      printError(shell, `${command}: \`${word}': not a valid identifier`);
       exitCode = 1;
     }
   }
@@ -62,7 +62,7 @@ function setOptions(shell: Shell, args: readonly string[]): number {
       const option = letter === 'o' ? (rest.shift() ?? '') : letter;
       const isKnown = letter === 'o' ? /^[a-z]+$/.test(option) : 'abefhkmnptuvxBCEHPT'.includes(letter);
       if (!isKnown) {
-        complain(
+        printError(
           shell,
           letter === 'o'
             ? `set: ${option}: invalid option name`
@@ -82,7 +82,7 @@ export const variableBuiltins: readonly Builtin[] = [
   {
     name: 'export',
     run: (shell, args) =>
-      immediate(() => {
+      syncProgram(() => {
         const words = args.filter((arg) => !/^-[fnp-]+$/.test(arg));
         const { env } = shell.environment;
         if (words.length === 0) {
@@ -100,7 +100,7 @@ export const variableBuiltins: readonly Builtin[] = [
     (command): Builtin => ({
       name: command,
       run: (shell, args) =>
-        immediate(() => {
+        syncProgram(() => {
           const isExported = args.some((arg) => /^-\w*x/.test(arg));
           const words = args.filter((arg) => !/^[-+]/.test(arg));
           if (words.length === 0) shell.streams.stdout.write(listAll(shell));
@@ -114,7 +114,7 @@ export const variableBuiltins: readonly Builtin[] = [
   {
     name: 'unset',
     run: (shell, args) =>
-      immediate(() => {
+      syncProgram(() => {
         for (const name of args.filter((arg) => !/^-[fvn]$/.test(arg))) {
           if (args[0] !== '-f') unsetVariable(shell.environment, name);
           if (args[0] !== '-v') delete shell.environment.functions[name];
@@ -125,7 +125,7 @@ export const variableBuiltins: readonly Builtin[] = [
   {
     name: 'set',
     run: (shell, args) =>
-      immediate(() => {
+      syncProgram(() => {
         if (args.length === 0) shell.streams.stdout.write(listAll(shell));
         return setOptions(shell, args);
       }),
@@ -133,7 +133,7 @@ export const variableBuiltins: readonly Builtin[] = [
   {
     name: 'shift',
     run: (shell, args) =>
-      immediate(() => {
+      syncProgram(() => {
         const count = Number(args[0] ?? '1');
         if (!(count >= 0) || count > shell.environment.parameters.length) return 1;
         shell.environment.parameters = shell.environment.parameters.slice(count);
@@ -143,7 +143,7 @@ export const variableBuiltins: readonly Builtin[] = [
   {
     name: 'alias',
     run: (shell, args) =>
-      immediate(() => {
+      syncProgram(() => {
         const { aliases } = shell.environment;
         let exitCode = 0;
         const show = (name: string) => shell.streams.stdout.write(`alias ${name}='${aliases[name] ?? ''}'\n`);
@@ -153,7 +153,7 @@ export const variableBuiltins: readonly Builtin[] = [
           if (value !== undefined && NAME.test(name.replace(/[-.]/g, '_'))) aliases[name] = value;
           else if (Object.hasOwn(aliases, name)) show(name);
           else {
-            complain(shell, `alias: ${arg}: not found`);
+            printError(shell, `alias: ${arg}: not found`);
             exitCode = 1;
           }
         }
@@ -163,13 +163,13 @@ export const variableBuiltins: readonly Builtin[] = [
   {
     name: 'unalias',
     run: (shell, args) =>
-      immediate(() => {
+      syncProgram(() => {
         let exitCode = 0;
         if (args[0] === '-a') shell.environment.aliases = {};
         for (const name of args.filter((arg) => arg !== '-a')) {
           if (Object.hasOwn(shell.environment.aliases, name)) delete shell.environment.aliases[name];
           else {
-            complain(shell, `unalias: ${name}: not found`);
+            printError(shell, `unalias: ${name}: not found`);
             exitCode = 1;
           }
         }
@@ -180,7 +180,7 @@ export const variableBuiltins: readonly Builtin[] = [
     name: 'let',
     *run(shell, args) {
       let value = 0n;
-      for (const arg of args) value = yield* evaluateSource(surroundings(shell), arg);
+      for (const arg of args) value = yield* evaluateSource(expansionContextOf(shell), arg);
       return value === 0n ? 1 : 0;
     },
   },

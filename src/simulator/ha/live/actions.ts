@@ -10,7 +10,7 @@ import type { Context } from '../../kernel/types.ts';
 import { migrationOf } from '../../migration/say.ts';
 import { startMigration } from '../../migration/steps.ts';
 import { migrationRefusalText } from '../../migration/texts.ts';
-import type { Migration, Way } from '../../migration/types.ts';
+import type { Migration, MigrationMode } from '../../migration/types.ts';
 import { isReplicating } from '../../replication/run.ts';
 import type { ActionProgress } from '../environment.ts';
 import type { MoveKind } from '../types.ts';
@@ -68,14 +68,14 @@ function beginMove<W extends HaWorld>(
   host: string,
   service: ServiceGuest,
   target: string,
-  way: Way,
+  mode: MigrationMode,
 ): ActionProgress {
   const { kind, vmid } = service;
   // End the shutdown task that may have preceded the move.
   endGuestTask(ctx, host, service, 'OK');
   if (findGuest(ctx.world, host, vmid)?.node === target) return 'done';
   const task = beginGuestTask(ctx, host, service, 'migrate');
-  const refusal = startMigration(ctx, host, { vmid, target, way, withLocalDisks: true, task });
+  const refusal = startMigration(ctx, host, { vmid, target, mode, withLocalDisks: true, task });
   if (refusal === undefined) return 'busy';
   endGuestTask(ctx, host, service, migrationRefusalText(host, kind, vmid, refusal));
   return 'failed';

@@ -18,10 +18,10 @@ const quorumOf = (host: string) => `quorum ${host}`;
 /** The subject key for the manager's commands to a node's local resource manager. */
 const ordersTo = (node: string) => `orders ${node}`;
 /** The subject key for administrators' requests, which are writes to one of `REQUEST_FILES`. */
-const WISHES = 'wishes';
-const WISH_FILES: ReadonlySet<string> = new Set(['ha/resources.cfg', 'ha/crm_commands', 'ha/rules.cfg']);
+const REQUESTS = 'wishes';
+const REQUEST_FILES: ReadonlySet<string> = new Set(['ha/resources.cfg', 'ha/crm_commands', 'ha/rules.cfg']);
 
-interface Speaker {
+interface Reporter {
   readonly host: string;
   readonly daemon: DaemonKind;
 }
@@ -36,7 +36,7 @@ function agentLockNode(lock: string): string {
   return lock.replace(/^ha_agent_(.*)_lock$/, '$1');
 }
 
-function lockLink({ host, daemon }: Speaker, lock: string): Link {
+function lockLink({ host, daemon }: Reporter, lock: string): Link {
   const own = daemonSubject(host, daemon);
   if (lock === MANAGER_LOCK) return { about: own, follows: [membersSeenBy(host), quorumOf(host)] };
   const node = agentLockNode(lock);
@@ -46,7 +46,7 @@ function lockLink({ host, daemon }: Speaker, lock: string): Link {
 }
 
 /** Reports that respond to an administrator's request. */
-const ASKED_FOR: ReadonlySet<HaMessageType> = new Set([
+const CAUSED_BY_REQUEST: ReadonlySet<HaMessageType> = new Set([
   'service-added',
   'service-removed',
   'hard-stop-requested',
@@ -61,19 +61,20 @@ const ASKED_FOR: ReadonlySet<HaMessageType> = new Set([
 const BECAUSE_OF_NODE: ReadonlySet<string | undefined> = new Set(['fence', 'recovery']);
 
 function linkOf(
-  speaker: Speaker,
+  reporter: Reporter,
   type: HaMessageType,
   facts: HaFacts,
   nodeOf: () => string | undefined,
 ): Link {
-  const { host, daemon } = speaker;
+  const { host, daemon } = reporter;
   const own = daemonSubject(host, daemon);
   const { sid, node, lock, to } = facts;
-  if (type === 'lock-acquired' && lock !== undefined) return lockLink(speaker, lock);
+  if (type === 'lock-acquired' && lock !== undefined) return lockLink(reporter, lock);
   if (type === 'lock-lost') return { about: own, follows: [membersSeenBy(host), quorumOf(host)] };
   if (type === 'service-state' && sid !== undefined)
-    return { about: sid, follows: BECAUSE_OF_NODE.has(to) ? [nodeOf() ?? sid] : [sid, WISHES] };
-  if (sid !== undefined) return { about: sid, follows: ASKED_FOR.has(type) ? [WISHES] : [sid, own] };
+    return { about: sid, follows: BECAUSE_OF_NODE.has(to) ? [nodeOf() ?? sid] : [sid, REQUESTS] };
+  if (sid !== undefined)
+    return { about: sid, follows: CAUSED_BY_REQUEST.has(type) ? [REQUESTS] : [sid, own] };
   if (type === 'node-state' && node !== undefined)
     return { about: node, follows: [node, membersSeenBy(host), own] };
   if (node !== undefined) return { about: node, follows: [node] };
@@ -81,7 +82,7 @@ function linkOf(
 }
 
 /** Reports that are not tracked, because they repeat every round or cause nothing. */
-const SILENT: ReadonlySet<HaMessageType> = new Set([
+const UNTRACKED: ReadonlySet<HaMessageType> = new Set([
   'lrm-status-unwritable',
   'lrm-status-not-quorate',
   'view-inconsistent',
@@ -90,19 +91,19 @@ const SILENT: ReadonlySet<HaMessageType> = new Set([
 ] satisfies HaMessageType[]);
 
 /** Emits a report, linked to the event that caused it. `nodeOf` returns the node of the report's service. */
-export function tellBecause<W extends HaWorld>(
+export function emitWithCause<W extends HaWorld>(
   ctx: Context<W>,
-  speaker: Speaker,
+  reporter: Reporter,
   { type, facts }: { readonly type: HaMessageType; readonly facts: HaFacts },
   nodeOf: () => string | undefined,
   emit: () => number,
 ): void {
-  if (SILENT.has(type)) {
+  if (UNTRACKED.has(type)) {
     emit();
     return;
   }
   const { latest } = ctx.world.ha;
-  const { about, follows } = linkOf(speaker, type, facts, nodeOf);
+  const { about, follows } = linkOf(reporter, type, facts, nodeOf);
   const cause = Math.max(0, ...follows.map((subject) => latest[subject] ?? 0));
   const seq = cause === 0 ? emit() : ctx.because(cause, emit);
   latest[about] = seq;
@@ -116,7 +117,7 @@ export function becauseOf<W extends HaWorld, T>(ctx: Context<W>, subject: string
 }
 
 /** Records a change of pmxcfs membership or quorum as a possible cause. */
-export function noteMembership(
+export function recordMembershipChange(
   { ha }: HaWorld,
   { seq, host = '', data: { entry } }: SimEvent<'pmxcfs.logged'>,
 ): void {
@@ -125,19 +126,19 @@ export function noteMembership(
 }
 
 /** Records the loss of `/etc/pve` on a host as a possible cause. */
-export function noteEnd({ ha }: HaWorld, { seq, host = '' }: SimEvent<'pmxcfs.stopped'>): void {
+export function recordPmxcfsStop({ ha }: HaWorld, { seq, host = '' }: SimEvent<'pmxcfs.stopped'>): void {
   ha.latest[quorumOf(host)] = seq;
 }
 
 /** Records a write to one of `REQUEST_FILES` as a possible cause. */
-export function noteWish({ ha }: HaWorld, { seq, data }: SimEvent<'pmxcfs.changed'>): void {
-  if (WISH_FILES.has(data.path)) ha.latest[WISHES] = seq;
+export function recordAdminRequest({ ha }: HaWorld, { seq, data }: SimEvent<'pmxcfs.changed'>): void {
+  if (REQUEST_FILES.has(data.path)) ha.latest[REQUESTS] = seq;
 }
 
 /** Runs `act` without counting the daemon's own writes to `REQUEST_FILES` as a new request. */
-export function onRequest<W extends HaWorld>(ctx: Context<W>, act: () => void): void {
+export function withoutRecordingRequest<W extends HaWorld>(ctx: Context<W>, act: () => void): void {
   const { latest } = ctx.world.ha;
-  const wish = latest[WISHES];
+  const lastRequest = latest[REQUESTS];
   act();
-  if (wish !== undefined) latest[WISHES] = wish;
+  if (lastRequest !== undefined) latest[REQUESTS] = lastRequest;
 }

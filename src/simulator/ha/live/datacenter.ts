@@ -1,5 +1,5 @@
 /** The options of `/etc/pve/datacenter.cfg` that concern HA. */
-import { remembering } from '../../kernel/remembering.ts';
+import { memoize } from '../../kernel/remembering.ts';
 import { isPveAtLeast } from '../../os/version-order.ts';
 import type { HaOptions } from '../environment.ts';
 import { readText } from './files.ts';
@@ -21,7 +21,7 @@ function number(value: string | undefined): number | undefined {
   return value === undefined || Number.isNaN(Number(value)) ? undefined : Number(value);
 }
 
-const readOptions = remembering((text): HaOptions => {
+const readOptions = memoize((text): HaOptions => {
   const ha = property(text, 'ha');
   const crs = property(text, 'crs');
   return {

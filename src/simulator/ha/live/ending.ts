@@ -1,6 +1,6 @@
 /** Shutdown of a host's HA daemons: graceful, forced or by a crash. */
 import type { Context } from '../../kernel/types.ts';
-import type { EndedFor } from '../../os/types.ts';
+import type { AfterStop } from '../../os/types.ts';
 import { iterateCrm, requestCrmShutdown } from '../crm.ts';
 import { isNeededForFencing } from '../lrm/lrm.ts';
 import { requestLrmShutdown } from '../lrm/shutdown.ts';
@@ -8,7 +8,7 @@ import { agentLock } from '../types.ts';
 import { scheduleRound } from './rounds.ts';
 import { crmEnvironmentOf, hostState, lrmEnvironmentOf } from './seats.ts';
 import type { DaemonKind, HaWorld } from './types.ts';
-import { loseClient } from './watchdog.ts';
+import { onWatchdogClientCrash } from './watchdog.ts';
 
 /**
  * Maps the reason for stopping the unit to the LRM's shutdown request. A plain stop counts as a restart, since the
@@ -20,11 +20,11 @@ const REQUESTS = { 'power-off': 'shutdown', reboot: 'reboot', nothing: 'restart'
  * Requests a graceful shutdown, when the host goes down or `systemctl` stops the unit. The daemon wakes up and
  * finishes its work, however long that takes.
  */
-export function askToEnd<W extends HaWorld>(
+export function requestDaemonShutdown<W extends HaWorld>(
   ctx: Context<W>,
   host: string,
   kind: DaemonKind,
-  then: EndedFor,
+  then: AfterStop,
 ): void {
   const { crm, lrm } = hostState(ctx.world, host);
   const unit = ctx.world.os[host]?.units[`pve-ha-${kind}`];
@@ -62,8 +62,8 @@ export function stopDaemon<W extends HaWorld>(ctx: Context<W>, host: string, kin
 }
 
 /** Handles a daemon that crashed or was killed. Its watchdog stays open. */
-export function loseDaemon<W extends HaWorld>(ctx: Context<W>, host: string, kind: DaemonKind): void {
+export function onDaemonCrash<W extends HaWorld>(ctx: Context<W>, host: string, kind: DaemonKind): void {
   const ha = hostState(ctx.world, host);
-  loseClient(ctx, host, ha, kind);
+  onWatchdogClientCrash(ctx, host, ha, kind);
   delete ha[kind];
 }

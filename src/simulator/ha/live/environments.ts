@@ -2,11 +2,11 @@
 
 import { runningGuest } from '../../guests/lifecycle.ts';
 import { PROCESSORS } from '../../hardware/processors.ts';
-import { whileCalm } from '../../kernel/calm.ts';
+import { cacheByTopology } from '../../kernel/calm.ts';
 import { drawInts } from '../../kernel/random.ts';
 import type { Context } from '../../kernel/types.ts';
 import { isPveAtLeast } from '../../os/version-order.ts';
-import { secondsAt } from '../../os/wall-clock.ts';
+import { epochSecondsOf } from '../../os/wall-clock.ts';
 import { isMounted, isWritable, runningPmxcfs } from '../../pmxcfs/cluster-link.ts';
 import { clusterFileError } from '../cluster-error.ts';
 import type { CrmEnvironment, DaemonEnvironment, LrmEnvironment } from '../environment.ts';
@@ -15,7 +15,7 @@ import { readGroups, readRules } from '../rules/parse.ts';
 import { logLine } from '../texts.ts';
 import type { LrmStatus, ManagerStatus } from '../types.ts';
 import { moveService, startService, stopService } from './actions.ts';
-import { becauseOf, onRequest, tellBecause } from './causes.ts';
+import { becauseOf, emitWithCause, withoutRecordingRequest } from './causes.ts';
 import { haOptions } from './datacenter.ts';
 import {
   COMMANDS,
@@ -35,12 +35,12 @@ import {
 import { dropLock, holdLock } from './locks.ts';
 import { formatResources, resourcesOf, serviceConfigs, withState } from './resources.ts';
 import { formatRules } from './rules-text.ts';
-import { guestOf, guestUsage, moveFile, removeLeftoverLock, serviceUsage } from './service-guests.ts';
+import { guestOf, guestUsage, moveGuestConfig, removeLeftoverLock, serviceUsage } from './service-guests.ts';
 import type { Daemon, DaemonKind, HaHost, HaWait, HaWorld } from './types.ts';
 import { closeWatchdog, feedWatchdog } from './watchdog.ts';
 
 /** The daemon that an environment serves, with its host and the simulation context. */
-export interface Seat<W extends HaWorld> {
+export interface DaemonContext<W extends HaWorld> {
   readonly ctx: Context<W>;
   readonly host: string;
   readonly ha: HaHost;
@@ -57,63 +57,66 @@ function factsOf(data: object): HaFacts {
 }
 
 /** For a report that a node is to be fenced, the wait since the manager last saw it online. */
-function fenceDelay<W extends HaWorld>({ ctx, ha }: Seat<W>, { node, to }: HaFacts): HaWait | undefined {
+function fenceDelay<W extends HaWorld>(
+  { ctx, ha }: DaemonContext<W>,
+  { node, to }: HaFacts,
+): HaWait | undefined {
   const lastSeenS = to === 'fence' && node !== undefined && ha.crm?.state.manager?.lastSeenS[node];
   if (typeof lastSeenS !== 'number') return undefined;
   return { for: 'offline-delay', sinceMs: lastSeenS * 1000 - ctx.world.kernel.startEpochMs };
 }
 
 function report<W extends HaWorld, K extends HaMessageType>(
-  seat: Seat<W>,
+  daemonContext: DaemonContext<W>,
   type: K,
   data: HaMessages[K],
   lockWait?: HaWait,
 ): void {
-  const { ctx, host, kind, daemon } = seat;
+  const { ctx, host, kind, daemon } = daemonContext;
   const facts = factsOf(data);
-  const waited = lockWait ?? fenceDelay(seat, facts);
+  const waited = lockWait ?? fenceDelay(daemonContext, facts);
   const report = { type, facts, ...logLine(type, data) };
-  const told = { daemon: kind, pid: daemon.pid, report, ...(waited === undefined ? {} : { waited }) };
+  const payload = { daemon: kind, pid: daemon.pid, report, ...(waited === undefined ? {} : { waited }) };
   const nodeOf = () => readManagerStatus(ctx.world, host).service_status[facts.sid ?? '']?.node;
-  tellBecause(ctx, { host, daemon: kind }, report, nodeOf, () => ctx.emit('ha.report', told, host));
+  emitWithCause(ctx, { host, daemon: kind }, report, nodeOf, () => ctx.emit('ha.report', payload, host));
 }
 
-function acquire<W extends HaWorld>(seat: Seat<W>, lock: string): boolean {
-  const outcome = holdLock(seat.ctx, seat.host, seat.daemon, lock);
+function acquire<W extends HaWorld>(daemonContext: DaemonContext<W>, lock: string): boolean {
+  const outcome = holdLock(daemonContext.ctx, daemonContext.host, daemonContext.daemon, lock);
   if (typeof outcome === 'string') return outcome === 'renewed';
-  if (!outcome.isTaken) report(seat, 'lock-lost', { lock, reason: outcome.lostFor });
+  if (!outcome.isTaken) report(daemonContext, 'lock-lost', { lock, reason: outcome.lostFor });
   else {
     const sinceMs = outcome.abandonedAtMs;
     const wait = sinceMs === undefined ? undefined : ({ for: 'lock-lifetime', sinceMs } as const);
-    report(seat, 'lock-acquired', { lock }, wait);
+    report(daemonContext, 'lock-acquired', { lock }, wait);
   }
   return outcome.isTaken;
 }
 
-function feed<W extends HaWorld>(seat: Seat<W>): void {
-  const { ctx, host, ha, kind } = seat;
+function feed<W extends HaWorld>(daemonContext: DaemonContext<W>): void {
+  const { ctx, host, ha, kind } = daemonContext;
   const isNew = ha.watchdogs[kind] === undefined;
-  feedWatchdog(ctx, host, ha, kind, seat.daemon.pid);
-  if (isNew) report(seat, 'watchdog-active', {});
+  feedWatchdog(ctx, host, ha, kind, daemonContext.daemon.pid);
+  if (isNew) report(daemonContext, 'watchdog-active', {});
 }
 
-function close<W extends HaWorld>(seat: Seat<W>): void {
-  if (seat.ha.watchdogs[seat.kind] === undefined) return;
-  closeWatchdog(seat.ha, seat.kind);
-  report(seat, 'watchdog-closed', {});
+function close<W extends HaWorld>(daemonContext: DaemonContext<W>): void {
+  if (daemonContext.ha.watchdogs[daemonContext.kind] === undefined) return;
+  closeWatchdog(daemonContext.ha, daemonContext.kind);
+  report(daemonContext, 'watchdog-closed', {});
 }
 
 function checkMounted(world: HaWorld, host: string): void {
   if (!isMounted(world, host)) throw clusterFileError('cfs connection refused - not mounted?');
 }
 
-function daemonEnvironment<W extends HaWorld>(seat: Seat<W>): DaemonEnvironment {
-  const { ctx, host } = seat;
+function daemonEnvironment<W extends HaWorld>(daemonContext: DaemonContext<W>): DaemonEnvironment {
+  const { ctx, host } = daemonContext;
   const { world } = ctx;
   return {
     node: host,
-    nowS: () => secondsAt(world, ctx.nowMs),
-    report: (type, data) => report(seat, type, data),
+    nowS: () => epochSecondsOf(world, ctx.nowMs),
+    report: (type, data) => report(daemonContext, type, data),
     isQuorate: () => isWritable(world, host),
     isViewCurrent: () => isMounted(world, host),
     readManagerStatus: (): ManagerStatus => readManagerStatus(world, host),
@@ -122,38 +125,40 @@ function daemonEnvironment<W extends HaWorld>(seat: Seat<W>): DaemonEnvironment 
       return serviceConfigs(world, host);
     },
     options: () => haOptions(world, host),
-    acquireLock: (name) => acquire(seat, name),
-    releaseLock: (name) => dropLock(ctx, host, seat.daemon, name),
-    feedWatchdog: () => feed(seat),
-    closeWatchdog: () => close(seat),
+    acquireLock: (name) => acquire(daemonContext, name),
+    releaseLock: (name) => dropLock(ctx, host, daemonContext.daemon, name),
+    feedWatchdog: () => feed(daemonContext),
+    closeWatchdog: () => close(daemonContext),
   };
 }
 
-const members = whileCalm(({ world }: Context<HaWorld>, host): ReturnType<CrmEnvironment['members']> => {
-  const process = runningPmxcfs(world, host)?.process;
-  const versionOf = (node: string) => world.os[node]?.packages['pve-manager'] ?? '';
-  const nodes = process?.cluster?.nodes;
-  if (process === undefined || nodes === undefined) {
-    return { [host]: { isOnline: true, managerVersion: versionOf(host) } };
-  }
-  return Object.fromEntries(
-    nodes.map(({ name, nodeId }) => [
-      name,
-      { isOnline: process.onlineNodeIds.includes(nodeId), managerVersion: versionOf(name) },
-    ]),
-  );
-});
+const members = cacheByTopology(
+  ({ world }: Context<HaWorld>, host): ReturnType<CrmEnvironment['members']> => {
+    const process = runningPmxcfs(world, host)?.process;
+    const versionOf = (node: string) => world.os[node]?.packages['pve-manager'] ?? '';
+    const nodes = process?.cluster?.nodes;
+    if (process === undefined || nodes === undefined) {
+      return { [host]: { isOnline: true, managerVersion: versionOf(host) } };
+    }
+    return Object.fromEntries(
+      nodes.map(({ name, nodeId }) => [
+        name,
+        { isOnline: process.onlineNodeIds.includes(nodeId), managerVersion: versionOf(name) },
+      ]),
+    );
+  },
+);
 
 const UID_CHARACTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const UID_LENGTH = 22;
 /** The number of UID characters taken from one random number, at six bits each. */
-const DRAWN_AT_ONCE = 5;
+const CHARACTERS_PER_DRAW = 5;
 
 function newUid<W extends HaWorld>(ctx: Context<W>): string {
-  const draws = Math.ceil(UID_LENGTH / DRAWN_AT_ONCE);
+  const draws = Math.ceil(UID_LENGTH / CHARACTERS_PER_DRAW);
   const codes: number[] = [];
-  for (let drawn of drawInts(ctx.world.kernel, 'ha.uid', draws, 0, 2 ** (6 * DRAWN_AT_ONCE) - 1)) {
-    for (let at = 0; at < DRAWN_AT_ONCE; at++) {
+  for (let drawn of drawInts(ctx.world.kernel, 'ha.uid', draws, 0, 2 ** (6 * CHARACTERS_PER_DRAW) - 1)) {
+    for (let at = 0; at < CHARACTERS_PER_DRAW; at++) {
       codes.push(UID_CHARACTERS.charCodeAt(drawn & 63));
       drawn >>= 6;
     }
@@ -162,12 +167,12 @@ function newUid<W extends HaWorld>(ctx: Context<W>): string {
 }
 
 /** Creates the environment of a cluster resource manager. */
-export function crmEnvironment<W extends HaWorld>(seat: Seat<W>): CrmEnvironment {
-  const { ctx, host } = seat;
+export function crmEnvironment<W extends HaWorld>(daemonContext: DaemonContext<W>): CrmEnvironment {
+  const { ctx, host } = daemonContext;
   const { world } = ctx;
   return {
-    ...daemonEnvironment(seat),
-    writeManagerStatus: (status) => writeManagerStatus(ctx, host, status, seat.daemon.pid),
+    ...daemonEnvironment(daemonContext),
+    writeManagerStatus: (status) => writeManagerStatus(ctx, host, status, daemonContext.daemon.pid),
     members: () => members(ctx, host),
     readLrmStatus(node): LrmStatus | undefined {
       checkMounted(world, host);
@@ -176,7 +181,7 @@ export function crmEnvironment<W extends HaWorld>(seat: Seat<W>): CrmEnvironment
     hasCommands: () => readCommands(world, host).length > 0,
     takeCommands() {
       const commands = readCommands(world, host);
-      if (commands.length > 0) onRequest(ctx, () => writeText(ctx, host, COMMANDS, ''));
+      if (commands.length > 0) withoutRecordingRequest(ctx, () => writeText(ctx, host, COMMANDS, ''));
       return commands;
     },
     rules: () => readRules(readText(world, host, RULES) ?? ''),
@@ -184,11 +189,11 @@ export function crmEnvironment<W extends HaWorld>(seat: Seat<W>): CrmEnvironment
     groups: () => readGroups(readText(world, host, GROUPS) ?? ''),
     newUid: () => newUid(ctx),
     setRequestedState: (sid, state) =>
-      onRequest(ctx, () =>
+      withoutRecordingRequest(ctx, () =>
         writeText(ctx, host, RESOURCES, formatResources(withState(resourcesOf(world, host), sid, state))),
       ),
     stealService(sid, from, to) {
-      if (from !== to) moveFile(ctx, host, guestOf(sid), from, to);
+      if (from !== to) moveGuestConfig(ctx, host, guestOf(sid), from, to);
     },
     removeLeftoverLock: (sid) => removeLeftoverLock(ctx, host, sid),
     writeRules: (rules) => writeText(ctx, host, RULES, formatRules(rules)),
@@ -216,11 +221,11 @@ export function crmEnvironment<W extends HaWorld>(seat: Seat<W>): CrmEnvironment
 }
 
 /** Creates the environment of a local resource manager. */
-export function lrmEnvironment<W extends HaWorld>(seat: Seat<W>): LrmEnvironment {
-  const { ctx, host } = seat;
+export function lrmEnvironment<W extends HaWorld>(daemonContext: DaemonContext<W>): LrmEnvironment {
+  const { ctx, host } = daemonContext;
   return {
-    ...daemonEnvironment(seat),
-    writeLrmStatus: (status) => writeLrmStatus(ctx, host, status, seat.daemon.pid),
+    ...daemonEnvironment(daemonContext),
+    writeLrmStatus: (status) => writeLrmStatus(ctx, host, status, daemonContext.daemon.pid),
     hasAnyLrmStatus: () => isHaInUse(ctx.world, host),
     isRunning: (sid) => runningGuest(ctx.world, host, guestOf(sid).vmid) !== undefined,
     start: (sid) => becauseOf(ctx, sid, () => startService(ctx, host, guestOf(sid))),

@@ -1,5 +1,5 @@
 /** The files below `/etc/pve/ha`, as a daemon of one host reads and writes them. */
-import { remembering, sameText } from '../../kernel/remembering.ts';
+import { intern, memoize } from '../../kernel/remembering.ts';
 import type { Context } from '../../kernel/types.ts';
 import { isMounted, isWritable } from '../../pmxcfs/cluster-link.ts';
 import { entryAt } from '../../pmxcfs/database.ts';
@@ -17,11 +17,11 @@ export const GROUPS = 'ha/groups.cfg';
 export const COMMANDS = 'ha/crm_commands';
 
 /** Where a node's local resource manager writes its status. */
-export const lrmStatusPath = sameText((node) => `nodes/${node}/lrm_status`);
+export const lrmStatusPath = intern((node) => `nodes/${node}/lrm_status`);
 
 /** Parse caches, because both status files are written and read in every round. */
-const managerStatuses = remembering(({ content }: DatabaseEntry) => parseManagerStatus(content));
-const lrmStatuses = remembering(({ content }: DatabaseEntry) => parseLrmStatus(content));
+const managerStatuses = memoize(({ content }: DatabaseEntry) => parseManagerStatus(content));
+const lrmStatuses = memoize(({ content }: DatabaseEntry) => parseLrmStatus(content));
 
 function fileAt(world: HaWorld, host: string, path: string): DatabaseEntry | undefined {
   const pmxcfs = world.pmxcfs.hosts[host];
@@ -97,7 +97,7 @@ export function writeManagerStatus<W extends HaWorld>(
   pid: number,
 ): void {
   const file = writeText(ctx, host, MANAGER_STATUS, JSON.stringify(status), pid);
-  if (file) managerStatuses.know(file, { status });
+  if (file) managerStatuses.prime(file, { status });
 }
 
 /** @throws ClusterFileError without quorum, or while `/etc/pve` is not mounted */
@@ -109,7 +109,7 @@ export function writeLrmStatus<W extends HaWorld>(
 ): void {
   status.results = { ...status.results };
   const file = writeText(ctx, host, lrmStatusPath(host), formatLrmStatus(status), pid);
-  if (file) lrmStatuses.know(file, { status });
+  if (file) lrmStatuses.prime(file, { status });
 }
 
 /** Commands in the queue, oldest first. */

@@ -3,7 +3,7 @@
  * down with the node. It is part of the HA subsystem because it has to skip HA-managed guests.
  */
 import { clusterGuests, type GuestConfig, guestConfig } from '../../guests/config.ts';
-import { type GuestKind, kindOf } from '../../guests/kinds.ts';
+import { type GuestKind, guestKindOf } from '../../guests/kinds.ts';
 import { startupOf } from '../../guests/startup.ts';
 import type { Vmid } from '../../guests/types.ts';
 import type { Context } from '../../kernel/types.ts';
@@ -14,7 +14,7 @@ import type { HaWorld } from './types.ts';
 
 export const GUESTS_UNIT = 'pve-guests';
 /** The polling interval while waiting for quorum or for guests to stop. */
-export const LOOK_MS = 1000;
+export const POLL_MS = 1000;
 
 /** The pid of `pvesh` and the id of its `startall` or `stopall` task. */
 export interface BulkTask {
@@ -37,7 +37,7 @@ export function nodeGuests(world: HaWorld, host: string): readonly NodeGuest[] {
     .filter(({ node }) => node === host)
     .map(({ vmid, type }) => ({
       vmid,
-      kind: kindOf(type),
+      kind: guestKindOf(type),
       config: guestConfig(world, host, type, vmid) ?? {},
     }))
     .filter(({ vmid, kind }) => !managed.has(`${kind.service}:${vmid}`))
@@ -56,7 +56,7 @@ export function beginTask<W extends HaWorld>(
 }
 
 /** Adds a line to the task's log and to the service's journal. */
-export function say<W extends HaWorld>(
+export function logBulkTask<W extends HaWorld>(
   ctx: Context<W>,
   host: string,
   { pid, upid }: BulkTask,

@@ -1,6 +1,6 @@
 /** Reads and writes `/etc/pve/ha/resources.cfg`, which lists the HA resources and their requested states. */
 import { clusterGuests } from '../../guests/config.ts';
-import { remembering } from '../../kernel/remembering.ts';
+import { memoize } from '../../kernel/remembering.ts';
 import type { GuestFile } from '../../pmxcfs/guests.ts';
 import { readSections, type Section } from '../../pmxcfs/section-config.ts';
 import type { RequestedState, ServiceConfig, ServiceConfigs, Sid } from '../types.ts';
@@ -24,7 +24,7 @@ export function readResources(text: string): Resource[] {
     .map(resourceOf);
 }
 
-const knownResources = remembering((text): readonly Resource[] => readResources(text));
+const knownResources = memoize((text): readonly Resource[] => readResources(text));
 
 /** The resources in this host's copy of the file, in file order. */
 export function resourcesOf(world: HaWorld, host: string): readonly Resource[] {
@@ -82,7 +82,7 @@ function configsOf(resources: readonly Resource[], guests: readonly GuestFile[])
 }
 
 /** Caches the last result of `serviceConfigs` for each guest list. */
-const known = new WeakMap<
+const configCache = new WeakMap<
   readonly GuestFile[],
   { resources: readonly Resource[]; configs: ServiceConfigs }
 >();
@@ -94,10 +94,10 @@ const known = new WeakMap<
 export function serviceConfigs(world: HaWorld, host: string): ServiceConfigs {
   const guests = clusterGuests(world, host);
   const resources = resourcesOf(world, host);
-  const before = known.get(guests);
+  const before = configCache.get(guests);
   if (before?.resources === resources) return before.configs;
   const configs = configsOf(resources, guests);
-  known.set(guests, { resources, configs });
+  configCache.set(guests, { resources, configs });
   return configs;
 }
 

@@ -1,17 +1,17 @@
 /** Registers the timers and event listeners of the HA subsystem. */
-import type { Room, SimEvent } from '../../kernel/types.ts';
+import type { SimEvent, Subsystem } from '../../kernel/types.ts';
 import '../../hardware/events.ts';
 import '../../os/events.ts';
 import { migrationOf } from '../../migration/say.ts';
 import { endTask } from '../../tasks/tasks.ts';
-import { noteEnd, noteMembership, noteWish } from './causes.ts';
-import { askToEnd, loseDaemon, stopDaemon } from './ending.ts';
+import { recordAdminRequest, recordMembershipChange, recordPmxcfsStop } from './causes.ts';
+import { onDaemonCrash, requestDaemonShutdown, stopDaemon } from './ending.ts';
 import { GUESTS_UNIT } from './node-guests.ts';
-import { goRound, lookAtJobs, startDaemon, wakeDaemons } from './rounds.ts';
+import { pollJobs, runRound, startDaemon, wakeDaemons } from './rounds.ts';
 import { beginStartAll, endStartAll, stepStartAll, wakeStartAll } from './start-all.ts';
 import { beginStopAll, stepStopAll } from './stop-all.ts';
 import type { DaemonKind, HaWorld, HaWorldState } from './types.ts';
-import { checkWatchdog, loseMultiplexer, resetByWatchdog } from './watchdog.ts';
+import { checkWatchdog, onWatchdogMuxCrash, resetByWatchdog } from './watchdog.ts';
 
 const UNITS: Readonly<Record<string, DaemonKind>> = { 'pve-ha-crm': 'crm', 'pve-ha-lrm': 'lrm' };
 
@@ -31,13 +31,20 @@ function daemonOf({ host, data }: SimEvent<UnitEvent>): { host: string; kind: Da
 }
 
 /** Creates the subsystem. All of its state is in the World. */
-export function haRoom<W extends HaWorld>(): Room<W> {
+export function haSubsystem<W extends HaWorld>(): Subsystem<W> {
   return {
     name: 'ha',
-    steady: ['ha.round', 'ha.jobs', 'ha.report', 'ha.watchdog', 'ha.watchdog-warning', 'ha.guests-said'],
+    keepsTopology: [
+      'ha.round',
+      'ha.jobs',
+      'ha.report',
+      'ha.watchdog',
+      'ha.watchdog-warning',
+      'ha.guests-said',
+    ],
     timers: {
-      'ha.round': (ctx, { host, daemon, pid }) => goRound(ctx, host, daemon, pid),
-      'ha.jobs': lookAtJobs,
+      'ha.round': (ctx, { host, daemon, pid }) => runRound(ctx, host, daemon, pid),
+      'ha.jobs': pollJobs,
       'ha.watchdog': checkWatchdog,
       'ha.reset': resetByWatchdog,
       'ha.start-guests': stepStartAll,
@@ -55,7 +62,7 @@ export function haRoom<W extends HaWorld>(): Room<W> {
       },
       'os.unit-stopping'(ctx, event) {
         const own = daemonOf(event);
-        if (own) askToEnd(ctx, own.host, own.kind, event.data.then);
+        if (own) requestDaemonShutdown(ctx, own.host, own.kind, event.data.then);
         if (event.data.unit === GUESTS_UNIT && event.host !== undefined) beginStopAll(ctx, event.host);
       },
       'os.unit-stopped'(ctx, event) {
@@ -65,9 +72,10 @@ export function haRoom<W extends HaWorld>(): Room<W> {
       },
       'os.unit-failed'(ctx, event) {
         const own = daemonOf(event);
-        if (own) loseDaemon(ctx, own.host, own.kind);
+        if (own) onDaemonCrash(ctx, own.host, own.kind);
         if (event.data.unit === GUESTS_UNIT) endStartAll(ctx, event.host ?? '', INTERRUPTED);
-        if (event.host !== undefined && event.data.unit === 'watchdog-mux') loseMultiplexer(ctx, event.host);
+        if (event.host !== undefined && event.data.unit === 'watchdog-mux')
+          onWatchdogMuxCrash(ctx, event.host);
       },
       'hardware.power-off'(ctx, { host }) {
         if (host === undefined) return;
@@ -76,7 +84,7 @@ export function haRoom<W extends HaWorld>(): Room<W> {
       },
       'pmxcfs.changed'(ctx, event) {
         if (!event.data.path.startsWith('ha/')) return;
-        noteWish(ctx.world, event);
+        recordAdminRequest(ctx.world, event);
         wakeDaemons(ctx);
       },
       'migration.ended'(ctx, { host = '', data }) {
@@ -84,9 +92,9 @@ export function haRoom<W extends HaWorld>(): Room<W> {
         const task = migrationOf(ctx.world, host, data.vmid)?.task;
         if (task !== undefined && data.error === undefined) endTask(ctx, host, task, 'OK');
       },
-      'pmxcfs.stopped': (ctx, event) => noteEnd(ctx.world, event),
+      'pmxcfs.stopped': (ctx, event) => recordPmxcfsStop(ctx.world, event),
       'pmxcfs.logged'(ctx, event) {
-        noteMembership(ctx.world, event);
+        recordMembershipChange(ctx.world, event);
         wakeStartAll(ctx, event.host ?? '');
         wakeDaemons(ctx);
       },

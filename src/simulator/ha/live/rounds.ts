@@ -2,7 +2,7 @@
  * Schedules the rounds of pve-ha-crm and pve-ha-lrm in virtual time, and delays them while the Corosync token is
  * lost. The content of a round is up to the daemons' state machines.
  */
-import { whileCalm } from '../../kernel/calm.ts';
+import { cacheByTopology } from '../../kernel/calm.ts';
 import type { Context } from '../../kernel/types.ts';
 import { runningPmxcfs } from '../../pmxcfs/cluster-link.ts';
 import { refreshMemberships } from '../../pmxcfs/membership.ts';
@@ -20,12 +20,12 @@ const WAITING_ROUND_MS = 5000;
 /** The retry delay for a round whose first access to `/etc/pve` hangs. */
 const HANGING_MS = 500;
 /** After a round, a local resource manager polls its running jobs every second for five seconds. */
-const JOBS_LOOK_MS = 1000;
+const JOBS_POLL_MS = 1000;
 const JOBS_WAIT_MS = 5000;
 
-const hangs = whileCalm(({ world }: Context<HaWorld>, host) => isTokenLost(world, host));
+const hangs = cacheByTopology(({ world }: Context<HaWorld>, host) => isTokenLost(world, host));
 
-function awaitRound<W extends HaWorld>(
+function setRoundTimer<W extends HaWorld>(
   ctx: Context<W>,
   host: string,
   kind: DaemonKind,
@@ -45,7 +45,7 @@ export function scheduleRound<W extends HaWorld>(
   const daemon = hostState(ctx.world, host)[kind];
   if (daemon === undefined) return;
   ctx.cancel(daemon.roundTimerId);
-  awaitRound(ctx, host, kind, daemon, delayMs);
+  setRoundTimer(ctx, host, kind, daemon, delayMs);
 }
 
 /** Initialises a started daemon. Its first round has a random delay, so that nodes do not run in lockstep. */
@@ -63,7 +63,7 @@ export function startDaemon<W extends HaWorld>(
 }
 
 /** Whether the daemons can skip their rounds because HA was never configured. The first change wakes them. */
-function fallsAsleep(world: HaWorld, host: string, { crm, lrm }: HaHost): boolean {
+function canSleep(world: HaWorld, host: string, { crm, lrm }: HaHost): boolean {
   const isEnding = crm?.state.isShutdownRequested === true || lrm?.state.shutdown !== undefined;
   const isWaiting = (crm?.state.status ?? 'wait_for_quorum') === 'wait_for_quorum';
   return isWaiting && !isEnding && runningPmxcfs(world, host) !== undefined && !isHaInUse(world, host);
@@ -103,7 +103,7 @@ function lrmRound<W extends HaWorld>(
   if (!iterateLrm(state, lrmEnvironmentOf(ctx, host, daemon))) return undefined;
   if (Object.keys(state.jobs).length > 0) {
     const untilAtMs = ctx.nowMs + JOBS_WAIT_MS;
-    ctx.schedule(JOBS_LOOK_MS, 'ha.jobs', { host, pid: daemon.pid, untilAtMs });
+    ctx.schedule(JOBS_POLL_MS, 'ha.jobs', { host, pid: daemon.pid, untilAtMs });
   }
   return state.status === 'active' || state.status === 'maintenance' ? ACTIVE_ROUND_MS : WAITING_ROUND_MS;
 }
@@ -116,7 +116,7 @@ function endDaemon<W extends HaWorld>(ctx: Context<W>, host: string, kind: Daemo
 }
 
 /** Runs one round of a daemon, unless its process has been replaced. */
-export function goRound<W extends HaWorld>(
+export function runRound<W extends HaWorld>(
   ctx: Context<W>,
   host: string,
   kind: DaemonKind,
@@ -125,12 +125,12 @@ export function goRound<W extends HaWorld>(
   const ha = hostState(ctx.world, host);
   const daemon = ha[kind];
   if (daemon?.pid !== pid) return;
-  if (fallsAsleep(ctx.world, host, ha)) {
+  if (canSleep(ctx.world, host, ha)) {
     daemon.isAsleep = true;
     return;
   }
   if (hangs(ctx, host)) {
-    awaitRound(ctx, host, kind, daemon, HANGING_MS);
+    setRoundTimer(ctx, host, kind, daemon, HANGING_MS);
     return;
   }
   // The round bases its decisions on /etc/pve, so a node that has just rejoined must be synchronised first.
@@ -138,11 +138,11 @@ export function goRound<W extends HaWorld>(
   const { crm, lrm } = ha;
   const nextMs = kind === 'crm' ? crm && crmRound(ctx, host, crm) : lrm && lrmRound(ctx, host, lrm);
   if (nextMs === undefined) endDaemon(ctx, host, kind);
-  else awaitRound(ctx, host, kind, daemon, nextMs);
+  else setRoundTimer(ctx, host, kind, daemon, nextMs);
 }
 
 /** Polls the running jobs of a local resource manager, repeating until `untilAtMs`. */
-export function lookAtJobs<W extends HaWorld>(
+export function pollJobs<W extends HaWorld>(
   ctx: Context<W>,
   { host, pid, untilAtMs }: { host: string; pid: number; untilAtMs: number },
 ): void {
@@ -150,6 +150,6 @@ export function lookAtJobs<W extends HaWorld>(
   if (lrm?.pid !== pid || lrm.state.status === 'lost_agent_lock') return;
   if (runningPmxcfs(ctx.world, host) === undefined) return;
   runJobs(lrm.state, lrmEnvironmentOf(ctx, host, lrm));
-  const hasMore = Object.keys(lrm.state.jobs).length > 0 && ctx.nowMs + JOBS_LOOK_MS <= untilAtMs;
-  if (hasMore) ctx.schedule(JOBS_LOOK_MS, 'ha.jobs', { host, pid, untilAtMs });
+  const hasMore = Object.keys(lrm.state.jobs).length > 0 && ctx.nowMs + JOBS_POLL_MS <= untilAtMs;
+  if (hasMore) ctx.schedule(JOBS_POLL_MS, 'ha.jobs', { host, pid, untilAtMs });
 }

@@ -20,7 +20,7 @@ function items(text: string): string[] {
 }
 
 /** Normalises a value: sorts and deduplicates lists and omits priorities of 0. */
-function written(key: string, value: string): string {
+function normalizeValue(key: string, value: string): string {
   if (key === 'resources') return [...new Set(items(value))].sort().join(',');
   if (key !== 'nodes') return value;
   const priorities = items(value).map((item) => {
@@ -62,7 +62,7 @@ function linesOf({ type, properties }: Section): string[] {
     ...(disable === undefined || disable === '0' ? [] : ['disable']),
     ...[...required, ...rest].flatMap((key) => {
       const value = others[key];
-      return value === undefined ? [] : [`${key} ${written(key, value)}`];
+      return value === undefined ? [] : [`${key} ${normalizeValue(key, value)}`];
     }),
   ];
 }

@@ -1,7 +1,13 @@
 /** Maps HA resources to their guests. For example, `ct:101` is container 101. */
 
-import { guestConfig, guestCores, guestMemoryBytes, guestPath, guestText } from '../../guests/config.ts';
-import { formatGuestText } from '../../guests/config-text.ts';
+import {
+  guestConfig,
+  guestConfigFile,
+  guestCores,
+  guestMemoryBytes,
+  guestPath,
+} from '../../guests/config.ts';
+import { formatGuestConfigFile } from '../../guests/config-text.ts';
 import { CT, type GuestKind, VM } from '../../guests/kinds.ts';
 import type { RunningGuest, Vmid } from '../../guests/types.ts';
 import type { Context } from '../../kernel/types.ts';
@@ -41,7 +47,7 @@ export function serviceUsage(world: HaWorld, host: string, sid: Sid): Usage {
 }
 
 /** Moves a guest's configuration file to another node's directory. */
-export function moveFile<W extends HaWorld>(
+export function moveGuestConfig<W extends HaWorld>(
   ctx: Context<W>,
   host: string,
   { kind, vmid }: ServiceGuest,
@@ -59,10 +65,10 @@ export function removeLeftoverLock<W extends HaWorld>(
 ): string | undefined {
   const { kind, vmid } = guestOf(sid);
   const node = serviceConfigs(ctx.world, host)[sid]?.node ?? host;
-  const found = guestText(ctx.world, host, kind.type, vmid, node);
+  const found = guestConfigFile(ctx.world, host, kind.type, vmid, node);
   const { lock, ...config } = found?.config ?? {};
   if (!found || lock === undefined || !LEFTOVER_LOCKS.includes(lock)) return undefined;
-  const text = formatGuestText(kind.type, { ...found, config });
+  const text = formatGuestConfigFile(kind.type, { ...found, config });
   commitFile(ctx, host, guestPath(node, kind.type, vmid), text, text);
   return lock;
 }

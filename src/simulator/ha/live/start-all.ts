@@ -14,10 +14,10 @@ import {
   type BulkTask,
   beginTask,
   GUESTS_UNIT,
-  LOOK_MS,
+  logBulkTask,
   type NodeGuest,
   nodeGuests,
-  say,
+  POLL_MS,
 } from './node-guests.ts';
 import type { HaWorld, StartAll } from './types.ts';
 
@@ -46,7 +46,7 @@ export function beginStartAll<W extends HaWorld>(ctx: Context<W>, host: string, 
 /** Makes a task that is waiting for quorum check again. */
 export function wakeStartAll<W extends HaWorld>(ctx: Context<W>, host: string): void {
   const state = ctx.world.ha.hosts[host]?.startAll;
-  if (state && state.timer === undefined) scheduleStep(ctx, host, state, LOOK_MS);
+  if (state && state.timer === undefined) scheduleStep(ctx, host, state, POLL_MS);
 }
 
 /** Ends the task with this status, if it runs. */
@@ -67,25 +67,25 @@ function startOne<W extends HaWorld>(
   task: BulkTask,
   { vmid, kind, config }: NodeGuest,
 ): number {
-  say(ctx, host, task, `Starting ${kind.noun} ${vmid}`);
+  logBulkTask(ctx, host, task, `Starting ${kind.noun} ${vmid}`);
   const workerPid = parseUpid(task.upid)?.pid ?? task.pid;
   const upid = beginTask(ctx, host, workerPid, { type: `${kind.task}start`, id: vmid });
   const result = startUnlockedGuest(ctx, host, vmid);
   const status = result.ok ? 'OK' : guestRefusalText(host, kind, vmid, result);
   endTask(ctx, host, upid, status);
   if (!result.ok) {
-    say(ctx, host, task, `Starting ${kind.noun} ${vmid} failed: ${status.split('\n').at(-1)}`);
+    logBulkTask(ctx, host, task, `Starting ${kind.noun} ${vmid} failed: ${status.split('\n').at(-1)}`);
     return 0;
   }
   const { upS } = startupOf(config);
-  if (upS) say(ctx, host, task, `Waiting for ${upS} seconds (startup delay)`);
+  if (upS) logBulkTask(ctx, host, task, `Waiting for ${upS} seconds (startup delay)`);
   return upS ?? (kind.type === 'qemu' ? VM_DELAY_S : 0);
 }
 
 /** Removes the backup locks and returns the guests with `onboot` set. Requires quorum. */
 function prepare<W extends HaWorld>(ctx: Context<W>, host: string, task: BulkTask): Vmid[] {
   if (isBackupRunning(ctx.world, host))
-    for (const line of BACKUP_BUSY.split('\n')) say(ctx, host, task, line);
+    for (const line of BACKUP_BUSY.split('\n')) logBulkTask(ctx, host, task, line);
   else {
     for (const text of removeBackupLocks(ctx, host)) {
       logTask(ctx, host, task.upid, text);
@@ -109,9 +109,9 @@ export function stepStartAll<W extends HaWorld>(ctx: Context<W>, { host }: { hos
   const task = { pid, upid: state.upid };
   const hasQuorum = isWritable(ctx.world, host);
   if (state.waiting === undefined) {
-    if (isNew && !hasQuorum) say(ctx, host, task, 'waiting for quorum ...');
+    if (isNew && !hasQuorum) logBulkTask(ctx, host, task, 'waiting for quorum ...');
     if (!hasQuorum) return;
-    if (!isNew) say(ctx, host, task, 'got quorum');
+    if (!isNew) logBulkTask(ctx, host, task, 'got quorum');
     state.waiting = prepare(ctx, host, task);
   }
   const vmid = state.waiting.shift();

@@ -70,7 +70,7 @@ function readJson(text: string): unknown {
 }
 
 /** The result of parsing a status file. `status` is absent if the file is corrupt. */
-export interface Said<T> {
+export interface ParsedStatus<T> {
   readonly status?: T;
 }
 
@@ -79,7 +79,7 @@ function isManagerStatus(data: unknown): data is ManagerStatus {
 }
 
 /** Parses `manager_status`, keeping the order of its keys. */
-export function parseManagerStatus(text: string): Said<ManagerStatus> {
+export function parseManagerStatus(text: string): ParsedStatus<ManagerStatus> {
   const data = readJson(text);
   return isManagerStatus(data) ? { status: data } : {};
 }
@@ -90,7 +90,7 @@ export function readLrmFile(text: string): LrmStatusFile | undefined {
 }
 
 /** Parses `lrm_status` and keys its results by service. */
-export function parseLrmStatus(text: string): Said<LrmStatus> {
+export function parseLrmStatus(text: string): ParsedStatus<LrmStatus> {
   const file = readLrmFile(text);
   if (file === undefined) return {};
   const results: Record<Sid, LrmResult> = {};

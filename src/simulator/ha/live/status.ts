@@ -1,7 +1,7 @@
 /** Computes the data that `ha-manager status` prints (pve-ha-manager 5.2, specification 11). */
 
 import { isPveAtLeast } from '../../os/version-order.ts';
-import { secondsAt } from '../../os/wall-clock.ts';
+import { epochSecondsOf } from '../../os/wall-clock.ts';
 import { isWritable } from '../../pmxcfs/cluster-link.ts';
 import { isActiveState, type LrmStatus, type ManagerStatus, type Sid } from '../types.ts';
 import { lrmStatusPath, managerStatusOrEmpty, readLrmStatus, readText } from './files.ts';
@@ -36,79 +36,79 @@ function ageOf(timestamp: number, nowS: number): Age {
   return timestamp > nowS + DRIFT_S ? 'detected time drift!' : 'fresh';
 }
 
-interface Sight {
+interface StatusView {
   readonly status: ManagerStatus;
   readonly resources: readonly Resource[];
   readonly isQuorate: boolean;
   readonly nowS: number;
   readonly schedulers: string;
   /** Since Proxmox VE 9.1, the status includes fencing and watchdogs. */
-  readonly tellsOfWatchdogs: boolean;
+  readonly showsWatchdogs: boolean;
 }
 
-function masterState({ status, resources, isQuorate, nowS }: Sight): string {
+function masterState({ status, resources, isQuorate, nowS }: StatusView): string {
   const age = ageOf(status.timestamp ?? 0, nowS);
   if (age === 'fresh') return 'active';
   const isIdle = isQuorate && resources.length === 0 && Object.keys(status.service_status).length === 0;
   return isIdle ? 'idle' : age;
 }
 
-function masterEntries(sight: Sight): StatusEntry[] {
-  const { master_node, timestamp = 0, disarm } = sight.status;
+function masterEntries(view: StatusView): StatusEntry[] {
+  const { master_node, timestamp = 0, disarm } = view.status;
   if (master_node === undefined) return [];
   const disarmed = disarm === undefined ? '' : ` - ${disarm.state}, resource mode: ${disarm.mode}`;
   return [
     {
       type: 'master',
       id: master_node,
-      state: masterState(sight),
+      state: masterState(view),
       timestamp,
-      extra: `${disarmed}${sight.schedulers}`,
+      extra: `${disarmed}${view.schedulers}`,
     },
   ];
 }
 
-function fencingEntry(sight: Sight): StatusEntry {
-  const { disarm, master_node } = sight.status;
+function fencingEntry(view: StatusView): StatusEntry {
+  const { disarm, master_node } = view.status;
   if (disarm !== undefined) {
     const watchdog = disarm.state === 'disarmed' ? 'released' : 'active';
     const state = `${disarm.state}, resource mode: ${disarm.mode} (CRM watchdog ${watchdog})`;
     return { type: 'fencing', state };
   }
-  const isArmed = master_node !== undefined && masterState(sight) === 'active';
+  const isArmed = master_node !== undefined && masterState(view) === 'active';
   return {
     type: 'fencing',
     state: isArmed ? 'armed (CRM watchdog active)' : 'standby (CRM watchdog standby)',
   };
 }
 
-function isIdleLrm({ status }: Sight, node: string, { state }: LrmStatus): boolean {
+function isIdleLrm({ status }: StatusView, node: string, { state }: LrmStatus): boolean {
   const services = Object.values(status.service_status).filter((service) => service.node === node);
   return state === 'wait_for_agent_lock' && !services.some((service) => isActiveState(service.state));
 }
 
-function lrmState(sight: Sight, node: string, lrm: LrmStatus): string {
-  const age = ageOf(lrm.timestamp, sight.nowS);
+function lrmState(view: StatusView, node: string, lrm: LrmStatus): string {
+  const age = ageOf(lrm.timestamp, view.nowS);
   if (age === 'fresh') {
     if (lrm.mode !== 'active') return `${lrm.mode} mode`;
-    return isIdleLrm(sight, node, lrm) ? 'idle' : lrm.state;
+    return isIdleLrm(view, node, lrm) ? 'idle' : lrm.state;
   }
   return lrm.mode === 'maintenance' || lrm.mode === 'disarm' ? `${lrm.mode} mode` : age;
 }
 
-function watchdogWord({ nowS }: Sight, { mode, state, timestamp }: LrmStatus): string {
+function watchdogText({ nowS }: StatusView, { mode, state, timestamp }: LrmStatus): string {
   if (mode === 'disarm') return 'watchdog released';
   const isOpen = state === 'active' || state === 'maintenance';
   return isOpen && ageOf(timestamp, nowS) === 'fresh' ? 'watchdog active' : 'watchdog standby';
 }
 
-function lrmEntry(sight: Sight, node: string, lrm: LrmStatus | undefined): StatusEntry {
+function lrmEntry(view: StatusView, node: string, lrm: LrmStatus | undefined): StatusEntry {
   if (lrm === undefined) return { type: 'lrm', id: node, state: 'unable to read lrm status' };
-  const watchdog = sight.tellsOfWatchdogs ? `, ${watchdogWord(sight, lrm)}` : '';
+  const watchdog = view.showsWatchdogs ? `, ${watchdogText(view, lrm)}` : '';
   return {
     type: 'lrm',
     id: node,
-    state: `${lrmState(sight, node, lrm)}${watchdog}`,
+    state: `${lrmState(view, node, lrm)}${watchdog}`,
     timestamp: lrm.timestamp,
   };
 }
@@ -117,10 +117,10 @@ function stoppingState(requested: string): string {
   return requested === 'disabled' ? 'disabled' : 'stopped';
 }
 
-function shownState(sight: Sight, sid: Sid, doesGuestExist: boolean): string {
-  if (sight.status.disarm?.mode === 'ignore') return 'ignore';
-  const resource = sight.resources.find((one) => one.sid === sid);
-  const tracked = sight.status.service_status[sid];
+function shownState(view: StatusView, sid: Sid, doesGuestExist: boolean): string {
+  if (view.status.disarm?.mode === 'ignore') return 'ignore';
+  const resource = view.resources.find((one) => one.sid === sid);
+  const tracked = view.status.service_status[sid];
   if (resource === undefined) return 'deleting';
   const requested = requestedStateOf(resource.properties.state);
   if (requested === 'ignored') return 'ignored';
@@ -139,15 +139,15 @@ function shownState(sight: Sight, sid: Sid, doesGuestExist: boolean): string {
   }
 }
 
-function serviceEntries(world: HaWorld, host: string, sight: Sight): StatusEntry[] {
+function serviceEntries(world: HaWorld, host: string, view: StatusView): StatusEntry[] {
   const configs = serviceConfigs(world, host);
-  const tracked = Object.keys(sight.status.service_status).sort();
-  const others = sight.resources.map(({ sid }) => sid).filter((sid) => !tracked.includes(sid));
+  const tracked = Object.keys(view.status.service_status).sort();
+  const others = view.resources.map(({ sid }) => sid).filter((sid) => !tracked.includes(sid));
   return [...tracked, ...others.sort()].map((sid) => ({
     type: 'service',
     id: sid,
-    node: sight.status.service_status[sid]?.node ?? configs[sid]?.node ?? '---',
-    state: shownState(sight, sid, configs[sid] !== undefined),
+    node: view.status.service_status[sid]?.node ?? configs[sid]?.node ?? '---',
+    state: shownState(view, sid, configs[sid] !== undefined),
   }));
 }
 
@@ -155,21 +155,21 @@ function serviceEntries(world: HaWorld, host: string, sight: Sight): StatusEntry
 export function haStatus(world: HaWorld, host: string, nowMs: number, scheduler?: string): StatusEntry[] {
   const isQuorate = isWritable(world, host);
   const status = managerStatusOrEmpty(world, host);
-  const sight: Sight = {
+  const view: StatusView = {
     status,
     resources: resourcesOf(world, host),
     isQuorate,
-    nowS: secondsAt(world, nowMs),
+    nowS: epochSecondsOf(world, nowMs),
     schedulers: scheduler === 'static' || scheduler === 'dynamic' ? ` - ${scheduler} load CRS` : '',
-    tellsOfWatchdogs: isPveAtLeast(world.os[host], '9.1'),
+    showsWatchdogs: isPveAtLeast(world.os[host], '9.1'),
   };
   const nodes = Object.keys(status.node_status).sort();
   return [
     { type: 'quorum', state: isQuorate ? 'OK' : `No quorum on node '${host}'!` },
-    ...masterEntries(sight),
-    ...(sight.tellsOfWatchdogs ? [fencingEntry(sight)] : []),
-    ...nodes.map((node) => lrmEntry(sight, node, readLrmStatus(world, host, node))),
-    ...serviceEntries(world, host, sight),
+    ...masterEntries(view),
+    ...(view.showsWatchdogs ? [fencingEntry(view)] : []),
+    ...nodes.map((node) => lrmEntry(view, node, readLrmStatus(world, host, node))),
+    ...serviceEntries(world, host, view),
   ];
 }
 

@@ -2,9 +2,9 @@
 import { runningGuest, shutDownGuest, stopGuest } from '../../guests/lifecycle.ts';
 import { startupOf } from '../../guests/startup.ts';
 import type { Context } from '../../kernel/types.ts';
-import { takePid } from '../../os/units.ts';
+import { allocatePid } from '../../os/units.ts';
 import { endTask } from '../../tasks/tasks.ts';
-import { beginTask, GUESTS_UNIT, LOOK_MS, nodeGuests, say } from './node-guests.ts';
+import { beginTask, GUESTS_UNIT, logBulkTask, nodeGuests, POLL_MS } from './node-guests.ts';
 import type { HaWorld, StopAll } from './types.ts';
 
 const TIMEOUT_S = 180;
@@ -15,7 +15,7 @@ export function beginStopAll<W extends HaWorld>(ctx: Context<W>, host: string): 
   const unit = os?.units[GUESTS_UNIT];
   const own = ctx.world.ha.hosts[host];
   if (!os || !unit || !own) return;
-  const pid = takePid(os);
+  const pid = allocatePid(os);
   own.stopAll = { pid, upid: beginTask(ctx, host, pid, { type: 'stopall', id: '' }), ending: [] };
   unit.isEndingWork = true;
   stepStopAll(ctx, { host });
@@ -30,7 +30,7 @@ function endNextGroup<W extends HaWorld>(ctx: Context<W>, host: string, state: S
   return running
     .filter(({ order }) => order === running[0]?.order)
     .map(({ vmid, kind, downS = TIMEOUT_S }) => {
-      say(ctx, host, state, `Stopping ${kind.noun} ${vmid} (timeout = ${downS} seconds)`);
+      logBulkTask(ctx, host, state, `Stopping ${kind.noun} ${vmid} (timeout = ${downS} seconds)`);
       const upid = beginTask(ctx, host, state.pid, { type: `${kind.task}shutdown`, id: vmid });
       shutDownGuest(ctx, host, vmid);
       return { vmid, upid, untilAtMs: ctx.nowMs + downS * 1000 };
@@ -50,7 +50,7 @@ export function stepStopAll<W extends HaWorld>(ctx: Context<W>, { host }: { host
   }
   state.ending = left.length > 0 ? left : endNextGroup(ctx, host, state);
   if (state.ending.length > 0) {
-    ctx.schedule(LOOK_MS, 'ha.end-guests', { host });
+    ctx.schedule(POLL_MS, 'ha.end-guests', { host });
     return;
   }
   delete own.stopAll;

@@ -83,7 +83,7 @@ function resetSoon<W extends HaWorld>(ctx: Context<W>, host: string, ha: HaHost,
  * Schedules a reset after watchdog-mux was killed. The device stays open, since watchdog-mux.c closes it only on a
  * clean exit.
  */
-export function loseMultiplexer<W extends HaWorld>(ctx: Context<W>, host: string): void {
+export function onWatchdogMuxCrash<W extends HaWorld>(ctx: Context<W>, host: string): void {
   const ha = ctx.world.ha.hosts[host];
   if (ha && !ha.isResetDue) resetSoon(ctx, host, ha, () => ctx.emit('ha.watchdog-abandoned', {}, host));
 }
@@ -99,7 +99,7 @@ function expire<W extends HaWorld>(
 }
 
 /** Schedules a reset if a daemon died with its watchdog open. */
-export function loseClient<W extends HaWorld>(
+export function onWatchdogClientCrash<W extends HaWorld>(
   ctx: Context<W>,
   host: string,
   ha: HaHost,

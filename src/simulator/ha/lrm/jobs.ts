@@ -5,7 +5,7 @@ import { EXIT, type ServiceConfigs, type ServiceState, type Sid, sortedKeys } fr
 import type { Job, LrmState } from './state.ts';
 
 /** A job's exit code; undefined while it is still running. */
-type Ending = number | undefined;
+type JobResult = number | undefined;
 
 const NOT_FOR_LRM: ReadonlySet<ServiceState> = new Set([
   'recovery',
@@ -20,7 +20,7 @@ function queueJob(lrm: LrmState, sid: Sid, job: Job): void {
 }
 
 /** Queues a job for each of this node's services whose command has no result yet. */
-export function queueOrders(lrm: LrmState, node: string): void {
+export function queueCommands(lrm: LrmState, node: string): void {
   const { services } = lrm;
   for (const sid of servicesOn(services, node)) {
     const status = services[sid];
@@ -41,7 +41,7 @@ export function queueStops(lrm: LrmState, node: string): void {
   }
 }
 
-function start(lrm: LrmState, env: LrmEnvironment, configs: ServiceConfigs, sid: Sid, job: Job): Ending {
+function start(lrm: LrmState, env: LrmEnvironment, configs: ServiceConfigs, sid: Sid, job: Job): JobResult {
   const config = configs[sid];
   if (config === undefined) return EXIT.unknownService;
   if (job.step === undefined) {
@@ -60,7 +60,7 @@ function start(lrm: LrmState, env: LrmEnvironment, configs: ServiceConfigs, sid:
   return countTry(lrm, env, sid, config.max_restart);
 }
 
-function countTry(lrm: LrmState, env: LrmEnvironment, sid: Sid, maxRestart: number): Ending {
+function countTry(lrm: LrmState, env: LrmEnvironment, sid: Sid, maxRestart: number): JobResult {
   const tries = lrm.tries[sid] ?? 0;
   if (tries >= maxRestart) {
     env.report('start-given-up', { sid, tries });
@@ -72,13 +72,13 @@ function countTry(lrm: LrmState, env: LrmEnvironment, sid: Sid, maxRestart: numb
   return EXIT.tryAgain;
 }
 
-function reportStop(env: LrmEnvironment, sid: Sid, progress: ActionProgress): Ending {
+function reportStop(env: LrmEnvironment, sid: Sid, progress: ActionProgress): JobResult {
   if (progress === 'busy') return undefined;
   env.report(progress === 'done' ? 'stop-done' : 'stop-failed-still-running', { sid });
   return progress === 'done' ? EXIT.ok : EXIT.error;
 }
 
-function stop(env: LrmEnvironment, sid: Sid, job: Job): Ending {
+function stop(env: LrmEnvironment, sid: Sid, job: Job): JobResult {
   if (job.step === undefined) {
     if (!env.isRunning(sid)) return EXIT.ok;
     const { timeout } = job;
@@ -88,7 +88,7 @@ function stop(env: LrmEnvironment, sid: Sid, job: Job): Ending {
   return reportStop(env, sid, env.stop(sid, job.timeout));
 }
 
-function move(env: LrmEnvironment, sid: Sid, job: Job, target: string): Ending {
+function move(env: LrmEnvironment, sid: Sid, job: Job, target: string): JobResult {
   job.step = 'moving';
   const progress = env.move(sid, target, job.state === 'migrate' ? 'migrate' : 'relocate');
   if (progress === 'busy') return undefined;
@@ -97,7 +97,7 @@ function move(env: LrmEnvironment, sid: Sid, job: Job, target: string): Ending {
   return EXIT.error;
 }
 
-function carryOutMove(env: LrmEnvironment, sid: Sid, job: Job, at: string): Ending {
+function executeMove(env: LrmEnvironment, sid: Sid, job: Job, at: string): JobResult {
   const { target = at, state } = job;
   if (at === target) return EXIT.ok;
   if (state === 'request_start_balance' && job.step === undefined && env.isRunning(sid)) {
@@ -107,7 +107,7 @@ function carryOutMove(env: LrmEnvironment, sid: Sid, job: Job, at: string): Endi
   return move(env, sid, job, target);
 }
 
-function carryOut(lrm: LrmState, env: LrmEnvironment, configs: ServiceConfigs, sid: Sid, job: Job): Ending {
+function execute(lrm: LrmState, env: LrmEnvironment, configs: ServiceConfigs, sid: Sid, job: Job): JobResult {
   const config = configs[sid];
   if (config === undefined) {
     env.report('service-config-missing', { sid });
@@ -130,7 +130,7 @@ function carryOut(lrm: LrmState, env: LrmEnvironment, configs: ServiceConfigs, s
     case 'migrate':
     case 'relocate':
     case 'request_start_balance':
-      return carryOutMove(env, sid, job, config.node);
+      return executeMove(env, sid, job, config.node);
     default:
       return EXIT.ok;
   }
@@ -151,7 +151,7 @@ export function runJobs(lrm: LrmState, env: LrmEnvironment): void {
   for (const sid of sortedKeys(lrm.jobs)) {
     const job = lrm.jobs[sid];
     if (job === undefined) continue;
-    const exitCode = carryOut(lrm, env, configs, sid, job);
+    const exitCode = execute(lrm, env, configs, sid, job);
     if (exitCode !== undefined) finish(lrm, sid, job, exitCode);
   }
 }

@@ -6,7 +6,7 @@ import { accessFailure } from '../cluster-error.ts';
 import type { LrmEnvironment } from '../environment.ts';
 import { hasServiceToFence, servicesOn } from '../service-index.ts';
 import { agentLock, isActiveState, type LrmStateName, type ManagerStatus } from '../types.ts';
-import { dropOldResults, queueOrders, runJobs } from './jobs.ts';
+import { dropOldResults, queueCommands, runJobs } from './jobs.ts';
 import type { LrmState } from './state.ts';
 import { tryPublish } from './status.ts';
 
@@ -59,7 +59,7 @@ function closeWatchdog(lrm: LrmState, env: LrmEnvironment): void {
   lrm.hasWatchdog = false;
 }
 
-function letGo(lrm: LrmState, env: LrmEnvironment): void {
+function releaseLockAndWatchdog(lrm: LrmState, env: LrmEnvironment): void {
   closeWatchdog(lrm, env);
   env.releaseLock(agentLock(env.node));
 }
@@ -90,11 +90,11 @@ function isFenceRequested(lrm: LrmState, env: LrmEnvironment, status: ManagerSta
 
 function releaseForDisarm(lrm: LrmState, env: LrmEnvironment): void {
   env.report('lrm-disarmed', { isInMaintenance: lrm.status === 'maintenance' });
-  letGo(lrm, env);
+  releaseLockAndWatchdog(lrm, env);
   changeStatus(lrm, env, 'wait_for_agent_lock');
 }
 
-function leaveActive(lrm: LrmState, env: LrmEnvironment): void {
+function transitionFromActive(lrm: LrmState, env: LrmEnvironment): void {
   if (!holdLock(lrm, env)) changeStatus(lrm, env, 'lost_agent_lock');
   else if (lrm.mode === 'maintenance') changeStatus(lrm, env, 'maintenance');
   else if (lrm.mode === 'disarm' && !hasJobs(lrm)) releaseForDisarm(lrm, env);
@@ -106,12 +106,12 @@ function countEmptyRound(lrm: LrmState, env: LrmEnvironment): void {
   lrm.emptyRounds = hasServices ? 0 : lrm.emptyRounds + 1;
   if (lrm.emptyRounds <= IDLE_ROUNDS) return;
   env.report('lrm-idle', { rounds: IDLE_ROUNDS });
-  letGo(lrm, env);
+  releaseLockAndWatchdog(lrm, env);
   changeStatus(lrm, env, 'wait_for_agent_lock');
   lrm.emptyRounds = 0;
 }
 
-function leaveMaintenance(lrm: LrmState, env: LrmEnvironment): void {
+function transitionFromMaintenance(lrm: LrmState, env: LrmEnvironment): void {
   const hasWork = activeServices(lrm, env.node) > 0 || hasJobs(lrm);
   if (lrm.mode === 'disarm' && !hasWork) releaseForDisarm(lrm, env);
   else if (hasWork) {
@@ -121,7 +121,7 @@ function leaveMaintenance(lrm: LrmState, env: LrmEnvironment): void {
   }
 }
 
-function transit(lrm: LrmState, env: LrmEnvironment, isFenced: boolean): void {
+function updateStatus(lrm: LrmState, env: LrmEnvironment, isFenced: boolean): void {
   if (isFenced && (lrm.status === 'active' || lrm.status === 'maintenance')) {
     env.report('lrm-fenced', { isInMaintenance: lrm.status === 'maintenance' });
     changeStatus(lrm, env, 'lost_agent_lock');
@@ -136,10 +136,10 @@ function transit(lrm: LrmState, env: LrmEnvironment, isFenced: boolean): void {
       if (!isFenced && holdLock(lrm, env)) changeStatus(lrm, env, 'active');
       return;
     case 'active':
-      leaveActive(lrm, env);
+      transitionFromActive(lrm, env);
       return;
     case 'maintenance':
-      leaveMaintenance(lrm, env);
+      transitionFromMaintenance(lrm, env);
   }
 }
 
@@ -163,21 +163,21 @@ function manageServices(lrm: LrmState, env: LrmEnvironment): void {
     return;
   }
   dropOldResults(lrm);
-  queueOrders(lrm, env.node);
+  queueCommands(lrm, env.node);
   runJobs(lrm, env);
 }
 
 /** Advances a requested shutdown. Returns true when it is complete. */
-function workTowardsEnd(lrm: LrmState, env: LrmEnvironment): boolean {
+function continueShutdown(lrm: LrmState, env: LrmEnvironment): boolean {
   runJobs(lrm, env);
   const isDone = !hasJobs(lrm) && (lrm.mode !== 'restart' || activeServices(lrm, env.node) === 0);
-  if (isDone && lrm.failedStops === 0) letGo(lrm, env);
+  if (isDone && lrm.failedStops === 0) releaseLockAndWatchdog(lrm, env);
   return isDone;
 }
 
 function workActive(lrm: LrmState, env: LrmEnvironment): boolean {
   const isEnding = lrm.shutdown !== undefined;
-  const hasEnded = isEnding && attempt(env, () => workTowardsEnd(lrm, env), false);
+  const hasEnded = isEnding && attempt(env, () => continueShutdown(lrm, env), false);
   if (!isEnding) attempt(env, () => manageServices(lrm, env), undefined);
   tryPublish(lrm, env);
   return !hasEnded;
@@ -185,7 +185,7 @@ function workActive(lrm: LrmState, env: LrmEnvironment): boolean {
 
 function workInMaintenance(lrm: LrmState, env: LrmEnvironment): boolean {
   const isEmpty = activeServices(lrm, env.node) === 0 && !hasJobs(lrm);
-  if (isEmpty) letGo(lrm, env);
+  if (isEmpty) releaseLockAndWatchdog(lrm, env);
   else attempt(env, () => manageServices(lrm, env), undefined);
   tryPublish(lrm, env);
   return !(isEmpty && lrm.shutdown !== undefined);
@@ -219,7 +219,7 @@ export function iterateLrm(lrm: LrmState, env: LrmEnvironment): boolean {
   if (!env.hasAnyLrmStatus() && !env.isQuorate()) return lrm.shutdown === undefined;
   const status = readStatus(lrm, env);
   followMode(lrm, env, status);
-  transit(lrm, env, isFenceRequested(lrm, env, status));
+  updateStatus(lrm, env, isFenceRequested(lrm, env, status));
   switch (lrm.status) {
     case 'active':
       return workActive(lrm, env);

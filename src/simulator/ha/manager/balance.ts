@@ -70,14 +70,14 @@ function candidates(round: Round, loads: readonly NodeLoad[], mode: LoadMode): C
 }
 
 /** Truncates to the precision at which upstream's scheduling library compares values. */
-function cut(value: number): number {
+function truncate(value: number): number {
   return Math.trunc(value * 1e15) / 1e15;
 }
 
 function lowestImbalance(all: readonly Candidate[]): Candidate | undefined {
   const order = (one: Candidate) => `${one.sid}\0${one.source}\0${one.target}`;
   return all
-    .map((candidate) => ({ candidate, value: cut(imbalance(candidate.outcome)) }))
+    .map((candidate) => ({ candidate, value: truncate(imbalance(candidate.outcome)) }))
     .sort((a, b) => a.value - b.value || (order(a.candidate) < order(b.candidate) ? -1 : 1))[0]?.candidate;
 }
 

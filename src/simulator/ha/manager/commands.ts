@@ -4,7 +4,7 @@ import { nodeState } from './node-states.ts';
 import type { Round } from './round.ts';
 
 /** Finds a service with negative affinity to `sid` that is on the target node and is not moving away. */
-function enemyOn(round: Round, sid: Sid, target: string): Sid | undefined {
+function conflictingServiceOn(round: Round, sid: Sid, target: string): Sid | undefined {
   const services = round.status.service_status;
   return (round.rules.apart[sid] ?? []).find((other) => {
     const status = services[other];
@@ -12,7 +12,7 @@ function enemyOn(round: Round, sid: Sid, target: string): Sid | undefined {
   });
 }
 
-function takeCompanions(round: Round, command: string, kind: MoveKind, sid: Sid, target: string): void {
+function moveAffineServices(round: Round, command: string, kind: MoveKind, sid: Sid, target: string): void {
   const services = round.status.service_status;
   for (const other of round.rules.together[sid] ?? []) {
     const status = services[other];
@@ -31,14 +31,14 @@ export function moveByCommand(round: Round, kind: MoveKind, sid: Sid, target: st
   else if (nodeState(round, target) !== 'online') env.report('command-target-offline', { command });
   else if (status.node === target) env.report('command-already-there', { command });
   else {
-    const other = enemyOn(round, sid, target);
+    const other = conflictingServiceOn(round, sid, target);
     if (other !== undefined) {
       env.report('command-kept-apart', { command, other, node: target, sid });
       return;
     }
     env.report('command-taken', { command });
     status.cmd = { kind, target };
-    takeCompanions(round, command, kind, sid, target);
+    moveAffineServices(round, command, kind, sid, target);
   }
 }
 
@@ -105,7 +105,7 @@ function arm(round: Round): void {
   if (mode === 'ignore') adoptNodes(round);
 }
 
-function carryOut(round: Round, command: string): void {
+function execute(round: Round, command: string): void {
   const [verb = '', first = '', second = ''] = command.split(/\s+/);
   if ((verb === 'migrate' || verb === 'relocate') && second !== '') moveByCommand(round, verb, first, second);
   else if (verb === 'stop' && /^\d+$/.test(second)) stopByCommand(round, command, first, Number(second));
@@ -117,6 +117,6 @@ function carryOut(round: Round, command: string): void {
 }
 
 /** Executes all queued commands and empties the queue. */
-export function carryOutCommands(round: Round): void {
-  for (const command of round.env.takeCommands()) carryOut(round, command);
+export function executeCommands(round: Round): void {
+  for (const command of round.env.takeCommands()) execute(round, command);
 }

@@ -5,7 +5,7 @@ import { groupRules, withGroupFailback } from '../rules/groups.ts';
 import { type LrmStatus, type ServiceConfigs, type Sid, sortedKeys } from '../types.ts';
 import { balanceServices } from './balance.ts';
 import { changeState } from './change-state.ts';
-import { carryOutCommands } from './commands.ts';
+import { executeCommands } from './commands.ts';
 import { continueDisarming } from './disarm.ts';
 import { migrateGroups } from './group-migration.ts';
 import { fenceNode, nodeState, updateNodeStates } from './node-states.ts';
@@ -124,7 +124,7 @@ function fenceOtherNodes(round: Round, fenced: ReadonlyMap<string, boolean>): bo
   return hasChanged;
 }
 
-function pass(round: Round, isIncluded: (sid: Sid) => boolean): boolean {
+function runTransitions(round: Round, isIncluded: (sid: Sid) => boolean): boolean {
   let hasChanged = false;
   for (const sid of sortedKeys(round.status.service_status)) {
     if (isIncluded(sid) && continueService(round, sid)) hasChanged = true;
@@ -139,14 +139,14 @@ function work(round: Round, nodesBefore: readonly string[]): void {
   const isDisarmed = round.status.disarm !== undefined;
   if (!isDisarmed) trackServices(round);
   compile(round, nodesBefore);
-  carryOutCommands(round);
+  executeCommands(round);
   if (round.status.disarm !== undefined) {
     const deferring = continueDisarming(round);
-    if (deferring.length > 0) while (pass(round, (sid) => deferring.includes(sid)));
+    if (deferring.length > 0) while (runTransitions(round, (sid) => deferring.includes(sid)));
     return;
   }
   balanceServices(round);
-  while (pass(round, () => true));
+  while (runTransitions(round, () => true));
 }
 
 /**

@@ -5,7 +5,7 @@ import type { ServiceStatus, Sid } from '../types.ts';
 import { onlineNodes, type Round } from './round.ts';
 
 /** Selects a service's node from those online, according to the rules and the scheduler. */
-export function placeService(
+export function selectServiceNode(
   round: Round,
   sid: Sid,
   status: ServiceStatus,

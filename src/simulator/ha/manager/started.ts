@@ -1,7 +1,7 @@
 /** The transitions of an HA service in the state `started` (specification 7.2). */
 import {
   EXIT,
-  type RememberedCommand,
+  type QueuedServiceCommand,
   type ServiceConfig,
   type ServiceStatus,
   type Sid,
@@ -9,7 +9,7 @@ import {
 } from '../types.ts';
 import { changeState } from './change-state.ts';
 import { isNodeOnline, isOfflineDelayed, nodeState } from './node-states.ts';
-import { placeService } from './place.ts';
+import { selectServiceNode } from './place.ts';
 import { exitCodeOf, type Round } from './round.ts';
 
 /**
@@ -23,7 +23,7 @@ type Outcome = 'go-on' | 'try-next' | 'finished';
  * is so if the node is online or in maintenance. A node in maintenance may be offline too: its service is then both
  * marked and processed.
  */
-function isReachable(round: Round, sid: Sid, status: ServiceStatus): boolean {
+function checkNode(round: Round, sid: Sid, status: ServiceStatus): boolean {
   if (isNodeOnline(round, status.node)) return true;
   if (isOfflineDelayed(round, status.node)) changeState(round, sid, 'fence');
   if (nodeState(round, status.node) !== 'maintenance') return false;
@@ -35,7 +35,7 @@ function moveAsAsked(
   round: Round,
   sid: Sid,
   status: ServiceStatus,
-  { kind, target }: Extract<RememberedCommand, { target: string }>,
+  { kind, target }: Extract<QueuedServiceCommand, { target: string }>,
 ): void {
   if (!isNodeOnline(round, target)) round.env.report('request-target-offline', { sid, kind, target });
   else if (status.node === target) round.env.report('request-already-there', { sid, kind, target });
@@ -54,7 +54,7 @@ function stopAsAsked(round: Round, sid: Sid, timeout: number): void {
   if (config !== undefined) round.configs[sid] = { ...config, state: 'stopped' };
 }
 
-function obey(round: Round, sid: Sid, status: ServiceStatus, command: RememberedCommand): void {
+function executeCommand(round: Round, sid: Sid, status: ServiceStatus, command: QueuedServiceCommand): void {
   delete status.cmd;
   if (command.kind === 'stop') stopAsAsked(round, sid, command.timeout);
   else moveAsAsked(round, sid, status, command);
@@ -120,7 +120,7 @@ function moveTo(round: Round, sid: Sid, status: ServiceStatus, target: string): 
   changeState(round, sid, kind, { node: status.node, target });
 }
 
-function stay(round: Round, sid: Sid, status: ServiceStatus): void {
+function clearStaleMaintenanceNode(round: Round, sid: Sid, status: ServiceStatus): void {
   if (status.maintenance_node !== status.node || status.maintenance_node === undefined) return;
   if (nodeState(round, status.node) === 'maintenance') return;
   round.env.report('maintenance-fallback-stale', { sid, node: status.node });
@@ -129,7 +129,7 @@ function stay(round: Round, sid: Sid, status: ServiceStatus): void {
 
 function place(round: Round, sid: Sid, status: ServiceStatus, outcome: Outcome, hasResult: boolean): void {
   const isNext = outcome === 'try-next';
-  const node = placeService(round, sid, status, isNext ? 'try-next' : 'none');
+  const node = selectServiceNode(round, sid, status, isNext ? 'try-next' : 'none');
   if (node !== undefined && node !== status.node) {
     moveTo(round, sid, status, node);
     return;
@@ -137,20 +137,20 @@ function place(round: Round, sid: Sid, status: ServiceStatus, outcome: Outcome, 
   if (isNext && node === undefined) {
     round.env.report('start-tried-all-nodes', { sid, triedNodes: status.failed_nodes ?? [] });
   }
-  stay(round, sid, status);
+  clearStaleMaintenanceNode(round, sid, status);
   // A new uid makes the local resource manager check the service again, which restarts it if it has crashed.
   if (hasResult) status.uid = round.env.newUid();
 }
 
 /** Runs one transition of a service in the state `started`. */
 export function continueStarted(round: Round, sid: Sid, status: ServiceStatus, config: ServiceConfig): void {
-  if (!isReachable(round, sid, status)) return;
+  if (!checkNode(round, sid, status)) return;
   if (config.state !== 'started') {
     changeState(round, sid, 'request_stop');
     return;
   }
   if (status.cmd !== undefined) {
-    obey(round, sid, status, status.cmd);
+    executeCommand(round, sid, status, status.cmd);
     return;
   }
   const exitCode = exitCodeOf(round, sid, status);

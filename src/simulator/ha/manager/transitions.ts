@@ -2,7 +2,7 @@
 import { EXIT, type ServiceConfig, type ServiceState, type ServiceStatus, type Sid } from '../types.ts';
 import { changeState } from './change-state.ts';
 import { isNodeOnline, isOfflineDelayed, nodeState } from './node-states.ts';
-import { placeService } from './place.ts';
+import { selectServiceNode } from './place.ts';
 import { exitCodeOf, lrmMode, type Round } from './round.ts';
 import { continueStarted } from './started.ts';
 
@@ -14,7 +14,7 @@ function wanted(config: ServiceConfig): 'started' | 'request_stop' {
 
 function requestStart(round: Round, sid: Sid, status: ServiceStatus): void {
   if (round.options.rebalanceOnStart === true) {
-    const node = placeService(round, sid, status, 'best-score') ?? status.node;
+    const node = selectServiceNode(round, sid, status, 'best-score') ?? status.node;
     const isNew = node !== status.node;
     round.env.report('rebalance-on-start', { sid, node, isNew });
     if (isNew) {
@@ -62,7 +62,7 @@ function requestStop(round: Round, sid: Sid, status: ServiceStatus): void {
 }
 
 /** Executes the pending command of a stopped service. Returns true if that starts a move. */
-function obeyWhileStopped(round: Round, sid: Sid, status: ServiceStatus): boolean {
+function executeCommandWhileStopped(round: Round, sid: Sid, status: ServiceStatus): boolean {
   const command = status.cmd;
   delete status.cmd;
   if (command === undefined) return false;
@@ -85,7 +85,7 @@ function stopped(round: Round, sid: Sid, status: ServiceStatus, config: ServiceC
     round.env.report('location-fixed', { sid, from: status.node, to: config.node });
     status.node = config.node;
   }
-  if (obeyWhileStopped(round, sid, status) || config.state === 'disabled') return;
+  if (executeCommandWhileStopped(round, sid, status) || config.state === 'disabled') return;
   if (isOfflineDelayed(round, status.node) && nodeState(round, status.node) !== 'maintenance') {
     changeState(round, sid, 'fence');
     return;
@@ -104,7 +104,7 @@ function recover(round: Round, sid: Sid, from: string, to: string, config: Servi
 }
 
 function recovery(round: Round, sid: Sid, status: ServiceStatus, config: ServiceConfig): void {
-  const to = placeService(round, sid, status, 'best-score');
+  const to = selectServiceNode(round, sid, status, 'best-score');
   if (to !== undefined) {
     recover(round, sid, status.node, to, config);
     return;

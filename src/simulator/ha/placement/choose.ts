@@ -85,7 +85,11 @@ function byCost(nodes: readonly string[], costs: ReadonlyMap<string, number>): s
   return [...nodes].sort((a, b) => cost(a) - cost(b) || (a < b ? -1 : 1));
 }
 
-function isContent(view: PlacementView, request: PlacementRequest, allowed: readonly string[]): boolean {
+function canStayWithoutFailback(
+  view: PlacementView,
+  request: PlacementRequest,
+  allowed: readonly string[],
+): boolean {
   const { sid, status, hasFailback, preference } = request;
   if (preference !== 'none' || hasFailback || !allowed.includes(status.node)) return false;
   return nodesOfCompanions(view, sid).has(status.node) || !nodesToAvoid(view, sid).has(status.node);
@@ -113,7 +117,7 @@ export function chooseNode(view: PlacementView, request: PlacementRequest): stri
   if (isSettled(view, request)) return status.node;
   const { allowed, preferred } = affineNodes(view, sid);
   if (preferred.length === 0) return undefined;
-  if (isContent(view, request, allowed)) return status.node;
+  if (canStayWithoutFailback(view, request, allowed)) return status.node;
   const nodes = permitted(view, request, preferred);
   const fallback = status.maintenance_node;
   if (fallback !== undefined && nodes.includes(fallback)) return fallback;

@@ -8,7 +8,7 @@ type UsageSource = Pick<CrmEnvironment, 'nodeUsage' | 'serviceUsage'>;
 type Services = Readonly<Record<Sid, ServiceStatus>>;
 export type LoadMode = Exclude<SchedulerMode, 'basic'>;
 
-const NOTHING: Usage = { cpu: 0, memBytes: 0 };
+const ZERO_USAGE: Usage = { cpu: 0, memBytes: 0 };
 
 export function countServices(services: Services, online: readonly string[]): Map<string, number> {
   const counts = new Map(online.map((node) => [node, 0]));
@@ -49,7 +49,7 @@ function placementLoads(
 ): NodeLoad[] {
   const loads = nodeLoads(source, online, mode);
   if (mode === 'static') {
-    for (const [node, load] of loads) loads.set(node, { ...load, used: NOTHING });
+    for (const [node, load] of loads) loads.set(node, { ...load, used: ZERO_USAGE });
   }
   for (const [sid, status] of Object.entries(services)) {
     const isOnline = (name: string) => loads.has(name);

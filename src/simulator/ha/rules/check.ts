@@ -7,13 +7,13 @@ interface Conflict extends DroppedRule {
   readonly property: 'nodes' | 'resources';
 }
 
-interface Sorted {
+interface RulesByKind {
   readonly nodeRules: readonly NodeAffinityRule[];
   readonly positive: readonly ResourceAffinityRule[];
   readonly negative: readonly ResourceAffinityRule[];
 }
 
-function sort(rules: readonly Rule[]): Sorted {
+function groupByKind(rules: readonly Rule[]): RulesByKind {
   const resourceRules = rules.filter((rule) => rule.type === 'resource-affinity');
   return {
     nodeRules: rules.filter((rule) => rule.type === 'node-affinity'),
@@ -30,7 +30,7 @@ function common(a: readonly Sid[], b: readonly Sid[]): Sid[] {
   return a.filter((sid) => b.includes(sid));
 }
 
-function doubleReferences({ nodeRules }: Sorted): Conflict[] {
+function doubleReferences({ nodeRules }: RulesByKind): Conflict[] {
   return nodeRules.flatMap(({ id, resources }) =>
     resources
       .filter((sid) => nodeRules.some((other) => other.id !== id && other.resources.includes(sid)))
@@ -38,19 +38,19 @@ function doubleReferences({ nodeRules }: Sorted): Conflict[] {
   );
 }
 
-function ineffective({ positive, negative }: Sorted): Conflict[] {
+function ineffective({ positive, negative }: RulesByKind): Conflict[] {
   return [...positive, ...negative]
     .filter(({ resources }) => resources.length < 2)
     .map(({ id }) => conflict(id, 'rule is ineffective as there are less than two resources'));
 }
 
-function tooManyResources({ negative }: Sorted, nodes: readonly string[]): Conflict[] {
+function tooManyResources({ negative }: RulesByKind, nodes: readonly string[]): Conflict[] {
   return negative
     .filter(({ resources }) => resources.length > nodes.length)
     .map(({ id }) => conflict(id, 'rule defines more resources than available nodes'));
 }
 
-function contradictions({ positive, negative }: Sorted): Conflict[] {
+function contradictions({ positive, negative }: RulesByKind): Conflict[] {
   return positive.flatMap((together) =>
     negative
       .filter((apart) => common(together.resources, apart.resources).length >= 2)
@@ -61,7 +61,7 @@ function contradictions({ positive, negative }: Sorted): Conflict[] {
   );
 }
 
-function severalPriorities({ nodeRules, positive, negative }: Sorted): Conflict[] {
+function severalPriorities({ nodeRules, positive, negative }: RulesByKind): Conflict[] {
   const several = nodeRules.filter(({ nodes }) => new Set(Object.values(nodes)).size > 1);
   return several.flatMap((nodeRule) =>
     [...positive, ...negative]
@@ -76,7 +76,7 @@ function severalPriorities({ nodeRules, positive, negative }: Sorted): Conflict[
   );
 }
 
-function severalNodeRules({ nodeRules, positive }: Sorted): Conflict[] {
+function severalNodeRules({ nodeRules, positive }: RulesByKind): Conflict[] {
   return positive.flatMap(({ id, resources }) => {
     const touching = nodeRules.filter((rule) => common(rule.resources, resources).length > 0);
     if (touching.length < 2) return [];
@@ -92,7 +92,7 @@ function severalNodeRules({ nodeRules, positive }: Sorted): Conflict[] {
   });
 }
 
-function tooFewNodes({ nodeRules, negative }: Sorted): Conflict[] {
+function tooFewNodes({ nodeRules, negative }: RulesByKind): Conflict[] {
   return negative.flatMap(({ id, resources }) => {
     const touching = nodeRules.filter(
       (rule) => rule.isStrict && common(rule.resources, resources).length > 0,
@@ -122,15 +122,15 @@ function compare(a: Conflict, b: Conflict): number {
  * nodes.
  */
 export function infeasibleRules(rules: readonly Rule[], nodes: readonly string[]): DroppedRule[] {
-  const sorted = sort(rules);
+  const byKind = groupByKind(rules);
   const found = [
-    ...doubleReferences(sorted),
-    ...ineffective(sorted),
-    ...tooManyResources(sorted, nodes),
-    ...contradictions(sorted),
-    ...severalPriorities(sorted),
-    ...severalNodeRules(sorted),
-    ...tooFewNodes(sorted),
+    ...doubleReferences(byKind),
+    ...ineffective(byKind),
+    ...tooManyResources(byKind, nodes),
+    ...contradictions(byKind),
+    ...severalPriorities(byKind),
+    ...severalNodeRules(byKind),
+    ...tooFewNodes(byKind),
   ];
   const seen = new Map(found.map((one) => [`${one.rule}\0${one.reason}`, one]));
   return [...seen.values()].sort(compare).map(({ rule, reason }) => ({ rule, reason }));

@@ -1,5 +1,5 @@
 /** Reads `rules.cfg` and `groups.cfg`. */
-import { remembering } from '../../kernel/remembering.ts';
+import { memoize } from '../../kernel/remembering.ts';
 import { isSet, readList, readSections, type Section } from '../../pmxcfs/section-config.ts';
 import type { Group, NodeAffinityRule, ResourceAffinityRule, Rule } from './types.ts';
 
@@ -35,7 +35,7 @@ function resourceAffinity(section: Section): ResourceAffinityRule {
 }
 
 /** Parses `rules.cfg`. Sections of unknown types are ignored. */
-export const readRules = remembering((text): readonly Rule[] =>
+export const readRules = memoize((text): readonly Rule[] =>
   readSections(text).flatMap((section): Rule[] => {
     if (section.type === 'node-affinity') return [nodeAffinity(section)];
     return section.type === 'resource-affinity' ? [resourceAffinity(section)] : [];
@@ -43,7 +43,7 @@ export const readRules = remembering((text): readonly Rule[] =>
 );
 
 /** The groups of `groups.cfg`. */
-export const readGroups = remembering((text): readonly Group[] =>
+export const readGroups = memoize((text): readonly Group[] =>
   readSections(text)
     .filter(({ type }) => type === 'group')
     .map(({ id, properties }) => ({

@@ -87,7 +87,7 @@ function volumeNodes(disk: Disk): readonly DeviceNode[] {
  * The device nodes of a disk, its partitions (as the kernel sees them) and its LVM volumes. Empty if the disk is
  * pulled.
  */
-export function nodesOf(disk: Disk): readonly DeviceNode[] {
+export function deviceNodesOf(disk: Disk): readonly DeviceNode[] {
   if (disk.isPulled) return [];
   const byId = `/dev/disk/by-id/${disk.byId.replace('/dev/disk/by-id/', '')}`;
   const group = groupOn(disk);
@@ -106,7 +106,7 @@ export function isSameDevice(one: BlockDevice, other: BlockDevice): boolean {
 }
 
 /** Emits `device.overwritten` for bytes [from, to) of a device. */
-export function tellOverwritten(
+export function emitOverwritten(
   ctx: Context<OsWorld>,
   host: string,
   { medium, startBytes }: Pick<BlockDevice, 'medium' | 'startBytes'>,
@@ -137,8 +137,8 @@ function fileDevice(world: OsWorld, host: string, path: string): BlockDevice | u
 function deviceOn(disk: Disk, path: string): BlockDevice | undefined {
   const group = disk.isOsd ? undefined : disk.group?.name;
   const isVolume = group && (path.startsWith(`/dev/${group}/`) || path.startsWith('/dev/mapper/'));
-  if (path.startsWith('/dev/disk/') || isVolume || (disk.isOsd && OF_OSD.test(path)))
-    return nodesOf(disk).find(({ links }) => links.includes(path))?.device;
+  if (path.startsWith('/dev/disk/') || isVolume || (disk.isOsd && OSD_LINK.test(path)))
+    return deviceNodesOf(disk).find(({ links }) => links.includes(path))?.device;
   if (disk.isPulled || !path.startsWith(`/dev/${disk.device}`)) return undefined;
   if (path === `/dev/${disk.device}`) return diskDevice(disk);
   const found = disk.partitions?.find(({ number }) => path === `/dev/${partitionName(disk.device, number)}`);
@@ -147,16 +147,18 @@ function deviceOn(disk: Disk, path: string): BlockDevice | undefined {
 
 /** Resolves a device path or udev link on the system disk. */
 function systemDevice(disk: SystemDisk, path: string): BlockDevice | undefined {
-  const isNamed = path.startsWith(`/dev/${disk.device}`) || OF_SYSTEM.test(path) || path.includes(disk.byId);
+  const isNamed =
+    path.startsWith(`/dev/${disk.device}`) || SYSTEM_DISK_LINK.test(path) || path.includes(disk.byId);
   if (!isNamed) return undefined;
-  return nodesOf(disk).find((node) => [node.device.path, node.path, ...node.links].includes(path))?.device;
+  return deviceNodesOf(disk).find((node) => [node.device.path, node.path, ...node.links].includes(path))
+    ?.device;
 }
 
 /** Links to the volume of an OSD. */
-const OF_OSD = /^\/dev\/(?:mapper\/)?ceph-/;
+const OSD_LINK = /^\/dev\/(?:mapper\/)?ceph-/;
 
 /** Links that only volumes and partitions have. A quick test that avoids the full search for most paths. */
-const OF_SYSTEM = /^\/dev\/(?:dm-|mapper\/|pve\/|disk\/by-(?:part|id\/(?:dm|lvm)-))/;
+const SYSTEM_DISK_LINK = /^\/dev\/(?:dm-|mapper\/|pve\/|disk\/by-(?:part|id\/(?:dm|lvm)-))/;
 
 /** Resolves a path to a block device; undefined if there is none, as for a wrong name or a pulled disk. */
 export function blockDevice(world: OsWorld, host: string, path: string): BlockDevice | undefined {

@@ -1,6 +1,6 @@
 /** Formats the progress and summary output of dd. */
 
-export interface Copied {
+export interface DdStatistics {
   readonly blocksIn: number;
   readonly partIn: number;
   readonly blocksOut: number;
@@ -35,7 +35,7 @@ export function transferText(bytes: number, seconds: number): string {
 }
 
 /** The final statistics, as far as dd's `status=` option allows them. */
-export function summary(copied: Copied, status: string): string {
+export function ddSummary(copied: DdStatistics, status: string): string {
   if (status === 'none') return '';
   const { blocksIn, partIn, blocksOut, partOut, bytes, seconds } = copied;
   const records = `${blocksIn}+${partIn} records in\n${blocksOut}+${partOut} records out\n`;

@@ -5,7 +5,7 @@ import type { Disk, DiskFileSystem } from '../../hardware/types.ts';
 import type { Context } from '../../kernel/types.ts';
 import { allocatedBytes, dropFile, placeFile } from '../files/local-space.ts';
 import type { DiskMount, FileNode, OsHost, OsWorld } from '../types.ts';
-import { type BlockDevice, blockDevice, tellOverwritten } from './block-devices.ts';
+import { type BlockDevice, blockDevice, emitOverwritten } from './block-devices.ts';
 import { ext4Bytes, ext4Geometry } from './ext4.ts';
 
 function diskOf(world: OsWorld, host: string, device: BlockDevice): Disk | undefined {
@@ -24,8 +24,8 @@ function clearEnds(ctx: Context<OsWorld>, host: string, device: BlockDevice): vo
   const { blockBytes, blocks } = ext4Geometry(device.sizeBytes);
   const end = blocks * blockBytes;
   const last = Math.floor(end / CLEARED) * CLEARED - CLEARED;
-  tellOverwritten(ctx, host, device, 0, CLEARED);
-  if (last > 0) tellOverwritten(ctx, host, device, last, end);
+  emitOverwritten(ctx, host, device, 0, CLEARED);
+  if (last > 0) emitOverwritten(ctx, host, device, last, end);
 }
 
 /** The space used in an empty ext4 file system: the root directory and the preallocated lost+found. */

@@ -9,15 +9,15 @@ import { placeFile } from '../files/local-space.ts';
 import {
   DATA_BYTES,
   DATA_FILE,
-  type NewWriter,
-  NOTES_BYTES,
-  NOTES_FILE,
+  type GuestWorkload,
+  HEARTBEAT_BYTES,
+  HEARTBEAT_FILE,
+  heartbeatMs,
+  heartbeatsIn,
+  heartbeatsUntilNow,
   nextData,
-  noteMs,
-  notesIn,
-  notesUntilNow,
-  type SteadyWriter,
   unwrittenSeconds,
+  type WorkloadOptions,
 } from '../steady-writer.ts';
 import type { FileNode, OsWorld } from '../types.ts';
 import { type ImageTree, imageOf, treeOfImage } from './image-files.ts';
@@ -31,9 +31,9 @@ const NEW_FILE: FileNode = {
   modifiedAtMs: 0,
 };
 
-function notesOf(content: string): readonly string[] {
+function heartbeatsOf(content: string): readonly string[] {
   const tree = treeOfImage(content);
-  return notesIn(tree ? contentIn(tree, NOTES_FILE) : sliceContent(content, 0, NOTES_BYTES));
+  return heartbeatsIn(tree ? contentIn(tree, HEARTBEAT_FILE) : sliceContent(content, 0, HEARTBEAT_BYTES));
 }
 
 function contentIn({ files }: ImageTree, path: string): string {
@@ -59,19 +59,19 @@ function withFiles(
 function withWritten(
   world: KernelWorld,
   content: string,
-  notes: string,
+  heartbeats: string,
   data: ReturnType<typeof nextData>,
 ): string {
   const tree = treeOfImage(content);
   const put = (before: string, from: number) =>
     data.reduce((all, { at, part }) => overwriteContent(all, from + at, part), before);
-  if (!tree) return put(overwriteContent(content, 0, notes), NOTES_BYTES);
+  if (!tree) return put(overwriteContent(content, 0, heartbeats), HEARTBEAT_BYTES);
   const journal = put(contentIn(tree, DATA_FILE), 0);
-  return withFiles(world, content, tree, { [NOTES_FILE]: notes, [DATA_FILE]: journal });
+  return withFiles(world, content, tree, { [HEARTBEAT_FILE]: heartbeats, [DATA_FILE]: journal });
 }
 
 /** Applies the guest's writes up to now. Returns the new content and the updated writer. */
-export function writtenUntilNow<Writer extends SteadyWriter>(
+export function writtenUntilNow<Writer extends GuestWorkload>(
   world: KernelWorld,
   content: string,
   writer: Writer,
@@ -79,16 +79,16 @@ export function writtenUntilNow<Writer extends SteadyWriter>(
   const seconds = unwrittenSeconds(world, writer);
   if (seconds < 1) return { content, writer };
   const bytes = seconds * writer.bytesPerSecond;
-  const notes = notesUntilNow(world, notesOf(content), writer);
+  const heartbeats = heartbeatsUntilNow(world, heartbeatsOf(content), writer);
   return {
-    content: withWritten(world, content, notes, nextData(writer, bytes)),
+    content: withWritten(world, content, heartbeats, nextData(writer, bytes)),
     writer: { ...writer, writtenUntilAtMs: world.kernel.nowMs, writtenBytes: writer.writtenBytes + bytes },
   };
 }
 
 /** Installs a placeholder operating system on a blank disk, truncated to fit. */
-export function installedOn(content: string, { seed, systemBytes }: NewWriter): string {
-  const at = NOTES_BYTES + DATA_BYTES;
+export function withOsInstalled(content: string, { seed, systemBytes }: WorkloadOptions): string {
+  const at = HEARTBEAT_BYTES + DATA_BYTES;
   const bytes = Math.min(systemBytes, byteLength(content) - at);
   const isBlank = piecesOf(content).every(({ kind }) => kind === 'zero');
   return bytes > 0 && isBlank ? overwriteContent(content, at, randomContent(seed, 0, bytes)) : content;
@@ -97,9 +97,9 @@ export function installedOn(content: string, { seed, systemBytes }: NewWriter): 
 /**
  * The time of the last heartbeat line on the disk, in virtual milliseconds; undefined if no guest has written to it.
  */
-export function lastNoteIn(world: KernelWorld, content: string): number | undefined {
-  const last = notesOf(content).at(-1);
-  return last === undefined ? undefined : noteMs(world, last);
+export function lastHeartbeatMsIn(world: KernelWorld, content: string): number | undefined {
+  const last = heartbeatsOf(content).at(-1);
+  return last === undefined ? undefined : heartbeatMs(world, last);
 }
 
 /** Replaces a file's content with content of the same length. */

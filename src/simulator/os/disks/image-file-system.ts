@@ -1,5 +1,5 @@
 /** Exposes the files in a disk image as a file system, for its container or for a host that mounts it. */
-import { remembering } from '../../kernel/remembering.ts';
+import { memoize } from '../../kernel/remembering.ts';
 import type { Context } from '../../kernel/types.ts';
 import { byteLength } from '../files/content.ts';
 import { localFileSystem } from '../files/filesystem.ts';
@@ -18,7 +18,7 @@ export interface ImageStore<W extends OsWorld> {
 }
 
 /** Runs a local file system operation on the files in an image, and writes any changes back. */
-function inside<W extends OsWorld, T>(
+function runInImage<W extends OsWorld, T>(
   ctx: Context<W>,
   host: string,
   store: ImageStore<W>,
@@ -50,31 +50,32 @@ export function filesInImage<W extends OsWorld>(store: ImageStore<W>): FileSyste
       return { files: Object.keys(treeOfImage(content)?.files ?? {}).length, characters: content.length };
     },
     stat: (ctx, host, path, follow) =>
-      inside(ctx, host, store, (own) => localFileSystem.stat(own, host, path, follow)),
-    list: (ctx, host, path) => inside(ctx, host, store, (own) => localFileSystem.list(own, host, path)),
-    read: (ctx, host, path) => inside(ctx, host, store, (own) => localFileSystem.read(own, host, path)),
+      runInImage(ctx, host, store, (own) => localFileSystem.stat(own, host, path, follow)),
+    list: (ctx, host, path) => runInImage(ctx, host, store, (own) => localFileSystem.list(own, host, path)),
+    read: (ctx, host, path) => runInImage(ctx, host, store, (own) => localFileSystem.read(own, host, path)),
     write: (ctx, host, path, text, append) =>
-      inside(ctx, host, store, (own) => localFileSystem.write(own, host, path, text, append)),
+      runInImage(ctx, host, store, (own) => localFileSystem.write(own, host, path, text, append)),
     writeAt: (ctx, host, path, at, part) =>
-      inside(ctx, host, store, (own) => localFileSystem.writeAt(own, host, path, at, part)),
+      runInImage(ctx, host, store, (own) => localFileSystem.writeAt(own, host, path, at, part)),
     resize: (ctx, host, path, sizeBytes) =>
-      inside(ctx, host, store, (own) => localFileSystem.resize(own, host, path, sizeBytes)),
+      runInImage(ctx, host, store, (own) => localFileSystem.resize(own, host, path, sizeBytes)),
     makeDirectory: (ctx, host, path) =>
-      inside(ctx, host, store, (own) => localFileSystem.makeDirectory(own, host, path)),
-    remove: (ctx, host, path) => inside(ctx, host, store, (own) => localFileSystem.remove(own, host, path)),
+      runInImage(ctx, host, store, (own) => localFileSystem.makeDirectory(own, host, path)),
+    remove: (ctx, host, path) =>
+      runInImage(ctx, host, store, (own) => localFileSystem.remove(own, host, path)),
     rename: (ctx, host, from, to) =>
-      inside(ctx, host, store, (own) => localFileSystem.rename(own, host, from, to)),
+      runInImage(ctx, host, store, (own) => localFileSystem.rename(own, host, from, to)),
     setTimes: (ctx, host, path) =>
-      inside(ctx, host, store, (own) => localFileSystem.setTimes(own, host, path)),
+      runInImage(ctx, host, store, (own) => localFileSystem.setTimes(own, host, path)),
     chmod: (ctx, host, path, mode) =>
-      inside(ctx, host, store, (own) => localFileSystem.chmod(own, host, path, mode)),
+      runInImage(ctx, host, store, (own) => localFileSystem.chmod(own, host, path, mode)),
     symlink: (ctx, host, target, path) =>
-      inside(ctx, host, store, (own) => localFileSystem.symlink(own, host, target, path)),
+      runInImage(ctx, host, store, (own) => localFileSystem.symlink(own, host, target, path)),
   };
 }
 
 /** The files in the image at this path of a host. */
-export const imageFileSystem = remembering(
+export const imageFileSystem = memoize(
   (image): FileSystem<Context<OsWorld>> =>
     filesInImage({
       read(ctx, host) {

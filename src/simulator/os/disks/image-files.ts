@@ -1,5 +1,5 @@
 /** Encodes the file tree of an ext4 file system as the content of a disk image, and decodes it. */
-import { remembering } from '../../kernel/remembering.ts';
+import { memoize } from '../../kernel/remembering.ts';
 import { joinContent, piecesOf, recordContent, zeroContent } from '../files/content.ts';
 import type { FileNode } from '../types.ts';
 import { ext4Space, lostAndFound } from './disk-file-systems.ts';
@@ -17,7 +17,7 @@ function isTree(value: unknown): value is ImageTree {
   return typeof value === 'object' && value !== null && 'uuid' in value && 'files' in value;
 }
 
-const read = remembering((content): { readonly tree?: ImageTree } => {
+const read = memoize((content): { readonly tree?: ImageTree } => {
   const [first] = piecesOf(content);
   if (first?.kind !== 'record' || first.from !== 0 || first.bytes !== first.total) return none;
   const value: unknown = JSON.parse(first.json);
@@ -37,7 +37,7 @@ export function imageOf(tree: ImageTree, sizeBytes: number): string | undefined 
     recordContent(JSON.stringify(tree), usedBytes),
     zeroContent(sizeBytes - usedBytes),
   );
-  read.know(content, { tree });
+  read.prime(content, { tree });
   return content;
 }
 

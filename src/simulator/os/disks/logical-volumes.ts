@@ -65,13 +65,16 @@ export function firstExtent(disk: Disk, group: VolumeGroup): number {
 }
 
 /** The fields of `BlockDevice` that locate it on a disk. */
-interface Place {
+interface DeviceLocation {
   readonly kind: string;
   readonly startBytes: number;
 }
 
 /** The group that has this disk or partition as its physical volume. */
-export function groupAt(disk: Disk | undefined, { kind, startBytes }: Place): VolumeGroup | undefined {
+export function groupAt(
+  disk: Disk | undefined,
+  { kind, startBytes }: DeviceLocation,
+): VolumeGroup | undefined {
   const group = disk && groupOn(disk);
   const isMember =
     group &&
@@ -84,7 +87,7 @@ export function groupAt(disk: Disk | undefined, { kind, startBytes }: Place): Vo
  * Whether logical volumes keep this device busy. An OSD holds every device on its disk; other volumes hold their
  * partition and the disk itself.
  */
-export function isHeldByVolumes(disk: Disk | undefined, place: Place): boolean {
-  if (disk?.isOsd || (groupAt(disk, place)?.volumes.length ?? 0) > 0) return true;
-  return place.kind === 'disk' && (disk?.group?.volumes.length ?? 0) > 0;
+export function isHeldByVolumes(disk: Disk | undefined, location: DeviceLocation): boolean {
+  if (disk?.isOsd || (groupAt(disk, location)?.volumes.length ?? 0) > 0) return true;
+  return location.kind === 'disk' && (disk?.group?.volumes.length ?? 0) > 0;
 }

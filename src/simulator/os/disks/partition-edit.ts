@@ -9,7 +9,7 @@ export interface PartitionDraft {
 }
 
 /** An inclusive range of sectors. */
-export interface Stretch {
+export interface SectorRange {
   readonly first: number;
   readonly last: number;
 }
@@ -19,10 +19,10 @@ export function lastSectorOf({ firstSector, sectors }: Pick<Partition, 'firstSec
 }
 
 /** The unallocated sector ranges, in ascending order. */
-export function freeStretches({ disk, partitions }: PartitionDraft): readonly Stretch[] {
+export function freeSectorRanges({ disk, partitions }: PartitionDraft): readonly SectorRange[] {
   const { first, last } = usableSectors(disk);
   const used = [...partitions].sort((a, b) => a.firstSector - b.firstSector);
-  const free: Stretch[] = [];
+  const free: SectorRange[] = [];
   let next = first;
   for (const partition of used) {
     if (partition.firstSector > next) free.push({ first: next, last: partition.firstSector - 1 });
@@ -32,29 +32,29 @@ export function freeStretches({ disk, partitions }: PartitionDraft): readonly St
   return free;
 }
 
-function lengthOf({ first, last }: Stretch): number {
+function lengthOf({ first, last }: SectorRange): number {
   return last - first + 1;
 }
 
 /** The largest free range, or the first of equally large ones; undefined if the disk is full. */
-export function largestFree(draft: PartitionDraft): Stretch | undefined {
-  return freeStretches(draft).reduce<Stretch | undefined>(
-    (best, stretch) => (best && lengthOf(best) >= lengthOf(stretch) ? best : stretch),
+export function largestFree(draft: PartitionDraft): SectorRange | undefined {
+  return freeSectorRanges(draft).reduce<SectorRange | undefined>(
+    (best, range) => (best && lengthOf(best) >= lengthOf(range) ? best : range),
     undefined,
   );
 }
 
 function isFree(draft: PartitionDraft, from: number, to: number): boolean {
-  return freeStretches(draft).some(({ first, last }) => first <= from && to <= last);
+  return freeSectorRanges(draft).some(({ first, last }) => first <= from && to <= last);
 }
 
 /** The last sector of the free range that contains `sector`; 0 if it is not free. */
 export function lastInFree(draft: PartitionDraft, sector: number): number {
-  return freeStretches(draft).find(({ first, last }) => first <= sector && sector <= last)?.last ?? 0;
+  return freeSectorRanges(draft).find(({ first, last }) => first <= sector && sector <= last)?.last ?? 0;
 }
 
 /** Aligns a sector to a multiple of `grid`: down if that space is free, otherwise up. Unchanged if neither is free. */
-export function aligned(draft: PartitionDraft, sector: number, grid: number): number {
+export function alignSector(draft: PartitionDraft, sector: number, grid: number): number {
   if (sector % grid === 0) return sector;
   const earlier = Math.floor(sector / grid) * grid;
   if (isFree(draft, earlier, sector - 1)) return earlier;
@@ -100,12 +100,12 @@ export function withoutPartition(draft: PartitionDraft, number: number): Partiti
 }
 
 /** Renumbers the partitions in their order on the disk. */
-export function sorted(draft: PartitionDraft): PartitionDraft {
+export function withSortedPartitions(draft: PartitionDraft): PartitionDraft {
   const inPlace = [...draft.partitions].sort((a, b) => a.firstSector - b.firstSector);
   return { ...draft, partitions: inPlace.map((each, at) => ({ ...each, number: at + 1 })) };
 }
 
 /** The partitions that extend beyond the disk's last usable sector. */
-export function tooBig({ disk, partitions }: PartitionDraft): readonly Partition[] {
+export function oversizedPartitions({ disk, partitions }: PartitionDraft): readonly Partition[] {
   return partitions.filter((each) => lastSectorOf(each) > usableSectors(disk).last);
 }

@@ -30,7 +30,7 @@ export function usableSectors(disk: Pick<Disk, 'sizeBytes'>): {
 }
 
 /** Bytes [from, to) of each part of the table. */
-export function tablePlaces(
+export function tableByteRanges(
   disk: Pick<Disk, 'sizeBytes'>,
 ): Readonly<Record<TablePart, { readonly from: number; readonly to: number }>> {
   const end = sectorsOf(disk);
@@ -70,7 +70,7 @@ export function partitionWholeDisk(ctx: Context<OsWorld>, host: string, device: 
     ],
     intact: WHOLE_TABLE,
   });
-  loseFileSystems(disk, 0, FRONT * SECTOR);
+  discardFileSystemsIn(disk, 0, FRONT * SECTOR);
   rereadTable(ctx, host, device);
 }
 
@@ -84,13 +84,13 @@ export function hasReadableTable({ table }: Pick<Disk, 'table'>): boolean {
 function tableAfter(disk: Disk, from: number, to: number): PartitionTable | undefined {
   const { table } = disk;
   if (!table) return undefined;
-  const places = tablePlaces(disk);
-  const intact = table.intact.filter((part) => places[part].to <= from || to <= places[part].from);
+  const ranges = tableByteRanges(disk);
+  const intact = table.intact.filter((part) => ranges[part].to <= from || to <= ranges[part].from);
   return { ...table, intact };
 }
 
 /** Destroys the table parts and file systems in an overwritten range of a disk. */
-export function loseOverwritten(
+export function discardOverwritten(
   ctx: Context<OsWorld>,
   host: string,
   { medium, from, to }: { readonly medium: string; readonly from: number; readonly to: number },
@@ -100,18 +100,18 @@ export function loseOverwritten(
   const { table } = disk;
   const left = tableAfter(disk, from, to);
   if (left && left.intact.length < (table?.intact.length ?? 0)) writeTable(ctx, host, disk.device, left);
-  loseFileSystems(disk, from, to);
+  discardFileSystemsIn(disk, from, to);
 }
 
 /** The size of the area at the start of a partition or volume that holds its signature. */
-const MARKED = 4096;
+const SIGNATURE_BYTES = 4096;
 
 /** Removes the file systems whose superblock is within the overwritten bytes [from, to). */
-export function loseFileSystems(disk: Disk, from: number, to: number): void {
-  const isHit = ({ startBytes }: InstalledPart) => from < startBytes + MARKED && startBytes < to;
+export function discardFileSystemsIn(disk: Disk, from: number, to: number): void {
+  const isHit = ({ startBytes }: InstalledPart) => from < startBytes + SIGNATURE_BYTES && startBytes < to;
   if (disk.installed?.some(isHit)) disk.installed = disk.installed.filter((part) => !isHit(part));
   const start = disk.group && !disk.installed ? memberStart(disk, disk.group) : undefined;
-  if (start !== undefined && from < start + MARKED && start < to) delete disk.group;
+  if (start !== undefined && from < start + SIGNATURE_BYTES && start < to) delete disk.group;
   const left = disk.fileSystems?.filter((each) => !isSuperblockHit(each.startBytes, from, to)) ?? [];
   if (left.length > 0) disk.fileSystems = left;
   else delete disk.fileSystems;

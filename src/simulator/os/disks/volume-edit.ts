@@ -7,7 +7,7 @@ import type { Disk, LogicalVolume, VolumeGroup } from '../../hardware/types.ts';
 import type { Context } from '../../kernel/types.ts';
 import { charactersFrom, lvmIdOf } from '../steady-ids.ts';
 import type { OsWorld } from '../types.ts';
-import { type BlockDevice, tellOverwritten } from './block-devices.ts';
+import { type BlockDevice, emitOverwritten } from './block-devices.ts';
 import { EXTENT_BYTES, FIRST_EXTENT_BYTES } from './logical-volumes.ts';
 
 /** The number of bytes that LVM wipes at the start of a new physical volume. */
@@ -24,7 +24,7 @@ export function makeGroup(ctx: Context<OsWorld>, host: string, device: BlockDevi
   const key = keyOf(host, disk, ctx.nowMs);
   const partition = disk.partitions?.find(({ firstSector }) => firstSector * 512 === device.startBytes);
   const memberUuid = disk.group?.memberUuid ?? lvmIdOf(`${key} member`);
-  if (!disk.group) tellOverwritten(ctx, host, device, 0, CLEARED);
+  if (!disk.group) emitOverwritten(ctx, host, device, 0, CLEARED);
   disk.group = {
     name,
     uuid: lvmIdOf(`${key} ${name}`),

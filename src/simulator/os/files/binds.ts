@@ -1,16 +1,16 @@
 /** Bind and loop mounts of a host (`mount --bind`, `mount -o loop`). */
 import type { Context } from '../../kernel/types.ts';
-import type { Bind, OsWorld } from '../types.ts';
+import type { BindMount, OsWorld } from '../types.ts';
 import { makeDirectories } from './put-file.ts';
 
 /** Mounts a directory or an image, creating the mount point if necessary. */
-export function bind(ctx: Context<OsWorld>, host: string, shown: Bind): void {
+export function bind(ctx: Context<OsWorld>, host: string, mount: BindMount): void {
   const os = ctx.world.os[host];
   if (!os) return;
   const others = os.binds ?? [];
   // A mount point inside another mount belongs to that mount, so do not create it on the root file system.
-  if (!others.some(({ at }) => shown.at.startsWith(`${at}/`))) makeDirectories(ctx, host, shown.at);
-  os.binds = [...others, shown];
+  if (!others.some(({ at }) => mount.at.startsWith(`${at}/`))) makeDirectories(ctx, host, mount.at);
+  os.binds = [...others, mount];
 }
 
 /** Removes the most recent mount at `at`. Returns false if there is none. */

@@ -43,7 +43,7 @@ function bulk(letter: string, numbers: readonly number[], rest = ''): string {
   return `${OPEN}${letter}${numbers.join(':')};${rest}${CLOSE}`;
 }
 
-function written(piece: Piece): string {
+function encodePiece(piece: Piece): string {
   switch (piece.kind) {
     case 'text':
       return piece.text;
@@ -147,7 +147,7 @@ export function repeatedBytes({ text, from, bytes }: PieceOf<'repeated'>): Uint8
 }
 
 /** The canonical form of a piece: short runs of zeros become text, and long runs within text become `zero` pieces. */
-function kept(piece: Piece): readonly Piece[] {
+function canonical(piece: Piece): readonly Piece[] {
   if (piece.kind === 'zero' && piece.bytes < ZEROS_MIN) return textPiece('\0'.repeat(piece.bytes));
   if (piece.kind !== 'text' || !piece.text.includes('\0'.repeat(ZEROS_MIN))) return [piece];
   return piece.text
@@ -160,7 +160,8 @@ function kept(piece: Piece): readonly Piece[] {
 /** Merges two adjacent pieces; undefined if they cannot be merged. */
 function merged(a: Piece, b: Piece): readonly Piece[] | undefined {
   const bytes = a.bytes + b.bytes;
-  if (a.kind === 'text' && b.kind === 'text') return kept({ kind: 'text', text: a.text + b.text, bytes });
+  if (a.kind === 'text' && b.kind === 'text')
+    return canonical({ kind: 'text', text: a.text + b.text, bytes });
   if (a.kind === 'raw' && b.kind === 'raw')
     return piecesOfBytes(Uint8Array.of(...rawBytes(a), ...rawBytes(b)));
   if (a.kind === 'zero' && b.kind === 'zero') return [{ kind: 'zero', bytes }];
@@ -205,6 +206,6 @@ function append(pieces: Piece[], piece: Piece): void {
 /** Encodes pieces as a content string. Adjacent pieces are merged, so that equal content gives equal strings. */
 export function contentFrom(pieces: readonly Piece[]): string {
   const list: Piece[] = [];
-  for (const piece of pieces) for (const part of kept(piece)) append(list, part);
-  return list.map(written).join('');
+  for (const piece of pieces) for (const part of canonical(piece)) append(list, part);
+  return list.map(encodePiece).join('');
 }

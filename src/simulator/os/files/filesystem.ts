@@ -10,8 +10,8 @@ import {
   dropFile,
   fileBytes,
   freeBytes,
-  keptSize,
   placeFile,
+  withCachedSize,
 } from './local-space.ts';
 import { join, normalise, parentOf } from './paths.ts';
 
@@ -67,13 +67,14 @@ function linkCount(files: Files, path: string, node: FileNode): number {
   return 2 + subdirectoryCount(files, path);
 }
 
-function roomIn(ctx: OsContext, host: string): number {
+function freeBytesOn(ctx: OsContext, host: string): number {
   return freeBytes(ctx.world, host, filesOf(ctx, host));
 }
 
 function touchParent(ctx: OsContext, files: Files, path: string): void {
   const parent = files[parentOf(path)];
-  if (parent) placeFile(files, parentOf(path), keptSize({ ...parent, modifiedAtMs: ctx.nowMs }, parent));
+  if (parent)
+    placeFile(files, parentOf(path), withCachedSize({ ...parent, modifiedAtMs: ctx.nowMs }, parent));
 }
 
 function put(ctx: OsContext, host: string, path: string, node: Omit<FileNode, 'modifiedAtMs'>): FileNode {
@@ -87,13 +88,13 @@ function put(ctx: OsContext, host: string, path: string, node: Omit<FileNode, 'm
 const ROOT_OWNED = { owner: 'root', group: 'root' } as const;
 
 /** Resolves the path of a file that is opened for writing. The file itself need not exist. */
-function openedPlace(ctx: OsContext, host: string, path: string): FileResult<string> {
+function resolveForWriting(ctx: OsContext, host: string, path: string): FileResult<string> {
   const files = filesOf(ctx, host);
-  const place = resolve(files, path, true);
-  if (!place.ok) return place;
-  if (files[place.value]?.kind === 'directory') return fail('EISDIR');
-  const isPossible = files[place.value] || files[parentOf(place.value)]?.kind === 'directory';
-  return isPossible ? place : fail('ENOENT');
+  const resolved = resolve(files, path, true);
+  if (!resolved.ok) return resolved;
+  if (files[resolved.value]?.kind === 'directory') return fail('EISDIR');
+  const isPossible = files[resolved.value] || files[parentOf(resolved.value)]?.kind === 'directory';
+  return isPossible ? resolved : fail('ENOENT');
 }
 
 function ownersOf(old: FileNode | undefined): Pick<FileNode, 'mode' | 'owner' | 'group'> {
@@ -101,16 +102,16 @@ function ownersOf(old: FileNode | undefined): Pick<FileNode, 'mode' | 'owner' | 
 }
 
 function replaceNode(ctx: OsContext, files: Files, path: string, node: FileNode): void {
-  placeFile(files, path, keptSize({ ...node, modifiedAtMs: ctx.nowMs }, node));
+  placeFile(files, path, withCachedSize({ ...node, modifiedAtMs: ctx.nowMs }, node));
 }
 
 /** The number of bytes of `part` that fit into an existing file. Overwriting needs no extra space, except in holes. */
-function fittingBytes(old: FileNode, at: number, part: string, roomBytes: number): number {
+function fittingBytes(old: FileNode, at: number, part: string, availableBytes: number): number {
   const all = byteLength(part);
-  if (!old.isSparse) return all - Math.max(0, at + all - Math.max(at, fileBytes(old))) + roomBytes;
+  if (!old.isSparse) return all - Math.max(0, at + all - Math.max(at, fileBytes(old))) + availableBytes;
   const fits = (bytes: number) => {
     const content = overwriteContent(old.content, at, sliceContent(part, 0, bytes));
-    return allocatedBytes({ ...old, content }) - allocatedBytes(old) <= roomBytes;
+    return allocatedBytes({ ...old, content }) - allocatedBytes(old) <= availableBytes;
   };
   if (fits(all)) return all;
   let [low, high] = [0, all];
@@ -126,19 +127,19 @@ function fittingBytes(old: FileNode, at: number, part: string, roomBytes: number
 export const localFileSystem: FileSystem<OsContext> = {
   stat(ctx, host, path, followLink) {
     const files = filesOf(ctx, host);
-    const place = resolve(files, path, followLink);
-    if (!place.ok) return place;
-    const node = files[place.value];
+    const resolved = resolve(files, path, followLink);
+    if (!resolved.ok) return resolved;
+    const node = files[resolved.value];
     if (!node) return fail('ENOENT');
     const sizeBytes = node.kind === 'directory' ? DIRECTORY_BYTES : fileBytes(node);
-    const links = linkCount(files, place.value, node);
+    const links = linkCount(files, resolved.value, node);
     const blocks = node.kind === 'file' ? { blocks: allocatedBytes(node) / 512 } : {};
     return done<FileStat>({
       ...node,
-      path: place.value,
+      path: resolved.value,
       sizeBytes,
       ...blocks,
-      inode: inodeOf(place.value),
+      inode: inodeOf(resolved.value),
       links,
     });
   },
@@ -157,65 +158,65 @@ export const localFileSystem: FileSystem<OsContext> = {
   },
 
   write(ctx, host, path, text, append) {
-    const place = openedPlace(ctx, host, path);
-    if (!place.ok) return place;
+    const resolved = resolveForWriting(ctx, host, path);
+    if (!resolved.ok) return resolved;
     const files = filesOf(ctx, host);
-    const { value: real } = place;
+    const { value: real } = resolved;
     const old = files[real];
-    const room = roomIn(ctx, host) + (append || !old ? 0 : allocatedBytes(old));
-    const fits = byteLength(text) <= room ? text : sliceContent(text, 0, room);
+    const writableBytes = freeBytesOn(ctx, host) + (append || !old ? 0 : allocatedBytes(old));
+    const fits = byteLength(text) <= writableBytes ? text : sliceContent(text, 0, writableBytes);
     if (append && old) replaceNode(ctx, files, real, appendedTo(old, fits));
     else put(ctx, host, real, { ...ownersOf(old), kind: 'file', content: joinContent(fits) });
     return fits === text ? done(undefined) : fail('ENOSPC');
   },
 
   writeAt(ctx, host, path, at, part) {
-    const place = openedPlace(ctx, host, path);
-    if (!place.ok) return place;
+    const resolved = resolveForWriting(ctx, host, path);
+    if (!resolved.ok) return resolved;
     const files = filesOf(ctx, host);
-    const old = files[place.value];
+    const old = files[resolved.value];
     if (!old) return fail('ENOENT');
-    const room = fittingBytes(old, at, part, roomIn(ctx, host));
-    if (room <= 0 && part !== '') return fail('ENOSPC');
-    const fits = byteLength(part) <= room ? part : sliceContent(part, 0, room);
+    const writableBytes = fittingBytes(old, at, part, freeBytesOn(ctx, host));
+    if (writableBytes <= 0 && part !== '') return fail('ENOSPC');
+    const fits = byteLength(part) <= writableBytes ? part : sliceContent(part, 0, writableBytes);
     const gap = at > fileBytes(old) ? { isSparse: true as const } : {};
     const content = overwriteContent(old.content, at, fits);
-    replaceNode(ctx, files, place.value, { ...old, ...gap, content });
+    replaceNode(ctx, files, resolved.value, { ...old, ...gap, content });
     return done(byteLength(fits));
   },
 
   resize(ctx, host, path, sizeBytes) {
     const opened = localFileSystem.write(ctx, host, path, '', true);
     if (!opened.ok) return opened;
-    const place = openedPlace(ctx, host, path);
-    const old = place.ok ? filesOf(ctx, host)[place.value] : undefined;
-    if (!place.ok || !old) return fail('ENOENT');
+    const resolved = resolveForWriting(ctx, host, path);
+    const old = resolved.ok ? filesOf(ctx, host)[resolved.value] : undefined;
+    if (!resolved.ok || !old) return fail('ENOENT');
     const hole = sizeBytes > fileBytes(old) ? { isSparse: true as const } : {};
     const content = resizeContent(old.content, sizeBytes);
-    replaceNode(ctx, filesOf(ctx, host), place.value, { ...old, ...hole, content });
+    replaceNode(ctx, filesOf(ctx, host), resolved.value, { ...old, ...hole, content });
     return done(undefined);
   },
 
   makeDirectory(ctx, host, path) {
     const files = filesOf(ctx, host);
-    const place = resolve(files, path, false);
-    if (!place.ok) return place;
-    if (files[place.value]) return fail('EEXIST');
-    if (files[parentOf(place.value)]?.kind !== 'directory') return fail('ENOENT');
-    put(ctx, host, place.value, { kind: 'directory', content: '', mode: 0o755, ...ROOT_OWNED });
+    const resolved = resolve(files, path, false);
+    if (!resolved.ok) return resolved;
+    if (files[resolved.value]) return fail('EEXIST');
+    if (files[parentOf(resolved.value)]?.kind !== 'directory') return fail('ENOENT');
+    put(ctx, host, resolved.value, { kind: 'directory', content: '', mode: 0o755, ...ROOT_OWNED });
     return done(undefined);
   },
 
   remove(ctx, host, path) {
     const files = filesOf(ctx, host);
-    const place = resolve(files, path, false);
-    if (!place.ok) return place;
-    const node = files[place.value];
+    const resolved = resolve(files, path, false);
+    if (!resolved.ok) return resolved;
+    const node = files[resolved.value];
     if (!node) return fail('ENOENT');
-    if (place.value === '/') return fail('EBUSY');
-    if (node.kind === 'directory' && namesIn(files, place.value).length > 0) return fail('ENOTEMPTY');
-    dropFile(files, place.value);
-    touchParent(ctx, files, place.value);
+    if (resolved.value === '/') return fail('EBUSY');
+    if (node.kind === 'directory' && namesIn(files, resolved.value).length > 0) return fail('ENOTEMPTY');
+    dropFile(files, resolved.value);
+    touchParent(ctx, files, resolved.value);
     return done(undefined);
   },
 
@@ -242,31 +243,31 @@ export const localFileSystem: FileSystem<OsContext> = {
 
   setTimes(ctx, host, path) {
     const files = filesOf(ctx, host);
-    const place = resolve(files, path, true);
-    if (!place.ok) return place;
-    const node = files[place.value];
+    const resolved = resolve(files, path, true);
+    if (!resolved.ok) return resolved;
+    const node = files[resolved.value];
     if (!node) return fail('ENOENT');
-    replaceNode(ctx, files, place.value, node);
+    replaceNode(ctx, files, resolved.value, node);
     return done(undefined);
   },
 
   chmod(ctx, host, path, mode) {
     const files = filesOf(ctx, host);
-    const place = resolve(files, path, true);
-    if (!place.ok) return place;
-    const node = files[place.value];
+    const resolved = resolve(files, path, true);
+    if (!resolved.ok) return resolved;
+    const node = files[resolved.value];
     if (!node) return fail('ENOENT');
-    placeFile(files, place.value, keptSize({ ...node, mode }, node));
+    placeFile(files, resolved.value, withCachedSize({ ...node, mode }, node));
     return done(undefined);
   },
 
   symlink(ctx, host, target, path) {
     const files = filesOf(ctx, host);
-    const place = resolve(files, path, false);
-    if (!place.ok) return place;
-    if (files[place.value]) return fail('EEXIST');
-    if (files[parentOf(place.value)]?.kind !== 'directory') return fail('ENOENT');
-    put(ctx, host, place.value, { kind: 'symlink', content: target, mode: 0o777, ...ROOT_OWNED });
+    const resolved = resolve(files, path, false);
+    if (!resolved.ok) return resolved;
+    if (files[resolved.value]) return fail('EEXIST');
+    if (files[parentOf(resolved.value)]?.kind !== 'directory') return fail('ENOENT');
+    put(ctx, host, resolved.value, { kind: 'symlink', content: target, mode: 0o777, ...ROOT_OWNED });
     return done(undefined);
   },
 };

@@ -30,7 +30,7 @@ export function appendedTo(node: FileNode, text: string): FileNode {
 }
 
 /** Copies the cached size of `same`, a node of equal length, to `node`. */
-export function keptSize(node: FileNode, same: FileNode): FileNode {
+export function withCachedSize(node: FileNode, same: FileNode): FileNode {
   const known = sizes.get(same);
   if (known !== undefined) sizes.set(node, known);
   return node;
@@ -81,8 +81,8 @@ export function dropFile(files: Record<string, FileNode>, path: string): void {
 /** The free bytes on the file system that holds these files. */
 export function freeBytes(world: OsWorld, host: string, files: Files): number {
   const disk = world.hardware.hosts[host]?.systemDisk;
-  const roomBytes = world.os[host]?.roomBytes ?? (disk ? ext4Bytes(rootBytes(disk)) - SYSTEM_BYTES : 0);
-  return Math.max(0, roomBytes - filesBytes(files));
+  const capacityBytes = world.os[host]?.roomBytes ?? (disk ? ext4Bytes(rootBytes(disk)) - SYSTEM_BYTES : 0);
+  return Math.max(0, capacityBytes - filesBytes(files));
 }
 
 /** The used and free bytes of the root file system. Files on other mounted disks do not count. */

@@ -45,14 +45,14 @@ export function utf8Bytes(text: string): Uint8Array {
 }
 
 /** The length of the sequence that starts with this byte; 0 if it is not a valid lead byte. */
-function announcedLength(first: number): number {
+function sequenceLength(first: number): number {
   if (first < 0x80) return 1;
   if (first < 0xc2) return 0;
   return first < 0xe0 ? 2 : first < 0xf0 ? 3 : first < 0xf5 ? 4 : 0;
 }
 
 /** By sequence length: the smallest valid code point, and the mask for the lead byte's payload bits. */
-const LEAST = [0, 0, 0x80, 0x800, 0x10000] as const;
+const MIN_CODE_POINT = [0, 0, 0x80, 0x800, 0x10000] as const;
 const FIRST_BITS = [0, 0x7f, 0x1f, 0x0f, 0x07] as const;
 
 /** Decodes the character at an offset; undefined if the bytes are invalid. */
@@ -61,7 +61,7 @@ function charAt(
   at: number,
 ): { readonly char: string; readonly length: number } | undefined {
   const first = bytes[at] ?? 0;
-  const length = announcedLength(first);
+  const length = sequenceLength(first);
   if (length === 0 || at + length > bytes.length) return undefined;
   let code = first & (FIRST_BITS[length] ?? 0);
   for (let i = 1; i < length; i++) {
@@ -69,7 +69,8 @@ function charAt(
     if ((byte & 0xc0) !== 0x80) return undefined;
     code = (code << 6) | (byte & 0x3f);
   }
-  const isChar = code >= (LEAST[length] ?? 0) && code <= 0x10ffff && (code < 0xd800 || code >= 0xe000);
+  const isChar =
+    code >= (MIN_CODE_POINT[length] ?? 0) && code <= 0x10ffff && (code < 0xd800 || code >= 0xe000);
   return isChar ? { char: String.fromCodePoint(code), length } : undefined;
 }
 

@@ -14,7 +14,7 @@ const SINES = Uint32Array.of(
 );
 
 /** The rotation amounts. Each round cycles through its four. */
-const TURNS = [
+const ROTATIONS = [
   [7, 12, 17, 22],
   [5, 9, 14, 20],
   [4, 11, 16, 23],
@@ -40,7 +40,7 @@ function digestBlock(state: Uint32Array, view: DataView, offset: number): void {
     const round = Math.floor(step / 16);
     const [value, word] = mixed(round, step, b, c, d);
     const sum = (a + value + (SINES[step] ?? 0) + view.getUint32(offset + 4 * word, true)) | 0;
-    [a, d, c, b] = [d, c, b, (b + rotated(sum, TURNS[round]?.[step % 4] ?? 0)) | 0];
+    [a, d, c, b] = [d, c, b, (b + rotated(sum, ROTATIONS[round]?.[step % 4] ?? 0)) | 0];
   }
   for (const [at, value] of [a, b, c, d].entries()) state[at] = (state[at] ?? 0) + value;
 }

@@ -16,7 +16,7 @@ function is<K extends EventType>(event: SimEvent, type: K): event is SimEvent<K>
 }
 
 /** The conditions on a host that determine whether its cards have a link. */
-interface Obstacles {
+interface LinkConditions {
   isNetworkStarted: boolean;
   readonly unplugged: Set<string>;
   readonly disabled: Set<string>;
@@ -28,7 +28,7 @@ function mark(names: Set<string>, name: string, isMember: boolean): void {
 }
 
 /** Applies an event of the host; false if it cannot affect a link. */
-function applyEvent(state: Obstacles, event: SimEvent): boolean {
+function applyEvent(state: LinkConditions, event: SimEvent): boolean {
   if (is(event, 'hardware.cable')) mark(state.unplugged, event.data.nic, event.data.cable === 'unplugged');
   else if (is(event, 'hardware.nic')) mark(state.disabled, event.data.nic, !event.data.isUp);
   else if (is(event, 'os.booted') || (is(event, 'os.unit-ready') && event.data.unit === 'networking'))
@@ -39,7 +39,7 @@ function applyEvent(state: Obstacles, event: SimEvent): boolean {
 
 /** The changes that the host's kernel saw, oldest first. A host without power sees none. */
 export function linkChanges({ events, hardware }: OsWorld, host: string): readonly LinkChange[] {
-  const state: Obstacles = { isNetworkStarted: false, unplugged: new Set(), disabled: new Set() };
+  const state: LinkConditions = { isNetworkStarted: false, unplugged: new Set(), disabled: new Set() };
   const switchesOff = new Set<string>();
   const linked = new Set<string>();
   const changes: LinkChange[] = [];

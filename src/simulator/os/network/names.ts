@@ -2,11 +2,11 @@
 
 import { isOnLink, parseIpv4 } from '../../hardware/ipv4.ts';
 import { findAddress, hasCarrier } from '../../hardware/reachability.ts';
-import { remembering } from '../../kernel/remembering.ts';
+import { memoize } from '../../kernel/remembering.ts';
 import { configLines, localText } from '../files/config-files.ts';
 import type { OsWorld } from '../types.ts';
 
-const parseHosts = remembering((text) =>
+const parseHosts = memoize((text) =>
   configLines(text).flatMap(({ key: address, values: names }) =>
     parseIpv4(address) === undefined ? [] : [{ address, names }],
   ),

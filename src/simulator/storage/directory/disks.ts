@@ -1,12 +1,17 @@
 /** Guest disks as raw files on a directory storage (`DirPlugin`), without snapshots or linked clones. */
 
 import type { Context } from '../../kernel/types.ts';
-import { catchUpImage, installedOn, lastNoteIn, replaceContent } from '../../os/disks/guest-image.ts';
+import {
+  catchUpImage,
+  lastHeartbeatMsIn,
+  replaceContent,
+  withOsInstalled,
+} from '../../os/disks/guest-image.ts';
 import { byteLength } from '../../os/files/content.ts';
 import { localFileSystem } from '../../os/files/filesystem.ts';
 import { parentOf } from '../../os/files/paths.ts';
 import { putFile } from '../../os/files/put-file.ts';
-import { newWriter } from '../../os/steady-writer.ts';
+import { newWorkload } from '../../os/steady-writer.ts';
 import type { OsWorld } from '../../os/types.ts';
 import { mountAt } from '../../zfs/dataset/mounts.ts';
 import type { DiskPlugin } from '../plugin.ts';
@@ -24,7 +29,7 @@ export function stopWriting(ctx: Context<OsWorld>, host: string, path: string): 
 }
 
 /** Stops the guest writes of a host that has gone down. Synced data is kept. */
-export function loseFileWriters(ctx: Context<OsWorld>, host: string): void {
+export function stopFileWritesOfHost(ctx: Context<OsWorld>, host: string): void {
   for (const path of Object.keys(ctx.world.os[host]?.guestImages ?? {})) stopWriting(ctx, host, path);
 }
 
@@ -102,7 +107,7 @@ export const directoryDisks: DiskPlugin = {
     ok: false,
     refusal: { rule: 'storage.type-not-simulated', what: 'linked clones', storage, type: 'dir' },
   }),
-  keepsNewer: false,
+  rollsBackToLatestOnly: false,
   snapshots: () => [],
   takeSnapshot: withoutSnapshots,
   deleteSnapshot: withoutSnapshots,
@@ -115,10 +120,10 @@ export const directoryDisks: DiskPlugin = {
   startWriting(ctx, host, { path }, writer) {
     const os = ctx.world.os[host];
     if (!os) return;
-    replaceContent(ctx, host, path, installedOn(contentOf(ctx.world, host, path) ?? '', writer));
-    os.guestImages = { ...os.guestImages, [path]: newWriter(writer, ctx.nowMs) };
+    replaceContent(ctx, host, path, withOsInstalled(contentOf(ctx.world, host, path) ?? '', writer));
+    os.guestImages = { ...os.guestImages, [path]: newWorkload(writer, ctx.nowMs) };
   },
   stopWriting: (ctx, host, { path }) => stopWriting(ctx, host, path),
   catchUp: (ctx, host, { path }) => catchUpImage(ctx, host, path),
-  lastNoteMs: (world, host, { path }) => lastNoteIn(world, contentOf(world, host, path) ?? ''),
+  lastHeartbeatMs: (world, host, { path }) => lastHeartbeatMsIn(world, contentOf(world, host, path) ?? ''),
 };

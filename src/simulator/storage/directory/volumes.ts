@@ -58,7 +58,7 @@ const LISTED: readonly Content[] = ['iso', 'vztmpl', 'snippets', 'import'];
 const NO = ['0', 'no', 'off', 'false'];
 
 /** Whether activation creates the base directory or its subdirectories. The older option `mkdir` sets both. */
-export function creates({ properties }: Storage, what: 'base-path' | 'subdirs'): boolean {
+export function createsDirectories({ properties }: Storage, what: 'base-path' | 'subdirs'): boolean {
   return !NO.includes(properties[`create-${what}`] ?? properties.mkdir ?? '1');
 }
 
@@ -73,7 +73,7 @@ function requiredMount(storage: Storage): string | undefined {
 const IMAGE = /^(\d+)\/(?:vm|base)-\d+-[^/]+\.raw$/;
 
 /** The content type of a guest's disks. The file name does not reveal it, so it follows from the guest's type. */
-export function contentOf(world: StorageWorld, host: string, vmid: string): Content {
+export function diskContentType(world: StorageWorld, host: string, vmid: string): Content {
   const database = runningPmxcfs(world, host)?.pmxcfs.database;
   const guest = database && guestsOf(database).find((other) => other.vmid === vmid);
   return guest?.type === 'lxc' ? 'rootdir' : 'images';
@@ -84,7 +84,7 @@ export function images(world: StorageWorld, host: string, storage: Storage): rea
   return filesOf(world, host, storage, 'images').flatMap(({ name, ...file }): Volume[] => {
     const vmid = IMAGE.exec(name)?.[1];
     if (vmid === undefined) return [];
-    const content = contentOf(world, host, vmid);
+    const content = diskContentType(world, host, vmid);
     return [{ id: `${id}:${name}`, storage: id, format: 'raw', content, vmid, ...file }];
   });
 }
@@ -121,7 +121,7 @@ export const directory: StoragePlugin = {
     const mount = requiredMount(storage);
     if (mount !== undefined && !isMountPoint(world, host, normalise(mount)))
       return refuse(`directory is expected to be a mount point but is not mounted: '${mount}'`);
-    const isReachable = hasPath(world, host, path) || creates(storage, 'base-path');
+    const isReachable = hasPath(world, host, path) || createsDirectories(storage, 'base-path');
     return isReachable ? undefined : refuse(`directory '${path}' does not exist or is unreachable`);
   },
   space: (world, host, storage) => spaceAt(world, host, basePath(storage)),

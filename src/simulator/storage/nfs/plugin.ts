@@ -2,7 +2,7 @@
 
 import { storagesOf } from '../config.ts';
 import { directoryDisks, stopWriting } from '../directory/disks.ts';
-import { basePath, contentOf, directory, images } from '../directory/volumes.ts';
+import { basePath, directory, diskContentType, images } from '../directory/volumes.ts';
 import type { DiskPlugin, StorageContext, StoragePlugin } from '../plugin.ts';
 import type { Storage, StorageWorld, Volume } from '../types.ts';
 import { exportsAt, serverAt } from './server.ts';
@@ -33,7 +33,7 @@ function remote<Where extends StorageContext | StorageWorld, Rest extends unknow
 }
 
 /** Stops the NFS writes of a node that has gone down. The data written so far stays on the server. */
-export function loseNfsWriters(ctx: StorageContext, host: string): void {
+export function stopNfsWritesOfHost(ctx: StorageContext, host: string): void {
   for (const [server, { guestImages = {} }] of Object.entries(ctx.world.os)) {
     for (const [path, { client }] of Object.entries(guestImages))
       if (client === host) stopWriting(ctx, server, path);
@@ -54,7 +54,7 @@ const disks: DiskPlugin = {
   content: remote(directoryDisks.content),
   write: remote(directoryDisks.write),
   catchUp: remote(directoryDisks.catchUp),
-  lastNoteMs: remote(directoryDisks.lastNoteMs),
+  lastHeartbeatMs: remote(directoryDisks.lastHeartbeatMs),
   startWriting(ctx, host, volume, writer) {
     const [server, file] = fileOnServer(ctx.world, host, volume);
     directoryDisks.startWriting(ctx, server, file, writer);
@@ -84,7 +84,7 @@ export const nfs: StoragePlugin = {
     const [server, exported] = onServer(world, host, storage);
     return images(world, server, exported).map((volume) => ({
       ...volume,
-      content: contentOf(world, host, volume.vmid ?? ''),
+      content: diskContentType(world, host, volume.vmid ?? ''),
       path: basePath(storage) + volume.path.slice(basePath(exported).length),
     }));
   },

@@ -1,14 +1,19 @@
 /** The RBD plugin's operations on snapshots and image content. */
-import { caughtUp, lastImageNoteMs, startImageWrites, stopImageWrites } from '../../ceph/image-writes.ts';
+import {
+  lastImageHeartbeatMs,
+  startImageWrites,
+  stopImageWrites,
+  withWritesApplied,
+} from '../../ceph/image-writes.ts';
 import { putImage } from '../../ceph/images.ts';
 import { overwriteContent } from '../../os/files/content.ts';
 import type { DiskPlugin } from '../plugin.ts';
-import { rbdError, rbdPlaceOf, withImage } from './place.ts';
+import { imageLocationOf, rbdError, withImage } from './place.ts';
 
 export const rbdContent = {
-  keepsNewer: false,
+  rollsBackToLatestOnly: false,
   snapshots(world, host, volume) {
-    const snapshots = rbdPlaceOf(world, host, volume)?.image.snapshots ?? [];
+    const snapshots = imageLocationOf(world, host, volume)?.image.snapshots ?? [];
     return snapshots.map(({ name, createdAtMs }) => ({ name, createdAtMs, guid: `${volume.image}@${name}` }));
   },
   takeSnapshot: (ctx, host, volume, name) =>
@@ -18,7 +23,7 @@ export const rbdContent = {
           `rbd snapshot '${image.name}' error: rbd: failed to create snapshot: (17) File exists`,
         );
       }
-      const now = caughtUp(ctx.world, image);
+      const now = withWritesApplied(ctx.world, image);
       const snapshot = { name, createdAtMs: ctx.nowMs, content: now.content };
       putImage(cluster, { ...now, snapshots: [...now.snapshots, snapshot] });
       return { ok: true, value: volume.id };
@@ -41,32 +46,32 @@ export const rbdContent = {
       return { ok: true, value: volume.id };
     }),
   content(world, host, volume, snapshot) {
-    const image = rbdPlaceOf(world, host, volume)?.image;
+    const image = imageLocationOf(world, host, volume)?.image;
     return snapshot === undefined
       ? image?.content
       : image?.snapshots.find(({ name }) => name === snapshot)?.content;
   },
   write(ctx, host, volume, at, part) {
-    const place = rbdPlaceOf(ctx.world, host, volume);
-    if (!place) return false;
-    const { cluster, image } = place;
+    const location = imageLocationOf(ctx.world, host, volume);
+    if (!location) return false;
+    const { cluster, image } = location;
     putImage(cluster, { ...image, content: overwriteContent(image.content, at, part) });
     return true;
   },
   startWriting(ctx, host, volume, writer) {
-    const place = rbdPlaceOf(ctx.world, host, volume);
-    if (place) startImageWrites(ctx, place.cluster, place.image, { ...writer, host });
+    const location = imageLocationOf(ctx.world, host, volume);
+    if (location) startImageWrites(ctx, location.cluster, location.image, { ...writer, host });
   },
   stopWriting(ctx, host, volume) {
-    const place = rbdPlaceOf(ctx.world, host, volume);
-    if (place?.image.writer?.host === host) stopImageWrites(ctx, place.cluster, place.image);
+    const location = imageLocationOf(ctx.world, host, volume);
+    if (location?.image.writer?.host === host) stopImageWrites(ctx, location.cluster, location.image);
   },
   catchUp(ctx, host, volume) {
-    const place = rbdPlaceOf(ctx.world, host, volume);
-    if (place) putImage(place.cluster, caughtUp(ctx.world, place.image));
+    const location = imageLocationOf(ctx.world, host, volume);
+    if (location) putImage(location.cluster, withWritesApplied(ctx.world, location.image));
   },
-  lastNoteMs(world, host, volume) {
-    const place = rbdPlaceOf(world, host, volume);
-    return place && lastImageNoteMs(world, place.image);
+  lastHeartbeatMs(world, host, volume) {
+    const location = imageLocationOf(world, host, volume);
+    return location && lastImageHeartbeatMs(world, location.image);
   },
 } satisfies Partial<DiskPlugin>;

@@ -3,17 +3,17 @@ import { cephClusterOf } from '../../ceph/config.ts';
 import type { CephCluster, RbdImage } from '../../ceph/types.ts';
 import type { StorageResult, StorageWorld, Volume } from '../types.ts';
 
-export interface RbdPlace {
+export interface ImageLocation {
   readonly cluster: CephCluster;
   readonly image: RbdImage;
 }
 
 /** The image of a volume, and its cluster; undefined where it is gone. */
-export function rbdPlaceOf(
+export function imageLocationOf(
   world: StorageWorld,
   host: string,
   { image: key = '' }: Volume,
-): RbdPlace | undefined {
+): ImageLocation | undefined {
   const cluster = cephClusterOf(world, host);
   const image = cluster?.images[key];
   return cluster && image && { cluster, image };
@@ -29,8 +29,8 @@ export function withImage<T>(
   world: StorageWorld,
   host: string,
   volume: Volume,
-  act: (place: RbdPlace) => StorageResult<T>,
+  act: (location: ImageLocation) => StorageResult<T>,
 ): StorageResult<T> {
-  const place = rbdPlaceOf(world, host, volume);
-  return place ? act(place) : { ok: false, refusal: { rule: 'volume.missing', volume: volume.id } };
+  const location = imageLocationOf(world, host, volume);
+  return location ? act(location) : { ok: false, refusal: { rule: 'volume.missing', volume: volume.id } };
 }

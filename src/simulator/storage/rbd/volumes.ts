@@ -31,13 +31,17 @@ function isOfContainer(world: StorageWorld, host: string, vmid: string): boolean
   return guests.find((guest) => guest.vmid === vmid)?.type === 'lxc';
 }
 
-interface Place {
+interface StorageLocation {
   readonly host: string;
   readonly storage: Storage;
   readonly cluster: CephCluster;
 }
 
-function volumeOf(world: StorageWorld, { host, storage, cluster }: Place, image: RbdImage): Volume[] {
+function volumeOf(
+  world: StorageWorld,
+  { host, storage, cluster }: StorageLocation,
+  image: RbdImage,
+): Volume[] {
   const { name, parent = '', content } = image;
   const [, vmid] = GUEST_IMAGE.exec(name) ?? [];
   if (vmid === undefined) return [];
@@ -75,8 +79,8 @@ export const rbdVolumes: Omit<StoragePlugin, 'disks'> = {
   volumes(world, host, storage) {
     const cluster = cephClusterOf(world, host);
     if (!cluster) return [];
-    const place = { host, storage, cluster };
-    return imagesOf(cluster, rbdPool(storage)).flatMap((image) => volumeOf(world, place, image));
+    const location = { host, storage, cluster };
+    return imagesOf(cluster, rbdPool(storage)).flatMap((image) => volumeOf(world, location, image));
   },
   isStalled(world, host, storage) {
     const cluster = cephClusterOf(world, host);

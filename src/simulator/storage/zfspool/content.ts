@@ -2,56 +2,56 @@
 import { destroySnapshots } from '../../zfs/dataset/destroy.ts';
 import { rollBack, takeSnapshots } from '../../zfs/dataset/snapshot.ts';
 import { volumeAt, writeVolume } from '../../zfs/dataset/volume-device.ts';
-import { catchUp, lastNoteMs, startWriting, stopWriting } from '../../zfs/steady-writes.ts';
+import { catchUpWorkloads, lastHeartbeatMs, startWriting, stopWriting } from '../../zfs/steady-writes.ts';
 import { refusalText } from '../../zfs/texts/dataset-refusal.ts';
 import type { DiskPlugin } from '../plugin.ts';
-import { missing, zfsError, zfsPlaceOf } from './place.ts';
+import { missingVolumeError, volumeDatasetOf, zfsError } from './place.ts';
 
 const snapshots: DiskPlugin['snapshots'] = (world, host, volume) => {
-  const place = zfsPlaceOf(world, host, volume);
-  return place ? (place.pool.content.datasets[place.dataset]?.snapshots ?? []) : [];
+  const location = volumeDatasetOf(world, host, volume);
+  return location ? (location.pool.content.datasets[location.dataset]?.snapshots ?? []) : [];
 };
 
 const takeSnapshot: DiskPlugin['takeSnapshot'] = (ctx, host, volume, name) => {
-  catchUp(ctx, host);
-  const place = zfsPlaceOf(ctx.world, host, volume);
-  if (!place) return missing(volume);
-  const full = `${place.dataset}@${name}`;
-  const taken = takeSnapshots(ctx, host, place.pool, [full]);
+  catchUpWorkloads(ctx, host);
+  const location = volumeDatasetOf(ctx.world, host, volume);
+  if (!location) return missingVolumeError(volume);
+  const full = `${location.dataset}@${name}`;
+  const taken = takeSnapshots(ctx, host, location.pool, [full]);
   return taken.ok
     ? { ok: true, value: volume.id }
     : zfsError(`cannot create snapshot '${full}': ${refusalText(taken.refusal)}`);
 };
 
 const deleteSnapshot: DiskPlugin['deleteSnapshot'] = (ctx, host, volume, name) => {
-  const place = zfsPlaceOf(ctx.world, host, volume);
-  if (!place) return missing(volume);
-  const full = `${place.dataset}@${name}`;
+  const location = volumeDatasetOf(ctx.world, host, volume);
+  if (!location) return missingVolumeError(volume);
+  const full = `${location.dataset}@${name}`;
   if (!snapshots(ctx.world, host, volume).some((snapshot) => snapshot.name === name))
     return zfsError('could not find any snapshots to destroy; check snapshot names.');
   const how = { isDeferred: false, withClones: false };
-  const gone = destroySnapshots(ctx, host, place.pool, [full], how);
+  const gone = destroySnapshots(ctx, host, location.pool, [full], how);
   return gone.ok
     ? { ok: true, value: volume.id }
     : zfsError(`cannot destroy snapshot ${full}: ${refusalText(gone.refusal)}`);
 };
 
-const goBack: DiskPlugin['rollBack'] = (ctx, host, volume, name) => {
-  const place = zfsPlaceOf(ctx.world, host, volume);
-  if (!place) return missing(volume);
-  const full = `${place.dataset}@${name}`;
-  const back = rollBack(ctx, host, place.pool, full, false);
+const rollBackToSnapshot: DiskPlugin['rollBack'] = (ctx, host, volume, name) => {
+  const location = volumeDatasetOf(ctx.world, host, volume);
+  if (!location) return missingVolumeError(volume);
+  const full = `${location.dataset}@${name}`;
+  const back = rollBack(ctx, host, location.pool, full, false);
   return back.ok
     ? { ok: true, value: volume.id }
     : zfsError(`cannot rollback to '${full}': ${refusalText(back.refusal)}`);
 };
 
 export const zfsContent = {
-  keepsNewer: true,
+  rollsBackToLatestOnly: true,
   snapshots,
   takeSnapshot,
   deleteSnapshot,
-  rollBack: goBack,
+  rollBack: rollBackToSnapshot,
   content: (world, host, { path }) => volumeAt(world, host, path)?.volume.content,
   write(ctx, host, { path }, at, part) {
     const device = volumeAt(ctx.world, host, path);
@@ -63,7 +63,7 @@ export const zfsContent = {
   stopWriting(ctx, host, { dataset }) {
     if (dataset !== undefined) stopWriting(ctx, host, dataset);
   },
-  catchUp,
-  lastNoteMs: (world, host, { dataset }) =>
-    dataset === undefined ? undefined : lastNoteMs(world, host, dataset),
+  catchUp: catchUpWorkloads,
+  lastHeartbeatMs: (world, host, { dataset }) =>
+    dataset === undefined ? undefined : lastHeartbeatMs(world, host, dataset),
 } satisfies Partial<DiskPlugin>;

@@ -11,7 +11,14 @@ import { takeSnapshots } from '../../zfs/dataset/snapshot.ts';
 import { stopWriting } from '../../zfs/steady-writes.ts';
 import { refusalText } from '../../zfs/texts/dataset-refusal.ts';
 import type { DiskPlugin } from '../plugin.ts';
-import { BASE_SNAPSHOT, hasClones, missing, zfsError, zfsPlace, zfsPlaceOf } from './place.ts';
+import {
+  BASE_SNAPSHOT,
+  hasClones,
+  missingVolumeError,
+  storageDatasetOf,
+  volumeDatasetOf,
+  zfsError,
+} from './place.ts';
 
 const MIB = 2 ** 20;
 const DEFAULT_BLOCK_BYTES = 16_384;
@@ -29,11 +36,11 @@ function lastPart(name: string): string {
 
 const allocate: DiskPlugin['allocate'] = (ctx, host, storage, { name, format, sizeBytes }) => {
   const { properties } = storage;
-  const place = zfsPlace(ctx.world, host, storage);
-  if (!place) return zfsError(`cannot open '${properties.pool}': no such pool`);
-  const dataset = `${place.dataset}/${name}`;
+  const location = storageDatasetOf(ctx.world, host, storage);
+  if (!location) return zfsError(`cannot open '${properties.pool}': no such pool`);
+  const dataset = `${location.dataset}/${name}`;
   const volblocksize = String(sizeOf(properties.blocksize) ?? DEFAULT_BLOCK_BYTES);
-  const made = createDataset(ctx, host, place.pool, {
+  const made = createDataset(ctx, host, location.pool, {
     name: dataset,
     ...(format === 'raw'
       ? { volumeBytes: sizeBytes, isSparse: isSet(properties.sparse), properties: { volblocksize } }
@@ -44,10 +51,10 @@ const allocate: DiskPlugin['allocate'] = (ctx, host, storage, { name, format, si
 };
 
 const free: DiskPlugin['free'] = (ctx, host, volume) => {
-  const place = zfsPlaceOf(ctx.world, host, volume);
-  if (!place) return missing(volume);
-  const { pool, dataset } = place;
-  if (hasClones(place)) return { ok: false, refusal: { rule: 'volume.base-in-use', volume: volume.id } };
+  const location = volumeDatasetOf(ctx.world, host, volume);
+  if (!location) return missingVolumeError(volume);
+  const { pool, dataset } = location;
+  if (hasClones(location)) return { ok: false, refusal: { rule: 'volume.base-in-use', volume: volume.id } };
   stopWriting(ctx, host, dataset);
   const gone = destroyDataset(ctx, host, pool, dataset, 'children');
   if (gone.ok) return { ok: true, value: volume.id };
@@ -56,18 +63,18 @@ const free: DiskPlugin['free'] = (ctx, host, volume) => {
 };
 
 const resize: DiskPlugin['resize'] = (ctx, host, volume, sizeBytes) => {
-  const place = zfsPlaceOf(ctx.world, host, volume);
-  if (!place) return missing(volume);
+  const location = volumeDatasetOf(ctx.world, host, volume);
+  if (!location) return missingVolumeError(volume);
   const property = volume.format === 'raw' ? 'volsize' : 'refquota';
-  const set = setProperty(ctx, host, place.pool, place.dataset, property, String(sizeBytes));
+  const set = setProperty(ctx, host, location.pool, location.dataset, property, String(sizeBytes));
   if (set.ok) return { ok: true, value: volume.id };
-  return zfsError(`cannot set property for '${place.dataset}': ${refusalText(set.refusal)}`);
+  return zfsError(`cannot set property for '${location.dataset}': ${refusalText(set.refusal)}`);
 };
 
 const makeBase: DiskPlugin['makeBase'] = (ctx, host, volume) => {
-  const place = zfsPlaceOf(ctx.world, host, volume);
-  if (!place) return missing(volume);
-  const { pool, dataset } = place;
+  const location = volumeDatasetOf(ctx.world, host, volume);
+  if (!location) return missingVolumeError(volume);
+  const { pool, dataset } = location;
   const name = lastPart(dataset)
     .replace(/^vm-/, 'base-')
     .replace(/^subvol-/, 'basevol-');
@@ -80,9 +87,9 @@ const makeBase: DiskPlugin['makeBase'] = (ctx, host, volume) => {
 };
 
 const cloneBase: DiskPlugin['cloneBase'] = (ctx, host, base, name) => {
-  const place = zfsPlaceOf(ctx.world, host, base);
-  if (!place) return missing(base);
-  const { pool, dataset } = place;
+  const location = volumeDatasetOf(ctx.world, host, base);
+  if (!location) return missingVolumeError(base);
+  const { pool, dataset } = location;
   const to = dataset.slice(0, -lastPart(dataset).length) + name;
   const properties: Readonly<Record<string, string>> =
     base.format === 'subvol' ? { refquota: String(base.sizeBytes) } : {};

@@ -5,33 +5,37 @@ import type { Pool } from '../../zfs/types.ts';
 import { usableStorage } from '../config.ts';
 import type { Storage, StorageResult, StorageWorld, Volume } from '../types.ts';
 
-export interface ZfsPlace {
+export interface DatasetLocation {
   readonly pool: Pool;
   readonly dataset: string;
 }
 
 /** The pool and root dataset of a storage; undefined if they are not available on this host. */
-export function zfsPlace(world: StorageWorld, host: string, { properties }: Storage): ZfsPlace | undefined {
+export function storageDatasetOf(
+  world: StorageWorld,
+  host: string,
+  { properties }: Storage,
+): DatasetLocation | undefined {
   const dataset = properties.pool ?? '';
   const pool = poolByName(world, host, poolNameOf(dataset));
   return pool?.content.datasets[dataset] ? { pool, dataset } : undefined;
 }
 
 /** The pool and dataset of a volume; undefined if it is not on an available ZFS storage. */
-export function zfsPlaceOf(
+export function volumeDatasetOf(
   world: StorageWorld,
   host: string,
   { storage, dataset }: Volume,
-): ZfsPlace | undefined {
+): DatasetLocation | undefined {
   const usable = usableStorage(world, host, storage);
-  const place = usable.ok ? zfsPlace(world, host, usable.value) : undefined;
-  return place && dataset !== undefined ? { pool: place.pool, dataset } : undefined;
+  const location = usable.ok ? storageDatasetOf(world, host, usable.value) : undefined;
+  return location && dataset !== undefined ? { pool: location.pool, dataset } : undefined;
 }
 
 /** The snapshot of a template's volume from which linked clones are created. */
 export const BASE_SNAPSHOT = '__base__';
 
-export function hasClones({ pool, dataset }: ZfsPlace): boolean {
+export function hasClones({ pool, dataset }: DatasetLocation): boolean {
   return clonesOf(pool, `${dataset}@${BASE_SNAPSHOT}`).length > 0;
 }
 
@@ -39,6 +43,6 @@ export function zfsError<T>(message: string): StorageResult<T> {
   return { ok: false, refusal: { rule: 'storage.zfs-error', message } };
 }
 
-export function missing<T>({ id }: Volume): StorageResult<T> {
+export function missingVolumeError<T>({ id }: Volume): StorageResult<T> {
   return { ok: false, refusal: { rule: 'volume.missing', volume: id } };
 }

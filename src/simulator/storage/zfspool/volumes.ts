@@ -7,7 +7,7 @@ import { datasetSpace } from '../../zfs/space/dataset-space.ts';
 import type { Pool, ZfsWorld } from '../../zfs/types.ts';
 import type { StoragePlugin } from '../plugin.ts';
 import type { Storage, Volume } from '../types.ts';
-import { zfsPlace } from './place.ts';
+import { storageDatasetOf } from './place.ts';
 
 /** Volumes of VMs and their templates, and of containers (`ZFSPoolPlugin::parse_volname`). */
 const ZFS_VOLUME = /^(base|vm|basevol|subvol)-(\d+)-\S+$/;
@@ -64,20 +64,20 @@ export const zfsVolumes: Omit<StoragePlugin, 'disks'> = {
     };
   },
   space(world, host, storage) {
-    const place = zfsPlace(world, host, storage);
-    if (!place) return undefined;
-    const { used, available } = datasetSpace(place.pool, place.dataset);
+    const location = storageDatasetOf(world, host, storage);
+    if (!location) return undefined;
+    const { used, available } = datasetSpace(location.pool, location.dataset);
     return { usedBytes: used, availableBytes: available };
   },
   volumes(world, host, storage) {
-    const place = zfsPlace(world, host, storage);
-    if (!place) return [];
-    const prefix = `${place.dataset}/`;
-    return Object.keys(place.pool.content.datasets)
+    const location = storageDatasetOf(world, host, storage);
+    if (!location) return [];
+    const prefix = `${location.dataset}/`;
+    return Object.keys(location.pool.content.datasets)
       .filter((name) => name.startsWith(prefix) && !name.includes('/', prefix.length))
-      .flatMap((name) => zfsVolume(storage, place.pool, name) ?? []);
+      .flatMap((name) => zfsVolume(storage, location.pool, name) ?? []);
   },
-  isStalled: (world, host, storage) => zfsPlace(world, host, storage)?.pool.isSuspended === true,
+  isStalled: (world, host, storage) => storageDatasetOf(world, host, storage)?.pool.isSuspended === true,
   path({ properties }, name) {
     const [, last, kind] = /^(?:base(?:vol)?-\d+-\S+\/)?((base|basevol|vm|subvol)-\d+-\S+)$/.exec(name) ?? [];
     if (last === undefined) return undefined;

@@ -4,7 +4,7 @@ import { normaliseRanges, type Ranges, subtractRanges, uniteRanges } from '../sp
 import type { Pool } from '../types.ts';
 import { isTopLevel, leavesOf, liveTopLevels, mapLeaves } from '../vdev/tree.ts';
 import type { LeafVdev, Range } from '../vdev/types.ts';
-import { isReadable, leafRange, spreadOf } from './readable.ts';
+import { isReadable, leafRange, stripeWidthOf } from './readable.ts';
 import type { BlockRun, Dva } from './types.ts';
 
 /** Offset of the allocatable space, after two labels and the boot area. */
@@ -19,16 +19,16 @@ export function damageLeaf(leaf: LeafVdev, ranges: Ranges): LeafVdev {
   return { ...leaf, damaged: uniteRanges(leaf.damaged, normaliseRanges(ranges)) };
 }
 
-export function mendLeaf(leaf: LeafVdev, ranges: Ranges): LeafVdev {
+export function repairLeaf(leaf: LeafVdev, ranges: Ranges): LeafVdev {
   if (leaf.damaged.length === 0) return leaf;
   return { ...leaf, damaged: subtractRanges(leaf.damaged, normaliseRanges(ranges)) };
 }
 
 /** Maps blocks [from, to) of a run to a byte range on each leaf of the vdev that holds this copy. */
-function placesOnLeaves(pool: Pool, dva: Dva, blocks: Range): ReadonlyMap<string, Range> {
+function rangesOnLeaves(pool: Pool, dva: Dva, blocks: Range): ReadonlyMap<string, Range> {
   const top = liveTopLevels(pool).find(({ id }) => id === dva.vdev);
   if (!top) return new Map();
-  const range = leafRange(spreadOf(top.vdev), dva, blocks);
+  const range = leafRange(stripeWidthOf(top.vdev), dva, blocks);
   return new Map(leavesOf(top.vdev).map(({ guid }) => [guid, range]));
 }
 
@@ -37,16 +37,16 @@ export function overwriteDamage(pool: Pool, runs: Iterable<BlockRun>): void {
   const written = new Map<string, Range[]>();
   for (const { dvas, count } of runs) {
     for (const dva of dvas) {
-      for (const [guid, range] of placesOnLeaves(pool, dva, { from: 0, to: count })) {
+      for (const [guid, range] of rangesOnLeaves(pool, dva, { from: 0, to: count })) {
         written.set(guid, [...(written.get(guid) ?? []), range]);
       }
     }
   }
-  pool.topLevels = pool.topLevels.map((place) => {
-    if (!isTopLevel(place)) return place;
-    const vdev = mapLeaves(place.vdev, (leaf) =>
-      isReadable(leaf) ? mendLeaf(leaf, written.get(leaf.guid) ?? []) : leaf,
+  pool.topLevels = pool.topLevels.map((slot) => {
+    if (!isTopLevel(slot)) return slot;
+    const vdev = mapLeaves(slot.vdev, (leaf) =>
+      isReadable(leaf) ? repairLeaf(leaf, written.get(leaf.guid) ?? []) : leaf,
     );
-    return vdev === place.vdev ? place : { ...place, vdev };
+    return vdev === slot.vdev ? slot : { ...slot, vdev };
   });
 }

@@ -28,11 +28,11 @@ export function blockKey(
 
 type Keys = ReadonlyMap<string, BlockRun>;
 
-const known = new WeakMap<StoredObject, Keys>();
+const cache = new WeakMap<StoredObject, Keys>();
 
 /** An object's deduplicated blocks by key. Empty for a dirty object, whose content no longer matches its blocks. */
 function keysOf(object: StoredObject): Keys {
-  const found = known.get(object);
+  const found = cache.get(object);
   if (found) return found;
   const keys = new Map<string, BlockRun>();
   const runs = object.dirty.length > 0 ? [] : object.runs.filter(({ shared }) => shared === 'dedup');
@@ -41,7 +41,7 @@ function keysOf(object: StoredObject): Keys {
       keys.set(blockKey(object, id, run), blockOf(run, id));
     }
   }
-  known.set(object, keys);
+  cache.set(object, keys);
   return keys;
 }
 

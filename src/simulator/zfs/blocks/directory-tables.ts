@@ -15,18 +15,18 @@ const EMBEDDED_BYTES = 112;
 
 type Names = ReadonlyMap<string, readonly string[]>;
 
-const known = new WeakMap<ObjectTree['objects'], Names>();
+const cache = new WeakMap<ObjectTree['objects'], Names>();
 
 /** Entries of each directory by its path, each as `name id`. */
 export function entriesOf(objects: ObjectTree['objects']): Names {
-  const found = known.get(objects);
+  const found = cache.get(objects);
   if (found) return found;
   const names = new Map<string, string[]>();
   for (const [path, { kind }] of Object.entries(objects)) if (kind === 'directory') names.set(path, []);
   for (const [path, { id }] of Object.entries(objects)) {
     if (path !== '') names.get(parentOf(path))?.push(`${path.slice(path.lastIndexOf('/') + 1)} ${id}`);
   }
-  known.set(objects, names);
+  cache.set(objects, names);
   return names;
 }
 

@@ -15,7 +15,7 @@ const ZEROS_PER_BYTE = 255;
 const COMPRESSED_POINTER = { data: 40.5, embedded: 20, zeros: 10 } as const;
 
 /** Block pointers in a dnode. A file uses the space of two of them for its attributes. */
-export const DIRECT = { file: 1, volume: 3 } as const;
+export const DNODE_POINTERS = { file: 1, volume: 3 } as const;
 
 /** Consecutive indirect blocks of the same level and size. */
 export interface IndirectBlocks extends MetadataBlock {
@@ -26,14 +26,14 @@ export interface IndirectBlocks extends MetadataBlock {
 }
 
 /** A range [from, to) of existing data or indirect blocks that the next level points to. */
-export interface Present {
+export interface ChildBlocks {
   readonly from: number;
   readonly to: number;
   /** The kind of pointer to these blocks; `data` by default. */
   readonly pointer?: keyof typeof COMPRESSED_POINTER;
 }
 
-interface Filling {
+interface ParentContent {
   readonly pointers: number;
   readonly bytes: number;
 }
@@ -42,8 +42,8 @@ interface Filling {
  * Pointer count and compressed bytes of each parent block, by index. Consecutive full blocks share one entry with a
  * count.
  */
-function fillings(present: readonly Present[]): Map<number, Filling & { count: number }> {
-  const found = new Map<number, Filling & { count: number }>();
+function parentContents(present: readonly ChildBlocks[]): Map<number, ParentContent & { count: number }> {
+  const found = new Map<number, ParentContent & { count: number }>();
   const add = (index: number, pointers: number, bytesEach: number) => {
     const old = found.get(index) ?? { pointers: 0, bytes: 0, count: 1 };
     found.set(index, {
@@ -70,8 +70,8 @@ function fillings(present: readonly Present[]): Map<number, Filling & { count: n
   return found;
 }
 
-function levelAbove(present: readonly Present[], level: number): IndirectBlocks[] {
-  return [...fillings(present)]
+function levelAbove(present: readonly ChildBlocks[], level: number): IndirectBlocks[] {
+  return [...parentContents(present)]
     .sort(([a], [b]) => a - b)
     .map(([first, { count, pointers, bytes }]) => {
       const zeros = INDIRECT - pointers * POINTER;
@@ -82,7 +82,7 @@ function levelAbove(present: readonly Present[], level: number): IndirectBlocks[
 
 /** All indirect blocks of an object whose last block ever written has this id (`dnode_new_blkid()`). */
 export function indirectBlocks(
-  present: readonly Present[],
+  present: readonly ChildBlocks[],
   lastBlock: number,
   direct: number,
 ): readonly IndirectBlocks[] {

@@ -1,5 +1,5 @@
 /** Sizes of a dataset's metadata blocks, before and after compression. */
-import { filledUp, type Grain } from '../space/grain.ts';
+import { type AllocationUnit, roundUpToUnit } from '../space/grain.ts';
 import { KIB } from '../space/rounding.ts';
 
 export interface MetadataBlock {
@@ -9,8 +9,8 @@ export interface MetadataBlock {
 }
 
 /** On-disk size of one copy. Metadata is always compressed, and never stored larger than its logical size. */
-export function storedBytes({ logicalBytes, compressedBytes }: MetadataBlock, grain: Grain): number {
-  return Math.min(logicalBytes, filledUp(compressedBytes, grain));
+export function storedBytes({ logicalBytes, compressedBytes }: MetadataBlock, unit: AllocationUnit): number {
+  return Math.min(logicalBytes, roundUpToUnit(compressedBytes, unit));
 }
 
 function block(logicalBytes: number, compressedBytes: number): MetadataBlock {

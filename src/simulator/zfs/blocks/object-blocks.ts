@@ -1,10 +1,10 @@
 /** Plans the data blocks and indirect blocks for an object's content. */
 import { byteLength, piecesOf } from '../../os/files/content.ts';
 import { EMBEDDED_BYTES, storedBlocks } from '../dataset/content-blocks.ts';
-import type { Grain } from '../space/grain.ts';
+import type { AllocationUnit } from '../space/grain.ts';
 import { intersectRanges, normaliseRanges, type Ranges, subtractRanges } from '../space/ranges.ts';
 import type { Deduplication } from './dedup-table.ts';
-import { DIRECT, type IndirectBlocks, indirectBlocks, parentsOf } from './indirect-blocks.ts';
+import { DNODE_POINTERS, type IndirectBlocks, indirectBlocks, parentsOf } from './indirect-blocks.ts';
 import type { BlockRun, StoredObject } from './types.ts';
 
 /** Equal blocks that a transaction group has to write. */
@@ -22,7 +22,7 @@ export interface PlannedBlocks {
 export interface WriteSettings {
   readonly compression: string;
   readonly copies: number;
-  readonly grain: Grain;
+  readonly allocationUnit: AllocationUnit;
   /** Encryption rules out embedded data and compressed dnodes. */
   readonly isEncrypted: boolean;
   /** Absent when dedup is off. */
@@ -39,10 +39,10 @@ function dirtyBlockIds({ dirty, blockBytes }: Pick<StoredObject, 'dirty' | 'bloc
 /** The blocks of an object that are not on disk yet. */
 export function plannedBlocks(
   object: StoredObject,
-  { compression, grain, isEncrypted }: Omit<WriteSettings, 'copies' | 'deduplication'>,
+  { compression, allocationUnit, isEncrypted }: Omit<WriteSettings, 'copies' | 'deduplication'>,
 ): readonly PlannedBlocks[] {
   return dirtyBlockIds(object).flatMap((range) =>
-    storedBlocks(object.content, range, object.blockBytes, { compression, grain, isEncrypted }).map(
+    storedBlocks(object.content, range, object.blockBytes, { compression, allocationUnit, isEncrypted }).map(
       ({ from, to, storedBytes }) => ({
         first: from,
         count: to - from,
@@ -92,16 +92,16 @@ export function indirectAbove({
   return indirectBlocks(
     present,
     last.first + last.count - 1,
-    kind === 'volume' ? DIRECT.volume : DIRECT.file,
+    kind === 'volume' ? DNODE_POINTERS.volume : DNODE_POINTERS.file,
   );
 }
 
 /** Number of metadata ids reserved for each level of indirect blocks. */
-const LEVEL = 2 ** 40;
+const IDS_PER_LEVEL = 2 ** 40;
 
 /** The id of an indirect block among the metadata of its object. */
 export function metadataId(level: number, index: number): number {
-  return level * LEVEL + index;
+  return level * IDS_PER_LEVEL + index;
 }
 
 /** More levels than any object has. */

@@ -6,20 +6,22 @@ import type { DamagedBlock, Pool } from '../types.ts';
 import type { BlockRun, ObjectTree } from './types.ts';
 
 /** The byte range of a run's first copy. */
-function placeOf({ dvas, count }: BlockRun): Ranges {
+function firstCopyRange({ dvas, count }: BlockRun): Ranges {
   const [dva] = dvas;
   return dva ? [{ from: dva.offset, to: dva.offset + count * dva.allocatedBytes }] : [];
 }
 
 /** Returns the clones whose blocks no other run covers. A scan reads each block once, for its first owner. */
-function clonesAlone(clones: Iterable<BlockRun>, others: Iterable<BlockRun>): BlockRun[] {
+function uncoveredClones(clones: Iterable<BlockRun>, others: Iterable<BlockRun>): BlockRun[] {
   const places = Map.groupBy(others, ({ dvas }) => dvas[0]?.vdev);
-  const taken = new Map([...places].map(([vdev, runs]) => [vdev, normaliseRanges(runs.flatMap(placeOf))]));
+  const taken = new Map(
+    [...places].map(([vdev, runs]) => [vdev, normaliseRanges(runs.flatMap(firstCopyRange))]),
+  );
   return [...clones].filter((run) => {
     const vdev = run.dvas[0]?.vdev;
     const before = taken.get(vdev) ?? [];
-    taken.set(vdev, uniteRanges(before, placeOf(run)));
-    return subtractRanges(placeOf(run), before).length > 0;
+    taken.set(vdev, uniteRanges(before, firstCopyRange(run)));
+    return subtractRanges(firstCopyRange(run), before).length > 0;
   });
 }
 
@@ -35,7 +37,7 @@ export function allReachableRuns(pool: Pool): ReadonlySet<BlockRun> {
   const clones = new Set<BlockRun>();
   for (const tree of treesOf(content))
     for (const run of runsOf(tree)) (isLaterReference(run) ? clones : runs).add(run);
-  if (clones.size > 0) for (const run of clonesAlone(clones, runs)) runs.add(run);
+  if (clones.size > 0) for (const run of uncoveredClones(clones, runs)) runs.add(run);
   return runs;
 }
 
@@ -65,7 +67,7 @@ function blocksOf(lost: LostBlocks, datasetGuid: string, objectId: number): Dama
 }
 
 /** Converts lost blocks to error log entries and counts them. */
-export function runOwners(
+export function toErrorLogEntries(
   pool: Pool,
   lost: readonly LostBlocks[],
 ): { readonly blocks: readonly DamagedBlock[]; readonly count: number } {

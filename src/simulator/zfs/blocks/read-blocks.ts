@@ -6,24 +6,24 @@
 import { type BadBlock, postChecksumErrors, postDataError } from '../error-events.ts';
 import { logErrors } from '../error-log.ts';
 import type { ZfsContext } from '../pool-state.ts';
-import { asRead, countRefused, refusesAny } from '../refused-requests.ts';
+import { hasFailingDevice, readablePool, recordFailedRequests } from '../refused-requests.ts';
 import { intersectRanges, normaliseRanges, type Ranges, subtractRanges } from '../space/ranges.ts';
 import type { Pool } from '../types.ts';
 import { changeLeaves, leavesOf, liveTopLevels, poolLeaves } from '../vdev/tree.ts';
 import type { LeafVdev, Range, TopLevel } from '../vdev/types.ts';
-import { mendLeaf } from './damage.ts';
-import { runOwners } from './owners.ts';
-import { damagedBlocks, isReadable, leafRange, lostBlocks, spreadOf } from './readable.ts';
+import { repairLeaf } from './damage.ts';
+import { toErrorLogEntries } from './owners.ts';
+import { damagedBlocks, isReadable, leafRange, lostBlocks, stripeWidthOf } from './readable.ts';
 import type { BlockRun, Dva } from './types.ts';
 
-interface Hit {
+interface LeafErrors {
   readonly mended: Range[];
   readonly blocks: BadBlock[];
   errors: number;
 }
 
 /** Splits `count` blocks into `among` equal slices and returns `turns` of them from slice `number`, wrapping around. */
-function turnOf(count: number, number: number, turns: number, among: number): Ranges {
+function slicesOf(count: number, number: number, turns: number, among: number): Ranges {
   const at = (turn: number) => Math.ceil((count * turn) / among);
   const end = at(number + turns);
   return normaliseRanges([
@@ -35,25 +35,30 @@ function turnOf(count: number, number: number, turns: number, among: number): Ra
 /**
  * The blocks of a run that are read from leaf `number`. Mirror members share the reads; parity is not read normally.
  */
-function askedFor({ vdev }: TopLevel, number: number, { count }: BlockRun): Ranges {
+function blocksReadFrom({ vdev }: TopLevel, number: number, { count }: BlockRun): Ranges {
   const among = leavesOf(vdev).length;
-  if (!('parity' in vdev)) return turnOf(count, number, 1, among);
-  return subtractRanges([{ from: 0, to: count }], turnOf(count, number, vdev.parity, among));
+  if (!('parity' in vdev)) return slicesOf(count, number, 1, among);
+  return subtractRanges([{ from: 0, to: count }], slicesOf(count, number, vdev.parity, among));
 }
 
 /** The leaves on which the read finds repairable corruption, with the affected blocks. */
-function metOn(top: TopLevel, run: BlockRun, dva: Dva, lost: Ranges): (readonly [LeafVdev, Ranges])[] {
-  const spread = spreadOf(top.vdev);
+function corruptLeaves(
+  top: TopLevel,
+  run: BlockRun,
+  dva: Dva,
+  lost: Ranges,
+): (readonly [LeafVdev, Ranges])[] {
+  const spread = stripeWidthOf(top.vdev);
   return leavesOf(top.vdev).flatMap((leaf, number): [LeafVdev, Ranges][] => {
     if (!isReadable(leaf) || leaf.damaged.length === 0) return [];
     const wrong = subtractRanges(damagedBlocks(leaf, spread, run, dva), lost);
-    const bad = intersectRanges(wrong, askedFor(top, number, run));
+    const bad = intersectRanges(wrong, blocksReadFrom(top, number, run));
     return bad.length > 0 ? [[leaf, bad]] : [];
   });
 }
 
-function note(
-  hits: Map<string, Hit>,
+function recordError(
+  hits: Map<string, LeafErrors>,
   leaf: LeafVdev,
   bad: BadBlock,
   mended: readonly Range[],
@@ -81,60 +86,60 @@ export interface ReadResult {
  * reads), so at most one repaired error is counted per leaf and run.
  */
 export function readRuns(ctx: ZfsContext, host: string, pool: Pool, runs: readonly BlockRun[]): ReadResult {
-  const { hits, failed } = meet(asRead(ctx.world, host, pool), runs);
-  if (refusesAny(ctx.world, host, pool, 'read'))
-    countRefused(ctx, host, pool, runs, { type: 'read', isScrub: false });
+  const { hits, failed } = findReadErrors(readablePool(ctx.world, host, pool), runs);
+  if (hasFailingDevice(ctx.world, host, pool, 'read'))
+    recordFailedRequests(ctx, host, pool, runs, { type: 'read', isScrub: false });
   postChecksumErrors(ctx, host, pool, hits, 'read');
-  applyHits(pool, hits);
+  repairAndCount(pool, hits);
   if (!failed) return { wrongLeaves: [...hits.keys()] };
   postDataError(ctx, host, pool, failed, false);
   const { run, block } = failed;
-  logErrors(pool, runOwners(pool, [{ run, blocks: [{ from: block, to: block + 1 }] }]).blocks);
+  logErrors(pool, toErrorLogEntries(pool, [{ run, blocks: [{ from: block, to: block + 1 }] }]).blocks);
   return { failedBlock: run.first + block, wrongLeaves: [...hits.keys()] };
 }
 
-interface Met {
-  readonly hits: ReadonlyMap<string, Hit>;
+interface ReadErrors {
+  readonly hits: ReadonlyMap<string, LeafErrors>;
   /** The first block that is lost: the read ends there. */
   readonly failed?: BadBlock;
 }
 
 /** Finds the errors that reading these runs encounters, by leaf GUID. */
-function meet(pool: Pool, runs: readonly BlockRun[]): Met {
-  const hits = new Map<string, Hit>();
+function findReadErrors(pool: Pool, runs: readonly BlockRun[]): ReadErrors {
+  const hits = new Map<string, LeafErrors>();
   const tops = new Map(liveTopLevels(pool).map((top) => [top.id, top]));
   for (const run of runs) {
     const lost = lostBlocks(pool, run);
     const dva = run.dvas[0];
     const top = dva && tops.get(dva.vdev);
     if (!dva || !top) continue;
-    for (const [index, [leaf, bad]] of metOn(top, run, dva, lost).entries()) {
-      const places = bad.map((blocks) => leafRange(spreadOf(top.vdev), dva, blocks));
+    for (const [index, [leaf, bad]] of corruptLeaves(top, run, dva, lost).entries()) {
+      const places = bad.map((blocks) => leafRange(stripeWidthOf(top.vdev), dva, blocks));
       // After the first corrupt mirror member, the others are found by prefetching and not counted.
       const errors = index === 0 || 'parity' in top.vdev ? 1 : 0;
-      note(hits, leaf, { run, dva, block: bad[0]?.from ?? 0 }, places, errors);
+      recordError(hits, leaf, { run, dva, block: bad[0]?.from ?? 0 }, places, errors);
     }
     const [gone] = lost;
     if (!gone) continue;
     const failed = { run, dva, block: gone.from };
-    for (const leaf of leavesOf(top.vdev).filter(isReadable)) note(hits, leaf, failed, [], TRIES);
+    for (const leaf of leavesOf(top.vdev).filter(isReadable)) recordError(hits, leaf, failed, [], TRIES);
     return { hits, failed };
   }
   return { hits };
 }
 
-function applyHits(pool: Pool, hits: ReadonlyMap<string, Hit>): void {
+function repairAndCount(pool: Pool, hits: ReadonlyMap<string, LeafErrors>): void {
   if (hits.size === 0) return;
   changeLeaves(pool, (leaf) => {
     const hit = hits.get(leaf.guid);
     if (!hit) return leaf;
     const errors = { ...leaf.errors, checksum: leaf.errors.checksum + hit.errors };
-    return { ...mendLeaf(leaf, hit.mended), errors };
+    return { ...repairLeaf(leaf, hit.mended), errors };
   });
 }
 
 /** A mirror alternates between its members in chunks of this size (`vdev_mirror_shift`). */
-const MIRROR_STRETCH = 2 ** 21;
+const MIRROR_CHUNK_BYTES = 2 ** 21;
 
 function* metadataRuns(pool: Pool): Generator<BlockRun> {
   yield* pool.content.tables;
@@ -142,28 +147,34 @@ function* metadataRuns(pool: Pool): Generator<BlockRun> {
 }
 
 /** The leaves that serve a single read without prefetching. */
-function askedAlone(top: TopLevel, { offset }: Dva): readonly LeafVdev[] {
+function leavesForSingleRead(top: TopLevel, { offset }: Dva): readonly LeafVdev[] {
   const leaves = leavesOf(top.vdev).filter(isReadable);
-  const turn = Math.floor(offset / MIRROR_STRETCH) % Math.max(1, leaves.length);
-  return spreadOf(top.vdev) > 1 ? leaves : leaves.slice(turn, turn + 1);
+  const turn = Math.floor(offset / MIRROR_CHUNK_BYTES) % Math.max(1, leaves.length);
+  return stripeWidthOf(top.vdev) > 1 ? leaves : leaves.slice(turn, turn + 1);
 }
 
 /** Reads the pool and dataset metadata as an import does. Every corrupt block counts as an error. */
 export function readForImport(ctx: ZfsContext, host: string, pool: Pool): void {
   if (!poolLeaves(pool).some(({ damaged }) => damaged.length > 0)) return;
-  const hits = new Map<string, Hit>();
+  const hits = new Map<string, LeafErrors>();
   const tops = new Map(liveTopLevels(pool).map((top) => [top.id, top]));
   for (const run of metadataRuns(pool)) {
     const dva = run.dvas[0];
     const top = dva && tops.get(dva.vdev);
     if (!dva || !top) continue;
-    const spread = spreadOf(top.vdev);
-    for (const leaf of askedAlone(top, dva)) {
+    const spread = stripeWidthOf(top.vdev);
+    for (const leaf of leavesForSingleRead(top, dva)) {
       for (const { from, to } of subtractRanges(damagedBlocks(leaf, spread, run, dva), lostBlocks(pool, run)))
         for (let block = from; block < to; block++)
-          note(hits, leaf, { run, dva, block }, [leafRange(spread, dva, { from: block, to: block + 1 })], 1);
+          recordError(
+            hits,
+            leaf,
+            { run, dva, block },
+            [leafRange(spread, dva, { from: block, to: block + 1 })],
+            1,
+          );
     }
   }
   postChecksumErrors(ctx, host, pool, hits, 'import');
-  applyHits(pool, hits);
+  repairAndCount(pool, hits);
 }

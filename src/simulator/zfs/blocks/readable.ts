@@ -4,7 +4,7 @@ import { contains, intersectRanges, normaliseRanges, type Ranges } from '../spac
 import type { Pool } from '../types.ts';
 import { liveTopLevels } from '../vdev/tree.ts';
 import type { LeafVdev, Range, TopLevel, Vdev } from '../vdev/types.ts';
-import { type BlockRun, type Dva, writtenTxg } from './types.ts';
+import { type BlockRun, type Dva, physicalBirthTxg } from './types.ts';
 
 /** Whether the leaf accepts I/O. */
 export function isReadable({ state }: LeafVdev): boolean {
@@ -15,7 +15,7 @@ export function isReadable({ state }: LeafVdev): boolean {
  * Number of leaves that the vdev stripes over: with n leaves, vdev offset x maps to x / n on each. The exact column
  * positions of a small block do not affect whether it survives.
  */
-export function spreadOf(vdev: Vdev): number {
+export function stripeWidthOf(vdev: Vdev): number {
   if (vdev.type === 'raidz') return vdev.children.length;
   if (vdev.type === 'draid') return vdev.children.length - vdev.spares;
   return 1;
@@ -50,7 +50,7 @@ function whole({ count }: BlockRun): Ranges {
 }
 
 function missingOn(leaf: LeafVdev, spread: number, run: BlockRun, dva: Dva): Ranges {
-  if (!isReadable(leaf) || contains(leaf.missingTxgs, writtenTxg(run))) return whole(run);
+  if (!isReadable(leaf) || contains(leaf.missingTxgs, physicalBirthTxg(run))) return whole(run);
   return leaf.damaged.length === 0 ? [] : damagedBlocks(leaf, spread, run, dva);
 }
 
@@ -87,6 +87,6 @@ export function lostBlocks(pool: Pool, run: BlockRun): Ranges {
   return run.dvas.reduce<Ranges>((lost, dva) => {
     if (lost.length === 0) return lost;
     const top = topOf(pool, dva.vdev);
-    return top ? intersectRanges(lost, undeliverable(top.vdev, spreadOf(top.vdev), run, dva)) : lost;
+    return top ? intersectRanges(lost, undeliverable(top.vdev, stripeWidthOf(top.vdev), run, dva)) : lost;
   }, whole(run));
 }

@@ -70,6 +70,6 @@ export interface ObjectTree {
 }
 
 /** The transaction group in which the blocks were physically written. */
-export function writtenTxg(run: Pick<BlockRun, 'birthTxg' | 'writtenTxg'>): number {
+export function physicalBirthTxg(run: Pick<BlockRun, 'birthTxg' | 'writtenTxg'>): number {
   return run.writtenTxg ?? run.birthTxg;
 }

@@ -1,14 +1,14 @@
 /** Verifies checksums to find corrupt, repairable and lost blocks. */
 
 import type { BadBlock } from '../error-events.ts';
-import { CHECKSUMS_TOLD } from '../kernel-events.ts';
+import { CHECKSUM_EVENTS_PER_SECOND } from '../kernel-events.ts';
 import { contains, lengthOf, type Ranges, subtractRanges, uniteRanges } from '../space/ranges.ts';
 import type { Pool } from '../types.ts';
 import { isTopLevel, leavesOf, liveTopLevels, mapLeaves } from '../vdev/tree.ts';
 import type { LeafVdev, Range, TopLevel } from '../vdev/types.ts';
-import { mendLeaf } from './damage.ts';
-import { damagedBlocks, isReadable, leafRange, lostBlocks, spreadOf } from './readable.ts';
-import { type BlockRun, type Dva, writtenTxg } from './types.ts';
+import { repairLeaf } from './damage.ts';
+import { damagedBlocks, isReadable, leafRange, lostBlocks, stripeWidthOf } from './readable.ts';
+import { type BlockRun, type Dva, physicalBirthTxg } from './types.ts';
 
 /** The repairable ranges and checksum errors on one leaf. */
 interface LeafFinding {
@@ -34,9 +34,9 @@ function findingOf(leaves: Map<string, LeafFinding>, guid: string): LeafFinding 
 }
 
 /** Records corrupt blocks, up to the event rate limit. */
-function noteBlocks({ blocks }: LeafFinding, run: BlockRun, dva: Dva, bad: Ranges): void {
+function recordBadBlocks({ blocks }: LeafFinding, run: BlockRun, dva: Dva, bad: Ranges): void {
   for (const { from, to } of bad)
-    for (let block = from; block < to && blocks.length < CHECKSUMS_TOLD; block++)
+    for (let block = from; block < to && blocks.length < CHECKSUM_EVENTS_PER_SECOND; block++)
       blocks.push({ run, dva, block });
 }
 
@@ -45,7 +45,7 @@ function bytesOnLeaf(spread: number, dva: Dva, blocks: Ranges): number {
   return Math.ceil((lengthOf(blocks) * dva.allocatedBytes) / spread);
 }
 
-function isBlamedWithAll(top: TopLevel): boolean {
+function hasParity(top: TopLevel): boolean {
   return top.vdev.type === 'raidz' || top.vdev.type === 'draid';
 }
 
@@ -65,18 +65,18 @@ export function verifyRuns(pool: Pool, runs: Iterable<BlockRun>, readable = pool
     for (const dva of run.dvas) {
       const top = tops.get(dva.vdev);
       if (!top) continue;
-      const spread = spreadOf(top.vdev);
+      const spread = stripeWidthOf(top.vdev);
       for (const leaf of leavesOf(top.vdev)) {
-        if (!isReadable(leaf) || contains(leaf.missingTxgs, writtenTxg(run))) continue;
+        if (!isReadable(leaf) || contains(leaf.missingTxgs, physicalBirthTxg(run))) continue;
         const bad = damagedBlocks(leaf, spread, run, dva);
-        const mendable = subtractRanges(bad, gone);
-        const blamed = isBlamedWithAll(top) ? lengthOf(gone) : lengthOf(bad) - lengthOf(mendable);
-        if (lengthOf(mendable) + blamed === 0) continue;
+        const repairable = subtractRanges(bad, gone);
+        const blamed = hasParity(top) ? lengthOf(gone) : lengthOf(bad) - lengthOf(repairable);
+        if (lengthOf(repairable) + blamed === 0) continue;
         const finding = findingOf(leaves, leaf.guid);
-        finding.checksumErrors += lengthOf(mendable) + blamed;
-        noteBlocks(finding, run, dva, isBlamedWithAll(top) ? uniteRanges(mendable, gone) : bad);
-        finding.mended.push(...mendable.map((blocks) => leafRange(spread, dva, blocks)));
-        repairedBytes += bytesOnLeaf(spread, dva, mendable);
+        finding.checksumErrors += lengthOf(repairable) + blamed;
+        recordBadBlocks(finding, run, dva, hasParity(top) ? uniteRanges(repairable, gone) : bad);
+        finding.mended.push(...repairable.map((blocks) => leafRange(spread, dva, blocks)));
+        repairedBytes += bytesOnLeaf(spread, dva, repairable);
       }
     }
   }
@@ -86,15 +86,15 @@ export function verifyRuns(pool: Pool, runs: Iterable<BlockRun>, readable = pool
 function withFinding(leaf: LeafVdev, finding: LeafFinding | undefined): LeafVdev {
   if (!finding) return leaf;
   const checksum = leaf.errors.checksum + finding.checksumErrors;
-  return { ...mendLeaf(leaf, finding.mended), errors: { ...leaf.errors, checksum } };
+  return { ...repairLeaf(leaf, finding.mended), errors: { ...leaf.errors, checksum } };
 }
 
 /** Repairs the recoverable damage and updates the leaves' error counters. */
 export function applyFindings(pool: Pool, { leaves }: Findings): void {
   if (leaves.size === 0) return;
-  pool.topLevels = pool.topLevels.map((place) => {
-    if (!isTopLevel(place)) return place;
-    const vdev = mapLeaves(place.vdev, (leaf) => withFinding(leaf, leaves.get(leaf.guid)));
-    return vdev === place.vdev ? place : { ...place, vdev };
+  pool.topLevels = pool.topLevels.map((slot) => {
+    if (!isTopLevel(slot)) return slot;
+    const vdev = mapLeaves(slot.vdev, (leaf) => withFinding(leaf, leaves.get(leaf.guid)));
+    return vdev === slot.vdev ? slot : { ...slot, vdev };
   });
 }

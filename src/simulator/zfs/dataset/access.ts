@@ -2,7 +2,7 @@
 import type { StoredObject } from '../blocks/types.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { propertyValue } from './effective.ts';
-import { change, type Place } from './place.ts';
+import { change, type FileLocation } from './place.ts';
 import { withObject } from './tree-change.ts';
 
 const DAY_MS = 86_400_000;
@@ -13,7 +13,12 @@ function isDue({ accessedAtMs }: StoredObject, nowMs: number, isRelative: boolea
 }
 
 /** Updates the object's access time if the dataset's properties require it. */
-export function noteAccess(ctx: ZfsContext, host: string, place: Place, object: StoredObject): void {
+export function updateAccessTime(
+  ctx: ZfsContext,
+  host: string,
+  place: FileLocation,
+  object: StoredObject,
+): void {
   const { pool, dataset, isReadOnly } = place.mount;
   if (isReadOnly || pool.isSuspended || propertyValue(pool, dataset, 'atime') === 'off') return;
   if (!isDue(object, ctx.nowMs, propertyValue(pool, dataset, 'relatime') === 'on')) return;

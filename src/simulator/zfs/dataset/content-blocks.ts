@@ -1,6 +1,6 @@
 /** Estimates the compressed size of blocks from their content. */
 import { type Piece, piecesOf, sliceContent } from '../../os/files/content.ts';
-import { filledUp, type Grain } from '../space/grain.ts';
+import { type AllocationUnit, roundUpToUnit } from '../space/grain.ts';
 import type { Range } from '../vdev/types.ts';
 
 /** Blocks [from, to) of equal size; `storedBytes` of one after compression, 0 for a hole. */
@@ -16,7 +16,7 @@ const LEAST_SAVING = 8;
 const REPEATED: Readonly<Record<string, number>> = { lz4: 250, zstd: 4000, gzip: 160, lzjb: 30 };
 /** Ordinary text compresses to this share of its size. */
 const TEXT_SHARE = 0.6;
-const BEGINNING = 60;
+const OVERHEAD_BYTES = 60;
 
 function family(compression: string): string {
   const base = compression.split('-')[0] ?? 'lz4';
@@ -24,19 +24,20 @@ function family(compression: string): string {
 }
 
 /** Compressed size of a piece of content. zle compresses only runs of zeros. */
-function leftOf(piece: Piece, compression: string): number {
+function compressedSize(piece: Piece, compression: string): number {
   if (piece.kind === 'zero') return Math.ceil(piece.bytes / 64);
   if (compression === 'zle') return piece.bytes;
-  if (piece.kind === 'repeated') return BEGINNING + Math.ceil(piece.bytes / (REPEATED[compression] ?? 100));
+  if (piece.kind === 'repeated')
+    return OVERHEAD_BYTES + Math.ceil(piece.bytes / (REPEATED[compression] ?? 100));
   if (piece.kind === 'text')
-    return Math.min(piece.bytes, BEGINNING / 4 + Math.ceil(piece.bytes * TEXT_SHARE));
+    return Math.min(piece.bytes, OVERHEAD_BYTES / 4 + Math.ceil(piece.bytes * TEXT_SHARE));
   return piece.bytes;
 }
 
 /** The settings that determine a block's stored size. */
-export interface Storing {
+export interface StorageSettings {
   readonly compression: string;
-  readonly grain: Grain;
+  readonly allocationUnit: AllocationUnit;
   readonly isEncrypted: boolean;
 }
 
@@ -44,16 +45,16 @@ export interface Storing {
 function storedSize(
   content: string,
   blockBytes: number,
-  { compression, grain, isEncrypted }: Storing,
+  { compression, allocationUnit, isEncrypted }: StorageSettings,
 ): number {
   if (compression === 'off') return blockBytes;
   const pieces = piecesOf(content);
   if (pieces.every(({ kind }) => kind === 'zero')) return 0;
   const kind = family(compression);
   const padding = blockBytes - pieces.reduce((sum, { bytes }) => sum + bytes, 0);
-  const left = pieces.reduce((sum, piece) => sum + leftOf(piece, kind), Math.ceil(padding / 64));
+  const left = pieces.reduce((sum, piece) => sum + compressedSize(piece, kind), Math.ceil(padding / 64));
   if (left <= EMBEDDED_BYTES && !isEncrypted) return left;
-  const rounded = filledUp(left, grain);
+  const rounded = roundUpToUnit(left, allocationUnit);
   return rounded > blockBytes - Math.floor(blockBytes / LEAST_SAVING) ? blockBytes : rounded;
 }
 
@@ -67,7 +68,7 @@ export function storedBlocks(
   content: string,
   { from, to }: Range,
   blockBytes: number,
-  storing: Storing,
+  settings: StorageSettings,
 ): StoredBlocks[] {
   const part = sliceContent(content, from * blockBytes, to * blockBytes);
   const blocks: StoredBlocks[] = [];
@@ -76,7 +77,7 @@ export function storedBlocks(
   const single = (upTo: number) => {
     for (; next < upTo; next++) {
       const own = sliceContent(content, next * blockBytes, (next + 1) * blockBytes);
-      blocks.push({ from: next, to: next + 1, storedBytes: storedSize(own, blockBytes, storing) });
+      blocks.push({ from: next, to: next + 1, storedBytes: storedSize(own, blockBytes, settings) });
     }
   };
   for (const piece of piecesOf(part)) {
@@ -84,12 +85,13 @@ export function storedBlocks(
     if (whole.to > whole.from) {
       single(whole.from);
       const first = sliceContent(content, whole.from * blockBytes, (whole.from + 1) * blockBytes);
-      blocks.push({ ...whole, storedBytes: storedSize(first, blockBytes, storing) });
+      blocks.push({ ...whole, storedBytes: storedSize(first, blockBytes, settings) });
       next = whole.to;
     }
     at += piece.bytes;
   }
   single(Math.min(to, Math.ceil(at / blockBytes)));
-  if (next < to) blocks.push({ from: next, to, storedBytes: storing.compression === 'off' ? blockBytes : 0 });
+  if (next < to)
+    blocks.push({ from: next, to, storedBytes: settings.compression === 'off' ? blockBytes : 0 });
   return blocks;
 }

@@ -47,12 +47,12 @@ export function reservationFor(pool: Pool, volumeBytes: number, blockBytes: numb
   return thickReservation({ volumeBytes, blockBytes, copies }, shapes);
 }
 
-function volumeProperties(pool: Pool, given: NewDataset, volumeBytes: number): Record<string, string> {
-  const properties = { ...given.properties, volsize: String(volumeBytes) };
-  if (given.isSparse === true || 'refreservation' in properties) return properties;
-  const parent = parentName(given.name) ?? given.name;
-  const copies = Number(given.properties.copies ?? propertyValue(pool, parent, 'copies'));
-  const blockBytes = Number(given.properties.volblocksize ?? VOLUME_BLOCK);
+function volumeProperties(pool: Pool, request: NewDataset, volumeBytes: number): Record<string, string> {
+  const properties = { ...request.properties, volsize: String(volumeBytes) };
+  if (request.isSparse === true || 'refreservation' in properties) return properties;
+  const parent = parentName(request.name) ?? request.name;
+  const copies = Number(request.properties.copies ?? propertyValue(pool, parent, 'copies'));
+  const blockBytes = Number(request.properties.volblocksize ?? VOLUME_BLOCK);
   const reserved = reservationFor(pool, volumeBytes, blockBytes, copies);
   return { ...properties, refreservation: String(reserved) };
 }
@@ -79,36 +79,36 @@ export function freshDataset(
   };
 }
 
-function needsMoreThanThereIs(
-  pool: Pool,
-  parent: string,
-  properties: Readonly<Record<string, string>>,
-): boolean {
+function exceedsAvailable(pool: Pool, parent: string, properties: Readonly<Record<string, string>>): boolean {
   const reserved = Math.max(Number(properties.refreservation ?? 0), Number(properties.reservation ?? 0));
   return bytesLeft(pool, parent) <= 0 || reserved > datasetSpace(pool, parent).available;
 }
 
 /** Creates a dataset and mounts it by default. The caller validates the name (`../names.ts`). */
-export function createDataset(ctx: ZfsContext, host: string, pool: Pool, given: NewDataset): DatasetResult {
-  const refusal = newNameRefusal(pool, given.name);
+export function createDataset(ctx: ZfsContext, host: string, pool: Pool, request: NewDataset): DatasetResult {
+  const refusal = newNameRefusal(pool, request.name);
   if (refusal) return refusal;
-  const parent = parentName(given.name) ?? pool.name;
-  const { volumeBytes } = given;
+  const parent = parentName(request.name) ?? pool.name;
+  const { volumeBytes } = request;
   const isVolume = volumeBytes !== undefined;
-  const properties = isVolume ? volumeProperties(pool, given, volumeBytes) : given.properties;
+  const properties = isVolume ? volumeProperties(pool, request, volumeBytes) : request.properties;
   const encryption =
-    given.encryption === 'off' ? undefined : (given.encryption ?? inheritedEncryption(pool, parent));
+    request.encryption === 'off' ? undefined : (request.encryption ?? inheritedEncryption(pool, parent));
   if (encryption?.isLoaded === false) return refuse({ rule: 'dataset.key-not-loaded' });
-  if (needsMoreThanThereIs(pool, parent, properties)) return refuse({ rule: 'dataset.no-space' });
+  if (exceedsAvailable(pool, parent, properties)) return refuse({ rule: 'dataset.no-space' });
   const head = isVolume
     ? volumeTree(volumeBytes, Number(properties.volblocksize ?? VOLUME_BLOCK), ctx.nowMs)
     : emptyFileTree(ctx.nowMs);
   const fresh = freshDataset(ctx, pool, isVolume ? 'volume' : 'filesystem', properties, head);
-  const permissions = createTimeDelegations(pool, given.name);
+  const permissions = createTimeDelegations(pool, request.name);
   const dataset = { ...fresh, ...permissions, ...(encryption ? { encryption } : {}) };
-  changeContentNow(ctx, host, pool, (datasets) => ({ ...datasets, [given.name]: dataset }));
-  if (!isVolume && given.isLeftUnmounted !== true && propertyValue(pool, given.name, 'canmount') === 'on') {
-    mountDataset(ctx, host, pool, given.name);
+  changeContentNow(ctx, host, pool, (datasets) => ({ ...datasets, [request.name]: dataset }));
+  if (
+    !isVolume &&
+    request.isLeftUnmounted !== true &&
+    propertyValue(pool, request.name, 'canmount') === 'on'
+  ) {
+    mountDataset(ctx, host, pool, request.name);
   }
   return DONE;
 }

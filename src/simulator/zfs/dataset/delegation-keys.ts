@@ -4,10 +4,10 @@ import type { Pool } from '../types.ts';
 import { lineage } from './names.ts';
 
 /** The holder of a permission: a named set, the creator of a dataset, a user, a group or everyone. */
-export type WhoKind = 'set' | 'create' | 'user' | 'group' | 'everyone';
+export type GranteeKind = 'set' | 'create' | 'user' | 'group' | 'everyone';
 
-export interface Who {
-  readonly kind: WhoKind;
+export interface Grantee {
+  readonly kind: GranteeKind;
   /** Number of a user or group, `@name` of a set; empty for the others. */
   readonly name: string;
 }
@@ -15,28 +15,28 @@ export interface Who {
 /** Whether a permission applies to the dataset or its descendants; `none` for sets and create-time permissions. */
 export type Locality = 'local' | 'descendent' | 'none';
 
-export const LETTERS = { set: 's', create: 'c', user: 'u', group: 'g', everyone: 'e' } as const;
+export const GRANTEE_LETTERS = { set: 's', create: 'c', user: 'u', group: 'g', everyone: 'e' } as const;
 
 export const LOCALITIES = { local: 'l', descendent: 'd', none: '-' } as const;
 
-export function keyOf({ kind, name }: Who, locality: Locality): string {
-  return `${LETTERS[kind]}${LOCALITIES[locality]}$${name}`;
+export function delegationKey({ kind, name }: Grantee, locality: Locality): string {
+  return `${GRANTEE_LETTERS[kind]}${LOCALITIES[locality]}$${name}`;
 }
 
-export function granted(old: Delegations, key: string, permissions: readonly string[]): Delegations {
+export function withPermissions(old: Delegations, key: string, permissions: readonly string[]): Delegations {
   return { ...old, [key]: [...new Set([...(old[key] ?? []), ...permissions])].sort() };
 }
 
 /** The creator is always root in the simulation. */
-const CREATOR = keyOf({ kind: 'user', name: '0' }, 'local');
+const CREATOR = delegationKey({ kind: 'user', name: '0' }, 'local');
 
-const CREATE_TIME = keyOf({ kind: 'create', name: '' }, 'none');
+const CREATE_TIME = delegationKey({ kind: 'create', name: '' }, 'none');
 
 /** The create-time permissions that a new dataset's ancestors grant to its creator (`dsl_deleg_set_create_perms()`). */
 export function createTimeDelegations(pool: Pool, name: string): Pick<Dataset, 'delegations'> {
   const above = lineage(name).slice(1);
   const permissions = above.flatMap(
-    (place) => pool.content.datasets[place]?.delegations?.[CREATE_TIME] ?? [],
+    (ancestor) => pool.content.datasets[ancestor]?.delegations?.[CREATE_TIME] ?? [],
   );
-  return permissions.length === 0 ? {} : { delegations: granted({}, CREATOR, permissions) };
+  return permissions.length === 0 ? {} : { delegations: withPermissions({}, CREATOR, permissions) };
 }

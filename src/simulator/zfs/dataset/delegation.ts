@@ -3,16 +3,23 @@
 import type { Dataset, Delegations } from '../dataset-types.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import type { Pool } from '../types.ts';
-import { granted, keyOf, LETTERS, LOCALITIES, type Who, type WhoKind } from './delegation-keys.ts';
+import {
+  delegationKey,
+  GRANTEE_LETTERS,
+  type Grantee,
+  type GranteeKind,
+  LOCALITIES,
+  withPermissions,
+} from './delegation-keys.ts';
 import { isPermission } from './delegation-permissions.ts';
 import { poolRefusal } from './lookup.ts';
 import type { DatasetRefusal } from './refusal.ts';
 import { changeDataset } from './snapshot.ts';
 
-const KINDS: readonly WhoKind[] = ['set', 'create', 'user', 'group', 'everyone'];
+const KINDS: readonly GranteeKind[] = ['set', 'create', 'user', 'group', 'everyone'];
 
 export interface Delegation {
-  readonly who: readonly Who[];
+  readonly who: readonly Grantee[];
   /** When revoking, undefined means all permissions. */
   readonly permissions: readonly string[] | undefined;
   readonly isLocal: boolean;
@@ -25,8 +32,11 @@ export type DelegationRefusal =
 
 function keysOf({ who, isLocal, isDescendent }: Delegation): readonly string[] {
   return who.flatMap((one) => {
-    if (one.kind === 'set' || one.kind === 'create') return [keyOf(one, 'none')];
-    return [...(isLocal ? [keyOf(one, 'local')] : []), ...(isDescendent ? [keyOf(one, 'descendent')] : [])];
+    if (one.kind === 'set' || one.kind === 'create') return [delegationKey(one, 'none')];
+    return [
+      ...(isLocal ? [delegationKey(one, 'local')] : []),
+      ...(isDescendent ? [delegationKey(one, 'descendent')] : []),
+    ];
   });
 }
 
@@ -67,7 +77,7 @@ export function allow(
   delegation: Delegation,
 ): DelegationRefusal | undefined {
   const permissions = delegation.permissions ?? [];
-  return change(ctx, host, pool, name, delegation, (old, key) => granted(old, key, permissions));
+  return change(ctx, host, pool, name, delegation, (old, key) => withPermissions(old, key, permissions));
 }
 
 /** Revokes the named permissions, or all if none are named. Ignores those that were never granted. */
@@ -84,21 +94,21 @@ export function unallow(
 
 /** One permission of one grantee on a dataset. */
 export interface Granted {
-  readonly who: Who;
+  readonly who: Grantee;
   readonly permission: string;
   readonly isLocal: boolean;
   readonly isDescendent: boolean;
 }
 
-function whoOf(key: string): Who {
-  return { kind: KINDS.find((kind) => LETTERS[kind] === key[0]) ?? 'everyone', name: key.slice(3) };
+function granteeOf(key: string): Grantee {
+  return { kind: KINDS.find((kind) => GRANTEE_LETTERS[kind] === key[0]) ?? 'everyone', name: key.slice(3) };
 }
 
 function compareText(a: string, b: string): number {
   return a === b ? 0 : a < b ? -1 : 1;
 }
 
-function compareWho(a: Who, b: Who): number {
+function compareGrantees(a: Grantee, b: Grantee): number {
   return KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind) || compareText(a.name, b.name);
 }
 
@@ -107,8 +117,8 @@ export function grantedOn({ delegations = {} }: Dataset): readonly Granted[] {
   const found = new Map<string, Granted>();
   for (const [key, permissions] of Object.entries(delegations)) {
     for (const permission of permissions) {
-      const who = whoOf(key);
-      const id = `${keyOf(who, 'none')} ${permission}`;
+      const who = granteeOf(key);
+      const id = `${delegationKey(who, 'none')} ${permission}`;
       const old = found.get(id);
       const isLocal = old?.isLocal === true || key[1] === LOCALITIES.local;
       const isDescendent = old?.isDescendent === true || key[1] === LOCALITIES.descendent;
@@ -116,6 +126,6 @@ export function grantedOn({ delegations = {} }: Dataset): readonly Granted[] {
     }
   }
   return [...found.values()].sort(
-    (a, b) => compareWho(a.who, b.who) || compareText(a.permission, b.permission),
+    (a, b) => compareGrantees(a.who, b.who) || compareText(a.permission, b.permission),
   );
 }

@@ -8,7 +8,7 @@ import { type DatasetResult, DONE, refuse } from './refusal.ts';
 import { changeDataset, changeSnapshot } from './snapshot.ts';
 
 /** `-r` takes children and snapshots, `-R` clones as well, wherever they are. */
-export type DestroyReach = 'alone' | 'children' | 'clones';
+export type DestroyScope = 'alone' | 'children' | 'clones';
 
 /** Full names of a dataset's snapshots, oldest first. */
 function snapshotsOf(pool: Pool, name: string): readonly string[] {
@@ -24,18 +24,18 @@ function belowInOrder(pool: Pool, name: string): readonly string[] {
 }
 
 /** Clones of the listed snapshots that are not in the list themselves. */
-function clonesOutside(pool: Pool, going: readonly string[]): readonly string[] {
-  return going
+function clonesOutside(pool: Pool, destroyed: readonly string[]): readonly string[] {
+  return destroyed
     .filter((name) => name.includes('@'))
     .flatMap((name) => clonesOf(pool, name))
-    .filter((clone) => !going.includes(clone));
+    .filter((clone) => !destroyed.includes(clone));
 }
 
 /** Lists everything that destroying this dataset or snapshot removes, with `name` itself last. */
-export function doomedBy(pool: Pool, name: string, reach: DestroyReach): readonly string[] {
-  const own = name.includes('@') || reach === 'alone' ? [name] : [...belowInOrder(pool, name), name];
-  if (reach !== 'clones') return own;
-  const clones = clonesOutside(pool, own).flatMap((clone) => doomedBy(pool, clone, reach));
+export function destroyTargets(pool: Pool, name: string, scope: DestroyScope): readonly string[] {
+  const own = name.includes('@') || scope === 'alone' ? [name] : [...belowInOrder(pool, name), name];
+  if (scope !== 'clones') return own;
+  const clones = clonesOutside(pool, own).flatMap((clone) => destroyTargets(pool, clone, scope));
   return [...new Set([...clones, ...own])];
 }
 
@@ -47,24 +47,24 @@ function heldAmong(pool: Pool, names: readonly string[]): string | undefined {
 export function destroyRefusal(
   pool: Pool,
   name: string,
-  reach: DestroyReach,
+  scope: DestroyScope,
 ): ReturnType<typeof refuse> | undefined {
   const refusal = poolRefusal(pool);
   if (refusal) return refuse(refusal);
-  if (!name.includes('/') && reach === 'alone') return refuse({ rule: 'dataset.is-pool' });
+  if (!name.includes('/') && scope === 'alone') return refuse({ rule: 'dataset.is-pool' });
   const below = belowInOrder(pool, name);
-  if (reach === 'alone' && below.length > 0) return refuse({ rule: 'destroy.children', names: below });
+  if (scope === 'alone' && below.length > 0) return refuse({ rule: 'destroy.children', names: below });
   const clones = clonesOutside(pool, [...below, name]);
-  if (reach === 'children' && clones.length > 0) return refuse({ rule: 'destroy.clones', names: clones });
-  const held = heldAmong(pool, doomedBy(pool, name, reach));
+  if (scope === 'children' && clones.length > 0) return refuse({ rule: 'destroy.clones', names: clones });
+  const held = heldAmong(pool, destroyTargets(pool, name, scope));
   return held === undefined ? undefined : refuse({ rule: 'snapshot.held', name: held });
 }
 
 /** Removes the named datasets and snapshots in one transaction group. */
-function removeAll(ctx: ZfsContext, host: string, pool: Pool, doomed: readonly string[]): void {
+function removeAll(ctx: ZfsContext, host: string, pool: Pool, targets: readonly string[]): void {
   changeContentNow(ctx, host, pool, (datasets) => {
     const left = { ...datasets };
-    for (const name of doomed) {
+    for (const name of targets) {
       const [dataset = '', snapshot] = name.split('@');
       const old = left[dataset];
       if (!old) continue;
@@ -92,25 +92,25 @@ export function destroyDataset(
   host: string,
   pool: Pool,
   name: string,
-  reach: DestroyReach,
+  scope: DestroyScope,
   isBusy?: BusyCheck,
 ): DatasetResult {
-  const refusal = destroyRefusal(pool, name, reach);
+  const refusal = destroyRefusal(pool, name, scope);
   if (refusal) return refusal;
-  const doomed = doomedBy(pool, name, reach);
-  for (const victim of doomed) {
+  const targets = destroyTargets(pool, name, scope);
+  for (const victim of targets) {
     if (victim.includes('@') || !datasetNamed(pool, victim).isMounted) continue;
     const unmounted = unmountDataset(ctx, host, pool, victim, isBusy);
     if (!unmounted.ok) return unmounted;
   }
-  removeAll(ctx, host, pool, belowRoot(doomed, pool));
+  removeAll(ctx, host, pool, belowRoot(targets, pool));
   dropDeferred(ctx, host, pool);
   return DONE;
 }
 
 /** Excludes the pool's root dataset, which is never destroyed. */
-function belowRoot(doomed: readonly string[], pool: Pool): readonly string[] {
-  return doomed.filter((name) => name !== pool.name);
+function belowRoot(targets: readonly string[], pool: Pool): readonly string[] {
+  return targets.filter((name) => name !== pool.name);
 }
 
 /** Destroys existing snapshots, or marks them for deferred destruction (`-d`). */
@@ -132,7 +132,12 @@ export function destroySnapshots(
   }
   if (held !== undefined) return refuse({ rule: 'snapshot.held', name: held });
   if (clones.length > 0 && !withClones) return refuse({ rule: 'destroy.clones', names: clones });
-  removeAll(ctx, host, pool, withClones ? names.flatMap((name) => doomedBy(pool, name, 'clones')) : names);
+  removeAll(
+    ctx,
+    host,
+    pool,
+    withClones ? names.flatMap((name) => destroyTargets(pool, name, 'clones')) : names,
+  );
   return DONE;
 }
 

@@ -9,7 +9,7 @@ import { datasetNamed, poolRefusal, snapshotOf } from './lookup.ts';
 import { mountsOf } from './mounts.ts';
 import type { DatasetRefusal } from './refusal.ts';
 
-export interface Compared {
+export interface DiffRequest {
   /** The file system whose mount point prefixes the paths. */
   readonly dataset: string;
   /** Snapshot by its full name. */
@@ -48,7 +48,7 @@ export function diffDataset(
   ctx: ZfsContext,
   host: string,
   pool: Pool,
-  { dataset, from, to }: Compared,
+  { dataset, from, to }: DiffRequest,
 ): DiffResult {
   const refusal = to === undefined ? poolRefusal(pool) : undefined;
   if (refusal) return refuse({ rule: 'diff.no-snapshot-of-head', dataset, refusal });

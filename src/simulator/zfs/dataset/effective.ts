@@ -31,10 +31,11 @@ function isInherited({ attribute }: DatasetProperty): boolean {
 /** Returns the dataset's own value, else the nearest ancestor's, else the default. User properties are inherited. */
 export function effectiveValue(pool: Pool, name: string, property: string): EffectiveValue {
   const known = findDatasetProperty(property);
-  const places = !known || isInherited(known) ? lineage(name) : [name];
-  for (const place of places) {
-    const own = ownValue(pool.content.datasets[place], property);
-    if (own) return place === name ? own : { value: own.value, source: { kind: 'inherited', from: place } };
+  const candidates = !known || isInherited(known) ? lineage(name) : [name];
+  for (const candidate of candidates) {
+    const own = ownValue(pool.content.datasets[candidate], property);
+    if (own)
+      return candidate === name ? own : { value: own.value, source: { kind: 'inherited', from: candidate } };
   }
   return { value: known?.default ?? '', source: { kind: known?.default === undefined ? 'none' : 'default' } };
 }

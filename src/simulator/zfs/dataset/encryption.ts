@@ -48,7 +48,7 @@ export type EncryptionRefusal =
   | { readonly rule: 'encryption.is-off' }
   | { readonly rule: 'encryption.location' };
 
-export interface KeyWanted {
+export interface KeyRequest {
   readonly format: KeyFormat;
   readonly location: string;
 }
@@ -59,7 +59,7 @@ export type NewEncryption =
    * With `wanted`, the dataset becomes an encryption root with its own key. With only `suite`, it uses the parent's
    * key.
    */
-  | { readonly ok: true; readonly suite?: string; readonly wanted?: KeyWanted };
+  | { readonly ok: true; readonly suite?: string; readonly wanted?: KeyRequest };
 
 const KEY_PROPERTIES = ['keyformat', 'keylocation', 'pbkdf2iters'];
 const DEFAULT_SUITE = 'aes-256-gcm';
@@ -135,7 +135,7 @@ function rootRefusal(name: string, { encryption }: Pick<Dataset, 'encryption'>):
 }
 
 /** Returns the reason why no key can be loaded for the dataset. `isTest` is a dry run that only verifies the key. */
-export function loadRefusal(name: string, dataset: Dataset, isTest: boolean): KeyRefusal | undefined {
+export function loadKeyRefusal(name: string, dataset: Dataset, isTest: boolean): KeyRefusal | undefined {
   const refusal = rootRefusal(name, dataset);
   if (refusal) return refusal;
   return dataset.encryption?.isLoaded === true && !isTest ? { rule: 'key.loaded' } : undefined;

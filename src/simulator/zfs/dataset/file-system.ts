@@ -1,27 +1,27 @@
 /** Implements the `FileSystem` interface for mounted datasets. */
 import { byteLength, sliceContent } from '../../os/files/content.ts';
 import type { FileResult, FileStat, FileSystem } from '../../os/types.ts';
-import { noteRead } from '../arc-reads.ts';
+import { recordRead } from '../arc-reads.ts';
 import { readRuns } from '../blocks/read-blocks.ts';
 import type { StoredObject } from '../blocks/types.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { objectBytes } from '../space/object-space.ts';
-import { catchUp } from '../steady-writes.ts';
-import { noteAccess } from './access.ts';
+import { catchUpWorkloads } from '../steady-writes.ts';
+import { updateAccessTime } from './access.ts';
 import { cloneFile } from './clone-file.ts';
 import { sizeProperty } from './effective.ts';
-import { type Written, writeFittingParts } from './fitting-parts.ts';
+import { type PartialWrite, writeUntilFull } from './fitting-parts.ts';
 import { appendTo, overwrite, replaceContent, resize } from './object-change.ts';
-import { change, done, fail, isFull, type Place, placeOf, writablePlace } from './place.ts';
-import { changed, namesIn, newObject, renamed, withObject, withoutObject } from './tree-change.ts';
+import { change, done, type FileLocation, fail, locateFile, spaceError, writableLocation } from './place.ts';
+import { changedObject, namesIn, newObject, renamed, withObject, withoutObject } from './tree-change.ts';
 
 const UNIT = 512;
 
-function statusOf(object: StoredObject, place: Place, path: string): FileStat {
+function statusOf(object: StoredObject, location: FileLocation, path: string): FileStat {
   const { kind, content, mode, owner, group, modifiedAtMs, id } = object;
-  const names = () => namesIn(place.tree, place.below);
-  const prefix = place.below === '' ? '' : `${place.below}/`;
-  const isDirectory = (name: string) => place.tree.objects[prefix + name]?.kind === 'directory';
+  const names = () => namesIn(location.tree, location.below);
+  const prefix = location.below === '' ? '' : `${location.below}/`;
+  const isDirectory = (name: string) => location.tree.objects[prefix + name]?.kind === 'directory';
   return {
     kind: kind === 'volume' ? 'file' : kind,
     content,
@@ -43,11 +43,13 @@ function statusOf(object: StoredObject, place: Place, path: string): FileStat {
 }
 
 /** Returns the object at this location, or a new empty file. */
-function fileFor(ctx: ZfsContext, place: Place): StoredObject {
-  return place.tree.objects[place.below] ?? newObject(place.tree.nextObjectId, 'file', 0o644, ctx.nowMs);
+function fileFor(ctx: ZfsContext, location: FileLocation): StoredObject {
+  return (
+    location.tree.objects[location.below] ?? newObject(location.tree.nextObjectId, 'file', 0o644, ctx.nowMs)
+  );
 }
 
-function recordBytes({ mount }: Place): number {
+function recordBytes({ mount }: FileLocation): number {
   return sizeProperty(mount.pool, mount.dataset, 'recordsize');
 }
 
@@ -59,23 +61,23 @@ function overwriteFile(
   at: number,
   part: string,
 ): FileResult<void> {
-  const found = writablePlace(ctx, host, path);
+  const found = writableLocation(ctx, host, path);
   if (!found.ok) return found;
-  const place = found.value;
-  const file = fileFor(ctx, place);
+  const location = found.value;
+  const file = fileFor(ctx, location);
   if (file.kind === 'directory') return fail('EISDIR');
-  const full = isFull(place, byteLength(part));
+  const full = spaceError(location, byteLength(part));
   if (full) return fail(full);
-  const next = overwrite(file, at, part, recordBytes(place), ctx.nowMs);
-  change(ctx, host, place, (tree) => withObject(tree, place.below, next), byteLength(part));
+  const next = overwrite(file, at, part, recordBytes(location), ctx.nowMs);
+  change(ctx, host, location, (tree) => withObject(tree, location.below, next), byteLength(part));
   return done(undefined);
 }
 
 /** Writes as much as fits. Returns the number of bytes written and the error that stopped the rest. */
-function writeWhatFits(ctx: ZfsContext, host: string, path: string, at: number, text: string): Written {
-  const place = placeOf(ctx, host, path);
-  const record = place ? recordBytes(place) : 1;
-  return writeFittingParts(byteLength(text), record, (from, to) => {
+function writeWhatFits(ctx: ZfsContext, host: string, path: string, at: number, text: string): PartialWrite {
+  const location = locateFile(ctx, host, path);
+  const record = location ? recordBytes(location) : 1;
+  return writeUntilFull(byteLength(text), record, (from, to) => {
     const written = overwriteFile(ctx, host, path, at + from, sliceContent(text, from, to));
     return written.ok ? undefined : written.errno;
   });
@@ -83,7 +85,7 @@ function writeWhatFits(ctx: ZfsContext, host: string, path: string, at: number, 
 
 /** `truncate`. */
 function resizeFile(ctx: ZfsContext, host: string, path: string, sizeBytes: number): FileResult<void> {
-  const found = writablePlace(ctx, host, path);
+  const found = writableLocation(ctx, host, path);
   if (!found.ok) return found;
   const file = fileFor(ctx, found.value);
   if (file.kind === 'directory') return fail('EISDIR');
@@ -99,11 +101,11 @@ function changeObject(
   path: string,
   next: (object: StoredObject) => StoredObject,
 ): FileResult<void> {
-  const place = placeOf(ctx, host, path);
-  const object = place?.tree.objects[place.below];
-  if (!place || !object) return fail('ENOENT');
-  if (place.mount.isReadOnly) return fail('EROFS');
-  change(ctx, host, place, (tree) => withObject(tree, place.below, next(object)));
+  const location = locateFile(ctx, host, path);
+  const object = location?.tree.objects[location.below];
+  if (!location || !object) return fail('ENOENT');
+  if (location.mount.isReadOnly) return fail('EROFS');
+  change(ctx, host, location, (tree) => withObject(tree, location.below, next(object)));
   return done(undefined);
 }
 
@@ -114,11 +116,11 @@ function make(
   kind: 'directory' | 'symlink',
   content: string,
 ): FileResult<void> {
-  const found = writablePlace(ctx, host, path);
+  const found = writableLocation(ctx, host, path);
   if (!found.ok) return found;
   const { tree, below } = found.value;
   if (tree.objects[below]) return fail('EEXIST');
-  const full = isFull(found.value);
+  const full = spaceError(found.value);
   if (full) return fail(full);
   const mode = kind === 'directory' ? 0o755 : 0o777;
   const object = { ...newObject(tree.nextObjectId, kind, mode, ctx.nowMs), content };
@@ -129,12 +131,12 @@ function make(
 /** The hidden control directories of every mounted dataset. `.zfs` is accessible but not listed. */
 const CONTROL = ['.zfs', '.zfs/snapshot', '.zfs/shares'];
 
-function controlDirectory({ mount, below }: Place, nowMs: number): StoredObject | undefined {
+function controlDirectory({ mount, below }: FileLocation, nowMs: number): StoredObject | undefined {
   const isControl = mount.snapshot === undefined && CONTROL.includes(below);
   return isControl ? newObject(1, 'directory', 0o777, nowMs) : undefined;
 }
 
-function controlNames({ below, dataset }: Place): readonly string[] {
+function controlNames({ below, dataset }: FileLocation): readonly string[] {
   if (below === '.zfs') return ['shares', 'snapshot'];
   return below === '.zfs/snapshot' ? dataset.snapshots.map(({ name }) => name).sort() : [];
 }
@@ -142,48 +144,55 @@ function controlNames({ below, dataset }: Place): readonly string[] {
 /** File operations below ZFS mount points. Everything runs as root, so permissions are not checked. */
 export const zfsFileSystem: FileSystem<ZfsContext> = {
   stat(ctx, host, path) {
-    catchUp(ctx, host);
-    const place = placeOf(ctx, host, path);
-    const object = place?.tree.objects[place.below] ?? (place && controlDirectory(place, ctx.nowMs));
-    return place && object ? done(statusOf(object, place, path)) : fail('ENOENT');
+    catchUpWorkloads(ctx, host);
+    const location = locateFile(ctx, host, path);
+    const object =
+      location?.tree.objects[location.below] ?? (location && controlDirectory(location, ctx.nowMs));
+    return location && object ? done(statusOf(object, location, path)) : fail('ENOENT');
   },
 
   list(ctx, host, path) {
-    const place = placeOf(ctx, host, path);
-    if (place && controlDirectory(place, ctx.nowMs)) return done(controlNames(place));
-    const object = place?.tree.objects[place.below];
-    if (!place || !object) return fail('ENOENT');
+    const location = locateFile(ctx, host, path);
+    if (location && controlDirectory(location, ctx.nowMs)) return done(controlNames(location));
+    const object = location?.tree.objects[location.below];
+    if (!location || !object) return fail('ENOENT');
     if (object.kind !== 'directory') return fail('ENOTDIR');
-    noteAccess(ctx, host, place, object);
-    return done(namesIn(place.tree, place.below).toSorted());
+    updateAccessTime(ctx, host, location, object);
+    return done(namesIn(location.tree, location.below).toSorted());
   },
 
   read(ctx, host, path) {
-    catchUp(ctx, host);
-    const place = placeOf(ctx, host, path);
-    const object = place?.tree.objects[place.below];
-    if (!place || !object) return fail('ENOENT');
+    catchUpWorkloads(ctx, host);
+    const location = locateFile(ctx, host, path);
+    const object = location?.tree.objects[location.below];
+    if (!location || !object) return fail('ENOENT');
     if (object.kind === 'directory') return fail('EISDIR');
-    const { failedBlock } = readRuns(ctx, host, place.mount.pool, object.runs);
+    const { failedBlock } = readRuns(ctx, host, location.mount.pool, object.runs);
     if (failedBlock !== undefined) return fail('EIO');
-    noteRead(ctx.world, host, place.mount.pool, place.dataset, object);
-    noteAccess(ctx, host, place, object);
+    recordRead(ctx.world, host, location.mount.pool, location.dataset, object);
+    updateAccessTime(ctx, host, location, object);
     return done(object.content);
   },
 
   write(ctx, host, path, text, append) {
-    const found = writablePlace(ctx, host, path);
+    const found = writableLocation(ctx, host, path);
     if (!found.ok) return found;
-    const place = found.value;
-    const file = fileFor(ctx, place);
+    const location = found.value;
+    const file = fileFor(ctx, location);
     if (file.kind === 'directory') return fail('EISDIR');
-    const isNew = place.tree.objects[place.below] === undefined;
-    const full = text !== '' || isNew ? isFull(place) : undefined;
+    const isNew = location.tree.objects[location.below] === undefined;
+    const full = text !== '' || isNew ? spaceError(location) : undefined;
     if (full) return fail(full);
-    const fits = text === '' || isFull(place, byteLength(text)) === undefined;
+    const fits = text === '' || spaceError(location, byteLength(text)) === undefined;
     const put = append ? appendTo : replaceContent;
-    const next = put(file, fits ? text : '', recordBytes(place), ctx.nowMs);
-    change(ctx, host, place, (tree) => withObject(tree, place.below, next), fits ? byteLength(text) : 0);
+    const next = put(file, fits ? text : '', recordBytes(location), ctx.nowMs);
+    change(
+      ctx,
+      host,
+      location,
+      (tree) => withObject(tree, location.below, next),
+      fits ? byteLength(text) : 0,
+    );
     if (fits) return done(undefined);
     const { errno } = writeWhatFits(ctx, host, path, byteLength(next.content), text);
     return errno === undefined ? done(undefined) : fail(errno);
@@ -201,7 +210,7 @@ export const zfsFileSystem: FileSystem<ZfsContext> = {
   makeDirectory: (ctx, host, path) => make(ctx, host, path, 'directory', ''),
 
   remove(ctx, host, path) {
-    const found = writablePlace(ctx, host, path);
+    const found = writableLocation(ctx, host, path);
     if (!found.ok) return found;
     const { tree, below } = found.value;
     const object = tree.objects[below];
@@ -213,9 +222,9 @@ export const zfsFileSystem: FileSystem<ZfsContext> = {
   },
 
   rename(ctx, host, from, to) {
-    const source = writablePlace(ctx, host, from);
+    const source = writableLocation(ctx, host, from);
     if (!source.ok) return source;
-    const target = writablePlace(ctx, host, to);
+    const target = writableLocation(ctx, host, to);
     if (!target.ok) return target;
     const { tree, below } = source.value;
     const [object, old] = [tree.objects[below], tree.objects[target.value.below]];
@@ -231,8 +240,8 @@ export const zfsFileSystem: FileSystem<ZfsContext> = {
   },
 
   setTimes: (ctx, host, path) =>
-    changeObject(ctx, host, path, (object) => changed(object, { modifiedAtMs: ctx.nowMs })),
+    changeObject(ctx, host, path, (object) => changedObject(object, { modifiedAtMs: ctx.nowMs })),
   chmod: (ctx, host, path, mode) =>
-    changeObject(ctx, host, path, (object) => changed(object, { mode, changedAtMs: ctx.nowMs })),
+    changeObject(ctx, host, path, (object) => changedObject(object, { mode, changedAtMs: ctx.nowMs })),
   symlink: (ctx, host, target, path) => make(ctx, host, path, 'symlink', target),
 };

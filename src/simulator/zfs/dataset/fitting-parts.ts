@@ -1,7 +1,7 @@
 /** Writing as much as fits: ZFS admits a write block by block. */
 import type { Errno } from '../../os/types.ts';
 
-export interface Written {
+export interface PartialWrite {
   readonly bytes: number;
   /** The error that stopped the write. */
   readonly errno?: Errno;
@@ -11,11 +11,11 @@ export interface Written {
  * Writes bytes [0, length) in the largest parts that fit, down to one block. `write` writes a whole part or returns
  * an error.
  */
-export function writeFittingParts(
+export function writeUntilFull(
   length: number,
   blockBytes: number,
   write: (from: number, to: number) => Errno | undefined,
-): Written {
+): PartialWrite {
   let part = length;
   for (let at = 0; at < length; ) {
     const to = Math.min(length, at + part);

@@ -50,7 +50,7 @@ export function mountDataset(ctx: ZfsContext, host: string, pool: Pool, name: st
   return DONE;
 }
 
-function mountThose(ctx: ZfsContext, host: string, pool: Pool, names: readonly string[]): void {
+function mountAutomatic(ctx: ZfsContext, host: string, pool: Pool, names: readonly string[]): void {
   for (const name of names) {
     if (datasetNamed(pool, name).type !== 'filesystem') continue;
     if (propertyValue(pool, name, 'canmount') === 'on') mountDataset(ctx, host, pool, name);
@@ -59,7 +59,7 @@ function mountThose(ctx: ZfsContext, host: string, pool: Pool, names: readonly s
 
 /** Mounts the dataset and its descendants that have `canmount=on`, parents first. */
 export function mountBelow(ctx: ZfsContext, host: string, pool: Pool, name: string): void {
-  mountThose(ctx, host, pool, subtree(pool, name));
+  mountAutomatic(ctx, host, pool, subtree(pool, name));
 }
 
 /** Mounts a pool's file systems (`zpool_enable_datasets()`), skipping subtrees whose key is not loaded. */
@@ -68,7 +68,7 @@ export function mountPool(ctx: ZfsContext, host: string, pool: Pool): void {
     (name) => datasetNamed(pool, name).encryption?.isLoaded === false,
   );
   const open = subtree(pool, pool.name).filter((name) => !locked.some((above) => isAtOrBelow(name, above)));
-  mountThose(ctx, host, pool, open);
+  mountAutomatic(ctx, host, pool, open);
 }
 
 /** Removes an empty mount point that ZFS created automatically. */

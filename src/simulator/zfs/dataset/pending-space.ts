@@ -20,7 +20,7 @@ function chargeIn(pool: Pool): Charge {
   return (bytes) => deflatedBytes(createdGeometry(top), allocatedBytes(geometryAt(top, pool.txg + 1), bytes));
 }
 
-const NO_PLACE = { vdev: 0, offset: 0, allocatedBytes: 0 };
+const PLACEHOLDER_DVA = { vdev: 0, offset: 0, allocatedBytes: 0 };
 
 /** The object's runs after the next sync, with placeholder addresses. */
 function comingRuns(object: StoredObject, settings: WriteSettings): readonly BlockRun[] {
@@ -32,7 +32,7 @@ function comingRuns(object: StoredObject, settings: WriteSettings): readonly Blo
       ...run,
       birthTxg: 0,
       chargedBytes: 0,
-      dvas: isEmbedded ? [] : [NO_PLACE],
+      dvas: isEmbedded ? [] : [PLACEHOLDER_DVA],
     }));
   return [...withoutBlocks(object.runs, ids), ...coming].sort((a, b) => a.first - b.first);
 }
@@ -43,14 +43,14 @@ function objectBytes(object: StoredObject, settings: WriteSettings, charge: Char
     .filter(({ birthTxg, dvas }) => birthTxg === 0 && dvas.length > 0)
     .reduce((sum, { count, physicalBytes }) => sum + count * charge(physicalBytes) * settings.copies, 0);
   const above = indirectAbove({ ...object, runs }).reduce(
-    (sum, block) => sum + block.count * charge(storedBytes(block, settings.grain)) * METADATA_COPIES,
+    (sum, block) => sum + block.count * charge(storedBytes(block, settings.allocationUnit)) * METADATA_COPIES,
     0,
   );
   const now = object.metadata.reduce((sum, { count, chargedBytes }) => sum + count * chargedBytes, 0);
   return data + Math.max(0, above - now);
 }
 
-const known = new WeakMap<StoredObject, number>();
+const cache = new WeakMap<StoredObject, number>();
 
 /** Bytes to be charged for uncommitted writes to a dataset and its descendants. */
 export function pendingBytes(pool: Pool, name: string): number {
@@ -60,8 +60,8 @@ export function pendingBytes(pool: Pool, name: string): number {
     if (!isAtOrBelow(other, name)) continue;
     for (const object of Object.values(head.objects)) {
       if (object.dirty.length === 0) continue;
-      const own = known.get(object) ?? objectBytes(object, writeSettings(pool, other), charge);
-      known.set(object, own);
+      const own = cache.get(object) ?? objectBytes(object, writeSettings(pool, other), charge);
+      cache.set(object, own);
       bytes += own;
     }
   }

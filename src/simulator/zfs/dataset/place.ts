@@ -13,7 +13,7 @@ import { chargedBytes } from './pending-space.ts';
 import { bytesLeft, isQuotaReached } from './room-left.ts';
 import { parentOf } from './tree-change.ts';
 
-export interface Place {
+export interface FileLocation {
   readonly mount: Mount;
   readonly dataset: Dataset;
   readonly tree: ObjectTree;
@@ -30,7 +30,7 @@ export function done<T>(value: T): { readonly ok: true; readonly value: T } {
 }
 
 /** Resolves an absolute path; undefined if it is not in a mounted dataset. */
-export function placeOf(ctx: ZfsContext, host: string, path: string): Place | undefined {
+export function locateFile(ctx: ZfsContext, host: string, path: string): FileLocation | undefined {
   const found = mountAt(ctx.world, host, path);
   const dataset = found?.mount.pool.content.datasets[found.mount.dataset];
   if (!found || !dataset) return undefined;
@@ -41,21 +41,21 @@ export function placeOf(ctx: ZfsContext, host: string, path: string): Place | un
 }
 
 /** Resolves a path for writing. The parent directory must exist; the file need not. */
-export function writablePlace(ctx: ZfsContext, host: string, path: string): FileResult<Place> {
-  const place = placeOf(ctx, host, path);
-  if (!place) return fail('ENOENT');
-  if (place.mount.isReadOnly) return fail('EROFS');
-  if (place.mount.pool.isSuspended) return fail('EIO');
-  const parent = place.tree.objects[parentOf(place.below)];
+export function writableLocation(ctx: ZfsContext, host: string, path: string): FileResult<FileLocation> {
+  const location = locateFile(ctx, host, path);
+  if (!location) return fail('ENOENT');
+  if (location.mount.isReadOnly) return fail('EROFS');
+  if (location.mount.pool.isSuspended) return fail('EIO');
+  const parent = location.tree.objects[parentOf(location.below)];
   if (!parent) return fail('ENOENT');
-  return parent.kind === 'directory' ? done(place) : fail('ENOTDIR');
+  return parent.kind === 'directory' ? done(location) : fail('ENOTDIR');
 }
 
 /** Updates the file tree of the dataset at this location. `writtenBytes` is passed to `changeContent`. */
 export function change(
   ctx: ZfsContext,
   host: string,
-  { mount }: Place,
+  { mount }: FileLocation,
   next: (tree: ObjectTree) => ObjectTree,
   writtenBytes = 0,
 ): void {
@@ -79,7 +79,7 @@ const NEW_FILE = { owner: 'root', group: 'root' } as const;
  * Returns EDQUOT or ENOSPC if the write does not fit. ZFS admits writes record by record, so only the last may exceed
  * a limit.
  */
-export function isFull({ mount, tree, below }: Place, lengthBytes = 0): Errno | undefined {
+export function spaceError({ mount, tree, below }: FileLocation, lengthBytes = 0): Errno | undefined {
   const { pool, dataset } = mount;
   const file = tree.objects[below];
   if (isOverOwnerQuota(pool, dataset, file ?? NEW_FILE, file === undefined)) return 'EDQUOT';

@@ -45,12 +45,10 @@ function refuse(problem: ValueProblem): StoredValue {
   return { ok: false, problem };
 }
 
-const [LEAST_BLOCK, MOST_BLOCK] = [512, 16 * 1024 * 1024];
+const [MIN_BLOCK, MAX_BLOCK] = [512, 16 * 1024 * 1024];
 
 function isBlockSize(value: number): boolean {
-  return (
-    value >= LEAST_BLOCK && value <= MOST_BLOCK && Number.isInteger(value) && (value & (value - 1)) === 0
-  );
+  return value >= MIN_BLOCK && value <= MAX_BLOCK && Number.isInteger(value) && (value & (value - 1)) === 0;
 }
 
 function numberValue(property: DatasetProperty, text: string, { type }: ValueContext): StoredValue {
@@ -79,8 +77,8 @@ function indexValue(property: DatasetProperty, text: string): StoredValue {
 }
 
 function textValue({ name }: DatasetProperty, text: string): StoredValue {
-  const isPlace = text.startsWith('/') || text === 'none' || text === 'legacy';
-  if (name === 'mountpoint' && !isPlace) return refuse({ rule: 'property.mountpoint', name });
+  const isValidMountpoint = text.startsWith('/') || text === 'none' || text === 'legacy';
+  if (name === 'mountpoint' && !isValidMountpoint) return refuse({ rule: 'property.mountpoint', name });
   return { ok: true, name, value: text };
 }
 
@@ -106,7 +104,7 @@ function ownerValue(
 }
 
 /** Parses the assignment `typed=text`, where `typed` is the property name or alias as entered. */
-export function storedValue(typed: string, text: string, context: ValueContext): StoredValue {
+export function parseDatasetProperty(typed: string, text: string, context: ValueContext): StoredValue {
   const owned = ownerProperty(typed);
   if (owned) return ownerValue(typed, text, owned, context);
   if (isWrittenSince(typed)) return refuse({ rule: 'property.read-only', name: typed });

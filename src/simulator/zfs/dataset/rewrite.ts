@@ -4,7 +4,7 @@ import type { FileResult } from '../../os/types.ts';
 import { readRuns } from '../blocks/read-blocks.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { normaliseRanges } from '../space/ranges.ts';
-import { change, done, fail, isFull, placeOf, writablePlace } from './place.ts';
+import { change, done, fail, locateFile, spaceError, writableLocation } from './place.ts';
 import { withObject } from './tree-change.ts';
 
 /** Rewrites bytes [offset, offset + length), clamped to the file's size. Timestamps do not change. */
@@ -14,19 +14,19 @@ export function rewriteFile(
   path: string,
   { offset, length }: { readonly offset: number; readonly length: number },
 ): FileResult<void> {
-  if (!placeOf(ctx, host, path)) return fail('ENOTTY');
-  const found = writablePlace(ctx, host, path);
+  if (!locateFile(ctx, host, path)) return fail('ENOTTY');
+  const found = writableLocation(ctx, host, path);
   if (!found.ok) return found;
-  const place = found.value;
-  const file = place.tree.objects[place.below];
+  const location = found.value;
+  const file = location.tree.objects[location.below];
   if (file?.kind !== 'file') return fail('EINVAL');
-  if (readRuns(ctx, host, place.mount.pool, file.runs).failedBlock !== undefined) return fail('EIO');
+  if (readRuns(ctx, host, location.mount.pool, file.runs).failedBlock !== undefined) return fail('EIO');
   const to = Math.min(byteLength(file.content), offset + length);
   if (to <= offset) return done(undefined);
   // The old blocks are freed only after the new ones are written, and a snapshot may keep them.
-  const full = isFull(place, to - offset);
+  const full = spaceError(location, to - offset);
   if (full) return fail(full);
   const dirty = normaliseRanges([...file.dirty, { from: offset, to }]);
-  change(ctx, host, place, (tree) => withObject(tree, place.below, { ...file, dirty }), to - offset);
+  change(ctx, host, location, (tree) => withObject(tree, location.below, { ...file, dirty }), to - offset);
   return done(undefined);
 }

@@ -16,8 +16,10 @@ export function isQuotaReached(pool: Pool, name: string, comingBytes: number): b
   const { referenced } = datasetSpace(pool, name);
   const refquota = sizeProperty(pool, name, 'refquota');
   if (refquota > 0 && referenced + pendingBytes(pool, name) + comingBytes >= refquota) return true;
-  return lineage(name).some((place) => {
-    const quota = sizeProperty(pool, place, 'quota');
-    return quota > 0 && datasetSpace(pool, place).used + pendingBytes(pool, place) + comingBytes >= quota;
+  return lineage(name).some((ancestor) => {
+    const quota = sizeProperty(pool, ancestor, 'quota');
+    return (
+      quota > 0 && datasetSpace(pool, ancestor).used + pendingBytes(pool, ancestor) + comingBytes >= quota
+    );
   });
 }

@@ -86,7 +86,7 @@ function withProperty(dataset: Dataset, property: string, value: string | undefi
 const MOVES_MOUNTS = ['mountpoint', 'canmount'];
 
 /** Unmounts the dataset and its descendants, applies `change` and mounts them again. */
-function remounted(ctx: ZfsContext, host: string, pool: Pool, name: string, change: () => void): void {
+function withRemount(ctx: ZfsContext, host: string, pool: Pool, name: string, change: () => void): void {
   const mounted = subtree(pool, name).filter((each) => datasetNamed(pool, each).isMounted);
   unmountDataset(ctx, host, pool, name);
   change();
@@ -112,7 +112,7 @@ export function setProperty(
   if (wrong) return refuse(wrong);
   const change = () => changeDataset(ctx, host, pool, name, (old) => withProperty(old, property, stored));
   const isFilesystem = datasetNamed(pool, name).type === 'filesystem';
-  if (isFilesystem && MOVES_MOUNTS.includes(property)) remounted(ctx, host, pool, name, change);
+  if (isFilesystem && MOVES_MOUNTS.includes(property)) withRemount(ctx, host, pool, name, change);
   else change();
   return DONE;
 }

@@ -40,7 +40,7 @@ export function changeSnapshot(
 }
 
 /** With a refreservation, the head's unique bytes pass to the snapshot and must be reserved again. */
-function hasRoom(pool: Pool, dataset: string): boolean {
+function hasSpace(pool: Pool, dataset: string): boolean {
   const reserved = sizeProperty(pool, dataset, 'refreservation');
   if (reserved === 0) return bytesLeft(pool, pool.name) > 0;
   const { usedByDataset, usedByRefreservation, available } = datasetSpace(pool, dataset);
@@ -61,7 +61,7 @@ export function takeSnapshots(
   if (pool.onDisk) syncPool(ctx, pool);
   for (const name of names) {
     if (snapshotOf(pool, name)) return { ...refuse({ rule: 'dataset.exists' }), name };
-    if (!hasRoom(pool, name.split('@')[0] ?? '')) return { ...refuse({ rule: 'dataset.no-space' }), name };
+    if (!hasSpace(pool, name.split('@')[0] ?? '')) return { ...refuse({ rule: 'dataset.no-space' }), name };
   }
   changeContentNow(ctx, host, pool, (datasets) => {
     const changed = { ...datasets };

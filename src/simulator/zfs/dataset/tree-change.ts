@@ -2,7 +2,7 @@
 import type { ObjectTree, StoredObject } from '../blocks/types.ts';
 
 /** Object ids: files start at 2, and 32 to 34 are reserved for the file system, with 34 as the root directory. */
-const [FIRST_FILE, FIRST_OWN, ROOT] = [2, 32, 34] as const;
+const [FIRST_FILE, FIRST_RESERVED, ROOT] = [2, 32, 34] as const;
 const SECTOR = 512;
 
 /** The tree of a new file system: an empty root directory. */
@@ -28,7 +28,7 @@ export function newObject(id: number, kind: StoredObject['kind'], mode: number, 
 }
 
 /** Applies a change and clears the access time, so that `relatime` records the next read. */
-export function changed(
+export function changedObject(
   { accessedAtMs: _, ...object }: StoredObject,
   change: Partial<StoredObject>,
 ): StoredObject {
@@ -36,7 +36,7 @@ export function changed(
 }
 
 function idAfter(id: number): number {
-  return id + 1 < FIRST_OWN || id >= ROOT ? id + 1 : ROOT + 1;
+  return id + 1 < FIRST_RESERVED || id >= ROOT ? id + 1 : ROOT + 1;
 }
 
 /** The parent directory of a path. */
@@ -51,7 +51,7 @@ function touchedDirectory(
   nowMs: number,
 ): Record<string, StoredObject> {
   const directory = objects[path];
-  if (directory) objects[path] = changed(directory, { modifiedAtMs: nowMs });
+  if (directory) objects[path] = changedObject(directory, { modifiedAtMs: nowMs });
   return objects;
 }
 
@@ -89,7 +89,7 @@ export function namesIn({ objects }: ObjectTree, directory: string): readonly st
 export function renamed(tree: ObjectTree, from: string, to: string, nowMs: number): ObjectTree {
   const { [to]: _, ...others } = tree.objects;
   const moved = Object.entries(others).map(([path, object]): [string, StoredObject] => {
-    if (path === from) return [to, changed(object, { changedAtMs: nowMs })];
+    if (path === from) return [to, changedObject(object, { changedAtMs: nowMs })];
     return [path.startsWith(`${from}/`) ? to + path.slice(from.length) : path, object];
   });
   const objects = touchedDirectory(Object.fromEntries(moved), parentOf(from), nowMs);

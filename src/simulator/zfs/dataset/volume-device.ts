@@ -1,13 +1,13 @@
 /** Volumes as block devices: `/dev/zvol/<name>`. */
 import { byteLength, sliceContent } from '../../os/files/content.ts';
 import type { FileResult } from '../../os/types.ts';
-import { noteRead } from '../arc-reads.ts';
+import { recordRead } from '../arc-reads.ts';
 import { readRuns } from '../blocks/read-blocks.ts';
 import type { StoredObject } from '../blocks/types.ts';
 import { importedPools, type ZfsContext } from '../pool-state.ts';
 import { changeContent } from '../txg.ts';
 import type { Pool, ZfsWorld } from '../types.ts';
-import { type Written, writeFittingParts } from './fitting-parts.ts';
+import { type PartialWrite, writeUntilFull } from './fitting-parts.ts';
 import { overwrite } from './object-change.ts';
 import { chargedBytes } from './pending-space.ts';
 import { bytesLeft } from './room-left.ts';
@@ -66,7 +66,7 @@ export function readVolume(
   if (failedBlock !== undefined) return { ok: false, errno: 'EIO' };
   const dataset = pool.content.datasets[name];
   if (dataset)
-    noteRead(ctx.world, host, pool, dataset, volume, from, Math.min(to, byteLength(volume.content)));
+    recordRead(ctx.world, host, pool, dataset, volume, from, Math.min(to, byteLength(volume.content)));
   return { ok: true, value: sliceContent(volume.content, from, to) };
 }
 
@@ -94,10 +94,10 @@ export function writeVolume(
   { pool, name, volume }: VolumeDevice,
   at: number,
   part: string,
-): Written {
+): PartialWrite {
   const { blockBytes } = volume;
   if (pool.isReadOnly) return { bytes: 0, errno: 'EROFS' };
-  return writeFittingParts(byteLength(part), blockBytes, (from, to) => {
+  return writeUntilFull(byteLength(part), blockBytes, (from, to) => {
     const coming = chargedBytes(pool, name, to - from - blockBytes, blockBytes);
     if (bytesLeft(pool, name) <= Math.max(0, coming)) return 'ENOSPC';
     writePart(ctx, host, pool, name, at + from, sliceContent(part, from, to));

@@ -4,7 +4,7 @@ import type { OpenZfsVersion } from '../types.ts';
 import { type ReplicationRefusal, replicationRefusals } from '../vdev/replication-level.ts';
 import { onePerSize, type PlanState, smallestOf, takeSizes, vdevKey } from './state.ts';
 import type { PlanDisk, PlanStep, PlanTask, PlanVdev, WantedVdev } from './task.ts';
-import { vdevName, vdevWords } from './words.ts';
+import { formatVdevSpec, vdevName } from './words.ts';
 
 export interface PlannedMove {
   readonly state: PlanState;
@@ -84,7 +84,7 @@ function* replaceMoves(task: PlanTask, state: PlanState, at: number, vdev: PlanV
 }
 
 /** Vdevs that can be added to reach a wanted one: itself or, for a mirror, a subset that is completed by attaching. */
-function beginnings({ layout, sizes }: WantedVdev): readonly WantedVdev[] {
+function startingVdevs({ layout, sizes }: WantedVdev): readonly WantedVdev[] {
   if (layout.type !== 'mirror') return [{ layout, sizes }];
   return sizes.map((_, left): WantedVdev => {
     const kept = sizes.slice(left);
@@ -103,14 +103,14 @@ function forcedBy(vdevs: readonly PlanVdev[], added: WantedVdev): readonly Repli
 }
 
 function* addMoves(task: PlanTask, state: PlanState): Generator<PlannedMove> {
-  for (const added of task.wanted.flatMap(beginnings)) {
+  for (const added of task.wanted.flatMap(startingVdevs)) {
     const disks = takeSizes(state.free, added.sizes);
     if (!disks || addRefusal(added.layout, task.version)) continue;
     if (state.hasRemoved && 'parity' in added.layout) continue;
     const ashift = state.vdevs[0]?.ashift ?? 12;
     const vdev: PlanVdev = { id: state.nextId, layout: added.layout, ashift, disks: disks.taken };
     const forced = forcedBy(state.vdevs, added);
-    const words = vdevWords(
+    const words = formatVdevSpec(
       added.layout,
       disks.taken.map(({ name }) => name),
     );
@@ -129,7 +129,7 @@ function* addMoves(task: PlanTask, state: PlanState): Generator<PlannedMove> {
 }
 
 /** A rough upper bound on the vdevs' capacity in bytes, used to rule out removals. */
-function roomOf(vdevs: readonly PlanVdev[]): number {
+function capacityOf(vdevs: readonly PlanVdev[]): number {
   return vdevs.reduce(
     (sum, vdev) => sum + smallestOf(vdev) * (vdev.layout.type === 'raidz' ? vdev.disks.length : 1),
     0,
@@ -142,7 +142,7 @@ function* removeMoves(task: PlanTask, state: PlanState): Generator<PlannedMove> 
   for (const [at, vdev] of state.vdevs.entries()) {
     if (keys.indexOf(keys[at] ?? '') < at) continue;
     const vdevs = state.vdevs.filter((other) => other !== vdev);
-    if (roomOf(vdevs) < task.usedBytes) continue;
+    if (capacityOf(vdevs) < task.usedBytes) continue;
     yield {
       state: { ...state, vdevs, free: [...state.free, ...vdev.disks], hasRemoved: true },
       step: step('remove', `zpool remove ${task.pool} ${vdevName(vdev)}`, true),

@@ -4,7 +4,7 @@ import { removalObstacle } from './moves.ts';
 import { searchInSteps } from './search.ts';
 import { smallestOf, takeSizes } from './state.ts';
 import type { Obstacle, PlanDisk, PlanTask, PlanVdev, Rebuild, WantedVdev } from './task.ts';
-import { vdevName, vdevWords } from './words.ts';
+import { formatVdevSpec, vdevName } from './words.ts';
 
 function* laterVersion(task: PlanTask): Generator<number, Obstacle | undefined, void> {
   for (const version of OPENZFS_VERSIONS.slice(OPENZFS_VERSIONS.indexOf(task.version) + 1)) {
@@ -80,7 +80,7 @@ export function rebuildOf({ pool, free, wanted }: PlanTask): Rebuild {
     const disks = takeSizes(left, sizes);
     if (!disks) missing += sizes.length;
     left = disks?.left ?? left;
-    return vdevWords(layout, disks?.taken.map(({ name }) => name) ?? sizes.map(() => 'DISK'));
+    return formatVdevSpec(layout, disks?.taken.map(({ name }) => name) ?? sizes.map(() => 'DISK'));
   });
   return {
     missingDisks: missing,

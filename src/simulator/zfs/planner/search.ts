@@ -8,7 +8,7 @@ const STATES_MAX = 20_000;
 /** With many disk sizes, each pool has hundreds of moves. */
 const MOVES_MAX = 1_000_000;
 
-interface Way {
+interface SearchPath {
   readonly state: PlanState;
   readonly key: string;
   readonly cost: number;
@@ -31,25 +31,25 @@ export function* searchInSteps(task: PlanTask): Generator<number, SearchResult, 
   /** Lowest known cost of each state. */
   const best = new Map<string, number>();
   const start = startState(task);
-  const queue: Way[][] = [[{ state: start, key: stateKey(start), cost: 0, steps: [] }]];
+  const queue: SearchPath[][] = [[{ state: start, key: stateKey(start), cost: 0, steps: [] }]];
   let moveCount = 0;
   for (let cost = 0; cost < queue.length; cost++) {
-    for (const way of queue[cost] ?? []) {
-      const { key } = way;
+    for (const path of queue[cost] ?? []) {
+      const { key } = path;
       if (settled.has(key)) continue;
       settled.add(key);
-      if (poolKey(way.state) === goal) return { found: 'plan', steps: way.steps };
+      if (poolKey(path.state) === goal) return { found: 'plan', steps: path.steps };
       const progress = Math.max(settled.size / STATES_MAX, moveCount / MOVES_MAX);
       if (progress > 1) return { found: 'too-large' };
       yield progress;
-      for (const move of movesFrom(task, way.state)) {
+      for (const move of movesFrom(task, path.state)) {
         moveCount++;
         const next = { state: move.state, key: stateKey(move.state), cost: cost + move.cost };
         const total = next.cost;
         if (total >= (best.get(next.key) ?? Number.POSITIVE_INFINITY)) continue;
         best.set(next.key, total);
         for (let level = queue.length; level <= total; level++) queue.push([]);
-        queue[total]?.push({ ...next, steps: [...way.steps, move.step] });
+        queue[total]?.push({ ...next, steps: [...path.steps, move.step] });
       }
     }
     queue[cost] = [];

@@ -1,7 +1,7 @@
 /** The planner's search states and the keys that identify equivalent ones. */
 import type { Layout } from '../vdev/layout.ts';
 import type { PlanDisk, PlanVdev, WantedVdev } from './task.ts';
-import { layoutWord } from './words.ts';
+import { layoutKeyword } from './words.ts';
 
 export interface PlanState {
   readonly vdevs: readonly PlanVdev[];
@@ -13,7 +13,7 @@ export interface PlanState {
 }
 
 function shapeKey(layout: Layout, sizes: readonly number[]): string {
-  return `${layoutWord(layout)} ${[...sizes].sort((a, b) => a - b).join(',')}`;
+  return `${layoutKeyword(layout)} ${[...sizes].sort((a, b) => a - b).join(',')}`;
 }
 
 /** Cached because vdevs are immutable and mostly shared between states. */

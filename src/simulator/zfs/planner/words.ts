@@ -3,7 +3,7 @@ import type { Layout } from '../vdev/layout.ts';
 import type { PlanVdev } from './task.ts';
 
 /** The word in front of the disks: `mirror`, `raidz2`, `draid1:4d:1s`; none for single disks. */
-export function layoutWord(layout: Layout): string {
+export function layoutKeyword(layout: Layout): string {
   switch (layout.type) {
     case 'disk':
       return '';
@@ -17,11 +17,11 @@ export function layoutWord(layout: Layout): string {
 }
 
 /** A vdev's command-line specification, such as `mirror sdc sdd`. */
-export function vdevWords(layout: Layout, names: readonly string[]): string {
-  return [layoutWord(layout), ...names].filter((word) => word !== '').join(' ');
+export function formatVdevSpec(layout: Layout, names: readonly string[]): string {
+  return [layoutKeyword(layout), ...names].filter((word) => word !== '').join(' ');
 }
 
 /** The vdev's name in `zpool status`; the disk's name for a single disk. */
 export function vdevName({ layout, id, disks }: PlanVdev): string {
-  return layout.type === 'disk' ? (disks[0]?.name ?? '') : `${layoutWord(layout)}-${id}`;
+  return layout.type === 'disk' ? (disks[0]?.name ?? '') : `${layoutKeyword(layout)}-${id}`;
 }

@@ -21,7 +21,7 @@ export interface AddOptions {
 }
 
 function hasIndirect({ topLevels }: Pick<Pool, 'topLevels'>): boolean {
-  return topLevels.some((place) => !isTopLevel(place) && place.former === 'indirect');
+  return topLevels.some((slot) => !isTopLevel(slot) && slot.former === 'indirect');
 }
 
 /** Sector sizes of the vdevs that hold data, as powers of two. */
@@ -30,7 +30,7 @@ function dataAshifts(pool: Pick<Pool, 'topLevels'>): readonly number[] {
 }
 
 /** Returns the reason why these vdevs cannot be added, if there is one. */
-function whyNotAdd(
+function validateAdd(
   pool: Pool,
   added: readonly Pick<TopLevel, 'vdev' | 'ashift'>[],
   mayMixAshift: boolean,
@@ -60,7 +60,7 @@ export function addVdevs(
   if (!prepared.ok) return prepared;
   const feature = missingFeature(pool.features, vdevs);
   if (feature !== undefined) return refuse({ rule: 'feature.off', feature });
-  const refusal = whyNotAdd(pool, prepared.topLevels, options.mayMixAshift);
+  const refusal = validateAdd(pool, prepared.topLevels, options.mayMixAshift);
   if (refusal) return refuse(refusal);
   // the new vdevs are written to from the next transaction group on
   syncPool(ctx, pool);

@@ -40,7 +40,12 @@ export function pairDevices(ctx: ZfsContext, pool: Pool, plan: Pairing, device: 
 }
 
 /** Appends a device to a raidz vdev. It adds no capacity until the expansion finishes. */
-export function widen(ctx: ZfsContext, pool: Pool, top: TopLevel, device: MemberDevice): LeafVdev {
+export function appendRaidzMember(
+  ctx: ZfsContext,
+  pool: Pool,
+  top: TopLevel,
+  device: MemberDevice,
+): LeafVdev {
   const added = newLeaf(ctx, device);
   changeTopLevel(pool, top.id, (found) =>
     found.vdev.type === 'leaf' ? found : { ...found, vdev: addChild(found.vdev, added) },

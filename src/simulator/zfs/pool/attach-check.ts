@@ -33,12 +33,12 @@ export type AttachPlan =
     };
 
 /** A checkpoint blocks changes to existing vdevs. */
-export function hinderedByCheckpoint(pool: Pick<Pool, 'checkpoint'>): PoolRefusal | undefined {
+export function checkpointRefusal(pool: Pick<Pool, 'checkpoint'>): PoolRefusal | undefined {
   return pool.checkpoint ? { rule: 'checkpoint.exists' } : undefined;
 }
 
-function runningWork(pool: Pool, { isSequential }: AttachOptions): PoolRefusal | undefined {
-  const checkpoint = hinderedByCheckpoint(pool);
+function busyRefusal(pool: Pool, { isSequential }: AttachOptions): PoolRefusal | undefined {
+  const checkpoint = checkpointRefusal(pool);
   if (checkpoint) return checkpoint;
   if (isSequential && !isEnabled(pool.features, 'device_rebuild')) {
     return { rule: 'attach.sequential-feature-off' };
@@ -62,7 +62,7 @@ function groupRefusal(pool: Pool, name: string, { vdev }: PlacedVdev, isReplacin
   return pool.expansion?.state === 'running' ? ({ rule: 'attach.expansion-running' } as const) : undefined;
 }
 
-function placeRefusal(
+function positionRefusal(
   pool: Pool,
   name: string,
   { vdev, top, parent }: PlacedVdev,
@@ -137,10 +137,10 @@ export function checkAttach(
   const isActiveSpare = target.parent?.type === 'spare' && target.place === 1;
   if (options.isReplacing && isActiveSpare && !spare) return refuse({ rule: 'replace.spare-by-other' });
   const refusal =
-    runningWork(pool, options) ??
+    busyRefusal(pool, options) ??
     groupRefusal(pool, name, target, options.isReplacing) ??
     (device.isInUse ? ({ rule: 'device.busy', path: device.path } as const) : undefined) ??
-    placeRefusal(pool, name, target, spare, options) ??
+    positionRefusal(pool, name, target, spare, options) ??
     sizeRefusal(target, device, options) ??
     memberRefusal(target);
   return refusal ? refuse(refusal) : { ok: true, plan: planOf(target, spare, options) };

@@ -18,7 +18,7 @@ import { type MemberDevice, poolAshift } from './member-device.ts';
 import { DONE, type PoolResult, refuse } from './refusal.ts';
 import { spareAt } from './spares.ts';
 
-function carryOut(
+function executePlan(
   ctx: ZfsContext,
   host: string,
   pool: Pool,
@@ -85,6 +85,6 @@ export function attachDevice(
   const { plan } = checked;
   const isInPlace = plan.kind === 'pair' && plan.target.vdev.path === device.path;
   if (isInPlace) eraseLabel(ctx, host, plan.target.vdev);
-  carryOut(ctx, host, pool, { plan, device, isSequential: options.isSequential });
+  executePlan(ctx, host, pool, { plan, device, isSequential: options.isSequential });
   return DONE;
 }

@@ -1,5 +1,5 @@
 /** `zpool checkpoint` (`spa_checkpoint.c`): the state of the whole pool, kept until it is discarded or returned to. */
-import { activated, deactivated, isEnabled } from '../features.ts';
+import { isEnabled, withActiveFeatures, withInactiveFeature } from '../features.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { syncPool } from '../txg.ts';
 import type { Pool } from '../types.ts';
@@ -7,7 +7,7 @@ import { DONE, type PoolRefusal, type PoolResult, refuse } from './refusal.ts';
 
 const FEATURE = 'zpool_checkpoint';
 
-function whyNot(pool: Pool): PoolRefusal | undefined {
+function validateCheckpoint(pool: Pool): PoolRefusal | undefined {
   if (!isEnabled(pool.features, FEATURE)) return { rule: 'checkpoint.feature-off' };
   if (pool.removal?.state === 'running') return { rule: 'removal.running' };
   if (pool.expansion?.state === 'running') return { rule: 'attach.expansion-running' };
@@ -15,12 +15,12 @@ function whyNot(pool: Pool): PoolRefusal | undefined {
 }
 
 export function takeCheckpoint(ctx: ZfsContext, pool: Pool): PoolResult {
-  const refusal = whyNot(pool);
+  const refusal = validateCheckpoint(pool);
   if (refusal) return refuse(refusal);
   syncPool(ctx, pool);
   const { txg, content, topLevels } = pool;
   pool.checkpoint = { txg, createdAtMs: ctx.nowMs, content, topLevels };
-  pool.features = activated(pool.features, FEATURE);
+  pool.features = withActiveFeatures(pool.features, FEATURE);
   syncPool(ctx, pool);
   return DONE;
 }
@@ -30,7 +30,7 @@ export function discardCheckpoint(ctx: ZfsContext, pool: Pool): PoolResult {
   if (!isEnabled(pool.features, FEATURE)) return refuse({ rule: 'checkpoint.feature-off' });
   if (!pool.checkpoint) return refuse({ rule: 'checkpoint.none' });
   delete pool.checkpoint;
-  pool.features = deactivated(pool.features, FEATURE);
+  pool.features = withInactiveFeature(pool.features, FEATURE);
   syncPool(ctx, pool);
   return DONE;
 }
@@ -42,5 +42,5 @@ export function rewindToCheckpoint(pool: Pool): void {
   pool.content = checkpoint.content;
   pool.topLevels = pool.topLevels.filter(({ id }) => checkpoint.topLevels.some((place) => place.id === id));
   delete pool.checkpoint;
-  pool.features = deactivated(pool.features, FEATURE);
+  pool.features = withInactiveFeature(pool.features, FEATURE);
 }

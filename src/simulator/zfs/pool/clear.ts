@@ -8,11 +8,11 @@ import { findVdev } from '../vdev/find.ts';
 import { isUsable } from '../vdev/state.ts';
 import { changeLeaves, leavesOf, liveTopLevels, poolLeaves } from '../vdev/tree.ts';
 import type { LeafVdev } from '../vdev/types.ts';
-import { afterChange } from './device-states.ts';
+import { commitDeviceChange } from './device-states.ts';
 import { NO_ERROR_COUNTS } from './new-vdev.ts';
 import { inState, openPool } from './open-leaves.ts';
 import { DONE, type PoolResult, refuse } from './refusal.ts';
-import { settle } from './settle.ts';
+import { finishReplacements } from './settle.ts';
 
 function cleared(leaf: LeafVdev): LeafVdev {
   const clean = { ...leaf, errors: NO_ERROR_COUNTS };
@@ -21,7 +21,7 @@ function cleared(leaf: LeafVdev): LeafVdev {
     : clean;
 }
 
-function isAnyOther(pool: Pool, before: ReturnType<typeof leafStates>): boolean {
+function hasStateChanged(pool: Pool, before: ReturnType<typeof leafStates>): boolean {
   return poolLeaves(pool).some(({ guid, state }) => before.get(guid) !== state);
 }
 
@@ -41,10 +41,10 @@ export function clearErrors(ctx: ZfsContext, host: string, pool: Pool, name?: st
   const found = name === undefined ? undefined : findVdev(pool, name);
   if (name !== undefined && !found) return refuse({ rule: 'vdev.unknown', vdev: name });
   if (name !== undefined && found?.kind === 'spare') return refuse({ rule: 'vdev.is-spare', vdev: name });
-  const meant =
+  const selected =
     found &&
     new Set(found.vdev.type === 'leaf' ? [found.vdev.guid] : leavesOf(found.vdev).map(({ guid }) => guid));
-  const change = (leaf: LeafVdev) => (!meant || meant.has(leaf.guid) ? cleared(leaf) : leaf);
+  const change = (leaf: LeafVdev) => (!selected || selected.has(leaf.guid) ? cleared(leaf) : leaf);
   const before = leafStates(pool);
   changeLeaves(pool, change);
   pool.spares = pool.spares.map(({ leaf }) => ({ leaf: change(leaf) }));
@@ -61,11 +61,11 @@ export function clearErrors(ctx: ZfsContext, host: string, pool: Pool, name?: st
     pool.isSuspended = false;
     ctx.emit('zfs.pool-resumed', { pool: pool.name }, host);
   }
-  const isChanged = wasSuspended || isAnyOther(pool, before);
+  const isChanged = wasSuspended || hasStateChanged(pool, before);
   // Error counters are held in memory, so resetting them alone needs no write.
-  if (isChanged || pool.onDisk) afterChange(ctx, host, pool);
+  if (isChanged || pool.onDisk) commitDeviceChange(ctx, host, pool);
   if (isChanged) requestResilver(ctx, host, pool);
-  settle(ctx, host, pool);
+  finishReplacements(ctx, host, pool);
   return DONE;
 }
 
@@ -73,7 +73,7 @@ export function clearErrors(ctx: ZfsContext, host: string, pool: Pool, name?: st
 export function reopenPool(ctx: ZfsContext, host: string, pool: Pool): void {
   const before = leafStates(pool);
   openPool(ctx.world, host, pool);
-  afterChange(ctx, host, pool);
+  commitDeviceChange(ctx, host, pool);
   postStateChanges(ctx, host, pool, before);
   requestResilver(ctx, host, pool);
 }

@@ -2,7 +2,7 @@
 
 import type { Encryption } from '../dataset-types.ts';
 import { NO_ERRORS } from '../error-log.ts';
-import { activated, type FeatureStates, isEnabled } from '../features.ts';
+import { type FeatureStates, isEnabled, withActiveFeatures } from '../features.ts';
 import { postEvent } from '../kernel-events.ts';
 import { newFilesystem } from '../new-dataset.ts';
 import { applySlopShift, importedPools, newGuid, type ZfsContext } from '../pool-state.ts';
@@ -44,7 +44,11 @@ export function featuresInUse(features: FeatureStates, specs: readonly VdevSpec[
   const tops = topLevelSpecs(specs);
   const isDraid = tops.some(({ layout }) => layout.type === 'draid');
   const hasClasses = tops.some(({ purpose }) => purpose === 'special' || purpose === 'dedup');
-  return activated(features, ...(isDraid ? ['draid'] : []), ...(hasClasses ? ['allocation_classes'] : []));
+  return withActiveFeatures(
+    features,
+    ...(isDraid ? ['draid'] : []),
+    ...(hasClasses ? ['allocation_classes'] : []),
+  );
 }
 
 function newPool(ctx: ZfsContext, request: NewPool): Pool {
@@ -71,7 +75,7 @@ function newPool(ctx: ZfsContext, request: NewPool): Pool {
   };
 }
 
-function whyNot(ctx: ZfsContext, host: string, request: NewPool): PoolRefusal | undefined {
+function validateNewPool(ctx: ZfsContext, host: string, request: NewPool): PoolRefusal | undefined {
   const isTaken = importedPools(ctx.world, host).some(({ name }) => name === request.name);
   if (isTaken) return { rule: 'pool.exists', pool: request.name };
   const feature = missingFeature(request.features, request.vdevs);
@@ -94,7 +98,7 @@ export function createPool(
   if (!zfs) return refuse({ rule: 'pool.not-here' });
   const ashift = Number(request.properties.ashift ?? 0);
   const prepared = prepareSpecs(ctx, host, undefined, request.vdevs, ashift);
-  const refusal = whyNot(ctx, host, request);
+  const refusal = validateNewPool(ctx, host, request);
   if (refusal) return refuse(refusal);
   if (!prepared.ok) return prepared;
   const pool = newPool(ctx, request);

@@ -10,7 +10,7 @@ import { findVdev, type PlacedVdev } from '../vdev/find.ts';
 import { expanded, openedBytes } from '../vdev/size.ts';
 import { mapLeaves } from '../vdev/tree.ts';
 import type { GroupVdev, LeafVdev, TopLevel, Vdev } from '../vdev/types.ts';
-import { hinderedByCheckpoint } from './attach-check.ts';
+import { checkpointRefusal } from './attach-check.ts';
 import { eraseLabel, writeLabels } from './labels.ts';
 import { DONE, type PoolRefusal, type PoolResult, refuse } from './refusal.ts';
 import { isSpareInUse } from './spares.ts';
@@ -33,8 +33,8 @@ function checkDetach(pool: Pool, name: string): PoolResult<{ readonly target: Gr
   if (!found) return refuse({ rule: 'vdev.unknown', vdev: name });
   if (found.kind === 'spare') return refuse({ rule: 'vdev.is-spare', vdev: name });
   if (found.kind === 'cache') return refuse({ rule: 'vdev.is-cache', vdev: name });
-  const hindered: PoolRefusal | undefined = hinderedByCheckpoint(pool);
-  if (hindered) return refuse(hindered);
+  const refusal: PoolRefusal | undefined = checkpointRefusal(pool);
+  if (refusal) return refuse(refusal);
   const target = groupedLeaf(found);
   if (!target) return refuse({ rule: 'detach.not-mirrored', vdev: name });
   return isRequired(target.top, target.vdev.guid)
@@ -60,7 +60,7 @@ function withoutMember(top: TopLevel, gone: GroupedLeaf): TopLevel {
   return { ...heir, largestBytes: openedBytes(heir) };
 }
 
-function becomesMember(pool: Pool, { vdev, parent }: GroupedLeaf): LeafVdev | undefined {
+function promotedSpare(pool: Pool, { vdev, parent }: GroupedLeaf): LeafVdev | undefined {
   const stays = parent.children.at(-1);
   if (parent.type !== 'spare' || parent.children[0]?.guid !== vdev.guid || stays?.type !== 'leaf')
     return undefined;
@@ -72,7 +72,7 @@ function becomesMember(pool: Pool, { vdev, parent }: GroupedLeaf): LeafVdev | un
  * With `autoexpand=on`, the vdev then grows to fill its devices.
  */
 export function removeFromGroup(pool: Pool, gone: GroupedLeaf): void {
-  const promoted = becomesMember(pool, gone);
+  const promoted = promotedSpare(pool, gone);
   if (promoted) pool.spares = pool.spares.filter(({ leaf }) => leaf.guid !== promoted.guid);
   const mayExpand = pool.properties.autoexpand === 'on';
   changeTopLevel(pool, gone.top.id, (top) => {

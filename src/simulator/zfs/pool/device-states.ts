@@ -14,7 +14,7 @@ import { deferResilver } from './deferred.ts';
 import { writeLabels } from './labels.ts';
 import { inState, openPool, openTopLevel } from './open-leaves.ts';
 import { DONE, type PoolResult, refuse } from './refusal.ts';
-import { settle } from './settle.ts';
+import { finishReplacements } from './settle.ts';
 import { adjustTasks } from './tasks.ts';
 
 /** A leaf of the tree, and the top-level vdev it belongs to. */
@@ -37,7 +37,7 @@ function changeLeaf(
   });
 }
 
-export function afterChange(ctx: ZfsContext, host: string, pool: Pool): void {
+export function commitDeviceChange(ctx: ZfsContext, host: string, pool: Pool): void {
   syncPool(ctx, pool);
   writeLabels(ctx, host, pool);
   adjustTasks(ctx, host, pool);
@@ -76,7 +76,7 @@ export function takeOffline(
   const cause = isTemporary ? 'offline-temporary' : 'offline';
   const before = leafStates(pool);
   changeLeaf(ctx, host, pool, target, (leaf) => inState(leaf, 'offline', cause));
-  afterChange(ctx, host, pool);
+  commitDeviceChange(ctx, host, pool);
   postStateChanges(ctx, host, pool, before);
   postEvent(ctx, host, pool, 'sysevent.fs.zfs.config_sync');
   ctx.emit('zfs.device-state', { pool: pool.name, device: target.leaf.path, state: 'offline' }, host);
@@ -101,7 +101,7 @@ function setLeafState(
     ...found,
     vdev: editVdev(found.vdev, leaf.guid, (own) => (own.type === 'leaf' ? inState(own, state, cause) : own)),
   }));
-  afterChange(ctx, host, pool);
+  commitDeviceChange(ctx, host, pool);
   postStateChanges(ctx, host, pool, before);
   postEvent(ctx, host, pool, 'sysevent.fs.zfs.config_sync');
   ctx.emit('zfs.device-state', { pool: pool.name, device: leaf.path, state }, host);
@@ -164,7 +164,7 @@ function bringLeafOnline(
   if (mayExpand) expandTop(pool, found.top.id);
   postStateChanges(ctx, host, pool, before);
   if (after.state === 'online' && leaf.state !== 'online') {
-    relieve(pool, leaf.guid);
+    markForSpareRelease(pool, leaf.guid);
     if (after.missingTxgs.length > 0) deferResilver(pool, leaf.guid);
     postEvent(ctx, host, pool, 'sysevent.fs.zfs.vdev_online', { vdev: after });
     ctx.emit('zfs.device-state', { pool: pool.name, device: leaf.path, state: 'online' }, host);
@@ -179,7 +179,7 @@ function currentLeaf(pool: Pool, guid: string): LeafVdev | undefined {
 }
 
 /** Marks a returning device so that its hot spare is released after the resilver. */
-function relieve(pool: Pool, guid: string): void {
+function markForSpareRelease(pool: Pool, guid: string): void {
   changeLeaves(pool, (leaf) => (leaf.guid === guid ? { ...leaf, isRelieving: true } : leaf));
 }
 
@@ -201,9 +201,9 @@ export function bringOnline(
   }
   if (found.vdev.type !== 'leaf') return refuse({ rule: 'vdev.is-group', vdev: name });
   const state = bringLeafOnline(ctx, host, pool, found, mayExpand);
-  afterChange(ctx, host, pool);
+  commitDeviceChange(ctx, host, pool);
   postEvent(ctx, host, pool, 'sysevent.fs.zfs.config_sync');
   requestResilver(ctx, host, pool);
-  settle(ctx, host, pool);
+  finishReplacements(ctx, host, pool);
   return { ok: true, state };
 }

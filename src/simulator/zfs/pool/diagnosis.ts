@@ -16,17 +16,20 @@ interface Limit {
 }
 
 /** The error threshold when no vdev property overrides it. */
-const TOO_MANY: Limit = { count: 10, withinMs: 600_000 };
+const DEFAULT_THRESHOLD: Limit = { count: 10, withinMs: 600_000 };
 /** Delay before acting on I/O errors, in case the disk is being removed. */
 const REMOVE_TIMEOUT_MS = 15_000;
 
 /** Reads the threshold from the vdev properties `checksum_n`, `checksum_t`, `io_n` and `io_t`. */
-function tooMany(ctx: ZfsContext, host: string, event: KernelEvent, error: DiagnosedError): Limit {
+function thresholdFor(ctx: ZfsContext, host: string, event: KernelEvent, error: DiagnosedError): Limit {
   const pool = poolByGuid(ctx.world, host, event.pool.guid);
-  if (!pool || !event.vdev) return TOO_MANY;
-  const count = limitFor(pool, event.vdev.guid, `${error}_n`) ?? TOO_MANY.count;
+  if (!pool || !event.vdev) return DEFAULT_THRESHOLD;
+  const count = limitFor(pool, event.vdev.guid, `${error}_n`) ?? DEFAULT_THRESHOLD.count;
   const seconds = limitFor(pool, event.vdev.guid, `${error}_t`);
-  return { count: Math.max(1, count), withinMs: seconds === undefined ? TOO_MANY.withinMs : seconds * 1000 };
+  return {
+    count: Math.max(1, count),
+    withinMs: seconds === undefined ? DEFAULT_THRESHOLD.withinMs : seconds * 1000,
+  };
 }
 
 type Cases = Record<string, DiagnosisCase>;
@@ -59,7 +62,7 @@ function record(ctx: ZfsContext, host: string, cases: Cases, event: KernelEvent)
   const { error } = request;
   const known = cases[guid] ?? { pool: event.pool.guid, parent: parent.guid, times: {}, fired: [] };
   if (known.isSolved || known.fired.includes(error)) return;
-  const { count, withinMs } = tooMany(ctx, host, event, error);
+  const { count, withinMs } = thresholdFor(ctx, host, event, error);
   const times = [...(known.times[error] ?? []), event.atMs].slice(-count);
   const own = { ...known, times: { ...known.times, [error]: times } };
   cases[guid] = own;
@@ -76,7 +79,7 @@ function record(ctx: ZfsContext, host: string, cases: Cases, event: KernelEvent)
 }
 
 /** Resets a case whose errors were caused by removing the disk. */
-function forgiven(ctx: ZfsContext, known: DiagnosisCase): DiagnosisCase {
+function resetCase(ctx: ZfsContext, known: DiagnosisCase): DiagnosisCase {
   ctx.cancel(known.timer);
   const { timer: _, ...rest } = known;
   return { ...rest, times: {}, fired: [] };
@@ -94,7 +97,7 @@ function counts({ class: eventClass, vdev, request, pool }: KernelEvent): boolea
 }
 
 /** Updates the diagnosis cases for a kernel event. Called only while the daemon runs. */
-export function hearOfEvent(ctx: ZfsContext, host: string, id: number): void {
+export function diagnoseEvent(ctx: ZfsContext, host: string, id: number): void {
   const cases = ctx.world.zfs[host]?.cases;
   const event = kernelEvents(ctx.world, host).find((each) => each.id === id);
   if (!cases || !event) return;
@@ -102,7 +105,7 @@ export function hearOfEvent(ctx: ZfsContext, host: string, id: number): void {
   if (event.class.startsWith('sysevent.')) purge(ctx, host, cases);
   else if (counts(event)) record(ctx, host, cases, event);
   else if (!known || !event.vdev) return;
-  else if (event.class === 'resource.fs.zfs.removed') cases[event.vdev.guid] = forgiven(ctx, known);
+  else if (event.class === 'resource.fs.zfs.removed') cases[event.vdev.guid] = resetCase(ctx, known);
   else if (event.class === 'resource.fs.zfs.statechange' && event.vdev.state === 'online')
     closeCase(ctx, cases, event.vdev.guid);
 }
@@ -125,7 +128,7 @@ export function actOnDiagnosis(
 }
 
 /** Clears all cases, as a reboot does. */
-export function forgetCases(world: ZfsWorld, host: string): void {
+export function clearDiagnosisCases(world: ZfsWorld, host: string): void {
   const zfs = world.zfs[host];
   if (zfs) zfs.cases = {};
 }

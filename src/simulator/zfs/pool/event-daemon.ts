@@ -26,7 +26,7 @@ import { adjustTasks } from './tasks.ts';
 const DELAY = { removedMs: 600, addedMs: 900, spareMs: 800 } as const;
 
 /** Whether zed is running. It always is on hosts simulated without a service manager. */
-export function isRunning(world: ZfsWorld, host: string): boolean {
+export function isZedRunning(world: ZfsWorld, host: string): boolean {
   const unit = unitState(world, host, 'zfs-zed');
   return unit === undefined || unit.active === 'active';
 }
@@ -42,12 +42,12 @@ function membersOf(pool: Pool): readonly Member[] {
 }
 
 /** Schedules the detection of a pulled disk. Requests to it fail immediately. */
-export function hearOfPulledDisk(ctx: ZfsContext, host: string, disk: string): void {
+export function onDiskPulled(ctx: ZfsContext, host: string, disk: string): void {
   if (importedPools(ctx.world, host).length === 0) return;
   ctx.schedule(DELAY.removedMs, 'zfs.disk-gone', { host, disk });
 }
 
-export function hearOfPluggedDisk(ctx: ZfsContext, host: string, disk: string): void {
+export function onDiskPlugged(ctx: ZfsContext, host: string, disk: string): void {
   if (importedPools(ctx.world, host).length === 0) return;
   ctx.schedule(DELAY.addedMs, 'zfs.disk-there', { host, disk });
 }
@@ -62,21 +62,21 @@ function grownMembers(world: ZfsWorld, host: string, disk: string): readonly Mem
 }
 
 /** Schedules an expansion if repartitioning has enlarged a pool member. */
-export function hearOfPartitions(ctx: ZfsContext, host: string, disk: string): void {
+export function onDiskPartitioned(ctx: ZfsContext, host: string, disk: string): void {
   if (grownMembers(ctx.world, host, disk).length === 0) return;
   ctx.schedule(DELAY.addedMs, 'zfs.disk-grown', { host, disk });
 }
 
 /** Expands the members that have grown (`zfsdle_vdev_online()`). */
-export function noticeGrowth(ctx: ZfsContext, host: string, disk: string): void {
-  if (!isRunning(ctx.world, host)) return;
+export function handleDiskGrown(ctx: ZfsContext, host: string, disk: string): void {
+  if (!isZedRunning(ctx.world, host)) return;
   for (const { pool, leaf } of grownMembers(ctx.world, host, disk)) {
     if (!pool.isSuspended) bringOnline(ctx, host, pool, leaf.guid, true);
   }
 }
 
 /** Does the leaf's path lead to this disk or a partition of it? The disk need not be there. */
-export function isOn(world: ZfsWorld, host: string, leaf: LeafVdev, disk: string): boolean {
+export function isLeafOnDisk(world: ZfsWorld, host: string, leaf: LeafVdev, disk: string): boolean {
   const byId = world.hardware.hosts[host]?.disks.find(({ device }) => device === disk)?.byId;
   const names = [`/dev/${disk}`, ...(byId === undefined ? [] : [`/dev/disk/by-id/${byId}`])];
   return names.some((name) => {
@@ -108,18 +108,22 @@ function loseMember(ctx: ZfsContext, host: string, { pool, top, leaf }: Member):
 
 function loseAuxiliary(world: ZfsWorld, host: string, pool: Pool, disk: string): void {
   const without = ({ leaf }: { readonly leaf: LeafVdev }) =>
-    isOn(world, host, leaf, disk) && !leaf.isDistributed ? { leaf: inState(leaf, 'removed') } : { leaf };
+    isLeafOnDisk(world, host, leaf, disk) && !leaf.isDistributed
+      ? { leaf: inState(leaf, 'removed') }
+      : { leaf };
   pool.spares = pool.spares.map(without);
   pool.caches = pool.caches.map(without);
 }
 
 /** Handles a pulled disk after the detection delay. */
-export function noticeDiskGone(ctx: ZfsContext, host: string, disk: string): void {
+export function handleDiskRemoved(ctx: ZfsContext, host: string, disk: string): void {
   for (const pool of importedPools(ctx.world, host)) {
     if (pool.isSuspended) continue;
     for (const member of membersOf(pool)) {
       const isHit =
-        isOn(ctx.world, host, member.leaf, disk) && isUsable(member.leaf) && !member.leaf.isDistributed;
+        isLeafOnDisk(ctx.world, host, member.leaf, disk) &&
+        isUsable(member.leaf) &&
+        !member.leaf.isDistributed;
       if (isHit && !deviceOf(ctx.world, host, member.leaf) && !pool.isSuspended)
         loseMember(ctx, host, member);
     }
@@ -128,8 +132,8 @@ export function noticeDiskGone(ctx: ZfsContext, host: string, disk: string): voi
 }
 
 /** Schedules a hot spare for a device that failed rather than being taken offline. */
-export function hearOfState(ctx: ZfsContext, host: string, poolName: string, path: string): void {
-  if (!isRunning(ctx.world, host)) return;
+export function onDeviceFailed(ctx: ZfsContext, host: string, poolName: string, path: string): void {
+  if (!isZedRunning(ctx.world, host)) return;
   const pool = importedPools(ctx.world, host).find(({ name }) => name === poolName);
   const member = pool && membersOf(pool).find(({ leaf }) => leaf.path === path);
   if (!pool || !member || pool.spares.length === 0) return;
@@ -139,7 +143,7 @@ export function hearOfState(ctx: ZfsContext, host: string, poolName: string, pat
 const NEEDS_SPARE: readonly LeafVdev['state'][] = ['removed', 'faulted', 'degraded', 'unavail'];
 
 /** Replaces the device with the first suitable spare (`replace_with_spare()`). */
-export function putSpareToWork(ctx: ZfsContext, host: string, guid: string, leafGuid: string): void {
+export function activateSpare(ctx: ZfsContext, host: string, guid: string, leafGuid: string): void {
   const pool = poolByGuid(ctx.world, host, guid);
   const leaf = pool && membersOf(pool).find((member) => member.leaf.guid === leafGuid)?.leaf;
   if (!pool || !leaf || pool.isSuspended || !NEEDS_SPARE.includes(leaf.state)) return;
@@ -160,8 +164,8 @@ export function putSpareToWork(ctx: ZfsContext, host: string, guid: string, leaf
 }
 
 /** Handles a plugged-in disk after the detection delay: brings its members online, or applies `autoreplace`. */
-export function noticeDiskThere(ctx: ZfsContext, host: string, disk: string): void {
-  if (!isRunning(ctx.world, host)) return;
+export function handleDiskAdded(ctx: ZfsContext, host: string, disk: string): void {
+  if (!isZedRunning(ctx.world, host)) return;
   for (const pool of importedPools(ctx.world, host)) {
     if (pool.isSuspended) continue;
     for (const { leaf } of membersOf(pool)) {

@@ -1,8 +1,8 @@
 /** RAID-Z expansion: reflows all blocks across one additional disk (`vdev_raidz_attach_sync()`). */
 
-import { spreadOf } from '../blocks/readable.ts';
-import { activated } from '../features.ts';
-import type { ZfsContext, ZfsMoment } from '../pool-state.ts';
+import { stripeWidthOf } from '../blocks/readable.ts';
+import { withActiveFeatures } from '../features.ts';
+import type { ZfsContext, ZfsReadContext } from '../pool-state.ts';
 import { atSpeed, doneAt, leftMs } from '../progress.ts';
 import { beginScan } from '../scan.ts';
 import { lengthOf } from '../space/ranges.ts';
@@ -15,7 +15,7 @@ import { expanded } from '../vdev/size.ts';
 import { isUsable } from '../vdev/state.ts';
 import { leavesOf, liveTopLevels } from '../vdev/tree.ts';
 import type { LeafVdev, TopLevel } from '../vdev/types.ts';
-import { widen } from './attach-change.ts';
+import { appendRaidzMember } from './attach-change.ts';
 import type { MemberDevice } from './member-device.ts';
 
 function topOf(pool: Pool, id: number): TopLevel | undefined {
@@ -29,11 +29,11 @@ function speedNow(ctx: ZfsContext, host: string, pool: Pool, topLevel: number): 
   const leaves = leavesOf(top.vdev);
   if (!leaves.every(isUsable)) return 0;
   const slowest = Math.min(...leaves.map((leaf) => leafSpeed(ctx.world, host, leaf)));
-  return Math.max(1, Math.floor((slowest * spreadOf(top.vdev)) / 2));
+  return Math.max(1, Math.floor((slowest * stripeWidthOf(top.vdev)) / 2));
 }
 
 /** Whether the test parameter `raidz_expand_max_reflow_bytes` keeps the reflow from finishing. */
-function isHeldBack(ctx: ZfsMoment, host: string, { totalBytes }: Progress): boolean {
+function isHeldBack(ctx: ZfsReadContext, host: string, { totalBytes }: Progress): boolean {
   const most = ctx.world.zfs[host]?.parameters.raidz_expand_max_reflow_bytes ?? 0;
   return most > 0 && totalBytes > most;
 }
@@ -55,8 +55,8 @@ export function beginExpansion(
   device: MemberDevice,
 ): LeafVdev {
   if (pool.onDisk) syncPool(ctx, pool);
-  const added = widen(ctx, pool, top, device);
-  pool.features = activated(pool.features, 'raidz_expansion');
+  const added = appendRaidzMember(ctx, pool, top, device);
+  pool.features = withActiveFeatures(pool.features, 'raidz_expansion');
   const progress = {
     atMs: ctx.nowMs,
     doneBytes: 0,
@@ -73,7 +73,7 @@ function runningExpansion(pool: Pool): Expansion | undefined {
 }
 
 /** Bytes moved so far. A reflow that is held back stops one sector short of its end. */
-export function reflowedBytes(ctx: ZfsMoment, host: string, pool: Pool): number {
+export function reflowedBytes(ctx: ZfsReadContext, host: string, pool: Pool): number {
   const { expansion } = pool;
   if (!expansion) return 0;
   const done = doneAt(expansion.progress, ctx.nowMs);

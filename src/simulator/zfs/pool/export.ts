@@ -4,8 +4,8 @@ import type { ZfsContext } from '../pool-state.ts';
 import { importedPools } from '../pool-state.ts';
 import { syncPool } from '../txg.ts';
 import type { Pool } from '../types.ts';
-import { forgetLostPools, writeLabels } from './labels.ts';
-import { forgetTemporary } from './lose-host.ts';
+import { pruneUnlabelledPools, writeLabels } from './labels.ts';
+import { clearTemporaryProperties } from './lose-host.ts';
 import { DONE, type PoolResult, refuse } from './refusal.ts';
 import { unmountedContent } from './renamed-content.ts';
 import { isSpareInUse } from './spares.ts';
@@ -20,16 +20,16 @@ function sharesActiveSpare(ctx: ZfsContext, host: string, pool: Pool): boolean {
   );
 }
 
-function leave(ctx: ZfsContext, host: string, pool: Pool, state: 'exported' | 'destroyed'): void {
+function releasePool(ctx: ZfsContext, host: string, pool: Pool, state: 'exported' | 'destroyed'): void {
   pauseTasks(ctx, pool);
-  forgetTemporary(pool);
+  clearTemporaryProperties(pool);
   pool.state = state;
   pool.content = unmountedContent(pool.content);
   writeLabels(ctx, host, pool);
   pool.isLoaded = false;
   pool.isReadOnly = false;
   const zfs = ctx.world.zfs[host];
-  if (zfs) forgetLostPools(zfs);
+  if (zfs) pruneUnlabelledPools(zfs);
 }
 
 /** Checks that the pool can be exported. The caller has already unmounted its datasets. */
@@ -45,7 +45,7 @@ export function exportPool(ctx: ZfsContext, host: string, pool: Pool, isForced: 
   if (!checked.ok) return checked;
   syncPool(ctx, pool);
   if (pool.isSuspended) return refuse({ rule: 'pool.suspended' });
-  leave(ctx, host, pool, 'exported');
+  releasePool(ctx, host, pool, 'exported');
   postEvent(ctx, host, pool, 'sysevent.fs.zfs.pool_export');
   postEvent(ctx, host, pool, 'sysevent.fs.zfs.config_sync');
   ctx.emit('zfs.pool-exported', { pool: pool.name }, host);
@@ -57,7 +57,7 @@ export function destroyPool(ctx: ZfsContext, host: string, pool: Pool): PoolResu
   if (pool.isSuspended) return refuse({ rule: 'pool.suspended' });
   syncPool(ctx, pool);
   if (pool.isSuspended) return refuse({ rule: 'pool.suspended' });
-  leave(ctx, host, pool, 'destroyed');
+  releasePool(ctx, host, pool, 'destroyed');
   postEvent(ctx, host, pool, 'sysevent.fs.zfs.pool_destroy');
   postEvent(ctx, host, pool, 'sysevent.fs.zfs.config_sync');
   ctx.emit('zfs.pool-destroyed', { pool: pool.name }, host);

@@ -1,12 +1,12 @@
 /** Unloads the pools of a host that powers off. They are not exported, and uncommitted writes are lost. */
 import { importedPools, type ZfsContext } from '../pool-state.ts';
 import { syncPool } from '../txg.ts';
-import { loseHost } from './lose-host.ts';
+import { unloadPool } from './lose-host.ts';
 
 /** With `isOrderly`, for a clean shutdown, each pool is synced first. */
-export function leaveHost(ctx: ZfsContext, host: string, isOrderly: boolean): void {
+export function unloadHostPools(ctx: ZfsContext, host: string, isOrderly: boolean): void {
   for (const pool of importedPools(ctx.world, host)) {
     if (isOrderly) syncPool(ctx, pool);
-    loseHost(ctx, pool);
+    unloadPool(ctx, pool);
   }
 }

@@ -1,5 +1,5 @@
 /** Finds importable pools by scanning device labels (`zpool_search_import()`). */
-import { type BlockDevice, blockDevice, isSameDevice, nodesOf } from '../../os/disks/block-devices.ts';
+import { type BlockDevice, blockDevice, deviceNodesOf, isSameDevice } from '../../os/disks/block-devices.ts';
 import type { Label, Pool, ZfsWorld } from '../types.ts';
 import { isUsable, poolHealth, type VdevHealth } from '../vdev/state.ts';
 import { isTopLevel, leavesOf, liveTopLevels, mapLeaves } from '../vdev/tree.ts';
@@ -27,23 +27,23 @@ export interface Importable {
 }
 
 /** Paths to scan: all disk nodes in /dev or, with `-d`, the given paths and their direct children. */
-function searchedPaths(world: ZfsWorld, host: string, places: readonly string[]): readonly string[] {
-  const nodes = (world.hardware.hosts[host]?.disks ?? []).flatMap(nodesOf);
-  if (places.length === 0) return nodes.map(({ device }) => device.path);
+function searchedPaths(world: ZfsWorld, host: string, searchPaths: readonly string[]): readonly string[] {
+  const nodes = (world.hardware.hosts[host]?.disks ?? []).flatMap(deviceNodesOf);
+  if (searchPaths.length === 0) return nodes.map(({ device }) => device.path);
   const files = Object.entries(world.os[host]?.files ?? {}).filter(([, { kind }]) => kind === 'file');
   const all = [
     ...nodes.flatMap(({ device, links }) => [device.path, ...links]),
     ...files.map(([path]) => path),
   ];
   return all.filter((path) =>
-    places.some(
+    searchPaths.some(
       (place) => path === place || path.slice(0, path.lastIndexOf('/')) === place.replace(/\/$/, ''),
     ),
   );
 }
 
-function foundLabels(world: ZfsWorld, host: string, places: readonly string[]): readonly FoundLabel[] {
-  return searchedPaths(world, host, places).flatMap((path) => {
+function foundLabels(world: ZfsWorld, host: string, searchPaths: readonly string[]): readonly FoundLabel[] {
+  return searchedPaths(world, host, searchPaths).flatMap((path) => {
     const device = blockDevice(world, host, path);
     const label = device && labelOn(world.zfs[host], device);
     return device && label ? [{ path, device, label }] : [];
@@ -55,13 +55,13 @@ function relocated(
   world: ZfsWorld,
   host: string,
   found: readonly FoundLabel[],
-  isElsewhere: boolean,
+  hasSearchPaths: boolean,
 ): (leaf: LeafVdev) => LeafVdev {
   return (leaf) => {
     const own = found.filter(({ label }) => label.vdevGuid === leaf.guid);
     const known = blockDevice(world, host, leaf.path);
     const isThere = own.some(({ device, path }) =>
-      isElsewhere ? path === leaf.path : known && isSameDevice(device, known),
+      hasSearchPaths ? path === leaf.path : known && isSameDevice(device, known),
     );
     const path = isThere ? leaf.path : (own[0]?.path ?? leaf.path);
     return path === leaf.path ? leaf : { ...leaf, path };
@@ -73,9 +73,9 @@ function asOpened(
   host: string,
   pool: Pool,
   found: readonly FoundLabel[],
-  isElsewhere: boolean,
+  hasSearchPaths: boolean,
 ): Pool {
-  const move = relocated(world, host, found, isElsewhere);
+  const move = relocated(world, host, found, hasSearchPaths);
   const copy: Pool = {
     ...pool,
     topLevels: pool.topLevels.map((place) =>
@@ -93,14 +93,14 @@ function importable(
   host: string,
   pool: Pool,
   found: readonly FoundLabel[],
-  isElsewhere: boolean,
+  hasSearchPaths: boolean,
 ): Importable | undefined {
   const members = found.filter(({ label }) => label.poolGuid === pool.guid);
   const ids = new Set(liveTopLevels(pool).flatMap(({ vdev }) => leavesOf(vdev).map(({ guid }) => guid)));
   const labels = members.map(({ label }) => label).filter(({ vdevGuid }) => ids.has(vdevGuid));
   const [first] = labels;
   if (!first) return undefined;
-  const opened = asOpened(world, host, pool, members, isElsewhere);
+  const opened = asOpened(world, host, pool, members, hasSearchPaths);
   const logs = liveTopLevels(opened, 'log').filter(({ vdev }) => !isUsable(vdev));
   return {
     pool: opened,
@@ -118,11 +118,11 @@ function importable(
 export function findImportable(
   world: ZfsWorld,
   host: string,
-  places: readonly string[] = [],
+  searchPaths: readonly string[] = [],
 ): readonly Importable[] {
-  const found = foundLabels(world, host, places);
+  const found = foundLabels(world, host, searchPaths);
   return Object.values(world.zfs[host]?.pools ?? {})
     .filter(({ isLoaded }) => !isLoaded)
-    .flatMap((pool) => importable(world, host, pool, found, places.length > 0) ?? [])
+    .flatMap((pool) => importable(world, host, pool, found, searchPaths.length > 0) ?? [])
     .sort((a, b) => (a.pool.name < b.pool.name ? -1 : 1));
 }

@@ -1,6 +1,6 @@
 /** `zpool import` of one pool (`spa_import()`). */
 
-import { forgetReads } from '../arc-reads.ts';
+import { resetReads } from '../arc-reads.ts';
 import { readForImport } from '../blocks/read-blocks.ts';
 import { featuresOf } from '../features.ts';
 import { FEATURES } from '../features-table.ts';
@@ -101,7 +101,7 @@ function load(ctx: ZfsContext, host: string, stored: Pool, found: Pool, options:
   applySlopShift(ctx.world, host, stored);
   stored.isReadOnly = options.isReadOnly;
   stored.isSuspended = false;
-  forgetReads(stored);
+  resetReads(stored);
   changeLeaves(stored, withoutCounts);
   readForImport(ctx, host, stored);
   if (!options.isReadOnly) {

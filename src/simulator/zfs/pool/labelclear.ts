@@ -4,7 +4,7 @@ import type { ZfsContext } from '../pool-state.ts';
 import type { ZfsWorld } from '../types.ts';
 import { labelAt } from './device-access.ts';
 import { eraseLabelOn } from './label-places.ts';
-import { deviceUse, forgetLostPools } from './labels.ts';
+import { deviceUse, pruneUnlabelledPools } from './labels.ts';
 
 /** The pool that a label belongs to. `destroyed` means that no pool needs the device. */
 export interface LabelUse {
@@ -24,5 +24,5 @@ export function clearLabelAt(ctx: ZfsContext, host: string, path: string): void 
   const device = blockDevice(ctx.world, host, path);
   if (!zfs || !device) return;
   eraseLabelOn(zfs, device);
-  forgetLostPools(zfs);
+  pruneUnlabelledPools(zfs);
 }

@@ -4,7 +4,7 @@ import { findDisk } from '../../hardware/disks.ts';
 import { type BlockDevice, blockDevice, isSameDevice } from '../../os/disks/block-devices.ts';
 import { mountsOfDevice } from '../../os/disks/disk-file-systems.ts';
 import { isHeldByVolumes } from '../../os/disks/logical-volumes.ts';
-import { loseFileSystems } from '../../os/disks/partition-tables.ts';
+import { discardFileSystemsIn } from '../../os/disks/partition-tables.ts';
 import { isHeldBySystem } from '../../os/disks/system-disk.ts';
 import { importedPools, type ZfsContext } from '../pool-state.ts';
 import type { Label, Pool, ZfsHost, ZfsWorld } from '../types.ts';
@@ -66,21 +66,21 @@ export function deviceUse(world: ZfsWorld, host: string, path: string): DeviceUs
   }
 }
 
-function lieOnOneDisk(one: BlockDevice, other: BlockDevice): boolean {
+function overlap(one: BlockDevice, other: BlockDevice): boolean {
   if (isSameDevice(one, other)) return true;
   const isPart = one.kind === 'disk' || other.kind === 'disk';
   return isPart && one.disk !== undefined && one.disk === other.disk;
 }
 
 /** Whether an imported pool has the device, or one of its partitions, open exclusively. */
-export function isHeld(world: ZfsWorld, host: string, path: string): boolean {
+export function isOpenedByPool(world: ZfsWorld, host: string, path: string): boolean {
   const device = blockDevice(world, host, path);
   if (!device || device.kind === 'file') return false;
   return importedPools(world, host).some((pool) =>
     [...poolLeaves(pool), ...auxiliaryLeaves(pool)].some((leaf) => {
       const own =
         leaf.state === 'online' || leaf.state === 'degraded' ? deviceOf(world, host, leaf) : undefined;
-      return own !== undefined && lieOnOneDisk(own, device);
+      return own !== undefined && overlap(own, device);
     }),
   );
 }
@@ -130,7 +130,7 @@ function write(world: ZfsWorld, host: string, zfs: ZfsHost, leaf: LeafVdev, labe
   putLabel(zfs, device, label);
   const disk = device.disk === undefined ? undefined : findDisk(world, host, device.disk);
   if (disk?.fileSystems ?? disk?.installed)
-    for (const { from, to } of labelRanges(device)) loseFileSystems(disk, from, to);
+    for (const { from, to } of labelRanges(device)) discardFileSystemsIn(disk, from, to);
 }
 
 /** Writes the labels of all members that can be reached, as the pool is now. */
@@ -156,7 +156,7 @@ export function writeLabels(ctx: ZfsContext, host: string, pool: Pool): void {
     if (isLabelLost) continue;
     write(ctx.world, host, zfs, leaf, { ...common, vdevGuid: leaf.guid, state: 'cache' });
   }
-  forgetLostPools(zfs);
+  pruneUnlabelledPools(zfs);
 }
 
 /** Erases a leaf's label if its device is present. */
@@ -167,9 +167,11 @@ export function eraseLabel(ctx: ZfsContext, host: string, leaf: LeafVdev): void 
 }
 
 /** Deletes pools that are not imported and have no label left, because they can never be imported again. */
-export function forgetLostPools(zfs: ZfsHost): void {
-  const told = new Set(Object.values(zfs.labels).flatMap((labels) => labels.map(({ poolGuid }) => poolGuid)));
+export function pruneUnlabelledPools(zfs: ZfsHost): void {
+  const labelled = new Set(
+    Object.values(zfs.labels).flatMap((labels) => labels.map(({ poolGuid }) => poolGuid)),
+  );
   for (const pool of Object.values(zfs.pools)) {
-    if (!pool.isLoaded && !told.has(pool.guid)) delete zfs.pools[pool.guid];
+    if (!pool.isLoaded && !labelled.has(pool.guid)) delete zfs.pools[pool.guid];
   }
 }

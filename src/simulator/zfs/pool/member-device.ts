@@ -16,19 +16,19 @@ export interface MemberDevice {
 }
 
 /** Smaller devices are refused (`SPA_MINDEVSIZE`). */
-export const LEAST_DEVICE_BYTES = 64 * 1024 * 1024;
+export const MIN_DEVICE_BYTES = 64 * 1024 * 1024;
 /** Upper limit for an automatically detected ashift (`zfs_vdev_max_auto_ashift`). */
-const MOST_REPORTED_ASHIFT = 14;
-const LEAST_ASHIFT = 9;
+const MAX_AUTO_ASHIFT = 14;
+const MIN_ASHIFT = 9;
 
 function logicalAshift({ logicalSectorBytes }: MemberDevice): number {
-  return Math.max(LEAST_ASHIFT, exponentOf(logicalSectorBytes));
+  return Math.max(MIN_ASHIFT, exponentOf(logicalSectorBytes));
 }
 
 /** Returns the requested ashift or, if that is 0, derives it from the device's sector size. */
 export function ashiftFor(device: MemberDevice, asked: number): number {
   if (asked !== 0) return asked;
-  const physical = Math.min(MOST_REPORTED_ASHIFT, exponentOf(device.physicalSectorBytes));
+  const physical = Math.min(MAX_AUTO_ASHIFT, exponentOf(device.physicalSectorBytes));
   return Math.max(logicalAshift(device), physical);
 }
 

@@ -7,12 +7,12 @@ import type { AllocationClass, GroupVdev, LeafVdev, TopLevel, Vdev } from '../vd
 import type { MemberDevice } from './member-device.ts';
 
 /** Source of random GUIDs. */
-type Chance = Pick<ZfsContext, 'randomInt'>;
+type RandomSource = Pick<ZfsContext, 'randomInt'>;
 
 export const NO_ERROR_COUNTS = { read: 0, write: 0, checksum: 0, slow: 0 } as const;
 
 /** Creates an empty leaf. Pass `guid` to keep the identity of an existing spare. */
-export function newLeaf(ctx: Chance, device: MemberDevice, guid = newGuid(ctx)): LeafVdev {
+export function newLeaf(ctx: RandomSource, device: MemberDevice, guid = newGuid(ctx)): LeafVdev {
   return {
     type: 'leaf',
     guid,
@@ -43,7 +43,7 @@ export interface NewTopLevel {
 }
 
 /** A top-level vdev of these devices, in this order; undefined without any. */
-export function newTopLevel(ctx: Chance, spec: NewTopLevel): TopLevel | undefined {
+export function newTopLevel(ctx: RandomSource, spec: NewTopLevel): TopLevel | undefined {
   const { id, allocationClass, layout, devices, ashift } = spec;
   const leaves = devices.map((device) => newLeaf(ctx, device));
   const vdev = layout.type === 'disk' ? leaves[0] : newGroup(newGuid(ctx), layout, leaves);

@@ -29,7 +29,7 @@ function isKeptOut({ state, cause }: LeafVdev, { isImport }: OpenOptions): boole
 }
 
 /** Returns the device's size, or the reason why it is unusable. */
-function lookAt(
+function probeDevice(
   world: ZfsWorld,
   host: string,
   pool: Pool,
@@ -68,7 +68,7 @@ function openLeaf(
   options: OpenOptions = REOPEN,
 ): LeafVdev {
   if (leaf.isDistributed || isKeptOut(leaf, options)) return leaf;
-  const seen = lookAt(world, host, pool, leaf, leastBytes);
+  const seen = probeDevice(world, host, pool, leaf, leastBytes);
   const result = 'problem' in seen ? failed(leaf, seen.problem, options) : opened(leaf, seen.deviceBytes);
   return JSON.stringify(result) === JSON.stringify(leaf) ? leaf : result;
 }

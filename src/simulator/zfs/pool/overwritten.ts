@@ -14,10 +14,10 @@ interface Overwritten extends Range {
 function damageBlocks(pool: Pool, vdevGuid: string, range: Range): void {
   const hit = blockSpaceRange(range);
   if (hit.to <= hit.from) return;
-  pool.topLevels = pool.topLevels.map((place) => {
-    if (!isTopLevel(place)) return place;
-    const vdev = mapLeaves(place.vdev, (leaf) => (leaf.guid === vdevGuid ? damageLeaf(leaf, [hit]) : leaf));
-    return vdev === place.vdev ? place : { ...place, vdev };
+  pool.topLevels = pool.topLevels.map((slot) => {
+    if (!isTopLevel(slot)) return slot;
+    const vdev = mapLeaves(slot.vdev, (leaf) => (leaf.guid === vdevGuid ? damageLeaf(leaf, [hit]) : leaf));
+    return vdev === slot.vdev ? slot : { ...slot, vdev };
   });
 }
 
@@ -26,7 +26,7 @@ function hitWithin({ startBytes, sizeBytes }: Label, { from, to }: Range): Range
   return { from: Math.max(0, from - startBytes), to: Math.min(sizeBytes, to - startBytes) };
 }
 
-export function hearOfOverwriting(ctx: ZfsContext, host: string, overwritten: Overwritten): void {
+export function onDeviceOverwritten(ctx: ZfsContext, host: string, overwritten: Overwritten): void {
   const zfs = ctx.world.zfs[host];
   if (!zfs) return;
   for (const label of zfs.labels[overwritten.medium] ?? []) {

@@ -45,7 +45,7 @@ function setPass(pool: Pool, guid: string, what: Pass, pass: BackgroundPass | un
 }
 
 /** Schedules the completion timer and returns it with the progress. */
-function running(
+function scheduleEnd(
   ctx: ZfsContext,
   host: string,
   pool: Pool,
@@ -64,7 +64,11 @@ function halted(ctx: ZfsContext, pass: BackgroundPass): Omit<BackgroundPass, 'ti
   return { state, sinceMs, progress: atSpeed(progress, ctx.nowMs, 0) };
 }
 
-function whyNot(leaf: LeafVdev | undefined, what: Pass, request: PassRequest): PoolRefusal | undefined {
+function validateRequest(
+  leaf: LeafVdev | undefined,
+  what: Pass,
+  request: PassRequest,
+): PoolRefusal | undefined {
   if (!leaf) return { rule: 'pass.no-device' };
   if (!isUsable(leaf)) return { rule: 'pass.unwritable' };
   const state = leaf[what]?.state;
@@ -87,7 +91,7 @@ export function changePass(
   request: PassRequest,
 ): PoolResult {
   const found = leafOf(pool, guid);
-  const refusal = whyNot(found?.leaf, what, request);
+  const refusal = validateRequest(found?.leaf, what, request);
   if (!found || refusal) return refuse(refusal ?? { rule: 'pass.no-device' });
   const { leaf, top } = found;
   const former = leaf[what];
@@ -96,7 +100,7 @@ export function changePass(
     const isResumed = former?.state === 'suspended';
     const fresh = { atMs: ctx.nowMs, doneBytes: 0, totalBytes: freeBytes(pool, top), bytesPerSecond: speed };
     const progress = isResumed ? atSpeed(former.progress, ctx.nowMs, speed) : fresh;
-    const pass = running(ctx, host, pool, leaf, what, progress);
+    const pass = scheduleEnd(ctx, host, pool, leaf, what, progress);
     setPass(pool, guid, what, { state: 'active', sinceMs: ctx.nowMs, ...pass });
     return DONE;
   }
@@ -139,7 +143,7 @@ export function adjustPasses(ctx: ZfsContext, host: string, pool: Pool): void {
     const { state, sinceMs, progress } = halted(ctx, pass);
     const speed = isUsable(leaf) ? speedOf(ctx, host, leaf, what) : 0;
     const next = atSpeed(progress, ctx.nowMs, speed);
-    const rest = speed === 0 ? { progress: next } : running(ctx, host, pool, leaf, what, next);
+    const rest = speed === 0 ? { progress: next } : scheduleEnd(ctx, host, pool, leaf, what, next);
     setPass(pool, leaf.guid, what, { state, sinceMs, ...rest });
   }
 }

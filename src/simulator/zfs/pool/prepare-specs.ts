@@ -10,8 +10,8 @@ import {
 } from '../vdev/spec.ts';
 import type { LeafVdev, TopLevel } from '../vdev/types.ts';
 import { labelAt, openedPath, prepareDevice } from './device-access.ts';
-import { isHeld, isInUse } from './labels.ts';
-import { ashiftFor, isAshiftTooSmall, LEAST_DEVICE_BYTES, type MemberDevice } from './member-device.ts';
+import { isInUse, isOpenedByPool } from './labels.ts';
+import { ashiftFor, isAshiftTooSmall, type MemberDevice, MIN_DEVICE_BYTES } from './member-device.ts';
 import { newLeaf, newTopLevel } from './new-vdev.ts';
 import { type PoolRefusal, type PoolResult, refuse } from './refusal.ts';
 
@@ -27,8 +27,8 @@ function deviceRefusal(device: MemberDevice, taken: Set<string>): PoolRefusal | 
   const { path } = device;
   if (taken.has(path)) return { rule: 'device.twice', path };
   taken.add(path);
-  return device.sizeBytes < LEAST_DEVICE_BYTES
-    ? { rule: 'device.below-minimum', path, minimumBytes: LEAST_DEVICE_BYTES }
+  return device.sizeBytes < MIN_DEVICE_BYTES
+    ? { rule: 'device.below-minimum', path, minimumBytes: MIN_DEVICE_BYTES }
     : undefined;
 }
 
@@ -45,7 +45,8 @@ function findDevices(
     const isUsed = isInUse(ctx.world, host, pool, openedPath(spec), as);
     const isShared =
       as === 'spare' &&
-      (labelAt(ctx.world, host, openedPath(spec))?.state === 'spare' || isHeld(ctx.world, host, spec.path));
+      (labelAt(ctx.world, host, openedPath(spec))?.state === 'spare' ||
+        isOpenedByPool(ctx.world, host, spec.path));
     const device = prepareDevice(ctx, host, spec, isUsed || isShared);
     if (!device) return refuse({ rule: 'device.missing', path: spec.path });
     if (isUsed) return refuse({ rule: 'device.twice', path: spec.path });

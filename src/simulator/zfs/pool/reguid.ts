@@ -4,13 +4,13 @@ import { newGuid, type ZfsContext } from '../pool-state.ts';
 import { syncPool } from '../txg.ts';
 import type { Pool } from '../types.ts';
 import { poolHealth } from '../vdev/state.ts';
-import { hinderedByCheckpoint } from './attach-check.ts';
+import { checkpointRefusal } from './attach-check.ts';
 import { writeLabels } from './labels.ts';
 import { type PoolRefusal, type PoolResult, refuse } from './refusal.ts';
 import { adjustTasks } from './tasks.ts';
 
-function whyNot(ctx: ZfsContext, host: string, pool: Pool, wanted?: string): PoolRefusal | undefined {
-  const hindered = hinderedByCheckpoint(pool);
+function validateReguid(ctx: ZfsContext, host: string, pool: Pool, wanted?: string): PoolRefusal | undefined {
+  const hindered = checkpointRefusal(pool);
   if (hindered) return hindered;
   if (poolHealth(pool).state !== 'online') return { rule: 'pool.not-whole' };
   const isTaken = wanted !== undefined && ctx.world.zfs[host]?.pools[wanted] !== undefined;
@@ -25,7 +25,7 @@ export function changeGuid(
   wanted?: string,
 ): PoolResult<{ readonly pool: Pool }> {
   const zfs = ctx.world.zfs[host];
-  const refusal = whyNot(ctx, host, pool, wanted);
+  const refusal = validateReguid(ctx, host, pool, wanted);
   if (!zfs || refusal) return refuse(refusal ?? { rule: 'pool.not-here' });
   syncPool(ctx, pool);
   const changed: Pool = { ...pool, guid: wanted ?? newGuid(ctx) };

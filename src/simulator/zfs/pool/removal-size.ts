@@ -8,28 +8,28 @@ import type { Pool } from '../types.ts';
 import type { TopLevel } from '../vdev/types.ts';
 
 /** Size of one mapping entry, which holds a source offset and a destination address. */
-export const MAPPING_BYTES = 24;
+export const MAPPING_ENTRY_BYTES = 24;
 /** Largest segment copied at once (`zfs_remove_max_segment`). */
-export const LONGEST_SEGMENT = 16 * MIB;
+export const MAX_SEGMENT_BYTES = 16 * MIB;
 /** Largest free gap that a copied segment may span (`vdev_removal_max_span`). */
-export const LONGEST_GAP = 32 * KIB;
+export const MAX_GAP_BYTES = 32 * KIB;
 
 /**
  * Counts the segments needed to copy the allocated ranges, merging across small gaps and splitting at the maximum
  * size.
  */
-export function copiedPieces(used: Ranges): number {
-  let pieces = 0;
+export function countCopySegments(used: Ranges): number {
+  let segments = 0;
   let from = 0;
   let end = Number.NEGATIVE_INFINITY;
   for (const range of used) {
-    const isOneMore = range.from - end > LONGEST_GAP || range.to - from > LONGEST_SEGMENT;
-    if (isOneMore) pieces += Math.ceil((range.to - range.from) / LONGEST_SEGMENT);
-    if (isOneMore)
-      from = range.from + Math.floor((range.to - range.from - 1) / LONGEST_SEGMENT) * LONGEST_SEGMENT;
+    const startsSegment = range.from - end > MAX_GAP_BYTES || range.to - from > MAX_SEGMENT_BYTES;
+    if (startsSegment) segments += Math.ceil((range.to - range.from) / MAX_SEGMENT_BYTES);
+    if (startsSegment)
+      from = range.from + Math.floor((range.to - range.from - 1) / MAX_SEGMENT_BYTES) * MAX_SEGMENT_BYTES;
     end = range.to;
   }
-  return pieces;
+  return segments;
 }
 
 /**
@@ -44,9 +44,9 @@ export function estimatedMappingBytes(pool: Pool, top: TopLevel): number {
   for (const number of metaslabsInUse(top, used)) {
     const space = { from: number * size, to: (number + 1) * size };
     for (const { from, to } of subtractRanges([space], freeWithin(used, space))) {
-      if (to - from < LONGEST_GAP / 2) toCopy += to - from;
+      if (to - from < MAX_GAP_BYTES / 2) toCopy += to - from;
       else entries++;
     }
   }
-  return (entries + Math.floor(toCopy / LONGEST_SEGMENT)) * MAPPING_BYTES;
+  return (entries + Math.floor(toCopy / MAX_SEGMENT_BYTES)) * MAPPING_ENTRY_BYTES;
 }

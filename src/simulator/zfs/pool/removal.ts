@@ -1,6 +1,6 @@
 /** `zpool remove` for a data vdev: evacuates it in the background, then removes it (`vdev_removal.c`). */
 
-import { activated } from '../features.ts';
+import { withActiveFeatures } from '../features.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { atSpeed, leftMs } from '../progress.ts';
 import { ALIQUOT } from '../space/allocator.ts';
@@ -14,7 +14,7 @@ import type { FormerTopLevel, TopLevel } from '../vdev/types.ts';
 import { eraseLabel, writeLabels } from './labels.ts';
 import { DONE, type PoolResult, refuse } from './refusal.ts';
 import { Relocation } from './relocation.ts';
-import { copiedPieces, MAPPING_BYTES } from './removal-size.ts';
+import { countCopySegments, MAPPING_ENTRY_BYTES } from './removal-size.ts';
 import { mapVdev } from './vdev-mapping.ts';
 
 /** Bytes per second of the pool's slowest device; 0 while `zfs_removal_suspend_progress` is set. */
@@ -32,7 +32,7 @@ function scheduleEnd(ctx: ZfsContext, host: string, pool: Pool, progress: Progre
 }
 
 /** Directs the next allocation to the vdev after the one being removed (`metaslab_group_passivate`). */
-function turnToNext(pool: Pool, { id, allocationClass }: TopLevel): void {
+function advanceAllocator(pool: Pool, { id, allocationClass }: TopLevel): void {
   const others = liveTopLevels(pool, allocationClass).filter((top) => top.id !== id);
   const next = others.find((top) => top.id > id) ?? others[0];
   if (next) pool.allocation = { ...pool.allocation, credits: { [next.id]: ALIQUOT } };
@@ -41,9 +41,9 @@ function turnToNext(pool: Pool, { id, allocationClass }: TopLevel): void {
 /** Starts evacuating a vdev that passed `checkRemove`. It receives no new writes. */
 export function beginRemoval(ctx: ZfsContext, host: string, pool: Pool, top: TopLevel): void {
   if (pool.onDisk) syncPool(ctx, pool);
-  pool.features = activated(pool.features, 'device_removal', 'obsolete_counts');
+  pool.features = withActiveFeatures(pool.features, 'device_removal', 'obsolete_counts');
   pool.evacuating = top.id;
-  turnToNext(pool, top);
+  advanceAllocator(pool, top);
   const used = usedSpace(pool).get(top.id) ?? [];
   const progress = {
     atMs: ctx.nowMs,
@@ -51,7 +51,7 @@ export function beginRemoval(ctx: ZfsContext, host: string, pool: Pool, top: Top
     totalBytes: lengthOf(used),
     bytesPerSecond: speedNow(ctx, host, pool),
   };
-  const mappings = copiedPieces(used);
+  const mappings = countCopySegments(used);
   pool.removal = { topLevel: top.id, state: 'running', startedAtMs: ctx.nowMs, progress, mappings };
   scheduleEnd(ctx, host, pool, progress);
 }
@@ -107,7 +107,7 @@ function moveBlocks(pool: Pool, top: TopLevel, copied: number): number | undefin
   const mappings = Math.max(copied, found.mappings.length);
   pool.content = new Relocation(found.mappings, top.id).content(pool.content);
   pool.allocation = found.position;
-  pool.topLevels = pool.topLevels.map((place) => (place.id === top.id ? former(top, mappings) : place));
+  pool.topLevels = pool.topLevels.map((slot) => (slot.id === top.id ? former(top, mappings) : slot));
   return mappings;
 }
 
@@ -134,6 +134,7 @@ export function endRemoval(ctx: ZfsContext, host: string, pool: Pool): void {
 /** Bytes of memory that the mappings of all removed vdevs take. */
 export function mappingMemory(pool: Pick<Pool, 'topLevels'>): number {
   return (
-    pool.topLevels.reduce((sum, place) => sum + ('mappings' in place ? place.mappings : 0), 0) * MAPPING_BYTES
+    pool.topLevels.reduce((sum, slot) => sum + ('mappings' in slot ? slot.mappings : 0), 0) *
+    MAPPING_ENTRY_BYTES
   );
 }

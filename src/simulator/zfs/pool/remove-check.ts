@@ -11,7 +11,7 @@ import { findVdev } from '../vdev/find.ts';
 import { isUsable } from '../vdev/state.ts';
 import { createdGeometry, leavesOf, liveTopLevels } from '../vdev/tree.ts';
 import type { LeafVdev, TopLevel } from '../vdev/types.ts';
-import { hinderedByCheckpoint } from './attach-check.ts';
+import { checkpointRefusal } from './attach-check.ts';
 import { type PoolRefusal, type PoolResult, refuse } from './refusal.ts';
 import { isSpareInUse } from './spares.ts';
 
@@ -30,7 +30,7 @@ function dataSpace(top: TopLevel): number {
   return deflatedBytes(shape, metaslabSpace(shape, top.metaslabs, 2 ** top.metaslabShift).totalBytes);
 }
 
-function roomRefusal(pool: Pool, top: TopLevel): PoolRefusal | undefined {
+function spaceRefusal(pool: Pool, top: TopLevel): PoolRefusal | undefined {
   const isData = top.allocationClass === 'normal';
   const neededBytes = isData ? dataSpace(top) : topLevelSpace(pool, top).allocatedBytes;
   const availableBytes = isData
@@ -51,7 +51,7 @@ function ashiftsOf(pool: Pool, ...classes: TopLevel['allocationClass'][]): Reado
 }
 
 /** Evacuation requires equal ashifts, and no raidz, dRAID or nested mirror in the pool. */
-export function kindRefusal(pool: Pool, top: TopLevel): PoolRefusal | undefined {
+export function removalLayoutRefusal(pool: Pool, top: TopLevel): PoolRefusal | undefined {
   const data = ashiftsOf(pool, 'normal');
   if (data.size > 1) return { rule: 'remove.ashift-differs' };
   if (top.allocationClass !== 'normal') {
@@ -67,10 +67,10 @@ export function kindRefusal(pool: Pool, top: TopLevel): PoolRefusal | undefined 
 }
 
 /** Returns the reason why this top-level vdev cannot be evacuated, if there is one. `name` is the user's argument. */
-function whyNotEvacuable(pool: Pool, top: TopLevel, name: string): PoolRefusal | undefined {
+function validateEvacuation(pool: Pool, top: TopLevel, name: string): PoolRefusal | undefined {
   if (!isEnabled(pool.features, 'device_removal')) return { rule: 'remove.not-removable', vdev: name };
   if (pool.evacuating === top.id) return { rule: 'remove.already-running', vdev: name };
-  return roomRefusal(pool, top) ?? healthRefusal(pool, top) ?? kindRefusal(pool, top);
+  return spaceRefusal(pool, top) ?? healthRefusal(pool, top) ?? removalLayoutRefusal(pool, top);
 }
 
 /** May the spare, cache device or top-level vdev of this name be removed? */
@@ -78,13 +78,13 @@ export function checkRemove(pool: Pool, name: string): PoolResult<{ readonly pla
   if (DRAID_SPARE.test(name)) return refuse({ rule: 'remove.draid-spare' });
   const found = findVdev(pool, name);
   if (!found) return refuse({ rule: 'vdev.unknown', vdev: name });
-  const hindered = hinderedByCheckpoint(pool);
+  const hindered = checkpointRefusal(pool);
   if (hindered) return refuse(hindered);
   if (found.kind !== 'vdev') return { ok: true, plan: { kind: found.kind, leaf: found.vdev } };
   if (isSpareInUse(pool, found.vdev.guid)) return refuse({ rule: 'remove.spare-in-use' });
   const { top, parent } = found;
   if (parent) return refuse({ rule: 'remove.not-removable', vdev: name });
   if (top.allocationClass === 'log') return { ok: true, plan: { kind: 'log', top } };
-  const refusal = whyNotEvacuable(pool, top, name);
+  const refusal = validateEvacuation(pool, top, name);
   return refusal ? refuse(refusal) : { ok: true, plan: { kind: 'evacuation', top } };
 }

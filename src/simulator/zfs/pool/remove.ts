@@ -12,8 +12,8 @@ import { checkRemove } from './remove-check.ts';
 
 function removeLog(ctx: ZfsContext, host: string, pool: Pool, top: TopLevel): void {
   for (const leaf of leavesOf(top.vdev)) eraseLabel(ctx, host, leaf);
-  pool.topLevels = pool.topLevels.map((place) =>
-    place.id === top.id ? { id: top.id, former: 'hole', mappings: 0 } : place,
+  pool.topLevels = pool.topLevels.map((slot) =>
+    slot.id === top.id ? { id: top.id, former: 'hole', mappings: 0 } : slot,
   );
 }
 

@@ -23,7 +23,7 @@ function superseded({ type, children }: GroupVdev): Vdev | undefined {
   return children.length > 2 && isComplete(last) ? children[1] : undefined;
 }
 
-function nextToGo(pool: Pool): GroupedLeaf | undefined {
+function nextToDetach(pool: Pool): GroupedLeaf | undefined {
   const groups = [...placedVdevs(pool)].reverse();
   for (const { vdev, top } of groups) {
     const gone = vdev.type === 'leaf' ? undefined : superseded(vdev);
@@ -36,7 +36,7 @@ function nextToGo(pool: Pool): GroupedLeaf | undefined {
 }
 
 /** The hot spare of a replaced device, which is detached along with it. */
-function standInOf(pool: Pool, { parent }: GroupedLeaf): GroupedLeaf | undefined {
+function activeSpareOf(pool: Pool, { parent }: GroupedLeaf): GroupedLeaf | undefined {
   const all = [...placedVdevs(pool)];
   const above = all.find(({ vdev }) => vdev.guid === parent.guid);
   const group = above?.parent;
@@ -47,14 +47,14 @@ function standInOf(pool: Pool, { parent }: GroupedLeaf): GroupedLeaf | undefined
 }
 
 /** Detaches all superseded devices from the tree and returns them. */
-function settleReplacements(pool: Pool): readonly LeafVdev[] {
+function detachSuperseded(pool: Pool): readonly LeafVdev[] {
   const freed: LeafVdev[] = [];
-  for (let next = nextToGo(pool); next; next = nextToGo(pool)) {
-    const standIn = standInOf(pool, next);
+  for (let next = nextToDetach(pool); next; next = nextToDetach(pool)) {
+    const spare = activeSpareOf(pool, next);
     removeFromGroup(pool, next);
     freed.push(next.vdev);
-    if (!standIn) continue;
-    const placed = [...placedVdevs(pool)].find(({ vdev }) => vdev.guid === standIn.vdev.guid);
+    if (!spare) continue;
+    const placed = [...placedVdevs(pool)].find(({ vdev }) => vdev.guid === spare.vdev.guid);
     const leaf = placed && groupedLeaf(placed);
     if (leaf) removeFromGroup(pool, leaf);
   }
@@ -62,10 +62,10 @@ function settleReplacements(pool: Pool): readonly LeafVdev[] {
 }
 
 /** Detaches superseded devices, erases their labels, updates the remaining labels and posts the events. */
-export function settle(ctx: ZfsContext, host: string, pool: Pool): void {
-  const freed = settleReplacements(pool);
+export function finishReplacements(ctx: ZfsContext, host: string, pool: Pool): void {
+  const freed = detachSuperseded(pool);
   if (freed.length === 0) return;
-  for (const leaf of freed) if (!isKept(pool, leaf)) eraseLabel(ctx, host, leaf);
+  for (const leaf of freed) if (!isSpare(pool, leaf)) eraseLabel(ctx, host, leaf);
   syncPool(ctx, pool);
   writeLabels(ctx, host, pool);
   for (const leaf of freed) {
@@ -75,6 +75,6 @@ export function settle(ctx: ZfsContext, host: string, pool: Pool): void {
   }
 }
 
-function isKept({ spares }: Pool, { guid }: LeafVdev): boolean {
+function isSpare({ spares }: Pool, { guid }: LeafVdev): boolean {
   return spares.some(({ leaf }) => leaf.guid === guid);
 }

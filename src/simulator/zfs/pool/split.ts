@@ -3,10 +3,10 @@ import { isRequired, needsResilver } from '../outage.ts';
 import { newGuid, type ZfsContext } from '../pool-state.ts';
 import { syncPool } from '../txg.ts';
 import type { Pool } from '../types.ts';
-import { isCalled } from '../vdev/find.ts';
+import { matchesLeafName } from '../vdev/find.ts';
 import { isTopLevel, liveTopLevels } from '../vdev/tree.ts';
 import type { FormerTopLevel, LeafVdev, TopLevel, Vdev } from '../vdev/types.ts';
-import { hinderedByCheckpoint } from './attach-check.ts';
+import { checkpointRefusal } from './attach-check.ts';
 import { groupedLeaf, removeFromGroup } from './detach.ts';
 import { exportPool } from './export.ts';
 import { writeLabels } from './labels.ts';
@@ -30,7 +30,7 @@ export function chooseSplit(
     if (top.vdev.type !== 'mirror') return refuse({ rule: 'split.not-mirrored' });
     const { children } = top.vdev;
     const asked = children.find(
-      (child) => child.type === 'leaf' && wanted.some((name) => isCalled(child, name)),
+      (child) => child.type === 'leaf' && wanted.some((name) => matchesLeafName(child, name)),
     );
     const vdev = asked ?? children.at(-1);
     if (asked) found++;
@@ -39,7 +39,7 @@ export function chooseSplit(
   return found === wanted.length ? { ok: true, choices } : refuse({ rule: 'split.more-than-one-each' });
 }
 
-function whyNotLeaving({ top, vdev }: SplitChoice): PoolRefusal | undefined {
+function validateChoice({ top, vdev }: SplitChoice): PoolRefusal | undefined {
   if (vdev.type !== 'leaf' || vdev.state !== 'online') return { rule: 'split.unhealthy' };
   return isRequired(top, vdev.guid) || needsResilver(vdev) ? { rule: 'split.is-required' } : undefined;
 }
@@ -58,11 +58,11 @@ function checkSplit(
 ): PoolResult<{ readonly leaving: readonly LeavingLeaf[] }> {
   const chosen = chooseSplit(pool, wanted);
   if (!chosen.ok) return chosen;
-  const hindered = hinderedByCheckpoint(pool);
-  if (hindered) return refuse(hindered);
+  const blocked = checkpointRefusal(pool);
+  if (blocked) return refuse(blocked);
   if (isTaken) return refuse({ rule: 'pool.exists', pool: newName });
   for (const choice of chosen.choices) {
-    const refusal = whyNotLeaving(choice);
+    const refusal = validateChoice(choice);
     if (refusal) return refuse(refusal);
   }
   const leaving = chosen.choices.flatMap(({ top, vdev }) =>
@@ -75,14 +75,14 @@ function checkSplit(
  * The new pool's top-level vdevs: single disks for mirrors, holes for logs, others unchanged. Trailing holes are
  * dropped.
  */
-function newPlaces(pool: Pool, leaving: readonly LeavingLeaf[]): readonly (TopLevel | FormerTopLevel)[] {
-  const places = pool.topLevels.map((place): TopLevel | FormerTopLevel => {
+function newTopLevels(pool: Pool, leaving: readonly LeavingLeaf[]): readonly (TopLevel | FormerTopLevel)[] {
+  const slots = pool.topLevels.map((place): TopLevel | FormerTopLevel => {
     if (!isTopLevel(place)) return place;
     const found = leaving.find(({ top }) => top.id === place.id);
     return found ? { ...place, vdev: found.leaf } : { id: place.id, former: 'hole', mappings: 0 };
   });
-  const last = places.findLastIndex((place) => isTopLevel(place) || place.former !== 'hole');
-  return places.slice(0, last + 1);
+  const last = slots.findLastIndex((place) => isTopLevel(place) || place.former !== 'hole');
+  return slots.slice(0, last + 1);
 }
 
 export interface SplitOptions {
@@ -100,7 +100,7 @@ function newPool(ctx: ZfsContext, pool: Pool, options: SplitOptions, leaving: re
     ...same,
     guid: newGuid(ctx),
     name: options.newName,
-    topLevels: newPlaces(pool, leaving),
+    topLevels: newTopLevels(pool, leaving),
     spares: [],
     caches: [],
     properties: { ...pool.properties, ...options.properties },

@@ -5,7 +5,7 @@ import type { BlockRun } from '../blocks/types.ts';
 import { Allocator, type BlockRequest } from '../space/allocator.ts';
 import type { Pool } from '../types.ts';
 import type { AllocationClass, TopLevel } from '../vdev/types.ts';
-import { LONGEST_GAP, LONGEST_SEGMENT } from './removal-size.ts';
+import { MAX_GAP_BYTES, MAX_SEGMENT_BYTES } from './removal-size.ts';
 
 /** Consecutive blocks of equal size on the removed vdev. */
 interface Extent {
@@ -48,9 +48,9 @@ function extentsOn(runs: Iterable<BlockRun>, vdev: number): readonly Extent[] {
 }
 
 /** Splits an extent at block boundaries into pieces of at most `maxBytes`. */
-function cutExtent(extent: Extent, most: number): readonly Extent[] {
+function cutExtent(extent: Extent, maxBytes: number): readonly Extent[] {
   const { blockBytes, count, offset } = extent;
-  const perPiece = Math.max(1, Math.floor(most / blockBytes));
+  const perPiece = Math.max(1, Math.floor(maxBytes / blockBytes));
   return Array.from({ length: Math.ceil(count / perPiece) }, (_, piece) => ({
     blockBytes,
     offset: offset + piece * perPiece * blockBytes,
@@ -59,13 +59,13 @@ function cutExtent(extent: Extent, most: number): readonly Extent[] {
 }
 
 /** Groups neighbouring extents into segments that are copied together. */
-function segmentsOf(extents: readonly Extent[], most: number): readonly (readonly Extent[])[] {
+function segmentsOf(extents: readonly Extent[], maxBytes: number): readonly (readonly Extent[])[] {
   const segments: Extent[][] = [];
-  for (const piece of extents.flatMap((extent) => cutExtent(extent, most))) {
+  for (const piece of extents.flatMap((extent) => cutExtent(extent, maxBytes))) {
     const open = segments.at(-1);
     const [first, last] = [open?.[0], open?.at(-1)];
     const fits =
-      first && last && piece.offset - end(last) <= LONGEST_GAP && end(piece) - first.offset <= most;
+      first && last && piece.offset - end(last) <= MAX_GAP_BYTES && end(piece) - first.offset <= maxBytes;
     if (open && fits) open.push(piece);
     else segments.push([piece]);
   }
@@ -79,14 +79,14 @@ const REQUEST_CLASS: Record<AllocationClass, BlockRequest['allocationClass']> = 
   dedup: 'dedup',
 };
 
-function place(
+function allocateSegments(
   allocator: Allocator,
   extents: readonly Extent[],
   allocationClass: BlockRequest['allocationClass'],
-  most: number,
+  maxBytes: number,
 ): readonly Mapping[] | undefined {
   const mappings: Mapping[] = [];
-  for (const segment of segmentsOf(extents, most)) {
+  for (const segment of segmentsOf(extents, maxBytes)) {
     const [first, last] = [segment[0], segment.at(-1)];
     if (!first || !last) continue;
     const [from, to] = [first.offset, end(last)];
@@ -94,7 +94,9 @@ function place(
     const dva = allocator.allocate({ ...request, allocationClass })?.[0]?.dvas[0];
     const parts = dva ? [{ from, to, vdev: dva.vdev, offset: dva.offset }] : undefined;
     const isSingleBlock = segment.length === 1 && first.count === 1;
-    const found = parts ?? (isSingleBlock ? undefined : place(allocator, segment, allocationClass, most / 2));
+    const found =
+      parts ??
+      (isSingleBlock ? undefined : allocateSegments(allocator, segment, allocationClass, maxBytes / 2));
     if (!found) return undefined;
     mappings.push(...found);
   }
@@ -108,6 +110,11 @@ export function mapVdev(
 ): { readonly mappings: readonly Mapping[]; readonly position: Pool['allocation'] } | undefined {
   const allocator = new Allocator(pool, pool.txg + 1);
   const extents = extentsOn(allReachableRuns(pool), top.id);
-  const mappings = place(allocator, extents, REQUEST_CLASS[top.allocationClass], LONGEST_SEGMENT);
+  const mappings = allocateSegments(
+    allocator,
+    extents,
+    REQUEST_CLASS[top.allocationClass],
+    MAX_SEGMENT_BYTES,
+  );
   return mappings && { mappings, position: allocator.position };
 }

@@ -99,7 +99,7 @@ export class Allocator {
       pieces.push(piece);
       count = piece.count;
     }
-    for (const piece of pieces) this.#giveBack(piece, count);
+    for (const piece of pieces) this.#release(piece, count);
     return this.#run(request, done, count, pieces);
   }
 
@@ -130,7 +130,7 @@ export class Allocator {
         ({ id }) => id !== this.#pool.evacuating,
       );
       const others = tops.filter(({ id }) => !taken.includes(id));
-      for (const top of this.#byTurn(others.length > 0 ? others : tops)) {
+      for (const top of this.#roundRobin(others.length > 0 ? others : tops)) {
         const copy = taken.filter((id) => id === top.id).length;
         const piece = this.#takeFrom(top, request, count, tops.length, copy);
         if (piece) return piece;
@@ -140,7 +140,7 @@ export class Allocator {
   }
 
   /** Sorts vdevs by how far they are behind their share of writes, which is proportional to their free space. */
-  #byTurn(tops: readonly TopLevel[]): readonly TopLevel[] {
+  #roundRobin(tops: readonly TopLevel[]): readonly TopLevel[] {
     return [...tops].sort((a, b) => (this.#credits[b.id] ?? 0) - (this.#credits[a.id] ?? 0) || a.id - b.id);
   }
 
@@ -153,14 +153,14 @@ export class Allocator {
   ): Piece | undefined {
     const shape = geometryAt(top, this.#txg);
     const blockBytes = allocatedBytes(shape, physicalBytes);
-    const stretch = this.#search(top, blockBytes, copy);
-    if (!stretch) return undefined;
+    const freeRange = this.#search(top, blockBytes, copy);
+    if (!freeRange) return undefined;
     const parity = 'parity' in shape.layout ? shape.layout.parity : 0;
     const dataDisks = parity > 0 ? shape.disks - parity : 1;
     const turn = Math.max(ALIQUOT * dataDisks, (total * blockBytes) / (TURNS * vdevs));
     const most = vdevs === 1 ? count : Math.max(1, Math.floor(turn / blockBytes));
-    const fit = Math.min(count, most, Math.floor((stretch.to - stretch.from) / blockBytes));
-    const piece = { top, copy, offset: stretch.from, count: fit, blockBytes };
+    const fit = Math.min(count, most, Math.floor((freeRange.to - freeRange.from) / blockBytes));
+    const piece = { top, copy, offset: freeRange.from, count: fit, blockBytes };
     this.#mark(piece);
     return piece;
   }
@@ -173,10 +173,10 @@ export class Allocator {
     const current = Math.floor(cursor / size);
     for (let turn = 0; turn < top.metaslabs; turn++) {
       const number = (current + turn) % top.metaslabs;
-      const stretches = freeWithin(free, { from: number * size, to: (number + 1) * size });
-      const found = isBestFit(stretches, size)
-        ? bestFit(stretches, bytes)
-        : nextFit(stretches, bytes, turn === 0 ? cursor : 0);
+      const freeRanges = freeWithin(free, { from: number * size, to: (number + 1) * size });
+      const found = isBestFit(freeRanges, size)
+        ? bestFit(freeRanges, bytes)
+        : nextFit(freeRanges, bytes, turn === 0 ? cursor : 0);
       if (found) return found;
     }
     return undefined;
@@ -186,20 +186,21 @@ export class Allocator {
     const to = offset + count * blockBytes;
     this.#free.set(top.id, subtractRanges(this.#free.get(top.id) ?? [], [{ from: offset, to }]));
     this.#cursors[`${top.id}.${copy}`] = to;
-    this.#shareOut(top, count * blockBytes);
+    this.#distribute(top, count * blockBytes);
   }
 
-  #shareOut(top: TopLevel, bytes: number): void {
+  #distribute(top: TopLevel, bytes: number): void {
     const tops = liveTopLevels(this.#pool, top.allocationClass);
-    const room = (id: number) => (this.#free.get(id) ?? []).reduce((sum, { from, to }) => sum + to - from, 0);
-    const all = tops.reduce((sum, { id }) => sum + room(id), 0);
+    const freeBytes = (id: number) =>
+      (this.#free.get(id) ?? []).reduce((sum, { from, to }) => sum + to - from, 0);
+    const all = tops.reduce((sum, { id }) => sum + freeBytes(id), 0);
     for (const { id } of tops) {
-      const share = all === 0 ? 0 : Math.floor((bytes * room(id)) / all);
+      const share = all === 0 ? 0 : Math.floor((bytes * freeBytes(id)) / all);
       this.#credits[id] = (this.#credits[id] ?? 0) + share - (id === top.id ? bytes : 0);
     }
   }
 
-  #giveBack({ top, copy, offset, count, blockBytes }: Piece, kept: number): void {
+  #release({ top, copy, offset, count, blockBytes }: Piece, kept: number): void {
     if (kept === count) return;
     const range = { from: offset + kept * blockBytes, to: offset + count * blockBytes };
     this.#free.set(top.id, normaliseRanges([...(this.#free.get(top.id) ?? []), range]));

@@ -14,14 +14,14 @@ export interface ClonedSpace {
 const NONE: ClonedSpace = { usedBytes: 0, savedBytes: 0 };
 
 /** The range of a run's first copy, with its owner and the charge per allocated byte. */
-interface Holding extends Range {
+interface OwnedRange extends Range {
   readonly vdev: number;
   readonly owner: string;
   readonly isClone: boolean;
   readonly chargePerByte: number;
 }
 
-function holding(run: BlockRun, owner: string): Holding | undefined {
+function ownedRange(run: BlockRun, owner: string): OwnedRange | undefined {
   const [dva] = run.dvas;
   if (!dva) return undefined;
   return {
@@ -35,20 +35,20 @@ function holding(run: BlockRun, owner: string): Holding | undefined {
 }
 
 /** The data ranges of all files. An object counts as one owner across the head and its snapshots. */
-function holdingsOf({ datasets }: PoolContent): Holding[] {
+function ownedRangesOf({ datasets }: PoolContent): OwnedRange[] {
   return Object.values(datasets).flatMap(({ guid, head, snapshots }) =>
     [head, ...snapshots.map(({ tree }) => tree)].flatMap(({ objects }) =>
       Object.values(objects).flatMap(({ id, runs }) =>
-        runs.flatMap((run) => holding(run, `${guid}:${id}`) ?? []),
+        runs.flatMap((run) => ownedRange(run, `${guid}:${id}`) ?? []),
       ),
     ),
   );
 }
 
 /** Each owner's part of the shared ranges, once. */
-function partsByOwner(holdings: readonly Holding[], shared: Ranges): ReadonlyMap<string, Ranges> {
+function partsByOwner(ownedRanges: readonly OwnedRange[], shared: Ranges): ReadonlyMap<string, Ranges> {
   const parts = new Map<string, Ranges>();
-  for (const one of holdings)
+  for (const one of ownedRanges)
     parts.set(one.owner, uniteRanges(parts.get(one.owner) ?? [], intersectRanges([one], shared)));
   return parts;
 }
@@ -74,15 +74,15 @@ function overlaps(parts: Iterable<Ranges>): { readonly once: number; readonly mo
   return { once, more };
 }
 
-function clonedOn(holdings: readonly Holding[]): ClonedSpace {
-  const clones = holdings.filter(({ isClone }) => isClone);
-  const charges = new Map<number, Holding[]>();
+function clonedOn(ownedRanges: readonly OwnedRange[]): ClonedSpace {
+  const clones = ownedRanges.filter(({ isClone }) => isClone);
+  const charges = new Map<number, OwnedRange[]>();
   for (const clone of clones) {
     charges.set(clone.chargePerByte, [...(charges.get(clone.chargePerByte) ?? []), clone]);
   }
   let space = NONE;
   for (const [perByte, equal] of charges) {
-    const { once, more } = overlaps(partsByOwner(holdings, normaliseRanges(equal)).values());
+    const { once, more } = overlaps(partsByOwner(ownedRanges, normaliseRanges(equal)).values());
     space = {
       usedBytes: space.usedBytes + Math.round(once * perByte),
       savedBytes: space.savedBytes + Math.round(more * perByte),
@@ -91,14 +91,14 @@ function clonedOn(holdings: readonly Holding[]): ClonedSpace {
   return space;
 }
 
-const known = new WeakMap<PoolContent, ClonedSpace>();
+const cache = new WeakMap<PoolContent, ClonedSpace>();
 
 function compute(content: PoolContent): ClonedSpace {
-  const holdings = holdingsOf(content);
-  if (!holdings.some(({ isClone }) => isClone)) return NONE;
-  const vdevs = [...new Set(holdings.map(({ vdev }) => vdev))];
+  const ownedRanges = ownedRangesOf(content);
+  if (!ownedRanges.some(({ isClone }) => isClone)) return NONE;
+  const vdevs = [...new Set(ownedRanges.map(({ vdev }) => vdev))];
   return vdevs
-    .map((vdev) => clonedOn(holdings.filter((one) => one.vdev === vdev)))
+    .map((vdev) => clonedOn(ownedRanges.filter((one) => one.vdev === vdev)))
     .reduce((a, b) => ({
       usedBytes: a.usedBytes + b.usedBytes,
       savedBytes: a.savedBytes + b.savedBytes,
@@ -107,7 +107,7 @@ function compute(content: PoolContent): ClonedSpace {
 
 /** Returns the pool's totals, cached per content object. */
 export function clonedSpace(content: PoolContent): ClonedSpace {
-  const found = known.get(content) ?? compute(content);
-  known.set(content, found);
+  const found = cache.get(content) ?? compute(content);
+  cache.set(content, found);
   return found;
 }

@@ -82,7 +82,7 @@ function partsOf(pool: Pool, name: string, known: Map<string, Parts>): Parts {
     if (childDataset) children += takenByChild(childDataset, below);
     all = addSpace(all, below.all);
   }
-  children += arrivingBytes(dataset);
+  children += partialReceiveBytes(dataset);
   if (parentOf(name) === undefined) children += tablesBytes(pool);
   const refreservation = Math.max(0, ownSize(dataset, 'refreservation') - uniqueBytes(dataset, own));
   const used = own.chargedBytes + snapshots.chargedBytes + children + refreservation;
@@ -98,7 +98,7 @@ function uniqueBytes(dataset: Dataset, own: TreeSpace): number {
 }
 
 /** Bytes of an interrupted receive, which ZFS holds in a hidden clone below the dataset. */
-function arrivingBytes({ resume, snapshots }: Dataset): number {
+function partialReceiveBytes({ resume, snapshots }: Dataset): number {
   return resume?.tree ? spaceBornAfter(resume.tree, snapshots.at(-1)?.createTxg ?? 0).chargedBytes : 0;
 }
 
@@ -113,7 +113,7 @@ function savedBytes({ content, features }: Pool): number {
 }
 
 /** Space available to this dataset and its descendants (`dsl_dir_space_available()`). */
-function roomIn(pool: Pool, name: string, known: Map<string, Parts>): number {
+function availableIn(pool: Pool, name: string, known: Map<string, Parts>): number {
   const dataset = pool.content.datasets[name];
   if (!dataset) return 0;
   const { used } = partsOf(pool, name, known);
@@ -121,7 +121,7 @@ function roomIn(pool: Pool, name: string, known: Map<string, Parts>): number {
   const quota = ownSize(dataset, 'quota') || Number.POSITIVE_INFINITY;
   const limit =
     parent === undefined ? Math.min(quota, livePoolSpace(pool).usableBytes + savedBytes(pool)) : quota;
-  const above = parent === undefined ? Number.POSITIVE_INFINITY : roomIn(pool, parent, known);
+  const above = parent === undefined ? Number.POSITIVE_INFINITY : availableIn(pool, parent, known);
   const reserved = Math.max(0, ownSize(dataset, 'reservation') - used);
   return Math.max(0, Math.min(above + reserved, limit - used));
 }
@@ -130,28 +130,29 @@ function ratio({ logicalBytes, physicalBytes }: TreeSpace): number {
   return physicalBytes === 0 ? 1 : Math.max(1, logicalBytes / physicalBytes);
 }
 
-const known = new WeakMap<
+const partsCache = new WeakMap<
   Pool['content'],
   { readonly topLevels: Pool['topLevels']; readonly parts: Map<string, Parts> }
 >();
 
-function knownParts(pool: Pool): Map<string, Parts> {
-  const found = known.get(pool.content);
+function cachedParts(pool: Pool): Map<string, Parts> {
+  const found = partsCache.get(pool.content);
   if (found && found.topLevels === pool.topLevels) return found.parts;
   const parts = new Map<string, Parts>();
-  known.set(pool.content, { topLevels: pool.topLevels, parts });
+  partsCache.set(pool.content, { topLevels: pool.topLevels, parts });
   return parts;
 }
 
 /** Returns a dataset's space figures. Throws a RangeError if it does not exist. */
 export function datasetSpace(pool: Pool, name: string): DatasetSpace {
-  const parts = partsOf(pool, name, knownParts(pool));
+  const parts = partsOf(pool, name, cachedParts(pool));
   const dataset = pool.content.datasets[name];
   if (!dataset) throw new RangeError(`There is no data set '${name}'.`);
   const referenced = referencedSpace(dataset.head);
-  const room = roomIn(pool, name, knownParts(pool)) + parts.refreservation;
+  const freeBytes = availableIn(pool, name, cachedParts(pool)) + parts.refreservation;
   const refquota = ownSize(dataset, 'refquota');
-  const available = refquota === 0 ? room : Math.min(room, Math.max(0, refquota - referenced.chargedBytes));
+  const available =
+    refquota === 0 ? freeBytes : Math.min(freeBytes, Math.max(0, refquota - referenced.chargedBytes));
   return {
     used: parts.used,
     usedByDataset: parts.dataset.chargedBytes,

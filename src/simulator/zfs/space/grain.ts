@@ -6,7 +6,7 @@ import { createdGeometry, liveTopLevels } from '../vdev/tree.ts';
 import { roundUp } from './rounding.ts';
 
 /** Bytes: no block takes less than `least`, larger ones are multiples of `step` (`spa_min_alloc`, `spa_gcd_alloc`). */
-export interface Grain {
+export interface AllocationUnit {
   readonly least: number;
   readonly step: number;
 }
@@ -20,18 +20,18 @@ function greatestDivisor(a: number, b: number): number {
 }
 
 /** The common allocation unit of vdevs with these geometries. */
-export function grainOf(shapes: readonly Geometry[]): Grain {
+export function allocationUnitOf(shapes: readonly Geometry[]): AllocationUnit {
   const least = shapes.map(leastAllocation);
   const [first = 512] = least;
   return { least: Math.min(first, ...least), step: least.reduce(greatestDivisor, first) };
 }
 
 /** The allocation unit of a pool's data vdevs. */
-export function poolGrain(pool: Pick<Pool, 'topLevels'>): Grain {
-  return grainOf(liveTopLevels(pool, 'normal').map(createdGeometry));
+export function poolAllocationUnit(pool: Pick<Pool, 'topLevels'>): AllocationUnit {
+  return allocationUnitOf(liveTopLevels(pool, 'normal').map(createdGeometry));
 }
 
 /** Rounds a compressed size up to the allocation unit (`zio_roundup_alloc_size()`). */
-export function filledUp(bytes: number, { least, step }: Grain): number {
+export function roundUpToUnit(bytes: number, { least, step }: AllocationUnit): number {
   return bytes > least ? roundUp(bytes, step) : least;
 }

@@ -27,9 +27,9 @@ export function isBestFit(free: Ranges, metaslabBytes: number): boolean {
 /** The smallest range of at least `bytes`; the first one in a tie. */
 export function bestFit(free: Ranges, bytes: number): Range | undefined {
   let best: Range | undefined;
-  for (const stretch of free) {
-    const length = stretch.to - stretch.from;
-    if (length >= bytes && (!best || length < best.to - best.from)) best = stretch;
+  for (const range of free) {
+    const length = range.to - range.from;
+    if (length >= bytes && (!best || length < best.to - best.from)) best = range;
   }
   return best;
 }

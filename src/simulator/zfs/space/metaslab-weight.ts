@@ -28,6 +28,6 @@ export function isHeavier(one: SegmentWeight, other: SegmentWeight): boolean {
 }
 
 /** Whether the weight has dropped enough since activation to switch to another metaslab. */
-export function isWornOut(taken: SegmentWeight, now: SegmentWeight): boolean {
-  return now.power <= taken.power - SWITCH_THRESHOLD;
+export function shouldSwitchMetaslab(atActivation: SegmentWeight, now: SegmentWeight): boolean {
+  return now.power <= atActivation.power - SWITCH_THRESHOLD;
 }

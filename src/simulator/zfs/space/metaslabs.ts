@@ -4,9 +4,9 @@ import { draidBytes } from '../vdev/draid.ts';
 import type { Geometry, TopLevelVdev } from '../vdev/layout.ts';
 import { GIB, MIB, powerOfTwoAbove, roundDown, roundUp } from './rounding.ts';
 
-const [LEAST, USUAL, MOST] = [16 * MIB, 512 * MIB, 16 * GIB] as const;
+const [MIN_BYTES, DEFAULT_BYTES, MAX_BYTES] = [16 * MIB, 512 * MIB, 16 * GIB] as const;
 /** Metaslabs get smaller below the minimum count and larger above the target. The maximum is never exceeded. */
-const [FEW, AIM, LIMIT] = [16, 200, 131_072] as const;
+const [MIN_COUNT, TARGET_COUNT, MAX_COUNT] = [16, 200, 131_072] as const;
 
 export interface Metaslabs {
   readonly count: number;
@@ -30,12 +30,12 @@ export function topLevelBytes({ layout, disks, sectorBytes, memberBytes }: TopLe
 
 /** Metaslab size for a vdev (`vdev_metaslab_set_size()`). The target of 200 metaslabs is only approximate. */
 export function metaslabBytes(vdevBytes: number): number {
-  const count = Math.floor(vdevBytes / USUAL);
+  const count = Math.floor(vdevBytes / DEFAULT_BYTES);
   const perVdev = (most: number) => powerOfTwoAbove(Math.floor(vdevBytes / most));
-  if (count < FEW) return Math.max(LEAST, perVdev(FEW));
-  if (count <= AIM) return USUAL;
-  const bytes = Math.min(perVdev(AIM), MOST);
-  return Math.floor(vdevBytes / bytes) > LIMIT ? perVdev(LIMIT) : bytes;
+  if (count < MIN_COUNT) return Math.max(MIN_BYTES, perVdev(MIN_COUNT));
+  if (count <= TARGET_COUNT) return DEFAULT_BYTES;
+  const bytes = Math.min(perVdev(TARGET_COUNT), MAX_BYTES);
+  return Math.floor(vdevBytes / bytes) > MAX_COUNT ? perVdev(MAX_COUNT) : bytes;
 }
 
 /** Bytes of metaslab `at` after aligning both ends to `grid` (`vdev_draid_metaslab_init()`). */

@@ -1,19 +1,19 @@
 /** Calculates the space that an incompressible file or volume occupies, metadata included. */
 
-import { DIRECT, indirectBlocks } from '../blocks/indirect-blocks.ts';
+import { DNODE_POINTERS, indirectBlocks } from '../blocks/indirect-blocks.ts';
 import { datasetTables, type MetadataBlock, storedBytes } from '../blocks/metadata-blocks.ts';
 import type { Geometry } from '../vdev/layout.ts';
 import { allocatedBytes, deflatedBytes } from './allocation.ts';
-import { grainOf } from './grain.ts';
+import { allocationUnitOf } from './grain.ts';
 
-export interface Written {
+export interface WrittenData {
   readonly kind: 'filesystem' | 'volume';
   /** Full blocks, and their size after compression. */
   readonly blocks: number;
   readonly blockBytes: number;
 }
 
-export interface Occupied {
+export interface OccupiedSpace {
   /** Parity and padding included. */
   readonly rawBytes: number;
   /** As charged to the dataset. */
@@ -25,9 +25,9 @@ export interface Occupied {
 /** Metadata is kept twice. */
 const METADATA_COPIES = 2;
 
-function metadataOf({ kind, blocks }: Written): readonly MetadataBlock[] {
+function metadataOf({ kind, blocks }: WrittenData): readonly MetadataBlock[] {
   const { changing, lasting } = datasetTables(kind);
-  const direct = kind === 'volume' ? DIRECT.volume : DIRECT.file;
+  const direct = kind === 'volume' ? DNODE_POINTERS.volume : DNODE_POINTERS.file;
   const indirect = blocks === 0 ? [] : indirectBlocks([{ from: 0, to: blocks }], blocks - 1, direct);
   return [
     ...changing,
@@ -37,14 +37,14 @@ function metadataOf({ kind, blocks }: Written): readonly MetadataBlock[] {
 }
 
 /** Space in bytes of a dataset with one object of incompressible blocks. Pass 0 blocks for an empty dataset. */
-export function occupiedSpace(geometry: Geometry, written: Written): Occupied {
+export function occupiedSpace(geometry: Geometry, written: WrittenData): OccupiedSpace {
   const { blocks, blockBytes } = written;
-  const grain = grainOf([geometry]);
+  const unit = allocationUnitOf([geometry]);
   const block = allocatedBytes(geometry, blockBytes);
   let [rawBytes, logicalBytes] = [blocks * block, blocks * blockBytes];
   let referencedBytes = blocks * deflatedBytes(geometry, block);
   for (const metadata of metadataOf(written)) {
-    const size = storedBytes(metadata, grain);
+    const size = storedBytes(metadata, unit);
     const raw = allocatedBytes(geometry, size);
     rawBytes += METADATA_COPIES * raw;
     referencedBytes += METADATA_COPIES * deflatedBytes(geometry, raw);

@@ -61,10 +61,10 @@ export function lengthOf(ranges: Ranges): number {
 }
 
 /** Is any number of `range` in the set? */
-function touches(ranges: Ranges, range: Range): boolean {
+function overlaps(ranges: Ranges, range: Range): boolean {
   return ranges.some(({ from, to }) => from < range.to && range.from < to);
 }
 
 export function contains(ranges: Ranges, value: number): boolean {
-  return touches(ranges, { from: value, to: value + 1 });
+  return overlaps(ranges, { from: value, to: value + 1 });
 }

@@ -60,7 +60,7 @@ function fragmentationOf(pool: Pool, top: TopLevel, used: Ranges): number {
   );
   const cursor = pool.allocation.cursors[`${top.id}.0`] ?? 0;
   const written = perMetaslab.filter(
-    (stretches, number) => lengthOf(stretches) < size || number * size < cursor,
+    (freeRanges, number) => lengthOf(freeRanges) < size || number * size < cursor,
   );
   return Math.max(
     meanFragmentation(written, (top.metaslabs - written.length) * size),

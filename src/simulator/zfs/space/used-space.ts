@@ -46,11 +46,11 @@ function usedBy(content: PoolContent): UsedSpace {
 }
 
 /** `PoolContent` is immutable, so results can be cached by identity. */
-const known = new WeakMap<PoolContent, UsedSpace>();
+const cache = new WeakMap<PoolContent, UsedSpace>();
 
 function contentSpace(content: PoolContent): UsedSpace {
-  const found = known.get(content) ?? usedBy(content);
-  known.set(content, found);
+  const found = cache.get(content) ?? usedBy(content);
+  cache.set(content, found);
   return found;
 }
 

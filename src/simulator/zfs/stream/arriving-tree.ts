@@ -29,7 +29,7 @@ function withHoles(object: StoredObject, holes: Ranges): StoredObject {
   return { ...object, content, runs: withoutBlocks(object.runs, holes) };
 }
 
-export class ArrivingTree {
+export class ReceivedTree {
   readonly #base: ObjectTree;
   readonly #objects = new Map<number, Placed>();
   /** Object ids by the paths that the stream has assigned. */
@@ -41,7 +41,7 @@ export class ArrivingTree {
   }
 
   /** Applies an object record: sets attributes and size, and frees blocks that are no longer present. */
-  place(record: ObjectRecord, nowMs: number): void {
+  applyObject(record: ObjectRecord, nowMs: number): void {
     const { id, path, type, mode, owner, group } = record;
     const { blockBytes, sizeBytes, target } = record;
     const found = this.#objects.get(id)?.object;

@@ -1,6 +1,6 @@
 /** Derives the destination name of a received stream. */
 
-export interface Naming {
+export interface ReceiveTarget {
   /** The command's argument: a dataset or a full snapshot name. */
   readonly target: string;
   /** `-d` appends the sent name without its pool to the target; `-e` appends only its last component. */
@@ -8,7 +8,7 @@ export interface Naming {
 }
 
 /** Returns the `pool/fs@snap` that the sent snapshot `toName` becomes. `topmost` is the package's root dataset. */
-export function destinationOf({ target, below }: Naming, toName: string, topmost: string): string {
+export function destinationOf({ target, below }: ReceiveTarget, toName: string, topmost: string): string {
   if (below === undefined) return target.includes('@') ? target : target + toName.slice(topmost.length);
   if (below === 'd') {
     const at = toName.search(/[/@]/);

@@ -8,7 +8,7 @@ const POINTER_BYTES = 128;
 /** The begin and end records. */
 const FRAME_RECORDS = 2;
 
-export interface Estimated {
+export interface EstimateInput {
   readonly tree: ObjectTree;
   /** Only blocks born after this transaction group count. */
   readonly sinceTxg: number;
@@ -19,7 +19,7 @@ export interface Estimated {
 }
 
 /** Metadata is counted as data, so one pointer per block is subtracted again. */
-export function estimatedBytes({ tree, sinceTxg, blockBytes, isCompressed }: Estimated): number {
+export function estimatedBytes({ tree, sinceTxg, blockBytes, isCompressed }: EstimateInput): number {
   const { logicalBytes, physicalBytes } = spaceBornAfter(tree, sinceTxg);
   const blocks = Math.floor(logicalBytes / blockBytes);
   const size = isCompressed ? physicalBytes : logicalBytes;

@@ -143,8 +143,8 @@ function packageRefusal(
     const missing = `${member}@${request.toSnapshot}`;
     if (!snapshotOf(pool, missing)) return { rule: 'send.snapshot-missing', name, missing };
     const { encryption } = datasetNamed(pool, member);
-    const tellsProperties = request.hasProperties || request.isReplicated;
-    if (encryption && tellsProperties && !request.isRaw) {
+    const sendsProperties = request.hasProperties || request.isReplicated;
+    if (encryption && sendsProperties && !request.isRaw) {
       return { rule: 'send.encrypted-properties', name, dataset: member };
     }
   }

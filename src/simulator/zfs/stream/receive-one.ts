@@ -13,7 +13,7 @@ import type { Dataset, Encryption, ResumableReceive, Snapshot } from '../dataset
 import type { ZfsContext } from '../pool-state.ts';
 import { changeContentNow } from '../txg.ts';
 import type { Pool } from '../types.ts';
-import { ArrivingTree } from './arriving-tree.ts';
+import { ReceivedTree } from './arriving-tree.ts';
 import type { ReceivePlan } from './receive-plan.ts';
 import type { ReceiveRefusal, ReceiveStage } from './receive-refusal.ts';
 import type { BeginRecord, WriteRecord } from './records.ts';
@@ -57,9 +57,9 @@ function spaceRefusal(
   stage: ReceiveStage,
 ): ReceiveRefusal | undefined {
   const { pool, dataset, isNew } = plan;
-  const place = isNew ? (parentName(dataset) ?? dataset) : dataset;
-  const needed = neededBytes(substream, pool, place);
-  if (needed === 0 || needed <= bytesLeft(pool, place)) return undefined;
+  const chargedDataset = isNew ? (parentName(dataset) ?? dataset) : dataset;
+  const needed = neededBytes(substream, pool, chargedDataset);
+  if (needed === 0 || needed <= bytesLeft(pool, chargedDataset)) return undefined;
   return needed > bytesLeft(pool, pool.name) &&
     pool.content.datasets[pool.name]?.properties.quota === undefined
     ? { rule: 'receive.no-space', stage }
@@ -67,12 +67,12 @@ function spaceRefusal(
 }
 
 /** Applies the stream to the base tree. Returns the same tree object if nothing changes. */
-function arrived(ctx: ZfsContext, { base }: ReceivePlan, { begin, body, state }: Substream): ObjectTree {
+function applyStream(ctx: ZfsContext, { base }: ReceivePlan, { begin, body, state }: Substream): ObjectTree {
   const isSame = body.length === 0 && begin.ids.length === Object.keys(base.objects).length;
   if (isSame && base.metadata.length > 0) return base;
-  const tree = new ArrivingTree(base);
+  const tree = new ReceivedTree(base);
   for (const record of body) {
-    if (record.kind === 'object') tree.place(record, ctx.nowMs);
+    if (record.kind === 'object') tree.applyObject(record, ctx.nowMs);
     else tree.write(record);
   }
   return state === 'whole' ? tree.tree(begin.ids, begin.nextObjectId) : tree.tree();
@@ -151,7 +151,7 @@ function newSnapshot(plan: ReceivePlan, begin: BeginRecord, tree: ObjectTree): S
 }
 
 /** Saves the state of an interrupted receive and returns its resume token. */
-function keepPart(
+function savePartialState(
   ctx: ZfsContext,
   host: string,
   plan: ReceivePlan,
@@ -162,7 +162,7 @@ function keepPart(
   const { begin } = substream;
   const before = pool.content.datasets[dataset]?.resume?.receivedBytes ?? 0;
   const token = resumeToken(substream, before);
-  const tree = arrived(ctx, plan, substream);
+  const tree = applyStream(ctx, plan, substream);
   const resume: ResumableReceive = { token, toGuid: begin.toGuid, receivedBytes: before + substream.bytes };
   changeContentNow(ctx, host, pool, (datasets) => {
     const existing = datasets[dataset];
@@ -182,7 +182,7 @@ function failed(
   substream: Substream,
   options: ReceiveOptions,
 ): ReceiveRefusal {
-  const token = options.isResumable ? keepPart(ctx, host, plan, substream, options) : undefined;
+  const token = options.isResumable ? savePartialState(ctx, host, plan, substream, options) : undefined;
   const rule = substream.state === 'damaged' ? 'receive.damaged' : 'receive.incomplete';
   return { rule, stage: options.stage, ...(token === undefined ? {} : { token }) };
 }
@@ -200,7 +200,7 @@ export function receiveOne(
   if (substream.state !== 'whole') return failed(ctx, host, plan, substream, options);
   const { pool, dataset, isNew, kept } = plan;
   const { begin } = substream;
-  const tree = arrived(ctx, plan, substream);
+  const tree = applyStream(ctx, plan, substream);
   const next = receivingDataset(ctx, plan, begin, options.properties);
   changeContentNow(ctx, host, pool, (datasets) => ({
     ...datasets,

@@ -35,13 +35,13 @@ export interface ReceivePlan {
   readonly kept: readonly Snapshot[];
 }
 
-export type Planned =
+export type ReceivePlanResult =
   | { readonly ok: true; readonly plan: ReceivePlan }
   /** The snapshot `known` was already received. */
   | { readonly ok: true; readonly plan?: undefined; readonly known: string }
   | { readonly ok: false; readonly refusal: ReceiveRefusal };
 
-interface Arrival {
+interface ReceiveContext {
   readonly ctx: ZfsContext;
   readonly host: string;
   readonly begin: BeginRecord;
@@ -51,11 +51,11 @@ interface Arrival {
   readonly stage: ReceiveStage;
 }
 
-function no(refusal: ReceiveRefusal): Planned {
+function refused(refusal: ReceiveRefusal): ReceivePlanResult {
   return { ok: false, refusal };
 }
 
-function poolOf({ ctx, host, dataset }: Arrival): Pool | undefined {
+function poolOf({ ctx, host, dataset }: ReceiveContext): Pool | undefined {
   return poolByName(ctx.world, host, poolNameOf(dataset));
 }
 
@@ -73,8 +73,8 @@ function snapshotByGuid(pool: Pool, guid: string | undefined): readonly [string,
 }
 
 /** Returns the reason why the destination cannot be created, if there is one. */
-function newPlaceRefusal(arrival: Arrival, pool: Pool | undefined): ReceiveRefusal | undefined {
-  const { dataset, begin, stage } = arrival;
+function creationRefusal(receive: ReceiveContext, pool: Pool | undefined): ReceiveRefusal | undefined {
+  const { dataset, begin, stage } = receive;
   const parent = parentName(dataset);
   if (!isNewFileSystem(begin) || parent === undefined) {
     return { rule: 'receive.not-there', name: dataset, stage };
@@ -91,7 +91,7 @@ function newPlaceRefusal(arrival: Arrival, pool: Pool | undefined): ReceiveRefus
 
 /** The tree that a full stream or a clone begins with. */
 function freshBase(
-  { begin, ctx, dataset, snapshot }: Arrival,
+  { begin, ctx, dataset, snapshot }: ReceiveContext,
   pool: Pool,
 ): Pick<ReceivePlan, 'base' | 'origin'> | ReceiveRefusal {
   const empty = emptyFileTree(ctx.nowMs);
@@ -101,18 +101,18 @@ function freshBase(
   return { base: origin[1].tree, origin: origin[0] };
 }
 
-function planNew(arrival: Arrival, pool: Pool | undefined): Planned {
-  const refusal = newPlaceRefusal(arrival, pool);
-  if (refusal || !pool) return no(refusal ?? { rule: 'receive.no-stream', stage: 'any' });
-  const fresh = freshBase(arrival, pool);
-  if ('rule' in fresh) return no(fresh);
-  const { dataset, snapshot } = arrival;
+function planNew(receive: ReceiveContext, pool: Pool | undefined): ReceivePlanResult {
+  const refusal = creationRefusal(receive, pool);
+  if (refusal || !pool) return refused(refusal ?? { rule: 'receive.no-stream', stage: 'any' });
+  const fresh = freshBase(receive, pool);
+  if ('rule' in fresh) return refused(fresh);
+  const { dataset, snapshot } = receive;
   return { ok: true, plan: { pool, dataset, snapshot, isNew: true, kept: [], ...fresh } };
 }
 
 /** Returns the reason why a full stream cannot overwrite the dataset, if there is one. */
 function overwriteRefusal(
-  { begin, dataset, flags, stage }: Arrival,
+  { begin, dataset, flags, stage }: ReceiveContext,
   pool: Pool,
   existing: Dataset,
 ): ReceiveRefusal | undefined {
@@ -128,13 +128,14 @@ function overwriteRefusal(
   return touchesKeys ? { rule: 'receive.force-encrypted', stage } : undefined;
 }
 
-function planOverwrite(arrival: Arrival, pool: Pool, existing: Dataset): Planned {
-  const refusal = overwriteRefusal(arrival, pool, existing);
-  if (refusal) return no(refusal);
-  if (existing.resume) return no({ rule: 'receive.partial', name: arrival.dataset, stage: arrival.stage });
-  const fresh = freshBase(arrival, pool);
-  if ('rule' in fresh) return no(fresh);
-  const { dataset, snapshot } = arrival;
+function planOverwrite(receive: ReceiveContext, pool: Pool, existing: Dataset): ReceivePlanResult {
+  const refusal = overwriteRefusal(receive, pool, existing);
+  if (refusal) return refused(refusal);
+  if (existing.resume)
+    return refused({ rule: 'receive.partial', name: receive.dataset, stage: receive.stage });
+  const fresh = freshBase(receive, pool);
+  if ('rule' in fresh) return refused(fresh);
+  const { dataset, snapshot } = receive;
   return { ok: true, plan: { pool, dataset, snapshot, isNew: false, kept: [], ...fresh } };
 }
 
@@ -147,35 +148,37 @@ function heldAmong(pool: Pool, dataset: string, given: readonly Snapshot[]): str
     .map(({ name }) => `${dataset}@${name}`)[0];
 }
 
-function planIncremental(arrival: Arrival, pool: Pool, existing: Dataset): Planned {
-  const { begin, dataset, snapshot, flags, stage } = arrival;
-  if (begin.key !== undefined && !existing.encryption) return no({ rule: 'receive.raw-on-plain', stage });
-  if (existing.resume) return no({ rule: 'receive.partial', name: dataset, stage });
+function planIncremental(receive: ReceiveContext, pool: Pool, existing: Dataset): ReceivePlanResult {
+  const { begin, dataset, snapshot, flags, stage } = receive;
+  if (begin.key !== undefined && !existing.encryption)
+    return refused({ rule: 'receive.raw-on-plain', stage });
+  if (existing.resume) return refused({ rule: 'receive.partial', name: dataset, stage });
   const twin = existing.snapshots.find(({ name }) => name === snapshot);
   if (twin?.guid === begin.toGuid) return { ok: true, known: `${dataset}@${snapshot}` };
-  if (twin) return no({ rule: 'receive.snapshot-exists', name: `${dataset}@${snapshot}`, stage });
+  if (twin) return refused({ rule: 'receive.snapshot-exists', name: `${dataset}@${snapshot}`, stage });
   const at = existing.snapshots.findIndex(({ guid }) => guid === begin.fromGuid);
   const from = existing.snapshots[at];
-  if (!from) return no({ rule: 'receive.no-match', name: dataset, stage });
+  if (!from) return refused({ rule: 'receive.no-match', name: dataset, stage });
   const last = existing.snapshots.at(-1) ?? from;
   if (!flags.isForced && hasChangedSince(existing, from)) {
-    return no({ rule: 'receive.modified', name: dataset, stage });
+    return refused({ rule: 'receive.modified', name: dataset, stage });
   }
-  if (isLocked(existing) && begin.key === undefined) return no({ rule: 'receive.key-not-loaded', stage });
+  if (isLocked(existing) && begin.key === undefined)
+    return refused({ rule: 'receive.key-not-loaded', stage });
   if (begin.key !== undefined && begin.key.keyDigest !== existing.encryption?.keyDigest) {
-    return no({ rule: 'receive.other-key', stage });
+    return refused({ rule: 'receive.other-key', stage });
   }
   const kept = flags.isForced ? existing.snapshots.slice(0, at + 1) : existing.snapshots;
   const held = flags.isForced ? heldAmong(pool, dataset, existing.snapshots.slice(at + 1)) : undefined;
-  if (held !== undefined) return no({ rule: 'receive.busy', name: held, stage });
+  if (held !== undefined) return refused({ rule: 'receive.busy', name: held, stage });
   const base = flags.isForced ? from.tree : last.tree;
   return { ok: true, plan: { pool, dataset, snapshot, isNew: false, base, kept } };
 }
 
-function planResume(arrival: Arrival, pool: Pool, existing: Dataset): Planned {
-  const { begin, dataset, snapshot, stage } = arrival;
+function planResume(receive: ReceiveContext, pool: Pool, existing: Dataset): ReceivePlanResult {
+  const { begin, dataset, snapshot, stage } = receive;
   const { resume } = existing;
-  if (resume?.toGuid !== begin.toGuid) return no({ rule: 'receive.no-match', name: dataset, stage });
+  if (resume?.toGuid !== begin.toGuid) return refused({ rule: 'receive.no-match', name: dataset, stage });
   const at = existing.snapshots.findIndex(({ guid }) => guid === begin.fromGuid);
   const kept = at < 0 ? existing.snapshots : existing.snapshots.slice(0, at + 1);
   const base = resume.tree ?? existing.head;
@@ -194,20 +197,20 @@ export function planReceive(
   begin: BeginRecord,
   destination: string,
   flags: ReceiveFlags,
-): Planned {
+): ReceivePlanResult {
   const [dataset = '', snapshot = ''] = destination.split('@');
-  const arrival = { ctx, host, begin, dataset, snapshot, flags, stage: stageOf(begin) };
-  const pool = poolOf(arrival);
+  const receive = { ctx, host, begin, dataset, snapshot, flags, stage: stageOf(begin) };
+  const pool = poolOf(receive);
   const existing = pool?.content.datasets[dataset];
-  if (!pool || !existing) return planNew(arrival, pool);
+  if (!pool || !existing) return planNew(receive, pool);
   const known = existing.snapshots.find(({ guid }) => guid === begin.toGuid);
   if (known && flags.isInPackage) return { ok: true, known: `${dataset}@${known.name}` };
   const refusal = poolRefusal(pool);
   if (refusal?.rule === 'pool.read-only' || refusal?.rule === 'pool.suspended') {
-    return no({ ...refusal, stage: arrival.stage });
+    return refused({ ...refusal, stage: receive.stage });
   }
-  if (begin.resume) return planResume(arrival, pool, existing);
+  if (begin.resume) return planResume(receive, pool, existing);
   return isNewFileSystem(begin)
-    ? planOverwrite(arrival, pool, existing)
-    : planIncremental(arrival, pool, existing);
+    ? planOverwrite(receive, pool, existing)
+    : planIncremental(receive, pool, existing);
 }

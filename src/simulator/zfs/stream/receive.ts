@@ -4,10 +4,10 @@ import { parentName } from '../dataset/names.ts';
 import { isInheritable, isValidFor } from '../dataset/property-reach.ts';
 import { holdSnapshot } from '../dataset/snapshot.ts';
 import { poolByName, poolNameOf, type ZfsContext } from '../pool-state.ts';
-import { unwritable } from '../refused-requests.ts';
+import { leafBlockingWrites } from '../refused-requests.ts';
 import { syncPool } from '../txg.ts';
 import type { Pool } from '../types.ts';
-import { destinationOf, type Naming } from './destination.ts';
+import { destinationOf, type ReceiveTarget } from './destination.ts';
 import { type ReceivedProperties, receiveOne } from './receive-one.ts';
 import { planReceive } from './receive-plan.ts';
 import type { ReceiveRefusal, ReceiveStage } from './receive-refusal.ts';
@@ -15,7 +15,7 @@ import type { BeginRecord, PackageRecord } from './records.ts';
 import { alignWithSource } from './replicate.ts';
 import { type StreamParts, type Substream, splitStream } from './substreams.ts';
 
-export interface ReceiveRequest extends Naming {
+export interface ReceiveRequest extends ReceiveTarget {
   /** `-F` */
   readonly isForced: boolean;
   /** `-s` */
@@ -99,7 +99,7 @@ function stageOf({ fromGuid, isClone, resume }: BeginRecord): ReceiveStage {
   return fromGuid === undefined || isClone === true ? 'new' : 'incremental';
 }
 
-function takeSubstream(receiving: Receiving, substream: Substream): Received | ReceiveRefusal {
+function receiveSubstream(receiving: Receiving, substream: Substream): Received | ReceiveRefusal {
   const { ctx, host, request, parts } = receiving;
   const { begin, bytes } = substream;
   const topmost = topmostOf(receiving, begin);
@@ -110,9 +110,9 @@ function takeSubstream(receiving: Receiving, substream: Substream): Received | R
   const planned = planReceive(ctx, host, begin, destination, flags);
   if (!planned.ok) return planned.refusal;
   const isIncremental = begin.fromGuid !== undefined;
-  const told = { toName: begin.toName, isIncremental, destination, bytes };
-  if (!planned.plan) return { kind: 'known', ...told };
-  if (request.isDryRun) return { kind: 'received', ...told };
+  const summary = { toName: begin.toName, isIncremental, destination, bytes };
+  if (!planned.plan) return { kind: 'known', ...summary };
+  if (request.isDryRun) return { kind: 'received', ...summary };
   const isTopmost = begin.toName.split('@', 1)[0] === topmost;
   const refusal = receiveOne(ctx, host, planned.plan, substream, {
     isResumable: request.isResumable,
@@ -120,11 +120,11 @@ function takeSubstream(receiving: Receiving, substream: Substream): Received | R
     properties: propertiesFor(receiving, begin, isTopmost),
     isLeftUnmounted: request.isLeftUnmounted,
   });
-  if (!refusal) takeHolds(receiving, begin, destination, planned.plan.pool);
-  return refusal ?? { kind: 'received', ...told };
+  if (!refusal) applyHolds(receiving, begin, destination, planned.plan.pool);
+  return refusal ?? { kind: 'received', ...summary };
 }
 
-function takeHolds(
+function applyHolds(
   { ctx, host, parts }: Receiving,
   begin: BeginRecord,
   destination: string,
@@ -155,14 +155,14 @@ function prefixRefusal(receiving: Receiving): ReceiveRefusal | undefined {
     : { rule: 'receive.prefix-missing', name: target, stage: 'any' };
 }
 
-function takeAll(receiving: Receiving): ReceiveResult {
+function receiveAll(receiving: Receiving): ReceiveResult {
   const { parts, request } = receiving;
   const received: Received[] = [];
   align(receiving, request.isForced);
   const pool = poolOf(receiving);
   const changed = pool ? { pool } : {};
   for (const substream of parts.substreams) {
-    const outcome = takeSubstream(receiving, substream);
+    const outcome = receiveSubstream(receiving, substream);
     if ('rule' in outcome) return { received, refusal: outcome, ...changed };
     received.push(outcome);
   }
@@ -188,6 +188,6 @@ export function receiveStream(
   if (parts === 'no-stream') return { received: [], refusal: { rule: 'receive.bad-magic', stage: 'any' } };
   const pool = poolOf(receiving);
   // A real receive writes continuously, so sync now to detect an unwritable pool early.
-  if (pool && (pool.onDisk || unwritable(ctx.world, host, pool))) syncPool(ctx, pool);
-  return takeAll(receiving);
+  if (pool && (pool.onDisk || leafBlockingWrites(ctx.world, host, pool))) syncPool(ctx, pool);
+  return receiveAll(receiving);
 }

@@ -38,7 +38,7 @@ function alignSnapshots({ ctx, host, pool, head, isForced }: Replication, name: 
 }
 
 /** The local name for a source dataset. */
-function placeOf({ root, head }: Replication, sent: SentDataset): string {
+function localNameOf({ root, head }: Replication, sent: SentDataset): string {
   const top = head.toName.split('@', 1)[0] ?? '';
   return root + sent.name.slice(top.length);
 }
@@ -55,7 +55,7 @@ export function alignWithSource(replication: Replication): void {
       continue;
     }
     alignSnapshots(replication, name);
-    const place = placeOf(replication, twin);
-    if (place !== name && name !== root) renameDataset(ctx, host, pool, name, place);
+    const localName = localNameOf(replication, twin);
+    if (localName !== name && name !== root) renameDataset(ctx, host, pool, name, localName);
   }
 }

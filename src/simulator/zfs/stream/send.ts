@@ -31,7 +31,7 @@ export interface SendJob {
   readonly resume?: ResumePoint;
 }
 
-export interface Sent {
+export interface SendResult {
   /** The stream; empty or partial if there is a refusal. */
   readonly stream: string;
   readonly refusal?: SendRefusal;
@@ -119,7 +119,7 @@ function keyOf(encryption: NonNullable<Dataset['encryption']>): NonNullable<Begi
 }
 
 /** Generates the stream. It ends early at an unreadable block. */
-export function sendSnapshot(ctx: ZfsContext, host: string, pool: Pool, job: SendJob): Sent {
+export function sendSnapshot(ctx: ZfsContext, host: string, pool: Pool, job: SendJob): SendResult {
   const { name, source, options, resume } = job;
   const refusal = sendRefusal(pool, job);
   if (refusal) return { stream: '', refusal };

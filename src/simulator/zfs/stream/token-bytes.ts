@@ -5,7 +5,7 @@ export type NamedValue = readonly [name: string, value: bigint | string | true];
 
 /** `data_type_t` */
 const TYPE = { flag: 1, number: 8, text: 9 } as const;
-const NAMED = 16;
+const PAIR_HEADER_BYTES = 16;
 
 function aligned(size: number): number {
   return Math.ceil(size / 8) * 8;
@@ -32,14 +32,14 @@ function valueBytes(value: NamedValue[1]): Uint8Array {
 function pairBytes([name, value]: NamedValue): Uint8Array {
   const [nameBytes, content] = [utf8Bytes(name), valueBytes(value)];
   const nameSize = aligned(nameBytes.length + 1);
-  const bytes = new Uint8Array(NAMED + nameSize + content.length);
+  const bytes = new Uint8Array(PAIR_HEADER_BYTES + nameSize + content.length);
   const view = new DataView(bytes.buffer);
   view.setInt32(0, bytes.length, true);
   view.setInt16(4, nameBytes.length + 1, true);
   view.setInt32(8, value === true ? 0 : 1, true);
   view.setInt32(12, typeOf(value), true);
-  bytes.set(nameBytes, NAMED);
-  bytes.set(content, NAMED + nameSize);
+  bytes.set(nameBytes, PAIR_HEADER_BYTES);
+  bytes.set(content, PAIR_HEADER_BYTES + nameSize);
   return bytes;
 }
 
@@ -65,11 +65,11 @@ export function unpackValues(bytes: Uint8Array): ReadonlyMap<string, bigint | st
     if (at + 4 > bytes.length) return undefined;
     const size = view.getInt32(at, true);
     if (size === 0) return found;
-    if (size < NAMED || at + size > bytes.length) return undefined;
+    if (size < PAIR_HEADER_BYTES || at + size > bytes.length) return undefined;
     const nameSize = aligned(view.getInt16(at + 4, true));
     const type = view.getInt32(at + 12, true);
-    const value = at + NAMED + nameSize;
-    const name = text(bytes.subarray(at + NAMED, value));
+    const value = at + PAIR_HEADER_BYTES + nameSize;
+    const name = text(bytes.subarray(at + PAIR_HEADER_BYTES, value));
     if (type === TYPE.flag) found.set(name, true);
     else if (type === TYPE.text) found.set(name, text(bytes.subarray(value, at + size)));
     else if (value + 8 <= at + size) found.set(name, view.getBigUint64(value, true));

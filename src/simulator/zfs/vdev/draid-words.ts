@@ -2,9 +2,9 @@
 import type { Layout } from './layout.ts';
 
 /** Default maximum of data disks per group. */
-const USUAL_DATA = 8;
-export const MOST_DRAID_PARITY = 3;
-const [MOST_SPARES, MOST_DISKS] = [100, 255] as const;
+const DEFAULT_DATA_DISKS = 8;
+export const MAX_DRAID_PARITY = 3;
+const [MAX_SPARES, MAX_DISKS] = [100, 255] as const;
 
 export type DraidRefusal =
   | { readonly rule: 'draid.syntax'; readonly word: string }
@@ -14,7 +14,7 @@ export type DraidRefusal =
   | { readonly rule: 'draid.spares'; readonly spares: number }
   | { readonly rule: 'draid.too-many-disks'; readonly disks: number; readonly most: number };
 
-interface DraidWords {
+interface DraidSpec {
   readonly parity: number;
   readonly data?: number;
   readonly spares: number;
@@ -23,9 +23,9 @@ interface DraidWords {
 }
 
 /** Returns undefined if a part is not a number followed by `d`, `c` or `s`. */
-function readDraidWord(word: string): DraidWords | undefined {
+function parseDraidSpec(word: string): DraidSpec | undefined {
   const [name = '', ...parts] = word.split(':');
-  let read: DraidWords = { parity: Number(name.slice('draid'.length) || '1'), spares: 0 };
+  let read: DraidSpec = { parity: Number(name.slice('draid'.length) || '1'), spares: 0 };
   for (const part of parts) {
     const [, digits, suffix] = /^(\d+)([dcs])$/i.exec(part) ?? [];
     if (suffix === undefined) return undefined;
@@ -38,8 +38,8 @@ function readDraidWord(word: string): DraidWords | undefined {
 }
 
 /** Data disks per group when the specification has no `d` part. */
-export function usualDraidData(disks: number, parity: number, spares: number): number {
-  return Math.min(disks - spares - parity, USUAL_DATA);
+export function defaultDraidData(disks: number, parity: number, spares: number): number {
+  return Math.min(disks - spares - parity, DEFAULT_DATA_DISKS);
 }
 
 /** Returns the first rule that the layout violates with this many disks. */
@@ -50,8 +50,8 @@ function draidRefusal(
   if (disks <= spares + parity) return { rule: 'draid.no-room-for-data', spares, parity };
   const most = disks - spares - parity;
   if (data < 1 || data > most) return { rule: 'draid.data', data, most };
-  if (spares > MOST_SPARES) return { rule: 'draid.spares', spares };
-  return disks > MOST_DISKS ? { rule: 'draid.too-many-disks', disks, most: MOST_DISKS } : undefined;
+  if (spares > MAX_SPARES) return { rule: 'draid.spares', spares };
+  return disks > MAX_DISKS ? { rule: 'draid.too-many-disks', disks, most: MAX_DISKS } : undefined;
 }
 
 /** Resolves a specification to a layout for this many disks. */
@@ -59,13 +59,13 @@ export function draidLayout(
   word: string,
   disks: number,
 ): { readonly ok: true; readonly layout: Layout } | { readonly ok: false; readonly refusal: DraidRefusal } {
-  const read = readDraidWord(word);
+  const read = parseDraidSpec(word);
   if (!read) return { ok: false, refusal: { rule: 'draid.syntax', word } };
   const { parity, spares, children } = read;
   if (children !== undefined && children !== disks) {
     return { ok: false, refusal: { rule: 'draid.children', required: children, provided: disks } };
   }
-  const data = read.data ?? Math.max(1, usualDraidData(disks, parity, spares));
+  const data = read.data ?? Math.max(1, defaultDraidData(disks, parity, spares));
   const layout = { type: 'draid', parity, data, spares } as const;
   const refusal = draidRefusal(layout, disks);
   return refusal ? { ok: false, refusal } : { ok: true, layout };

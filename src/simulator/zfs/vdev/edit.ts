@@ -39,7 +39,5 @@ export function changeTopLevel(
   id: number,
   change: (top: TopLevel) => TopLevel,
 ): void {
-  pool.topLevels = pool.topLevels.map((place) =>
-    isTopLevel(place) && place.id === id ? change(place) : place,
-  );
+  pool.topLevels = pool.topLevels.map((slot) => (isTopLevel(slot) && slot.id === id ? change(slot) : slot));
 }

@@ -20,7 +20,7 @@ export type FoundVdev =
   | { readonly kind: 'cache'; readonly vdev: LeafVdev };
 
 /** Directories that a short name is looked up in. */
-const SEARCHED = [
+const SEARCH_PATH = [
   'disk/by-vdev',
   'mapper',
   'disk/by-partlabel',
@@ -48,18 +48,18 @@ export function* placedVdevs(pool: Pick<Pool, 'topLevels'>): Generator<PlacedVde
 }
 
 /** Does a leaf go by this name? A whole disk is also known without its partition, any device without its directory. */
-export function isCalled(leaf: LeafVdev, name: string): boolean {
+export function matchesLeafName(leaf: LeafVdev, name: string): boolean {
   const asOpened = (path: string) =>
     leaf.isWholeDisk && isDevicePath(leaf.path) ? partitionPath(path) : path;
   if (name.startsWith('/')) return asOpened(name) === leaf.path;
-  return [...SEARCHED, '/dev'].some((directory) => asOpened(`${directory}/${name}`) === leaf.path);
+  return [...SEARCH_PATH, '/dev'].some((directory) => asOpened(`${directory}/${name}`) === leaf.path);
 }
 
 /** Prefixes of group names such as `mirror-0`, `raidz1-0` and `draid2-0`. The part after a colon is ignored. */
 const INTERIOR = /^(raidz|spare|replacing|root|mirror|draid)/;
 const DRAID_SPARE = /^draid\d-\d+-\d+$/;
 
-function isGroupCalled({ vdev, place }: PlacedVdev, name: string): boolean {
+function matchesGroupName({ vdev, place }: PlacedVdev, name: string): boolean {
   const match = /^([a-z]+)(\d?)(?::[^-]*)?-(\d+)$/.exec(name);
   if (!match || vdev.type !== match[1] || place !== Number(match[3])) return false;
   return match[2] === '' || ('parity' in vdev && vdev.parity === Number(match[2]));
@@ -67,8 +67,8 @@ function isGroupCalled({ vdev, place }: PlacedVdev, name: string): boolean {
 
 function matcher(name: string): (placed: PlacedVdev) => boolean {
   if (/^\d+$/.test(name)) return ({ vdev }) => vdev.guid === name;
-  if (INTERIOR.test(name) && !DRAID_SPARE.test(name)) return (placed) => isGroupCalled(placed, name);
-  return ({ vdev }) => vdev.type === 'leaf' && (vdev.path === name || isCalled(vdev, name));
+  if (INTERIOR.test(name) && !DRAID_SPARE.test(name)) return (placed) => matchesGroupName(placed, name);
+  return ({ vdev }) => vdev.type === 'leaf' && (vdev.path === name || matchesLeafName(vdev, name));
 }
 
 /** Searches the vdev tree, then the spares, then the cache devices. */
@@ -76,11 +76,12 @@ export function findVdev(
   pool: Pick<Pool, 'topLevels' | 'spares' | 'caches'>,
   name: string,
 ): FoundVdev | undefined {
-  const isMeant = matcher(name);
-  for (const placed of placedVdevs(pool)) if (isMeant(placed)) return { kind: 'vdev', ...placed };
+  const matches = matcher(name);
+  for (const placed of placedVdevs(pool)) if (matches(placed)) return { kind: 'vdev', ...placed };
   for (const kind of ['spare', 'cache'] as const) {
     for (const { leaf } of kind === 'spare' ? pool.spares : pool.caches) {
-      if (leaf.guid === name || leaf.path === name || isCalled(leaf, name)) return { kind, vdev: leaf };
+      if (leaf.guid === name || leaf.path === name || matchesLeafName(leaf, name))
+        return { kind, vdev: leaf };
     }
   }
   return undefined;

@@ -41,7 +41,7 @@ function typeName(vdev: Exclude<Vdev, LeafVdev>): string {
  * A vdev's name in listings. `index` is its position in the pool or its parent. A device that was missing at import
  * is shown by its GUID.
  */
-export function vdevName(vdev: Vdev, place: number): string {
-  if (vdev.type !== 'leaf') return `${typeName(vdev)}-${place}`;
+export function vdevName(vdev: Vdev, index: number): string {
+  if (vdev.type !== 'leaf') return `${typeName(vdev)}-${index}`;
   return vdev.isNotPresent ? vdev.guid : pathName(vdev);
 }

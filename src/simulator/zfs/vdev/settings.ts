@@ -30,7 +30,7 @@ function refuse(problem: PoolValueProblem): StoredSetting {
 }
 
 /** Parses the assignment `typed=text`, where `typed` is the property name or alias as entered. */
-export function storedSetting(typed: string, text: string): StoredSetting {
+export function parseVdevSetting(typed: string, text: string): StoredSetting {
   const property = findVdevProperty(typed);
   if (!property) {
     return isUserProperty(typed)

@@ -1,5 +1,5 @@
 /** Parses the vdev specification on a `zpool` command line (`construct_spec()` in zpool_vdev.c). */
-import { type DraidRefusal, draidLayout, MOST_DRAID_PARITY } from './draid-words.ts';
+import { type DraidRefusal, draidLayout, MAX_DRAID_PARITY } from './draid-words.ts';
 import type { Layout } from './layout.ts';
 import type { AllocationClass } from './types.ts';
 
@@ -18,23 +18,23 @@ export type SpecRefusal =
   | { readonly rule: 'spec.empty' }
   | DraidRefusal;
 
-type Read<D> =
+type ParseResult<D> =
   | { readonly ok: true; readonly groups: readonly SpecGroup<D>[] }
   | { readonly ok: false; readonly refusal: SpecRefusal };
 
-const MOST_MEMBERS = 255;
+const MAX_MEMBERS = 255;
 const CLASSES = ['log', 'special', 'dedup'] as const;
 
 /**
  * Classifies a keyword; undefined for a device name. Parity must be 1 to 3 without a leading zero, so `raidz4` is a
  * device.
  */
-function opening(word: string): 'mirror' | 'raidz' | 'draid' | 'spare' | 'cache' | 'class' | undefined {
+function keywordKind(word: string): 'mirror' | 'raidz' | 'draid' | 'spare' | 'cache' | 'class' | undefined {
   if (word === 'mirror' || word === 'spare' || word === 'cache') return word;
   if (CLASSES.some((name) => name === word)) return 'class';
   if (/^raidz[123]?$/.test(word)) return 'raidz';
   const [, parity = '1'] = /^draid(\d+)?(?::.*)?$/.exec(word) ?? [undefined, '0'];
-  const isParity = !parity.startsWith('0') && Number(parity) <= MOST_DRAID_PARITY;
+  const isParity = !parity.startsWith('0') && Number(parity) <= MAX_DRAID_PARITY;
   return isParity ? 'draid' : undefined;
 }
 
@@ -43,7 +43,7 @@ function parityOf(word: string): number {
 }
 
 /** Minimum number of devices after this keyword. */
-function leastMembers(word: string): number {
+function minMembers(word: string): number {
   if (word === 'mirror') return 2;
   return word === 'spare' || word === 'cache' ? 1 : parityOf(word) + 1;
 }
@@ -61,11 +61,11 @@ function draidRefusalOf({ parity, data, spares }: Extract<Layout, { type: 'draid
 }
 
 function widthRefusal(word: string, disks: number): SpecRefusal | undefined {
-  const least = leastMembers(word);
+  const least = minMembers(word);
   if (disks < least) return { rule: 'spec.too-few-devices', word, least };
   const isLimited = word.startsWith('raidz') || word.startsWith('draid');
-  return isLimited && disks > MOST_MEMBERS
-    ? { rule: 'spec.too-many-devices', word, most: MOST_MEMBERS }
+  return isLimited && disks > MAX_MEMBERS
+    ? { rule: 'spec.too-many-devices', word, most: MAX_MEMBERS }
     : undefined;
 }
 
@@ -81,21 +81,21 @@ function layoutOf(
 }
 
 /** Parses the arguments after the pool name, without looking up devices. */
-export function readSpecWords(words: readonly string[]): Read<string> {
-  return findSpecs(words, (word) => word);
+export function parseVdevSpecs(words: readonly string[]): ParseResult<string> {
+  return resolveVdevSpecs(words, (word) => word);
 }
 
 /**
  * Parses the arguments after the pool name and looks up each device with `find`. A group's devices are looked up
  * before their number is checked.
  */
-export function findSpecs<D>(words: readonly string[], find: (word: string) => D): Read<D> {
+export function resolveVdevSpecs<D>(words: readonly string[], find: (word: string) => D): ParseResult<D> {
   const groups: SpecGroup<D>[] = [];
   const seen = new Set<string>();
   let purpose: AllocationClass = 'normal';
   for (let at = 0; at < words.length; ) {
     const word = words[at] ?? '';
-    const kind = opening(word);
+    const kind = keywordKind(word);
     at++;
     if (kind === undefined) {
       groups.push({ purpose, layout: { type: 'disk' }, devices: [find(word)] });
@@ -109,7 +109,7 @@ export function findSpecs<D>(words: readonly string[], find: (word: string) => D
       purpose = CLASSES.find((name) => name === word) ?? purpose;
       continue;
     }
-    const end = words.findIndex((other, index) => index >= at && opening(other) !== undefined);
+    const end = words.findIndex((other, index) => index >= at && keywordKind(other) !== undefined);
     const members = words.slice(at, end < 0 ? words.length : end);
     at += members.length;
     if (kind === 'spare') purpose = 'normal';

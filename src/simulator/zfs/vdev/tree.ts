@@ -4,8 +4,8 @@ import type { Pool } from '../types.ts';
 import type { Geometry, Layout } from './layout.ts';
 import type { AllocationClass, FormerTopLevel, GroupVdev, LeafVdev, TopLevel, Vdev } from './types.ts';
 
-export function isTopLevel(place: TopLevel | FormerTopLevel): place is TopLevel {
-  return 'vdev' in place;
+export function isTopLevel(slot: TopLevel | FormerTopLevel): slot is TopLevel {
+  return 'vdev' in slot;
 }
 
 /** The top-level vdevs that have not been removed, ordered by id and optionally filtered by class. */
@@ -14,8 +14,8 @@ export function liveTopLevels(
   ...classes: AllocationClass[]
 ): readonly TopLevel[] {
   return pool.topLevels.filter(
-    (place): place is TopLevel =>
-      isTopLevel(place) && (classes.length === 0 || classes.includes(place.allocationClass)),
+    (slot): slot is TopLevel =>
+      isTopLevel(slot) && (classes.length === 0 || classes.includes(slot.allocationClass)),
   );
 }
 
@@ -45,10 +45,10 @@ export function withChildren(group: GroupVdev, children: readonly Vdev[]): Group
 
 /** Changes every leaf of the pool that holds blocks. */
 export function changeLeaves(pool: Pool, change: (leaf: LeafVdev) => LeafVdev): void {
-  pool.topLevels = pool.topLevels.map((place) => {
-    if (!isTopLevel(place)) return place;
-    const vdev = mapLeaves(place.vdev, change);
-    return vdev === place.vdev ? place : { ...place, vdev };
+  pool.topLevels = pool.topLevels.map((slot) => {
+    if (!isTopLevel(slot)) return slot;
+    const vdev = mapLeaves(slot.vdev, change);
+    return vdev === slot.vdev ? slot : { ...slot, vdev };
   });
 }
 

@@ -7,7 +7,7 @@ import type { Dataset, Snapshot } from '../dataset-types.ts';
 import { objectSetId } from '../object-set.ts';
 import { datasetSpace } from '../space/dataset-space.ts';
 import { referencedSpace, snapshotUsed, spaceBornAfter } from '../space/tree-space.ts';
-import { datasetNameOf, type Named } from './named.ts';
+import { type DatasetHandle, datasetNameOf } from './named.ts';
 import { countedTree, ownerSpace } from './owner-space.ts';
 import type { PlainValue, SourcedValue } from './plain-value.ts';
 
@@ -27,21 +27,21 @@ function ratio(value: number): SourcedValue {
   return computed({ kind: 'ratio', hundredths: Math.floor(value * 100 + 1e-9) });
 }
 
-function originOf({ pool, dataset }: Named): Snapshot | undefined {
+function originOf({ pool, dataset }: DatasetHandle): Snapshot | undefined {
   return dataset.origin === undefined ? undefined : snapshotOf(pool, dataset.origin);
 }
 
 /** Transaction group of the snapshot before this one, or of the origin. */
-function previousTxg(named: Named, before?: Snapshot): number {
+function previousTxg(named: DatasetHandle, before?: Snapshot): number {
   const { snapshots } = named.dataset;
-  const place = before ? snapshots.indexOf(before) : snapshots.length;
-  return snapshots[place - 1]?.createTxg ?? originOf(named)?.createTxg ?? 0;
+  const index = before ? snapshots.indexOf(before) : snapshots.length;
+  return snapshots[index - 1]?.createTxg ?? originOf(named)?.createTxg ?? 0;
 }
 
 type Computation<T> = (named: T) => SourcedValue | undefined;
-type Live = Named & { readonly type: 'filesystem' | 'volume' };
-type OfSnapshot = Named & { readonly type: 'snapshot' };
-type OfBookmark = Named & { readonly type: 'bookmark' };
+type Live = DatasetHandle & { readonly type: 'filesystem' | 'volume' };
+type OfSnapshot = DatasetHandle & { readonly type: 'snapshot' };
+type OfBookmark = DatasetHandle & { readonly type: 'bookmark' };
 
 const space = ({ pool, name }: Live) => datasetSpace(pool, name);
 
@@ -141,12 +141,12 @@ function plain({ name, type }: DatasetProperty, value: string): PlainValue {
 }
 
 /** A snapshot shows its dataset's local and received values as inherited. */
-function ownSource(named: Named, source: PropertySource): PropertySource {
+function ownSource(named: DatasetHandle, source: PropertySource): PropertySource {
   const isSetThere = source.kind === 'local' || source.kind === 'received';
   return named.type === 'snapshot' && isSetThere ? { kind: 'inherited', from: datasetNameOf(named) } : source;
 }
 
-function setValue(named: Named, property: DatasetProperty): SourcedValue {
+function settableValue(named: DatasetHandle, property: DatasetProperty): SourcedValue {
   const { name } = property;
   const dataset = datasetNameOf(named);
   const { value, source } = effectiveValue(named.pool, dataset, name);
@@ -165,14 +165,14 @@ function setValue(named: Named, property: DatasetProperty): SourcedValue {
 }
 
 /** A snapshot has only the properties that apply to its dataset's type. */
-function appliesTo({ appliesTo: types }: DatasetProperty, { type, dataset }: Named): boolean {
+function appliesTo({ appliesTo: types }: DatasetProperty, { type, dataset }: DatasetHandle): boolean {
   if (!types.includes(type)) return false;
   const isOfLive = types.includes('filesystem') || types.includes('volume');
   return type !== 'snapshot' || !isOfLive || types.includes(dataset.type);
 }
 
 /** The value of a native property; undefined where it does not apply or there is none. */
-export function nativeValue(named: Named, property: DatasetProperty): SourcedValue | undefined {
+export function nativeValue(named: DatasetHandle, property: DatasetProperty): SourcedValue | undefined {
   const { name, attribute } = property;
   if (!appliesTo(property, named)) return undefined;
   if (name === 'type') return word(named.type);
@@ -182,10 +182,10 @@ export function nativeValue(named: Named, property: DatasetProperty): SourcedVal
   if (named.type === 'snapshot' && Object.hasOwn(OF_SNAPSHOT, name)) return OF_SNAPSHOT[name]?.(named);
   if (named.type === 'bookmark') return OF_BOOKMARK[name]?.(named);
   if (named.type !== 'snapshot' && Object.hasOwn(LIVE, name)) return LIVE[name]?.(named);
-  return attribute === 'readonly' ? undefined : setValue(named, property);
+  return attribute === 'readonly' ? undefined : settableValue(named, property);
 }
 
-function writtenSince(named: Named, property: string): SourcedValue | undefined {
+function writtenSince(named: DatasetHandle, property: string): SourcedValue | undefined {
   const { pool, dataset } = named;
   const [, sign, given = ''] = /^written([@#])(.*)$/.exec(property) ?? [];
   const full = /[@#]/.test(given) ? given : `${datasetNameOf(named)}${sign}${given}`;
@@ -201,7 +201,7 @@ function writtenSince(named: Named, property: string): SourcedValue | undefined 
 
 /** The value of `userused@name` or a similar property. Only file systems and their snapshots have them. */
 function ownedValue(
-  named: Named,
+  named: DatasetHandle,
   { kind, isOfObjects, what, owner }: OwnerProperty,
 ): SourcedValue | undefined {
   if (named.dataset.type !== 'filesystem' || named.type === 'bookmark') return undefined;
@@ -218,7 +218,7 @@ function ownedValue(
 }
 
 /** The value of a property outside the native table: `written@snapshot`, a per-owner quota or a user property. */
-export function otherValue(named: Named, property: string): SourcedValue | undefined {
+export function nonNativeValue(named: DatasetHandle, property: string): SourcedValue | undefined {
   if (isWrittenSince(property)) return writtenSince(named, property);
   const owned = ownerProperty(property);
   if (owned) return ownedValue(named, owned);
@@ -230,7 +230,7 @@ export function otherValue(named: Named, property: string): SourcedValue | undef
 }
 
 /** Sorted names of all user properties, including inherited ones. */
-export function userPropertiesOf(named: Named): readonly string[] {
+export function userPropertiesOf(named: DatasetHandle): readonly string[] {
   const names = new Set<string>();
   const own = named.type === 'snapshot' ? [named.snapshot.properties] : [];
   const parts = datasetNameOf(named).split('/');

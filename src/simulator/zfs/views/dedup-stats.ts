@@ -83,7 +83,7 @@ interface Edge {
 }
 
 /** Sweeps a vdev and yields [run, block count, reference count] for each range. */
-function* stretchesOf(runs: readonly BlockRun[]): Generator<readonly [BlockRun, number, number]> {
+function* referenceCounts(runs: readonly BlockRun[]): Generator<readonly [BlockRun, number, number]> {
   const edges = runs
     .flatMap((run): Edge[] => {
       const [dva] = run.dvas;
@@ -115,7 +115,7 @@ function compute(content: PoolContent): DedupStats {
   const histogram = new Map<number, DedupBucket>();
   let total = EMPTY;
   for (const runs of Map.groupBy(references(content), ({ dvas }) => dvas[0]?.vdev).values()) {
-    for (const [run, blocks, count] of stretchesOf(runs)) {
+    for (const [run, blocks, count] of referenceCounts(runs)) {
       const bucket = floorLog2(count);
       histogram.set(bucket, withBlocks(histogram.get(bucket) ?? EMPTY, run, blocks, count));
       total = withBlocks(total, run, blocks, count);
@@ -124,12 +124,12 @@ function compute(content: PoolContent): DedupStats {
   return { histogram: new Map([...histogram].sort(([a], [b]) => a - b)), total };
 }
 
-const known = new WeakMap<PoolContent, DedupStats>();
+const cache = new WeakMap<PoolContent, DedupStats>();
 
 /** Returns the pool's statistics, cached per content object. */
 export function dedupStats(content: PoolContent): DedupStats {
-  const found = known.get(content) ?? compute(content);
-  known.set(content, found);
+  const found = cache.get(content) ?? compute(content);
+  cache.set(content, found);
   return found;
 }
 

@@ -2,7 +2,7 @@
 import type { Bookmark, Dataset, Snapshot } from '../dataset-types.ts';
 import type { Pool } from '../types.ts';
 
-export type Named = {
+export type DatasetHandle = {
   readonly name: string;
   readonly pool: Pool;
   /** The dataset itself, or the one that the snapshot or bookmark belongs to. */
@@ -14,6 +14,6 @@ export type Named = {
 );
 
 /** The name without its `@snapshot` or `#bookmark` part. */
-export function datasetNameOf({ name }: Pick<Named, 'name'>): string {
+export function datasetNameOf({ name }: Pick<DatasetHandle, 'name'>): string {
   return name.split(/[@#]/, 1)[0] ?? '';
 }

@@ -71,21 +71,21 @@ export interface PoolTree {
 
 const NO_ERRORS: ErrorCounts = { read: 0, write: 0, checksum: 0, slow: 0 };
 
-interface Surroundings {
+interface ViewContext {
   readonly world: ZfsWorld;
   readonly host: string;
   readonly pool: Pool;
   readonly top?: TopLevel;
 }
 
-function isBeingResilvered({ world, pool, top }: Surroundings, leaf: LeafVdev): boolean {
+function isBeingResilvered({ world, pool, top }: ViewContext, leaf: LeafVdev): boolean {
   if (leaf.state !== 'online' || leaf.isDeferred || leaf.missingTxgs.length === 0) return false;
   const resilver = pool.scan?.function === 'resilver' ? pool.scan : undefined;
   const work = [resilver, ...(pool.rebuilds?.filter(({ topLevel }) => topLevel === top?.id) ?? [])];
   return work.some((one) => one?.state === 'running' && doneAt(one.progress, world.kernel.nowMs) > 0);
 }
 
-function sectorsOf({ world, host, top }: Surroundings, { path }: LeafVdev): VdevView['sectors'] {
+function sectorsOf({ world, host, top }: ViewContext, { path }: LeafVdev): VdevView['sectors'] {
   const native = blockDevice(world, host, path)?.physicalSectorBytes ?? 0;
   const configured = 2 ** (top?.ashift ?? 0);
   return top !== undefined && configured < native ? { configured, native } : undefined;
@@ -104,11 +104,11 @@ function passesOf(world: ZfsWorld, { trim, initialize }: LeafVdev): Pick<VdevVie
   };
 }
 
-function viewOf(around: Surroundings, vdev: Vdev, place: number, isTop: boolean): VdevView {
-  const { pool, top } = around;
+function viewOf(context: ViewContext, vdev: Vdev, place: number, isTop: boolean): VdevView {
+  const { pool, top } = context;
   const isEvacuated = top !== undefined && pool.evacuating === top.id;
   const isLeaf = vdev.type === 'leaf';
-  const sectors = isLeaf ? sectorsOf(around, vdev) : undefined;
+  const sectors = isLeaf ? sectorsOf(context, vdev) : undefined;
   return {
     vdev,
     place,
@@ -117,19 +117,19 @@ function viewOf(around: Surroundings, vdev: Vdev, place: number, isTop: boolean)
     errors: isLeaf ? vdev.errors : NO_ERRORS,
     isRemoving: isTop && isEvacuated,
     isClosed: isEvacuated,
-    isResilvering: isLeaf && isBeingResilvered(around, vdev),
+    isResilvering: isLeaf && isBeingResilvered(context, vdev),
     isDeferred: isLeaf && vdev.isDeferred === true,
     ...(sectors ? { sectors } : {}),
-    ...(isLeaf ? passesOf(around.world, vdev) : {}),
-    children: isLeaf ? [] : vdev.children.map((child, index) => viewOf(around, child, index, false)),
+    ...(isLeaf ? passesOf(context.world, vdev) : {}),
+    children: isLeaf ? [] : vdev.children.map((child, index) => viewOf(context, child, index, false)),
   };
 }
 
 /** Builds the view of all of the pool's vdevs. */
 export function poolTree(world: ZfsWorld, host: string, pool: Pool): PoolTree {
-  const around = { world, host, pool };
+  const context = { world, host, pool };
   const ofClass = (allocationClass: AllocationClass) =>
-    liveTopLevels(pool, allocationClass).map((top) => viewOf({ ...around, top }, top.vdev, top.id, true));
+    liveTopLevels(pool, allocationClass).map((top) => viewOf({ ...context, top }, top.vdev, top.id, true));
   return {
     name: pool.name,
     guid: pool.guid,
@@ -140,7 +140,7 @@ export function poolTree(world: ZfsWorld, host: string, pool: Pool): PoolTree {
       special: ofClass('special'),
       log: ofClass('log'),
     },
-    caches: pool.caches.map(({ leaf }, place) => viewOf(around, leaf, place, false)),
+    caches: pool.caches.map(({ leaf }, place) => viewOf(context, leaf, place, false)),
     spares: pool.spares.map(({ leaf }) => ({
       leaf,
       health: vdevHealth(leaf),

@@ -72,14 +72,14 @@ export function poolValue(pool: Pool, { name, default: byDefault = '-' }: PoolPr
 }
 
 /** The value of `feature@name` or a user property; undefined if the pool lacks it. */
-export function otherPoolValue(pool: Pool, name: string): SourcedValue | undefined {
+export function nonNativePoolValue(pool: Pool, name: string): SourcedValue | undefined {
   const feature = name.startsWith('feature@') ? name.slice('feature@'.length) : undefined;
   const text = feature === undefined ? pool.properties[name] : pool.features[feature];
   return text === undefined ? undefined : { value: { kind: 'word', text }, source: { kind: 'local' } };
 }
 
 /** Sorted names of the pool's user properties. */
-export function ownPropertiesOf({ properties }: Pool): readonly string[] {
+export function poolUserProperties({ properties }: Pool): readonly string[] {
   const known = new Set(poolProperties.map(({ name }) => name));
   return Object.keys(properties)
     .filter((name) => !known.has(name) && name.includes(':'))

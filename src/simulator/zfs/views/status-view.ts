@@ -2,7 +2,7 @@
 import { type ErrorName, namesOfErrors } from '../error-log.ts';
 import { reflowedBytes } from '../pool/expansion.ts';
 import { mappingMemory } from '../pool/removal.ts';
-import type { ZfsMoment } from '../pool-state.ts';
+import type { ZfsReadContext } from '../pool-state.ts';
 import { doneAt } from '../progress.ts';
 import { missingBytes } from '../resilver.ts';
 import { poolRawSpace } from '../space/space.ts';
@@ -73,7 +73,7 @@ export interface StatusView {
   readonly errorNames: readonly ErrorName[];
 }
 
-function scanView({ nowMs }: ZfsMoment, pool: Pool): ScanView | undefined {
+function scanView({ nowMs }: ZfsReadContext, pool: Pool): ScanView | undefined {
   const { scan } = pool;
   if (!scan) return undefined;
   const { progress, repairedBytes, upToTxg: _, ...rest } = scan;
@@ -89,7 +89,7 @@ function vdevOf(pool: Pool, topLevel: number): { readonly vdev?: Vdev } {
   return top && isTopLevel(top) ? { vdev: top.vdev } : {};
 }
 
-function rebuildViews({ nowMs }: ZfsMoment, pool: Pool): readonly RebuildView[] {
+function rebuildViews({ nowMs }: ZfsReadContext, pool: Pool): readonly RebuildView[] {
   return (pool.rebuilds ?? []).map(({ progress, upToTxg: _, timer: __, ...rebuild }) => {
     const doneBytes = doneAt(progress, nowMs);
     const { totalBytes } = progress;
@@ -102,7 +102,7 @@ function rebuildViews({ nowMs }: ZfsMoment, pool: Pool): readonly RebuildView[] 
   });
 }
 
-function removalView({ nowMs }: ZfsMoment, pool: Pool): RemovalView | undefined {
+function removalView({ nowMs }: ZfsReadContext, pool: Pool): RemovalView | undefined {
   const { removal } = pool;
   if (!removal) return undefined;
   const { progress, mappings: _, ...rest } = removal;
@@ -115,7 +115,7 @@ function removalView({ nowMs }: ZfsMoment, pool: Pool): RemovalView | undefined 
   };
 }
 
-function expansionView(ctx: ZfsMoment, host: string, pool: Pool): ExpansionView | undefined {
+function expansionView(ctx: ZfsReadContext, host: string, pool: Pool): ExpansionView | undefined {
   const { expansion } = pool;
   if (!expansion) return undefined;
   const { progress, ...rest } = expansion;
@@ -147,7 +147,7 @@ function dedupView(pool: Pool): Pick<StatusView, 'dedup'> {
   return size.entries === 0 ? {} : { dedup: { ...dedupStats(pool.onDisk ?? pool.content), ...size } };
 }
 
-export function statusView(ctx: ZfsMoment, host: string, pool: Pool): StatusView {
+export function statusView(ctx: ZfsReadContext, host: string, pool: Pool): StatusView {
   const tree = poolTree(ctx.world, host, pool);
   const dataErrors = pool.errorLog.last.length + pool.errorLog.scrub.length;
   const version = ctx.world.zfs[host]?.version ?? '2.4';

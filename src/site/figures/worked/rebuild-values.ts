@@ -13,9 +13,9 @@ const USED = 0.3;
 const CERN_PER_SPECIFIED = 1 / 3;
 /** Within the 2 to 4 % that Schroeder and Gibson found, FAST '07. */
 const REPLACED_PER_YEAR = 0.03;
-const TWELVE = 12 * TERABYTE;
+const TWELVE_TB = 12 * TERABYTE;
 /** The bytes read per error, on average, at a bit error rate of 10^-14. */
-const WHOLE = 1e14 / 8;
+const BYTES_PER_ERROR = 1e14 / 8;
 const RATES = { e14: 1e-14, e15: 1e-15, e16: 1e-16 } as const;
 
 /** Returns the read error probability for each given rate, as `<name>.e14` and so on. */
@@ -38,18 +38,18 @@ const mirror = DISK_BYTES * USED;
 const rebuildHours = DISK_BYTES / DISK_BYTES_PER_SECOND / 3600;
 const yearlyRate = -Math.log1p(-REPLACED_PER_YEAR);
 const survivorsMttfHours = yearHours.common / (yearlyRate * (WIDTH - 1));
-const yearOfScrubs = expectedReadErrors(12 * TWELVE, RATES.e14);
+const yearOfScrubs = expectedReadErrors(12 * TWELVE_TB, RATES.e14);
 
 export const rebuildValues = {
-  'e14.volume': terabytes(WHOLE, 1),
-  'twelve.expected': plain(expectedReadErrors(TWELVE, RATES.e14), 2),
-  ...row('twelve', TWELVE, ['e14', 'e15', 'e16']),
-  ...row('whole', WHOLE, ['e14', 'e15', 'e16']),
+  'e14.volume': terabytes(BYTES_PER_ERROR, 1),
+  'twelve.expected': plain(expectedReadErrors(TWELVE_TB, RATES.e14), 2),
+  ...row('twelve', TWELVE_TB, ['e14', 'e15', 'e16']),
+  ...row('whole', BYTES_PER_ERROR, ['e14', 'e15', 'e16']),
   ...row('three-disks', survivors, ['e14', 'e15', 'e16']),
   'three-disks.volume': terabytes(survivors, 0),
   'three-disks.expected': plain(expectedReadErrors(survivors, RATES.e14), 2),
-  'twelve.third': percent(readErrorProbability(TWELVE, RATES.e14 * CERN_PER_SPECIFIED), 1),
-  'twelve.clustered': percent(readErrorProbability(TWELVE, RATES.e14 / ERRORS_PER_CLUSTER), 1),
+  'twelve.third': percent(readErrorProbability(TWELVE_TB, RATES.e14 * CERN_PER_SPECIFIED), 1),
+  'twelve.clustered': percent(readErrorProbability(TWELVE_TB, RATES.e14 / ERRORS_PER_CLUSTER), 1),
   'scrubs.expected': plain(yearOfScrubs, 1),
   'scrubs.none': percent(Math.exp(-yearOfScrubs), 3),
   'raidz.volume': terabytes(raidz, 1),

@@ -18,7 +18,7 @@ import { writeHoleValues } from './write-hole-values.ts';
 import { zfsLimitsValues } from './zfs-limits-values.ts';
 import { zfsValues } from './zfs-values.ts';
 
-const rooms: Readonly<Record<string, WorkedValues>> = {
+const valuesByTopic: Readonly<Record<string, WorkedValues>> = {
   formula: formulaValues,
   table: tableValues,
   chain: chainValues,
@@ -39,14 +39,14 @@ const rooms: Readonly<Record<string, WorkedValues>> = {
 };
 
 /** Every name: `<lesson>/<value>`, e.g. `formula/server.a`. */
-export const workedNames: readonly string[] = Object.entries(rooms).flatMap(([room, values]) =>
-  Object.keys(values).map((name) => `${room}/${name}`),
+export const workedNames: readonly string[] = Object.entries(valuesByTopic).flatMap(([topic, values]) =>
+  Object.keys(values).map((name) => `${topic}/${name}`),
 );
 
 /** Returns the value with that name. Throws if there is none. */
 export function workedValue(name: string): WorkedValue {
-  const [room = '', key = ''] = name.split('/');
-  const value = rooms[room]?.[key];
+  const [topic = '', key = ''] = name.split('/');
+  const value = valuesByTopic[topic]?.[key];
   if (!value)
     throw new Error(`<Value of="${name}" />: no such value. They stand in src/site/figures/worked/.`);
   return value;

@@ -7,7 +7,7 @@ import { pagePath } from '../../ui/frame/page-path.ts';
 export const ASSIGNMENT_PART = 'assignment';
 
 /** The URL fragment of a saved assignment on the learner's page. With `task`, it opens that quiz or exam. */
-export const keptFragment = (id: string, task?: string) =>
+export const savedAssignmentFragment = (id: string, task?: string) =>
   fragmentTo(ASSIGNMENT_PART, task === undefined ? { id } : { id, task });
 
 /** The page that runs a lab, a drill or a custom exercise. */

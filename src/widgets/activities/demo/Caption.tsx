@@ -1,7 +1,7 @@
 /** The demo's caption: describes the current step and, once it has run, its result. */
 import type { RenderableProps } from 'preact';
 import type { DemoLayout } from '../../../course/demo/plan.ts';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import type { PlayerProps } from './controls.ts';
 import { isLoading, noticeOf, shownIndex, showsResult } from './model.ts';
 import { OutageResult } from './OutageResult.tsx';
@@ -13,15 +13,15 @@ interface Props extends PlayerProps {
   readonly layout?: DemoLayout | undefined;
 }
 
-export function Caption({ lang, play, performer, steps, layout, children }: RenderableProps<Props>) {
+export function Caption({ lang, play, playback, steps, layout, children }: RenderableProps<Props>) {
   const text = demoTexts(lang);
   const shown = stepAt(steps, shownIndex(play));
-  const step = performer?.steps[shownIndex(play)];
+  const step = playback?.steps[shownIndex(play)];
   const { id, title, task } = step ?? shown ?? {};
   const result = showsResult(play) ? step?.done : undefined;
   const notice = noticeOf(text, lang, play);
   const powerCut = step?.showsOutage && showsResult(play) ? play.powerCut : undefined;
-  const shellNote = play.shellReason && performer?.screen.clicks.value?.shellNote(play.shellReason, lang);
+  const shellNote = play.shellReason && playback?.screen.clicks.value?.shellNote(play.shellReason, lang);
   const chapter = play.state.kind === 'finished' ? text('finished') : shown?.chapter;
   const progress = shown && text('progress', { step: shown.number, steps: steps.length });
   return (
@@ -39,7 +39,7 @@ export function Caption({ lang, play, performer, steps, layout, children }: Rend
         </p>
         {notice ? (
           <p class="demo-notice">
-            <Words text={notice} />
+            <InlineMarkdown text={notice} />
           </p>
         ) : (
           <p class={result ? 'demo-result' : 'demo-caption'}>{result || task}</p>

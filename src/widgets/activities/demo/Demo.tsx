@@ -4,7 +4,7 @@ import { useCallback, useLayoutEffect, useState } from 'preact/hooks';
 import { chosenIndexes, type DemoPlan } from '../../../course/demo/plan.ts';
 import { Button, LinkButton } from '../../ui/controls/Button.tsx';
 import { linkWith } from '../../ui/frame/address.ts';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { chooseInputMode } from '../../workbench/input-mode.ts';
 import type { ClusterView } from '../../workbench/picture/view.ts';
@@ -16,16 +16,24 @@ import { Workbench } from '../../workbench/Workbench.tsx';
 import { Caption } from './Caption.tsx';
 import { type PlayerProps, usePlayback } from './controls.ts';
 import { type DemoSource, openDemoScene } from './loading.ts';
-import { ASLEEP, hasCommands, isLoading, isOffScript, layoutOf, shownIndex, showsResult } from './model.ts';
+import {
+  hasCommands,
+  isLoading,
+  isOffScript,
+  layoutOf,
+  NOT_LOADED_STATUS,
+  shownIndex,
+  showsResult,
+} from './model.ts';
 import { openingFields, openingOf, planOfVersion, type Version, versionOf } from './opening.ts';
 import { shownSteps, stepAt } from './outline.ts';
 import { Player } from './Player.tsx';
 import { planOnPage } from './page-plan.ts';
-import { FormSwitch } from './StepInput.tsx';
+import { DemoInputModeSwitch } from './StepInput.tsx';
 import { isForAudience, withoutPastDowntime } from './slide-picture.ts';
 import { demoTexts } from './texts.ts';
 import { useLinkedFields, usePositionInAddress } from './useDemoAddress.ts';
-import { usePerformer } from './usePerformer.ts';
+import { useDemoPlayback } from './usePerformer.ts';
 import { usePlayerKeys } from './usePlayerKeys.ts';
 import { VersionSwitch } from './VersionSwitch.tsx';
 
@@ -48,23 +56,23 @@ function Demo(props: DemoProps) {
   const linked = useLinkedFields(name, !onSlide);
   const [version, setVersion] = useState<Version>(isPage ? 'short' : 'whole');
   const plan = props.plan ?? (onSlide ? planOnPage() : planOfVersion(version));
-  const performer = usePerformer(place, { ...props, onSlide, linked }, plan);
-  const playback = usePlayback(performer);
-  const steps = shownSteps(outline, performer?.chosen ?? chosenIndexes(outline, plan?.steps));
+  const playback = useDemoPlayback(place, { ...props, onSlide, linked }, plan);
+  const controls = usePlayback(playback);
+  const steps = shownSteps(outline, playback?.chosen ?? chosenIndexes(outline, plan?.steps));
   const opening = openingOf(outline, linked) ?? { stepIndex: stepAt(steps, from)?.index ?? from };
-  const play = performer?.play.value ?? { ...ASLEEP, ...opening };
+  const play = playback?.play.value ?? { ...NOT_LOADED_STATUS, ...opening };
 
   useLayoutEffect(() => {
     if (!linked) return;
     const next = isPage ? versionOf(outline, linked) : version;
     setVersion(next);
-    performer?.chooseSteps(planOfVersion(next).steps);
-    if (linked.run === undefined) void performer?.open(linked);
+    playback?.chooseSteps(planOfVersion(next).steps);
+    if (linked.run === undefined) void playback?.open(linked);
   }, [linked]);
   const chooseVersion = (next: Version): void => {
     if (next === version) return;
     setVersion(next);
-    playback.switchSteps(planOfVersion(next).steps);
+    controls.switchSteps(planOfVersion(next).steps);
   };
 
   // On the demo's own page, the address holds the position. A run is saved and linked only with the viewer's changes.
@@ -75,17 +83,15 @@ function Demo(props: DemoProps) {
     // A talk saves its own state.
     store: onSlide ? undefined : 'page',
     fields: () =>
-      position
-        ? undefined
-        : { ...(performer?.linkFields ?? linkedFields(place)), ...(isPage && { version }) },
+      position ? undefined : { ...(playback?.linkFields ?? linkedFields(place)), ...(isPage && { version }) },
   });
 
   // In a lesson, the player fills the window from its first use until the reader leaves full size.
   const [isFullSize, setFullSize] = useFullSize(name);
   const onUse = layout === 'embedded' && isFullSize === undefined ? () => setFullSize(true) : undefined;
-  const player: PlayerProps = { lang, play, performer, steps, playback, onUse };
+  const player: PlayerProps = { lang, play, playback, steps, controls, onUse };
   usePlayerKeys(player, isPage || isFullSize === true);
-  useLayoutEffect(() => (isFullSize ? () => playback.pause() : undefined), [isFullSize]);
+  useLayoutEffect(() => (isFullSize ? () => controls.pause() : undefined), [isFullSize]);
   const transcriptAnchor = `#transcript-${outline[shownIndex(play)]?.id}`;
   const sizeLabel = workbenchTexts(lang)(isFullSize ? 'exitFullSize' : 'fullSize');
   const lastControl = isPage ? (
@@ -93,7 +99,7 @@ function Demo(props: DemoProps) {
       isQuiet
       href={transcriptAnchor}
       aria-label={text('transcript')}
-      onClick={() => playback.pause()}
+      onClick={() => controls.pause()}
     >
       <FileText />
       <span class="demo-long">{text('transcript')}</span>
@@ -106,14 +112,14 @@ function Demo(props: DemoProps) {
   const choices = (
     <>
       {isPage ? <VersionSwitch lang={lang} value={version} onChange={chooseVersion} /> : null}
-      <FormSwitch {...player} remember={chooseInputMode} onSwitch={onUse} />
+      <DemoInputModeSwitch {...player} remember={chooseInputMode} onSwitch={onUse} />
     </>
   );
 
-  const step = performer?.steps[shownIndex(play)];
+  const step = playback?.steps[shownIndex(play)];
   const panes = onSlide ? layoutOf(step, play, step && plan?.layouts?.[step.id]) : undefined;
-  const stepMs = performer?.shown.memory.marks[shownIndex(play)]?.atMs ?? Number.POSITIVE_INFINITY;
-  const firstStepMs = performer?.shown.memory.marks[performer.from]?.atMs ?? 0;
+  const stepMs = playback?.shown.memory.marks[shownIndex(play)]?.atMs ?? Number.POSITIVE_INFINITY;
+  const firstStepMs = playback?.shown.memory.marks[playback.from]?.atMs ?? 0;
   const adaptPicture = useCallback((view: ClusterView) => withoutPastDowntime(view, stepMs), [stepMs]);
   const isWatched = step && !hasCommands(step) && play.phase !== 'done';
   return (
@@ -143,4 +149,4 @@ function Demo(props: DemoProps) {
   );
 }
 
-export default guarded(Demo);
+export default withErrorBoundary(Demo);

@@ -4,12 +4,12 @@ import type { PowerCut } from '../../../course/exercise/facts/power-cut.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
 import { guessKinds } from '../../study/bet/model.ts';
-import { usePlacedWager } from '../../study/bet/usePlacedWager.ts';
+import { usePlacedBet } from '../../study/bet/usePlacedWager.ts';
 import { demoTexts } from './texts.ts';
 
 export function OutageResult({ lang, powerCut }: { readonly lang: Lang; readonly powerCut: PowerCut }) {
   const text = demoTexts(lang);
-  const bet = usePlacedWager()?.['dual-node'];
+  const bet = usePlacedBet()?.['dual-node'];
   const measuredMs = { downtime: powerCut.downtimeMs, lostData: powerCut.lostMs };
   return (
     <section class="demo-outage" aria-label={text('outage')}>

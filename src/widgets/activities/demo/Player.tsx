@@ -14,11 +14,11 @@ import { demoTexts } from './texts.ts';
 
 /** Notes and actions beside the caption. Nearly empty during playback, when there is only time to read the caption. */
 function Aside(props: PlayerProps) {
-  const { lang, play, performer, steps } = props;
+  const { lang, play, playback, steps } = props;
   const text = demoTexts(lang);
-  const step = performer?.steps[shownIndex(play)];
-  if (!performer || !step) return <p>{text('loading')}</p>;
-  const titles = play.phase === 'done' ? [] : skippedTitles(performer.steps, steps, play.stepIndex);
+  const step = playback?.steps[shownIndex(play)];
+  if (!playback || !step) return <p>{text('loading')}</p>;
+  const titles = play.phase === 'done' ? [] : skippedTitles(playback.steps, steps, play.stepIndex);
   const skipped = titles.length > 0 ? <p>{text('skipped', { steps: titles.join(', ') })}</p> : null;
   if (isPlaying(props) || isLoading(play)) return skipped;
   if (play.state.kind === 'finished')
@@ -33,7 +33,7 @@ function Aside(props: PlayerProps) {
   );
   return (
     <>
-      {skipped && !isTakenOver && play.stepIndex !== performer.from ? (
+      {skipped && !isTakenOver && play.stepIndex !== playback.from ? (
         skipped
       ) : (
         <p class="demo-hint">{text(isTakenOver ? 'discards' : 'hint')}</p>
@@ -42,7 +42,7 @@ function Aside(props: PlayerProps) {
         <Button
           onClick={({ currentTarget }) => {
             currentTarget.closest('.demo-player')?.querySelector<HTMLElement>('.demo-play')?.focus();
-            performer?.handBack();
+            playback?.handBack();
           }}
         >
           {text('resume')}

@@ -22,7 +22,7 @@ function focusWhenShown(button: HTMLButtonElement | null): void {
   queueMicrotask(() => button?.focus());
 }
 
-function StepMenu({ lang, play, steps, playback, onUse }: PlayerProps) {
+function StepMenu({ lang, play, steps, controls, onUse }: PlayerProps) {
   const current = stepAt(steps, shownIndex(play));
   const progress = `${current?.number ?? 1} / ${steps.length}`;
   const label = (
@@ -45,7 +45,7 @@ function StepMenu({ lang, play, steps, playback, onUse }: PlayerProps) {
                 buttonRef={step === current ? focusWhenShown : null}
                 onClick={() => {
                   close();
-                  playback.seek(step.index);
+                  controls.seek(step.index);
                   onUse?.();
                 }}
               >
@@ -66,7 +66,7 @@ interface Props extends PlayerProps {
 
 /** All buttons stay in place and focusable in every state, so that the keyboard focus is never lost. */
 export function PlayerBar({ children, isPrimary, ...props }: RenderableProps<Props>) {
-  const { lang, play, steps, playback, onUse } = props;
+  const { lang, play, steps, controls, onUse } = props;
   const text = demoTexts(lang);
   const action = mainAction(props);
   const Icon = ICONS[action];
@@ -79,7 +79,7 @@ export function PlayerBar({ children, isPrimary, ...props }: RenderableProps<Pro
       aria-disabled={isAtLimit || isOffScript(play)}
       onClick={() => {
         if (isAtLimit || isOffScript(play)) return;
-        playback.request((performer) => performer[move]());
+        controls.request((playback) => playback[move]());
         onUse?.();
       }}
     >
@@ -94,7 +94,7 @@ export function PlayerBar({ children, isPrimary, ...props }: RenderableProps<Pro
           class="demo-play"
           data-action={action}
           onClick={() => {
-            playback.toggle();
+            controls.toggle();
             onUse?.();
           }}
         >

@@ -9,7 +9,7 @@ import { demoTexts } from './texts.ts';
 type Pointer = TargetedPointerEvent<HTMLElement>;
 
 export function SeekBar(props: PlayerProps) {
-  const { lang, play, steps, playback, onUse } = props;
+  const { lang, play, steps, controls, onUse } = props;
   const text = demoTexts(lang);
   const [pointed, setPointed] = useState<ShownStep>();
   const [isDragging, setDragging] = useState(false);
@@ -18,7 +18,7 @@ export function SeekBar(props: PlayerProps) {
   if (!current) return null;
 
   const seek = (index: number): void => {
-    playback.seek(index);
+    controls.seek(index);
     onUse?.();
   };
   const stepUnder = ({ currentTarget, clientX }: Pointer): ShownStep => {

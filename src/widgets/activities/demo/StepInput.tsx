@@ -10,9 +10,9 @@ interface Props extends ControlProps {
   readonly detail: 'where' | 'all';
 }
 
-export function StepInput({ lang, play, performer, step, detail }: Props) {
-  const clicks = performer?.screen.clicks.value;
-  const world = performer?.screen.world;
+export function StepInput({ lang, play, playback, step, detail }: Props) {
+  const clicks = playback?.screen.clicks.value;
+  const world = playback?.screen.world;
   if (play.form === 'type') return <StepCommands step={step} />;
   return clicks && world ? <clicks.StepClicks {...{ lang, step, world, detail }} /> : null;
 }
@@ -22,15 +22,15 @@ interface SwitchProps extends ControlProps {
   readonly onSwitch?: (() => void) | undefined;
 }
 
-export function FormSwitch({ lang, play, performer, remember, onSwitch }: SwitchProps) {
-  if (performer && !performer.canClick) return null;
+export function DemoInputModeSwitch({ lang, play, playback, remember, onSwitch }: SwitchProps) {
+  if (playback && !playback.canClick) return null;
   return (
     <InputModeSwitch
       lang={lang}
       value={play.form}
       onChange={(form) => {
         remember(form);
-        void performer?.chooseForm(form);
+        void playback?.chooseInputMode(form);
         onSwitch?.();
       }}
     />

@@ -12,7 +12,7 @@ import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
 import { describePath } from '../../workbench/click-path/describe.ts';
 
 export { clickedInstructions, viewAfter, viewBefore } from '../../../course/demo/clicked-step.ts';
-export { clickStageOf } from '../../workbench/web-interface/click-stage.ts';
+export { clickTargetOf } from '../../workbench/web-interface/click-stage.ts';
 
 export function shellNote(reason: ShellReason, lang: Lang): string {
   return textsFor(lang, { de, en })(`reason.${reason}`);

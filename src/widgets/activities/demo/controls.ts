@@ -1,31 +1,31 @@
 /** Props and helpers shared by the demo player's components. */
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/texts.ts';
-import type { Play } from './model.ts';
+import type { PlaybackStatus } from './model.ts';
 import type { ShownStep } from './outline.ts';
-import type { Performer } from './performer.ts';
-import { Playback } from './playback.ts';
+import type { DemoPlayback } from './performer.ts';
+import { PlaybackControls } from './playback.ts';
 
 export interface ControlProps {
   readonly lang: Lang;
-  readonly play: Play;
+  readonly play: PlaybackStatus;
   /** Undefined while the script loads. */
-  readonly performer: Performer | undefined;
+  readonly playback: DemoPlayback | undefined;
 }
 
 export interface PlayerProps extends ControlProps {
   readonly steps: readonly ShownStep[];
-  readonly playback: Playback;
+  readonly controls: PlaybackControls;
   /** Called when the viewer plays, steps or seeks. */
   readonly onUse?: (() => void) | undefined;
 }
 
-export function usePlayback(performer: Performer | undefined): Playback {
-  const [playback] = useState(() => new Playback());
-  useLayoutEffect(() => performer && playback.attach(performer), [performer]);
-  return playback;
+export function usePlayback(playback: DemoPlayback | undefined): PlaybackControls {
+  const [controls] = useState(() => new PlaybackControls());
+  useLayoutEffect(() => playback && controls.attach(playback), [playback]);
+  return controls;
 }
 
-export function isPlaying({ play, playback }: PlayerProps): boolean {
-  return playback.isContinuous.value || play.state.kind === 'playing';
+export function isPlaying({ play, controls }: PlayerProps): boolean {
+  return controls.isContinuous.value || play.state.kind === 'playing';
 }

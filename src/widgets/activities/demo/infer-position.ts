@@ -1,16 +1,16 @@
 /** Finds the demo's position for a link that holds only a run. */
 import type { Step } from '../../../course/exercise/exercise.ts';
-import { faultWords } from '../../../course/script/directives.ts';
+import { formatFault } from '../../../course/script/directives.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
-import type { Position } from './position-link.ts';
+import type { DemoPosition } from './position-link.ts';
 
 /** Program, subcommand and target. Options and filters differ between versions of the script. */
 const commandOf = (line: string) => line.split(' ', 3).join(' ');
 
 function startsStep(input: Input, { solution: [first] }: Step): boolean {
   if (input.kind === 'hardware.fault')
-    return first?.kind === 'fault' && faultWords(input.fault) === faultWords(first.fault);
+    return first?.kind === 'fault' && formatFault(input.fault) === formatFault(first.fault);
   return (
     input.kind === 'shell.line' &&
     first?.kind === 'command' &&
@@ -27,7 +27,7 @@ export function inferPosition(
   inputs: readonly Input[],
   world: Readonly<ShellWorld> | undefined,
   from: number,
-): Position {
+): DemoPosition {
   const pending = steps.filter(({ isMilestone, solution }) => isMilestone && solution.length > 0);
   let started: Step | undefined;
   for (const input of inputs) {

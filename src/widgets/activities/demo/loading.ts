@@ -4,13 +4,13 @@ import { chosenIndexes } from '../../../course/demo/plan.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Start } from '../../../course/start/start.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { savesData } from '../../ui/browser/saves-data.ts';
-import { download } from '../../ui/frame/download.ts';
-import { firstPart } from '../../ui/frame/kept-part.ts';
+import { isDataSaverOn } from '../../ui/browser/saves-data.ts';
+import { importWithRetry } from '../../ui/frame/download.ts';
+import { initialPart } from '../../ui/frame/kept-part.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { type ClusterScene, loadAllPrograms, openScene } from '../../workbench/scene/page-scenes.ts';
-import type { Desk } from '../../workbench/terminal/desk.ts';
-import { initialForm } from './demo-form.ts';
+import type { TerminalController } from '../../workbench/terminal/desk.ts';
+import { initialInputMode } from './demo-form.ts';
 import { openingOf, planOfVersion, versionOf } from './opening.ts';
 import type { OutlineStep } from './outline.ts';
 import { START_FILE, type StepFiles, stepFileName, stepFilesAt } from './step-files.ts';
@@ -61,17 +61,17 @@ export function stepFilesOf({ lang, stepFolder }: ScriptSource): StepFiles | und
  */
 function loadOpening(source: DemoSource, files: StepFiles): Promise<unknown> {
   const { scene, outline, from, layout } = source;
-  const part = firstPart(scene);
+  const part = initialPart(scene);
   const fields = part.kind === 'fields' ? part.fields : undefined;
   if (fields?.run !== undefined) return loadAllPrograms();
   const plan = planOfVersion(layout === 'page' ? versionOf(outline, fields) : 'whole');
   const first = chosenIndexes(outline, plan.steps).find((index) => index >= from) ?? from;
-  const form = initialForm(fields);
+  const form = initialInputMode(fields);
   return Promise.all([
     files(stepFileName(form, openingOf(outline, fields)?.stepIndex ?? first)),
-    download(() => loadScript(source)),
+    importWithRetry(() => loadScript(source)),
     form === 'click' &&
-      download(() =>
+      importWithRetry(() =>
         Promise.all([import('./clicked-form.tsx'), import('../../workbench/browser-view/index.ts')]),
       ),
   ]);
@@ -94,10 +94,10 @@ export function openDemoScene(source: DemoSource): ClusterScene {
 }
 
 /** Queues entered lines until the demo has opened, then loads the programs at the first pause in seeking. */
-export function useOpening(scene: ClusterScene, desk: Desk, isOpen: boolean): void {
-  useLayoutEffect(() => (isOpen ? undefined : desk.hold()), [isOpen]);
+export function useDemoStartup(scene: ClusterScene, terminals: TerminalController, isOpen: boolean): void {
+  useLayoutEffect(() => (isOpen ? undefined : terminals.hold()), [isOpen]);
   useEffect(() => {
-    const timer = isOpen && !savesData() ? setTimeout(loadAllPrograms, PROGRAMS_DELAY_MS) : undefined;
+    const timer = isOpen && !isDataSaverOn() ? setTimeout(loadAllPrograms, PROGRAMS_DELAY_MS) : undefined;
     return () => clearTimeout(timer);
   }, [isOpen, scene.restores.value]);
 }

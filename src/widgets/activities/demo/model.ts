@@ -1,11 +1,11 @@
 /** The demo's playback status, and the layout and messages derived from it. */
 
 import type { DemoLayout } from '../../../course/demo/plan.ts';
-import type { HandBack, PlayerMemory, PlayerState } from '../../../course/demo/player.ts';
+import type { HandBackResult, PlayerSnapshot, PlayerState } from '../../../course/demo/player.ts';
 import { typedCommands } from '../../../course/demo/typed-commands.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { PowerCut } from '../../../course/exercise/facts/power-cut.ts';
-import type { Failure } from '../../../course/script/run.ts';
+import type { ScriptFailure } from '../../../course/script/run.ts';
 import type { ShellReason } from '../../../course/web-interface/shell-reasons.ts';
 import { inLanguage } from '../../../i18n/language.ts';
 import type { Lang, Texts } from '../../../i18n/texts.ts';
@@ -16,7 +16,7 @@ import type { DemoText } from './texts.ts';
 export type Phase = 'ready' | 'running' | 'done';
 
 /** The position and state of playback. `asleep` means that the script has not loaded yet. */
-export interface Play {
+export interface PlaybackStatus {
   readonly state: PlayerState | { readonly kind: 'asleep' | 'seeking' };
   /** The step that is running or comes next. */
   readonly stepIndex: number;
@@ -27,17 +27,17 @@ export interface Play {
   /** Where the output of the step on the screen begins in `world.output`. */
   readonly outputFrom: number;
   /** Set when the script could not resume after the viewer took over. */
-  readonly astray?: Extract<HandBack, { kind: 'astray' }>;
+  readonly astray?: Extract<HandBackResult, { kind: 'astray' }>;
   readonly powerCut?: PowerCut;
 }
 
 /** The state that another window needs to mirror playback and continue it. Older stored talks lack some fields. */
-export interface ShownPlay {
-  readonly play: Pick<Play, 'state' | 'stepIndex'> & Partial<Play>;
-  readonly memory: PlayerMemory;
+export interface PlaybackSnapshot {
+  readonly play: Pick<PlaybackStatus, 'state' | 'stepIndex'> & Partial<PlaybackStatus>;
+  readonly memory: PlayerSnapshot;
 }
 
-export const ASLEEP: Play = {
+export const NOT_LOADED_STATUS: PlaybackStatus = {
   state: { kind: 'asleep' },
   stepIndex: 0,
   phase: 'ready',
@@ -46,13 +46,13 @@ export const ASLEEP: Play = {
 };
 
 /** The step on the screen. A finished step stays there until the next one starts. */
-export function shownIndex({ stepIndex, phase }: Pick<Play, 'stepIndex' | 'phase'>): number {
+export function shownIndex({ stepIndex, phase }: Pick<PlaybackStatus, 'stepIndex' | 'phase'>): number {
   return phase === 'done' ? stepIndex - 1 : stepIndex;
 }
 
 /** False for a position that was stored with a different selection of steps. */
 export function fitsChoice(
-  play: Pick<Play, 'state' | 'stepIndex' | 'phase'>,
+  play: Pick<PlaybackStatus, 'state' | 'stepIndex' | 'phase'>,
   chosen: readonly number[],
 ): boolean {
   const { kind } = play.state;
@@ -66,16 +66,16 @@ export function stepNumber(index: number, chosen: readonly number[]): number {
   return chosen.filter((one) => one < index).length + 1;
 }
 
-export function isLoading({ state }: Play): boolean {
+export function isLoading({ state }: PlaybackStatus): boolean {
   return state.kind === 'asleep' || state.kind === 'seeking';
 }
 
-export function isOffScript({ state }: Play): boolean {
+export function isOffScript({ state }: PlaybackStatus): boolean {
   return state.kind === 'taken-over' || state.kind === 'failed';
 }
 
 /** A result is shown only while the cluster is as its step left it. */
-export function showsResult(play: Play): boolean {
+export function showsResult(play: PlaybackStatus): boolean {
   return play.phase === 'done' && !isOffScript(play) && !isLoading(play);
 }
 
@@ -88,7 +88,11 @@ export function hasCommands(step: Step | undefined): boolean {
  * Chooses a slide's panes. Off script, the presenter needs both. By default, the diagram is large while the terminal
  * is empty.
  */
-export function layoutOf(step: Step | undefined, play: Play, chosen: DemoLayout | undefined): DemoLayout {
+export function layoutOf(
+  step: Step | undefined,
+  play: PlaybackStatus,
+  chosen: DemoLayout | undefined,
+): DemoLayout {
   if (!step || isOffScript(play)) return 'both';
   const hasOutput = play.phase === 'done' ? typedCommands(step).length > 0 : hasCommands(step);
   return chosen ?? (hasOutput ? 'both' : 'picture');
@@ -102,7 +106,7 @@ function reasonsText(text: Texts<DemoText>, lang: Lang, reasons: Reasons): strin
   return stored.length > 0 ? stored.join(' ') : text('notMet', { goals: reasons.join('; ') });
 }
 
-function failureText(text: Texts<DemoText>, lang: Lang, failure: Failure): string {
+function failureText(text: Texts<DemoText>, lang: Lang, failure: ScriptFailure): string {
   switch (failure.kind) {
     case 'check':
       return text('checkFailed', { reasons: reasonsText(text, lang, failure.reasons) });
@@ -118,7 +122,11 @@ function failureText(text: Texts<DemoText>, lang: Lang, failure: Failure): strin
 }
 
 /** Explains why the script is not running; undefined if nothing blocks it. */
-export function noticeOf(text: Texts<DemoText>, lang: Lang, { state, astray }: Play): string | undefined {
+export function noticeOf(
+  text: Texts<DemoText>,
+  lang: Lang,
+  { state, astray }: PlaybackStatus,
+): string | undefined {
   if (astray) return text('astray', { reasons: reasonsText(text, lang, astray.reasons) });
   if (state.kind === 'failed') return failureText(text, lang, state.failure);
   return state.kind === 'taken-over' ? text('takenOver') : undefined;

@@ -4,20 +4,23 @@
  */
 import { chosenIndexes, type DemoPlan, planOfDeck } from '../../../course/demo/plan.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
-import { type Play, shownIndex } from './model.ts';
+import { type PlaybackStatus, shownIndex } from './model.ts';
 import type { OutlineStep } from './outline.ts';
 
 export const VERSIONS = ['short', 'whole'] as const;
 export type Version = (typeof VERSIONS)[number];
 
-export type Opening = Pick<Play, 'stepIndex' | 'phase'>;
+export type OpeningPosition = Pick<PlaybackStatus, 'stepIndex' | 'phase'>;
 
 export function planOfVersion(version: Version): DemoPlan {
   return version === 'short' ? { steps: planOfDeck('webinar').steps } : {};
 }
 
 /** Undefined if the fields name no step of this script. */
-export function openingOf(steps: readonly OutlineStep[], fields: Fields | undefined): Opening | undefined {
+export function openingOf(
+  steps: readonly OutlineStep[],
+  fields: Fields | undefined,
+): OpeningPosition | undefined {
   const index = steps.findIndex(({ id }) => id === fields?.step);
   if (index < 0) return undefined;
   return fields?.phase === 'done'
@@ -34,7 +37,7 @@ export function versionOf(steps: readonly OutlineStep[], fields: Fields | undefi
 }
 
 /** Returns the link fields for the current position. A link to a running step opens at its start. */
-export function openingFields(steps: readonly OutlineStep[], play: Play, version: Version): Fields {
+export function openingFields(steps: readonly OutlineStep[], play: PlaybackStatus, version: Version): Fields {
   const step = steps[shownIndex(play)]?.id ?? '';
   return { step, ...(play.phase === 'done' && { phase: 'done' }), form: play.form, version };
 }

@@ -1,7 +1,7 @@
 import type { ScreenOptions } from './screen.ts';
 import type { StepFiles } from './step-files.ts';
 
-export interface PerformerOptions extends ScreenOptions {
+export interface DemoPlaybackOptions extends ScreenOptions {
   readonly from?: number;
   /** Ids of the steps to show. Default: all. */
   readonly chosen?: readonly string[] | undefined;

@@ -4,19 +4,26 @@
  */
 import { batch, effect, type Signal, signal } from '@preact/signals';
 import { chosenIndexes, stepsToPlay } from '../../../course/demo/plan.ts';
-import { type DemoPlayer, LOOK_MS, type PlayerMemory } from '../../../course/demo/player.ts';
+import { type DemoPlayer, type PlayerSnapshot, POLL_MS } from '../../../course/demo/player.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';
-import type { StageMark } from '../../../course/script/stage.ts';
+import type { RunMark } from '../../../course/script/stage.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';
 import type { HasTime } from '../../workbench/scene/page-clock.ts';
 import { type ClusterScene, hasAllPrograms, loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
 import { speedOf } from '../../workbench/speed.ts';
-import type { Desk } from '../../workbench/terminal/desk.ts';
-import { ASLEEP, fitsChoice, hasCommands, type Play, type ShownPlay, shownIndex } from './model.ts';
+import type { TerminalController } from '../../workbench/terminal/desk.ts';
+import {
+  fitsChoice,
+  hasCommands,
+  NOT_LOADED_STATUS,
+  type PlaybackSnapshot,
+  type PlaybackStatus,
+  shownIndex,
+} from './model.ts';
 import { openingOf } from './opening.ts';
-import type { PerformerOptions } from './performer-options.ts';
+import type { DemoPlaybackOptions } from './performer-options.ts';
 import { encodePosition } from './position-link.ts';
 import { readingMs } from './reading-time.ts';
 import { adoptRun, createPlayer, isSameMark } from './scene-player.ts';
@@ -26,8 +33,8 @@ import { Seeker, type SeekProgress } from './seeker.ts';
 /** The maximum real time that playback makes up after the page was busy. */
 const BACKLOG_MAX_MS = 250;
 
-export class Performer {
-  readonly play: Signal<Play> = signal(ASLEEP);
+export class DemoPlayback {
+  readonly play: Signal<PlaybackStatus> = signal(NOT_LOADED_STATUS);
   steps: readonly Step[] = [];
   /** Indexes of the steps that are shown. The others run instantly. */
   chosen: readonly number[] = [];
@@ -37,28 +44,33 @@ export class Performer {
   readonly screen: DemoScreen;
   readonly #script: { readonly steps: readonly Step[]; readonly from: number };
   readonly #scene: ClusterScene;
-  readonly #desk: Desk;
+  readonly #terminals: TerminalController;
   readonly #seeker: Seeker;
   #player: DemoPlayer;
-  #phase = ASLEEP.phase;
+  #phase = NOT_LOADED_STATUS.phase;
   #dueMs = 0;
   /** The run's position after the script's last action. Any difference from it was caused by the user. */
-  #seen: StageMark;
+  #seen: RunMark;
   #hasStartedClock = false;
   /** The player state of the leading window; set only while another window plays the demo. */
-  #elsewhere: PlayerMemory | undefined;
+  #elsewhere: PlayerSnapshot | undefined;
 
-  constructor(steps: readonly Step[], scene: ClusterScene, desk: Desk, options: PerformerOptions) {
+  constructor(
+    steps: readonly Step[],
+    scene: ClusterScene,
+    terminal: TerminalController,
+    options: DemoPlaybackOptions,
+  ) {
     this.#script = { steps, from: options.from ?? 0 };
     this.#choose(options.chosen);
     this.canClick = options.canClick ?? true;
-    this.screen = new DemoScreen(scene, desk, options);
+    this.screen = new DemoScreen(scene, terminal, options);
     this.#scene = scene;
-    this.#desk = desk;
+    this.#terminals = terminal;
     this.#seeker = new Seeker(scene, options.files);
     this.#player = createPlayer(this.steps, this.#scene);
     this.#seen = scene.mark();
-    desk.onHands = () => {
+    terminal.onUserInput = () => {
       if (this.#phase === 'running' || this.#player.state.kind === 'playing') this.takeOver();
       else this.screen.allowFocus();
     };
@@ -69,7 +81,7 @@ export class Performer {
     this.#publish();
   }
 
-  get shown(): ShownPlay {
+  get shown(): PlaybackSnapshot {
     return { play: this.play.value, memory: this.#elsewhere ?? this.#player.memory };
   }
 
@@ -86,21 +98,21 @@ export class Performer {
   }
 
   /** Mirrors the playback of another window. */
-  follow({ play, memory }: ShownPlay): void {
+  follow({ play, memory }: PlaybackSnapshot): void {
     this.#elsewhere = memory;
     const isAtEnd = play.stepIndex >= this.steps.length;
-    this.play.value = { ...ASLEEP, phase: isAtEnd ? 'done' : 'ready', ...play };
+    this.play.value = { ...NOT_LOADED_STATUS, phase: isAtEnd ? 'done' : 'ready', ...play };
     this.screen.choose(play.form ?? 'type');
   }
 
   /** Stops playing here, because another window takes the lead. */
-  rest(): void {
+  yieldLead(): void {
     this.#seeker.cancel();
     this.#player.pause();
   }
 
   /** Continues from the position that another window has reached, or else from the page's first step. */
-  async takeUp(): Promise<void> {
+  async takeLead(): Promise<void> {
     if (this.screen.loading) await this.screen.loading;
     if (this.#scene.isLed.peek()) return;
     const memory = this.#elsewhere;
@@ -133,7 +145,7 @@ export class Performer {
     this.#do(() => {
       this.#seeker.cancel();
       this.#show(phase);
-      if (session) this.#desk.choose(session);
+      if (session) this.#terminals.choose(session);
     });
     if (!isTakenOver) await this.returnToStep();
   }
@@ -146,7 +158,7 @@ export class Performer {
   }
 
   /** Changes which steps are shown. A jump or a new run must follow. */
-  chooseSteps(ids: PerformerOptions['chosen']): void {
+  chooseSteps(ids: DemoPlaybackOptions['chosen']): void {
     const { memory } = this.#player;
     this.#seeker.cancel();
     this.#choose(ids);
@@ -155,7 +167,7 @@ export class Performer {
   }
 
   /** Switches the input mode and shows the current step again. The user's own changes stay until the script resumes. */
-  async chooseForm(form: InputMode): Promise<void> {
+  async chooseInputMode(form: InputMode): Promise<void> {
     if (form === this.screen.form) return;
     const { state } = this.#player;
     this.screen.choose(form);
@@ -281,7 +293,7 @@ export class Performer {
     return !this.chosen.includes(this.#player.stepIndex);
   }
 
-  #choose(ids: PerformerOptions['chosen']): void {
+  #choose(ids: DemoPlaybackOptions['chosen']): void {
     this.chosen = chosenIndexes(this.#script.steps, ids);
     this.steps = stepsToPlay(this.#script.steps, this.chosen);
     this.from = this.#chosenFrom(this.#script.from);
@@ -322,7 +334,7 @@ export class Performer {
     this.#show(this.#player.completeStep() ? 'running' : 'done');
   }
 
-  #show(phase: Play['phase']): void {
+  #show(phase: PlaybackStatus['phase']): void {
     this.#phase = phase;
     this.screen.showStep(this.steps[shownIndex({ stepIndex: this.#player.stepIndex, phase })], phase);
   }
@@ -341,13 +353,13 @@ export class Performer {
     });
   }
 
-  #publish(astray?: Play['astray']): void {
+  #publish(astray?: PlaybackStatus['astray']): void {
     const { state, index, marks } = this.#player.memory;
     const { world } = this.#scene;
     const position = { stepIndex: this.#seeker.target ?? index, phase: this.#phase };
     const start = marks.findLast((mark, step) => mark && step <= shownIndex(position));
     // The user's experiments must not change the outage that the script measured.
-    const kept = state.kind === 'taken-over' ? this.play.peek().powerCut : undefined;
+    const savedPowerCut = state.kind === 'taken-over' ? this.play.peek().powerCut : undefined;
     this.#seen = this.#scene.mark();
     this.play.value = {
       ...position,
@@ -356,7 +368,7 @@ export class Performer {
       shellReason: this.screen.shellReason,
       outputFrom: start?.output ?? 0,
       astray,
-      powerCut: kept ?? (world && measurePowerCut(world)),
+      powerCut: savedPowerCut ?? (world && measurePowerCut(world)),
     };
   }
 
@@ -378,8 +390,8 @@ export class Performer {
         this.#publish();
         break;
       case 'wait':
-        this.#scene.advance(LOOK_MS);
-        this.#dueMs += LOOK_MS / Number(speedOf(this.#scene).peek());
+        this.#scene.advance(POLL_MS);
+        this.#dueMs += POLL_MS / Number(speedOf(this.#scene).peek());
         break;
       case 'failed':
       case 'finished':

@@ -4,55 +4,55 @@
  */
 import { type Signal, signal } from '@preact/signals';
 import { isLoading, isOffScript, shownIndex } from './model.ts';
-import type { Performer } from './performer.ts';
+import type { DemoPlayback } from './performer.ts';
 import { readingMs } from './reading-time.ts';
 
-type Request = (performer: Performer) => unknown;
+type Request = (demo: DemoPlayback) => unknown;
 
-export class Playback {
+export class PlaybackControls {
   /** Whether the demo advances from step to step automatically. */
   readonly isContinuous: Signal<boolean> = signal(false);
-  #performer: Performer | undefined;
+  #playback: DemoPlayback | undefined;
   #waiting: Request[] = [];
   /** The viewer took over during continuous play. */
   #wasInterrupted = false;
 
   /** Connects the controls to a loaded demo. Returns a function that disconnects them. */
-  attach(performer: Performer): () => void {
-    this.#performer = performer;
-    const stop = performer.play.subscribe(() => queueMicrotask(() => this.#continue()));
+  attach(demo: DemoPlayback): () => void {
+    this.#playback = demo;
+    const stop = demo.play.subscribe(() => queueMicrotask(() => this.#continue()));
     return () => {
       stop();
       if (this.isContinuous.peek()) this.pause();
-      this.#performer = undefined;
+      this.#playback = undefined;
     };
   }
 
   /** The main button: plays, pauses, returns to the script or starts again. */
   toggle(): void {
-    const play = this.#performer?.play.peek();
+    const play = this.#playback?.play.peek();
     if (play && isOffScript(play)) {
-      void this.#performer?.returnToStep();
+      void this.#playback?.returnToStep();
       this.isContinuous.value = this.#wasInterrupted;
     } else if (this.isContinuous.peek() || play?.state.kind === 'playing') this.pause();
     else {
       this.isContinuous.value = true;
-      this.request((performer) => {
-        if (performer.play.peek().state.kind === 'finished') void performer.seek(performer.from);
-        else if (this.isContinuous.peek()) performer.start();
+      this.request((demo) => {
+        if (demo.play.peek().state.kind === 'finished') void demo.seek(demo.from);
+        else if (this.isContinuous.peek()) demo.start();
       });
     }
   }
 
   pause(): void {
     this.isContinuous.value = false;
-    if (this.#performer?.play.peek().state.kind === 'playing') this.#performer.pause();
+    if (this.#playback?.play.peek().state.kind === 'playing') this.#playback.pause();
   }
 
   /** Replaces a seek in progress. */
   seek(index: number): void {
-    this.#waiting = this.#performer ? [] : [(performer) => performer.seek(index)];
-    void this.#performer?.seek(index);
+    this.#waiting = this.#playback ? [] : [(demo) => demo.seek(index)];
+    void this.#playback?.seek(index);
   }
 
   /**
@@ -60,31 +60,30 @@ export class Playback {
    * its start stays at the start.
    */
   switchSteps(ids: readonly string[] | undefined): void {
-    const performer = this.#performer;
-    if (!performer) return;
-    const index = shownIndex(performer.play.peek());
-    const isAtStart = index === performer.from;
-    performer.chooseSteps(ids);
+    const demo = this.#playback;
+    if (!demo) return;
+    const index = shownIndex(demo.play.peek());
+    const isAtStart = index === demo.from;
+    demo.chooseSteps(ids);
     this.seek(isAtStart ? 0 : index);
   }
 
   /** Runs now, or when the demo has loaded. */
   request(request: Request): void {
-    const performer = this.#performer;
-    if (performer && !isLoading(performer.play.peek())) request(performer);
+    const demo = this.#playback;
+    if (demo && !isLoading(demo.play.peek())) request(demo);
     else this.#waiting.push(request);
   }
 
   #continue(): void {
     for (const request of this.#waiting.splice(0)) this.request(request);
-    const performer = this.#performer;
-    if (!performer) return;
-    const play = performer.play.peek();
+    const demo = this.#playback;
+    if (!demo) return;
+    const play = demo.play.peek();
     this.#wasInterrupted =
       play.state.kind === 'taken-over' && (this.#wasInterrupted || this.isContinuous.peek());
     if (!this.isContinuous.peek()) return;
     if (isOffScript(play) || play.state.kind === 'finished') this.isContinuous.value = false;
-    else if (play.state.kind === 'paused')
-      performer.start(readingMs(performer.steps[shownIndex(play)], play.phase));
+    else if (play.state.kind === 'paused') demo.start(readingMs(demo.steps[shownIndex(play)], play.phase));
   }
 }

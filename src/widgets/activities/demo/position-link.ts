@@ -5,7 +5,7 @@ import type { Fields } from '../../ui/frame/fragment.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';
 import { type Phase, shownIndex } from './model.ts';
 
-export interface Position {
+export interface DemoPosition {
   readonly stepIndex: number;
   readonly phase: Phase;
   readonly isTakenOver: boolean;
@@ -16,7 +16,7 @@ export interface Position {
 const PHASES = ['ready', 'running', 'done'] as const;
 
 /** Only the marks around the shown step are saved. The player reaches other steps by replaying the script. */
-export function encodePosition(steps: readonly Step[], position: Position): Fields {
+export function encodePosition(steps: readonly Step[], position: DemoPosition): Fields {
   const shown = shownIndex(position);
   const marks = position.marks
     .slice(shown, shown + 2)
@@ -30,7 +30,7 @@ export function encodePosition(steps: readonly Step[], position: Position): Fiel
 }
 
 /** Undefined if the fields name no known position, as in links that hold only a run. */
-export function decodePosition(steps: readonly Step[], fields: Fields): Position | undefined {
+export function decodePosition(steps: readonly Step[], fields: Fields): DemoPosition | undefined {
   const shown = steps.findIndex(({ id }) => id === fields.step);
   const phase = PHASES.find((one) => one === fields.phase);
   if (shown < 0 || !phase) return undefined;

@@ -5,7 +5,7 @@ import type { Phase } from './model.ts';
 /** 15 characters a second, as for subtitles. */
 const CHARACTER_MS = 1000 / 15;
 /** Extra time to find and read the highlighted line or the measured figures. */
-const LOOK_MS = { line: 2000, outage: 8000 } as const;
+const EXTRA_MS = { line: 2000, outage: 8000 } as const;
 
 export function readingMs(
   step: Pick<Step, 'task' | 'done' | 'showsOutage'> | undefined,
@@ -13,5 +13,5 @@ export function readingMs(
 ): number {
   if (!step || phase === 'running') return 0;
   if (phase === 'ready') return step.task.length * CHARACTER_MS;
-  return step.done.length * CHARACTER_MS + (step.showsOutage ? LOOK_MS.outage : LOOK_MS.line);
+  return step.done.length * CHARACTER_MS + (step.showsOutage ? EXTRA_MS.outage : EXTRA_MS.line);
 }

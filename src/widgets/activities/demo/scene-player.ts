@@ -1,20 +1,20 @@
 /** Creates a `DemoPlayer` for a scene and positions it in the scene's run. */
 import { DemoPlayer } from '../../../course/demo/player.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
-import type { StageMark } from '../../../course/script/stage.ts';
+import type { RunMark } from '../../../course/script/stage.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
-import { stageOf } from '../../workbench/scene/scene-stage.ts';
+import { scriptTargetOf } from '../../workbench/scene/scene-stage.ts';
 import { inferPosition } from './infer-position.ts';
-import { decodePosition, type Position } from './position-link.ts';
+import { type DemoPosition, decodePosition } from './position-link.ts';
 
-export function isSameMark(one: StageMark, other: StageMark): boolean {
+export function isSameMark(one: RunMark, other: RunMark): boolean {
   return one.position === other.position && one.atMs === other.atMs;
 }
 
 /** The script starts after the initial logins, whatever the run contains by now. */
 export function createPlayer(steps: readonly Step[], scene: ClusterScene): DemoPlayer {
-  const player = new DemoPlayer(steps, stageOf(scene));
+  const player = new DemoPlayer(steps, scriptTargetOf(scene));
   const { entries = [], startMs = 0 } = scene.run ?? {};
   const position = entries.findIndex(({ input, atMs }) => input.kind !== 'shell.open' || atMs > startMs);
   if (position >= 0) player.resume({ ...player.memory, marks: [{ position, atMs: startMs }] });
@@ -30,7 +30,7 @@ export function adoptRun(
   scene: ClusterScene,
   fields: Fields,
   from: number,
-): Position & { readonly session: string | undefined } {
+): DemoPosition & { readonly session: string | undefined } {
   const inputs = scene.run?.entries.map(({ input }) => input) ?? [];
   const position =
     decodePosition(player.steps, fields) ?? inferPosition(player.steps, inputs, scene.world, from);

@@ -7,11 +7,11 @@ import type { Step } from '../../../course/exercise/exercise.ts';
 import { NEW_BROWSER } from '../../../course/web-interface/browser.ts';
 import type { ShellReason } from '../../../course/web-interface/shell-reasons.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { download } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/download.ts';
 import { browserOf, type SceneBrowser, showTab } from '../../workbench/browser.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
-import type { Desk } from '../../workbench/terminal/desk.ts';
+import type { TerminalController } from '../../workbench/terminal/desk.ts';
 import { hasCommands, type Phase, typingDelayMs } from './model.ts';
 
 const ENTER_PAUSE_MS = 350;
@@ -25,7 +25,7 @@ type Clicks = typeof import('./clicked-form.tsx');
 export interface ScreenOptions {
   readonly lang: Lang;
   /** With reduced motion, a line or a field's value appears at once. */
-  readonly isCalm: boolean;
+  readonly prefersReducedMotion: boolean;
 }
 
 export class DemoScreen {
@@ -37,14 +37,14 @@ export class DemoScreen {
   /** The reason why click mode is currently using the terminal. */
   shellReason: ShellReason | undefined;
   readonly #scene: ClusterScene;
-  readonly #desk: Desk;
+  readonly #terminals: TerminalController;
   readonly #browser: SceneBrowser;
   readonly #options: ScreenOptions;
   #typed = '';
 
-  constructor(scene: ClusterScene, desk: Desk, options: ScreenOptions) {
+  constructor(scene: ClusterScene, terminals: TerminalController, options: ScreenOptions) {
     this.#scene = scene;
-    this.#desk = desk;
+    this.#terminals = terminals;
     this.#browser = browserOf(scene);
     this.#options = options;
   }
@@ -65,7 +65,7 @@ export class DemoScreen {
     const clicks = this.#activeClicks;
     return (
       clicks &&
-      ((step) => clicks.clickedInstructions(step, clicks.clickStageOf(this.#scene, this.#options.lang)))
+      ((step) => clicks.clickedInstructions(step, clicks.clickTargetOf(this.#scene, this.#options.lang)))
     );
   }
 
@@ -78,7 +78,7 @@ export class DemoScreen {
     const { world } = this.#scene;
     if (!step || !world) return;
     const command = typedCommands(step).at(phase === 'done' ? -1 : 0);
-    if (command) this.#desk.choose(command.host);
+    if (command) this.#terminals.choose(command.host);
     const clicks = this.#activeClicks;
     const { state } = this.#browser;
     if (!clicks) {
@@ -94,14 +94,14 @@ export class DemoScreen {
 
   /** Displays a cue and returns its duration in milliseconds. */
   show(cue: Cue): number {
-    const { isCalm } = this.#options;
+    const { prefersReducedMotion } = this.#options;
     const { marker } = this.#browser;
     switch (cue.kind) {
       case 'type':
         this.#typed += cue.isSecret ? '' : cue.character;
         showTab(this.#scene, undefined);
-        this.#desk.demonstrate(cue.session, this.#typed);
-        return isCalm ? 0 : typingDelayMs(this.#typed.length, cue.character);
+        this.#terminals.demonstrate(cue.session, this.#typed);
+        return prefersReducedMotion ? 0 : typingDelayMs(this.#typed.length, cue.character);
       case 'enter':
         this.clearInput();
         return ENTER_PAUSE_MS;
@@ -114,7 +114,7 @@ export class DemoScreen {
         this.shellReason = undefined;
         return POINT_MS;
       case 'fill':
-        return isCalm ? 0 : FILL_MS;
+        return prefersReducedMotion ? 0 : FILL_MS;
       case 'read':
         return READ_MS[cue.what];
     }
@@ -139,12 +139,12 @@ export class DemoScreen {
   clearInput(): void {
     this.#typed = '';
     // Keep input that was queued while the demo was opening; it runs afterwards.
-    if (!this.#desk.isHeld) this.#desk.clear();
+    if (!this.#terminals.isHeld) this.#terminals.clear();
   }
 
   /** Includes the web interface, so that a demo that has started needs no network. */
   async #loadClicks(): Promise<void> {
-    const [clicks] = await download(() =>
+    const [clicks] = await importWithRetry(() =>
       Promise.all([import('./clicked-form.tsx'), import('../../workbench/browser-view/index.ts')]),
     );
     this.loading = undefined;

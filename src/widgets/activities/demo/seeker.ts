@@ -8,7 +8,7 @@ import {
   loadAllPrograms,
   requireAllPrograms,
 } from '../../workbench/scene/page-scenes.ts';
-import { nextTurn } from '../../workbench/scene/scene-stage.ts';
+import { yieldToPage } from '../../workbench/scene/scene-stage.ts';
 import { type StepFiles, stepFileName } from './step-files.ts';
 
 /** About as long as the longest replay. A stalled network must not stop a talk. */
@@ -70,10 +70,10 @@ export class Seeker {
     const text = this.#prefersPrepared(seek) ? await this.#download(seek) : undefined;
     if (text !== undefined) return this.#work(seek, () => this.#restore(seek, unpackStep(text)));
     if (this.#current === seek && !hasAllPrograms()) await loadAllPrograms();
-    while (this.#current === seek && this.#scene.pending.peek()) await nextTurn();
+    while (this.#current === seek && this.#scene.pending.peek()) await yieldToPage();
     this.#work(seek, () => player.rewindFor(this.#replayStart(seek)));
     while (this.#current === seek) {
-      await nextTurn();
+      await yieldToPage();
       this.#work(seek, () => player.completeStep());
     }
   }

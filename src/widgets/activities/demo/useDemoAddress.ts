@@ -2,14 +2,14 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { partInAddress, writeAnchor, writePart } from '../../ui/frame/address.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
-import { firstPart, keepPart } from '../../ui/frame/kept-part.ts';
+import { initialPart, savePart } from '../../ui/frame/kept-part.ts';
 
 /** The fields that the page was opened with, or those of a link that was followed since. */
 export function useLinkedFields(name: string, isLinkable: boolean): Fields | undefined {
   const [fields, setFields] = useState<Fields>();
   useLayoutEffect(() => {
     if (!isLinkable) return undefined;
-    const first = firstPart(name);
+    const first = initialPart(name);
     if (first.kind === 'fields') setFields(first.fields);
     const onLink = ({ newURL }: HashChangeEvent): void => {
       const part = partInAddress(name);
@@ -28,7 +28,7 @@ export function usePositionInAddress(name: string, position: Fields | undefined,
   useEffect(() => {
     if (position && !isOpening.current) {
       // Changes that were discarded must not come back with a reload.
-      keepPart(name, undefined);
+      savePart(name, undefined);
       writeAnchor(name);
       writePart(name, position);
     }

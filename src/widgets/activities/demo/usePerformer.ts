@@ -6,15 +6,15 @@ import { partInAddress } from '../../ui/frame/address.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';
-import { type LinkedPlace, linkedFields } from '../../workbench/scene/linked-run.ts';
+import { linkedFields, type SceneLinkOptions } from '../../workbench/scene/linked-run.ts';
 import { runPageClock } from '../../workbench/scene/page-clock.ts';
-import { deskOf } from '../../workbench/terminal/desk.ts';
-import { initialForm, talkForm } from './demo-form.ts';
-import { loadScript, type ScriptSource, stepFilesOf, useOpening } from './loading.ts';
+import { terminalControllerOf } from '../../workbench/terminal/desk.ts';
+import { initialInputMode, talkInputMode } from './demo-form.ts';
+import { loadScript, type ScriptSource, stepFilesOf, useDemoStartup } from './loading.ts';
 import { isLoading } from './model.ts';
-import { pagePerformers } from './page-performers.ts';
+import { pageDemoPlaybacks } from './page-performers.ts';
 import { deckInAddress } from './page-plan.ts';
-import type { Performer } from './performer.ts';
+import type { DemoPlayback } from './performer.ts';
 
 interface Options extends ScriptSource {
   readonly hosts: readonly string[];
@@ -27,7 +27,7 @@ interface Options extends ScriptSource {
 }
 
 /** The link fields of the scene's current run; undefined for a fresh run. */
-function fieldsOfRun(place: LinkedPlace, isFirst: boolean): Fields | undefined {
+function fieldsOfRun(place: SceneLinkOptions, isFirst: boolean): Fields | undefined {
   if (!place.scene.canUndo.peek()) return undefined;
   if (isFirst) return linkedFields(place);
   // A run that was chosen in the timeline is not the one that the address describes.
@@ -39,40 +39,40 @@ function fieldsOfRun(place: LinkedPlace, isFirst: boolean): Fields | undefined {
  * A link with a `run` or `form` field determines the input mode. Other links and saved work follow the learner's
  * preference.
  */
-function formOfRun(place: LinkedPlace, isFirst: boolean): InputMode | undefined {
+function inputModeOfRun(place: SceneLinkOptions, isFirst: boolean): InputMode | undefined {
   const part = partInAddress(place.name);
   if (part.kind !== 'fields' || !(part.fields.run ?? part.fields.form))
-    return isFirst ? initialForm() : undefined;
-  if (isFirst) return initialForm(linkedFields(place) ?? part.fields);
-  return part.fields.run === place.scene.source ? initialForm(part.fields) : undefined;
+    return isFirst ? initialInputMode() : undefined;
+  if (isFirst) return initialInputMode(linkedFields(place) ?? part.fields);
+  return part.fields.run === place.scene.source ? initialInputMode(part.fields) : undefined;
 }
 
 /** Undefined until script, simulator and plan have loaded. */
-export function usePerformer(
-  place: LinkedPlace,
+export function useDemoPlayback(
+  place: SceneLinkOptions,
   options: Options,
   plan: DemoPlan | undefined,
-): Performer | undefined {
+): DemoPlayback | undefined {
   const { scene } = place;
-  const performer = useSignal<Performer | undefined>(undefined);
+  const playback = useSignal<DemoPlayback | undefined>(undefined);
   const modules = useModule(() => loadScript(options), true);
   const hasRun = scene.runs.value > 0;
 
   useLayoutEffect(() => {
     if (!modules || !hasRun || !plan) return undefined;
-    const [{ Performer: Player }, steps] = modules;
+    const [{ DemoPlayback: Player }, steps] = modules;
     const shortFrom = deckInAddress() === 'short' ? options.shortFrom : undefined;
-    const player = new Player(steps, scene, deskOf(scene, options.hosts), {
+    const player = new Player(steps, scene, terminalControllerOf(scene, options.hosts), {
       lang: options.lang,
       files: stepFilesOf(options),
       canClick: !options.recorded,
-      isCalm: matchMedia('(prefers-reduced-motion: reduce)').matches,
+      prefersReducedMotion: matchMedia('(prefers-reduced-motion: reduce)').matches,
       from: shortFrom ?? options.from,
       chosen: shortFrom === undefined ? plan.steps : undefined,
     });
-    if (options.onSlide && player.canClick) player.screen.choose(talkForm());
-    performer.value = player;
-    pagePerformers.add({ name: place.name, scene, performer: player });
+    if (options.onSlide && player.canClick) player.screen.choose(talkInputMode());
+    playback.value = player;
+    pageDemoPlaybacks.add({ name: place.name, scene, playback: player });
     // In a talk, the leading window decides where the demo is.
     if (options.onSlide) return undefined;
     const first = scene.runs.peek();
@@ -80,16 +80,16 @@ export function usePerformer(
       const isFirst = run === first;
       void player.begin(
         fieldsOfRun(place, isFirst),
-        formOfRun(place, isFirst),
+        inputModeOfRun(place, isFirst),
         isFirst ? options.linked : undefined,
       );
     });
   }, [modules, hasRun, plan === undefined]);
 
-  const current = performer.value;
+  const current = playback.value;
   const isOpen = useRef(options.onSlide);
   isOpen.current ||= current !== undefined && !isLoading(current.play.value);
-  useOpening(scene, deskOf(scene, options.hosts), isOpen.current);
+  useDemoStartup(scene, terminalControllerOf(scene, options.hosts), isOpen.current);
   const isPlaying = current?.play.value.state.kind === 'playing';
   useEffect(
     () => (isPlaying ? runPageClock((realMs, hasTime) => current.tick(realMs, hasTime)) : undefined),

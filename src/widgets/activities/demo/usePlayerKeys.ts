@@ -4,7 +4,7 @@ import type { PlayerProps } from './controls.ts';
 import { isOffScript, shownIndex } from './model.ts';
 import { indexAfterKey } from './outline.ts';
 
-export function usePlayerKeys({ play, steps, playback }: PlayerProps, isActive: boolean): void {
+export function usePlayerKeys({ play, steps, controls }: PlayerProps, isActive: boolean): void {
   useEffect(() => {
     // A stray key must not discard the viewer's changes.
     if (!isActive || isOffScript(play)) return undefined;
@@ -16,9 +16,9 @@ export function usePlayerKeys({ play, steps, playback }: PlayerProps, isActive: 
         document.querySelector(':target')?.closest('.demo-transcript')
       )
         return;
-      if (key === ' ' && !target.matches('a, .button')) playback.toggle();
+      if (key === ' ' && !target.matches('a, .button')) controls.toggle();
       else if (key === 'ArrowLeft' || key === 'ArrowRight')
-        playback.seek(indexAfterKey(key, steps, shownIndex(play)) ?? 0);
+        controls.seek(indexAfterKey(key, steps, shownIndex(play)) ?? 0);
       else return;
       event.preventDefault();
     };

@@ -3,7 +3,7 @@ import { useId, useState } from 'preact/hooks';
 import type { Incident } from '../../../course/drill/incident.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';
 import { drillTexts } from './texts.ts';
 
@@ -47,7 +47,7 @@ export function CauseQuestion({ lang, incident, onAnswer }: Props) {
                 onChange={() => setChosen(choice.id)}
               />
               <span>
-                <Words text={choice.text} />
+                <InlineMarkdown text={choice.text} />
               </span>
             </label>
           ))}

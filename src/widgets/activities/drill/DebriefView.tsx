@@ -4,19 +4,19 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { Button } from '../../ui/controls/Button.tsx';
 import type { Fields } from '../../ui/frame/fragment.ts';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
 import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';
 import { StepMenu } from '../../workbench/guide/StepMenu.tsx';
 import { EarlierAttempt } from './EarlierAttempt.tsx';
-import { type CaseProps, Reading } from './Reading.tsx';
+import { type CaseProps, FurtherReading } from './Reading.tsx';
 import { drillTexts } from './texts.ts';
-import type { Closing } from './ticket-work.ts';
+import type { ClosedTicket } from './ticket-work.ts';
 import { useDirections } from './useDirections.ts';
-import { Verdict } from './Verdict.tsx';
+import { TicketResult } from './Verdict.tsx';
 
 interface Props extends CaseProps {
-  readonly closing: Closing;
+  readonly closing: ClosedTicket;
   readonly earlier?: Fields | undefined;
   /** The pass or fail message for graded work. */
   readonly grade?: { readonly isPassed: boolean; readonly text: string } | undefined;
@@ -33,7 +33,7 @@ function Answer({ lang, incident, closing: { answer } }: Props) {
     <p class="drill-answer" data-result={isRight ? 'solved' : 'unsolved'}>
       {isRight ? <CircleCheck /> : <CircleX />}{' '}
       <span>
-        <Words
+        <InlineMarkdown
           text={named ? text(isRight ? 'answer.right' : 'answer.wrong', { named }) : text('answer.none')}
         />
       </span>
@@ -50,11 +50,11 @@ function Result(props: Props) {
           {grade.text}
         </p>
       ) : null}
-      <Verdict {...{ lang, closing }} />
+      <TicketResult {...{ lang, closing }} />
       <h3>{drillTexts(lang)('cause')}</h3>
       <Answer {...props} />
       <p>
-        <Words text={incident.cause.text} />
+        <InlineMarkdown text={incident.cause.text} />
       </p>
       {earlier ? <EarlierAttempt lang={lang} fields={earlier} /> : null}
     </>
@@ -95,14 +95,14 @@ function Fix({ lang, incident, lessons }: Props) {
   return (
     <>
       <p>
-        <Words text={incident.fix} />
+        <InlineMarkdown text={incident.fix} />
       </p>
       <div class="guide-task">{directions && <ClickPath steps={directions.solution} detail="all" />}</div>
       <h3>{drillTexts(lang)('trap')}</h3>
       <p>
-        <Words text={incident.trap.text} />
+        <InlineMarkdown text={incident.trap.text} />
       </p>
-      <Reading {...{ lang, incident, lessons }} />
+      <FurtherReading {...{ lang, incident, lessons }} />
     </>
   );
 }

@@ -5,12 +5,12 @@ import type { Incident } from '../../../course/drill/incident.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { onAddressChange, partInAddress } from '../../ui/frame/address.ts';
-import { download } from '../../ui/frame/download.ts';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { importWithRetry } from '../../ui/frame/download.ts';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { recordStore } from '../../ui/record/store.ts';
-import { PART } from './cases.ts';
+import { DRILL_PART } from './cases.ts';
 import type { LessonLinks } from './Reading.tsx';
 import { drillTexts } from './texts.ts';
 
@@ -27,7 +27,7 @@ type State =
   | { readonly drillCase: DrillCase; readonly incident: Incident };
 
 // Imported statically, these would move the simulator into the chunk that every cluster picture needs.
-const loadDesk = () => import('./DrillDesk.tsx');
+const loadView = () => import('./DrillDesk.tsx');
 const loadIncidents = () => import('./load-incident.ts');
 
 function useIncident({ lang, tickets }: Props): State {
@@ -35,7 +35,7 @@ function useIncident({ lang, tickets }: Props): State {
   const [state, setState] = useState<State>('loading');
   useEffect(() => {
     const read = () => {
-      const part = partInAddress(PART);
+      const part = partInAddress(DRILL_PART);
       if (part.kind === 'absent') setNumber(null);
       else setNumber(part.kind === 'fields' ? (part.fields.case ?? '') : '');
     };
@@ -47,7 +47,7 @@ function useIncident({ lang, tickets }: Props): State {
     const drillCase = parseCase(tickets, number ?? '');
     if (!drillCase) return setState(number === null ? 'noCase' : 'unknownCase');
     let isCurrent = true;
-    void download(loadIncidents)
+    void importWithRetry(loadIncidents)
       .then(({ loadOwnIncident }) => loadOwnIncident(drillCase, lang, recordStore.record))
       .then((incident) => isCurrent && setState({ drillCase, incident }));
     return () => {
@@ -61,9 +61,9 @@ function Drill(props: Props) {
   const { lang, lessons } = props;
   const text = drillTexts(lang);
   const state = useIncident(props);
-  const desk = useModule(loadDesk, true);
-  if (typeof state !== 'string' && desk)
-    return <desk.DrillDesk key={state.drillCase.number} {...{ lang, lessons, ...state }} />;
+  const view = useModule(loadView, true);
+  if (typeof state !== 'string' && view)
+    return <view.DrillView key={state.drillCase.number} {...{ lang, lessons, ...state }} />;
   return (
     <p role="status">
       {text(typeof state === 'string' ? state : 'loading')}{' '}
@@ -72,4 +72,4 @@ function Drill(props: Props) {
   );
 }
 
-export default guarded(Drill);
+export default withErrorBoundary(Drill);

@@ -45,7 +45,17 @@ function gradeOf({ isPassed, result }: Debrief, lang: Lang): { isPassed: boolean
 
 let visits = 0;
 
-export function TicketDesk({ lang, number, incident, lessons, store, heading, note, isGraded, next }: Props) {
+export function TicketWorkbench({
+  lang,
+  number,
+  incident,
+  lessons,
+  store,
+  heading,
+  note,
+  isGraded,
+  next,
+}: Props) {
   const name = `drill-${number}`;
   // Returning to a case within the page must load the saved attempt, not reuse the scene of the earlier visit.
   const visit = useMemo(() => visits++, [number]);
@@ -110,14 +120,14 @@ export function TicketDesk({ lang, number, incident, lessons, store, heading, no
   );
 }
 
-export function DrillDesk({ drillCase, ...props }: CaseProps & { readonly drillCase: DrillCase }) {
+export function DrillView({ drillCase, ...props }: CaseProps & { readonly drillCase: DrillCase }) {
   const { lang } = props;
   const { number, drillId, ticket } = drillCase;
   const text = drillTexts(lang);
   const back = { href: pagePath(lang, 'drills'), label: text('queue') };
   const link = () => `${location.origin}${casePath(lang, number)}`;
   return (
-    <TicketDesk
+    <TicketWorkbench
       {...props}
       number={number}
       store={courseTicketStore(recordStore, drillId)}

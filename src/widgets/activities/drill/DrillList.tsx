@@ -6,9 +6,9 @@ import type { TicketSummary } from '../../../course/drill/tickets.ts';
 import { drillTally } from '../../../course/record/drills.ts';
 import type { LearnerRecord } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useRecord } from '../../ui/record/useRecord.ts';
-import { casePath, drawCase, openCase } from './cases.ts';
+import { casePath, drawCase, unfinishedCase } from './cases.ts';
 import './drill-list.css';
 import { drillTexts } from './texts.ts';
 
@@ -32,7 +32,7 @@ function TicketCard({ lang, ticket, record, isLoaded }: CardProps) {
   const details = (['unaided', 'helped', 'named'] as const)
     .filter((kind) => tally[kind] > 0)
     .map((kind) => text(`tally.${kind}`, { count: tally[kind] }));
-  const open = openCase(record, ticket);
+  const open = unfinishedCase(record, ticket);
   const href = isLoaded ? casePath(lang, open?.number ?? drawCase(record, [ticket])) : undefined;
   return (
     <li id={id}>
@@ -88,7 +88,7 @@ function DrillList({ lang, tickets }: Props) {
   const text = drillTexts(lang);
   const { record, isLoaded } = useRecord();
   const openRandom = () => {
-    const waiting = tickets.filter((ticket) => !openCase(record, ticket));
+    const waiting = tickets.filter((ticket) => !unfinishedCase(record, ticket));
     location.assign(casePath(lang, drawCase(record, waiting.length > 0 ? waiting : tickets)));
   };
   return (
@@ -108,4 +108,4 @@ function DrillList({ lang, tickets }: Props) {
   );
 }
 
-export default guarded(DrillList);
+export default withErrorBoundary(DrillList);

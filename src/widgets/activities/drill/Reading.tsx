@@ -13,7 +13,7 @@ export interface CaseProps {
   readonly lessons: LessonLinks;
 }
 
-export function Reading({ lang, incident, lessons }: CaseProps) {
+export function FurtherReading({ lang, incident, lessons }: CaseProps) {
   const links = incident.reading.flatMap((id) => lessons[id] ?? []);
   if (links.length === 0) return null;
   return (

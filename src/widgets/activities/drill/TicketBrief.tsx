@@ -3,7 +3,7 @@ import { useComputed } from '@preact/signals';
 import type { Incident } from '../../../course/drill/incident.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { ROOT_PASSWORD } from '../../../simulator/scenarios/root-password.ts';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { Goals } from '../../workbench/guide/Goals.tsx';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { drillTexts } from './texts.ts';
@@ -31,7 +31,7 @@ export function TicketBrief({ lang, incident: { step }, met }: Props) {
   return (
     <>
       <p class="guide-task">
-        <Words text={step.task} />
+        <InlineMarkdown text={step.task} />
       </p>
       <div aria-live="polite">
         <Goals
@@ -42,7 +42,7 @@ export function TicketBrief({ lang, incident: { step }, met }: Props) {
       <details class="drill-notes">
         <summary>{text('notes')}</summary>
         <p>
-          <Words text={text('notesText', { password: ROOT_PASSWORD })} />
+          <InlineMarkdown text={text('notesText', { password: ROOT_PASSWORD })} />
         </p>
       </details>
     </>

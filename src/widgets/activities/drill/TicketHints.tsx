@@ -1,10 +1,10 @@
 /** Shows a ticket's hints in order: its own hints, then the places that reveal the cause, then the fix. */
 import type { ComponentChildren } from 'preact';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
 import { reveal } from '../../workbench/guide/reveal.ts';
 import { inputMode } from '../../workbench/input-mode.ts';
-import { type CaseProps, Reading } from './Reading.tsx';
+import { type CaseProps, FurtherReading } from './Reading.tsx';
 import { drillTexts } from './texts.ts';
 import { useDirections } from './useDirections.ts';
 
@@ -16,7 +16,7 @@ export function TicketHints({ shown, ...props }: CaseProps & { readonly shown: n
   const hint = (words: string, more?: ComponentChildren) => (
     <div key={words}>
       <p>
-        <Words text={words} />
+        <InlineMarkdown text={words} />
       </p>
       {more}
     </div>
@@ -28,7 +28,7 @@ export function TicketHints({ shown, ...props }: CaseProps & { readonly shown: n
       incident.fix,
       <>
         {inputMode.value === 'click' ? <ClickPath steps={directions.solution} detail="where" /> : null}
-        <Reading {...props} />
+        <FurtherReading {...props} />
       </>,
     ),
   ];

@@ -4,17 +4,17 @@ import { HELP_KINDS, helpVerdict } from '../../../course/record/help.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
 import { Figures } from '../../ui/readouts/Figures.tsx';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { costTexts } from './costs.ts';
 import { drillTexts } from './texts.ts';
-import type { Closing } from './ticket-work.ts';
+import type { ClosedTicket } from './ticket-work.ts';
 
 interface Props {
   readonly lang: Lang;
-  readonly closing: Closing;
+  readonly closing: ClosedTicket;
 }
 
-function helpText({ help, debrief }: Closing, lang: Lang): string | undefined {
+function helpText({ help, debrief }: ClosedTicket, lang: Lang): string | undefined {
   const text = drillTexts(lang);
   const verdict = helpVerdict(help);
   if (verdict !== 'helped') return verdict === 'unaided' && debrief.isRestored ? text('unaided') : undefined;
@@ -43,7 +43,7 @@ export function Warnings({ title, items }: { readonly title: string; readonly it
           <li key={item} class="guide-warning">
             <TriangleAlert />{' '}
             <span>
-              <Words text={item} />
+              <InlineMarkdown text={item} />
             </span>
           </li>
         ))}
@@ -52,7 +52,7 @@ export function Warnings({ title, items }: { readonly title: string; readonly it
   );
 }
 
-export function Verdict({ lang, closing }: Props) {
+export function TicketResult({ lang, closing }: Props) {
   const text = drillTexts(lang);
   const { harms, remains, dataErrors, downBefore } = closing.debrief;
   const help = helpText(closing, lang);

@@ -3,7 +3,7 @@ import { caseNumberOf, type DrillCase, parseCase } from '../../../course/drill/c
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
 
-export { casePath, PART } from '../../ui/frame/case-path.ts';
+export { casePath, DRILL_PART } from '../../ui/frame/case-path.ts';
 
 /** The `result` of a saved attempt that has reached its debrief. */
 export const CLOSED = 'closed';
@@ -13,7 +13,7 @@ export function attemptKey(drillId: string): string {
 }
 
 /** Returns the case of an unfinished attempt at one of this ticket's drills, if any. */
-export function openCase(record: LearnerRecord, ticket: TicketEntry): DrillCase | undefined {
+export function unfinishedCase(record: LearnerRecord, ticket: TicketEntry): DrillCase | undefined {
   const attempt = ticket.drills
     .map((id) => readEntry(record, 'runs', attemptKey(id)))
     .find((fields) => fields !== undefined && fields.result !== CLOSED);

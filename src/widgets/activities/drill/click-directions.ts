@@ -5,8 +5,8 @@ import type { Incident } from '../../../course/drill/incident.ts';
 import { runFrom } from '../../../course/judge/baseline.ts';
 import { runAtOnce } from '../../../course/script/run.ts';
 import type { Command } from '../../../course/script/script.ts';
-import { clickPath, type Move } from '../../../course/web-interface/path.ts';
-import { isAnswering } from '../../../course/web-interface/press.ts';
+import { type ClickPathMove, clickPath } from '../../../course/web-interface/path.ts';
+import { isWebInterfaceUp } from '../../../course/web-interface/press.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { describeMove } from '../../workbench/click-path/describe.ts';
@@ -25,7 +25,7 @@ function overviewTab(lang: Lang): string {
  * Returns the clicks for a command. Falls back to the shell if the page omits the vote counts, which a diagnosis
  * needs.
  */
-export function movesFor(command: Command, world: ShellWorld, inShell = false): readonly Move[] {
+export function movesFor(command: Command, world: ShellWorld, inShell = false): readonly ClickPathMove[] {
   if (inShell) return [{ kind: 'shell', command, reason: 'detail' }];
   return clickPath([command], world).map((move) =>
     move.kind === 'click' && move.lacks === 'votes' ? { kind: 'shell', command, reason: 'votes' } : move,
@@ -38,7 +38,7 @@ export function movesFor(command: Command, world: ShellWorld, inShell = false): 
  */
 function stepsFor(command: Command, world: ShellWorld, lang: Lang, inShell?: boolean): PathStep[] {
   const { host } = command;
-  if (!isAnswering(world, host)) {
+  if (!isWebInterfaceUp(world, host)) {
     const isNode = world.os[host]?.pveVersion !== undefined;
     const note = drillTexts(lang)(isNode ? 'noAnswer' : 'noInterface', { host });
     return [{ ...stepAt(overviewTab(lang), host), command: command.text, note }];

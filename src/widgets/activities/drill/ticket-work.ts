@@ -19,7 +19,7 @@ const GENERATED_HINTS = 2;
 /** The `result` of a saved attempt whose ticket is closed, until the learner names the cause. */
 const ASKING = 'asking';
 
-export interface Closing {
+export interface ClosedTicket {
   readonly debrief: Debrief;
   /** Help used before the ticket was closed, in this and in earlier cases of the drill. */
   readonly help: Help;
@@ -45,7 +45,7 @@ export interface TicketStore {
   save(fields: Fields | undefined): void;
   /** The attempt that was invalidated by a correction of the drill. */
   earlier(): Fields | undefined;
-  keepEarlier(fields: Fields): void;
+  saveEarlier(fields: Fields): void;
   help(): Help;
   count(kind: HelpKind): void;
   /** `help` is what was taken before the ticket was closed. */
@@ -56,10 +56,10 @@ export interface TicketStore {
 export function earlierAttempt(
   store: RecordStore,
   key: string,
-): Pick<TicketStore, 'earlier' | 'keepEarlier'> {
+): Pick<TicketStore, 'earlier' | 'saveEarlier'> {
   return {
     earlier: () => store.get('runs', `${key}/earlier`),
-    keepEarlier: (fields) => store.set('runs', `${key}/earlier`, fields),
+    saveEarlier: (fields) => store.set('runs', `${key}/earlier`, fields),
   };
 }
 
@@ -91,7 +91,7 @@ export class TicketWork implements AttemptStore {
   readonly hintsMax: number;
   readonly hints = signal(0);
   /** Set once the ticket is closed. What the learner tries afterwards is neither judged nor saved. */
-  readonly closing = signal<Closing | undefined>(undefined);
+  readonly closing = signal<ClosedTicket | undefined>(undefined);
   readonly isReady = signal(false);
   /** Set if the saved attempt used a fault that the drill no longer has, so that a new attempt has begun. */
   readonly outdated = signal<'unfinished' | 'finished' | undefined>(undefined);
@@ -117,7 +117,7 @@ export class TicketWork implements AttemptStore {
     if (saved?.case !== this.#case || saved.run === undefined) return;
     if (hasOtherSetup(saved.run, incident)) {
       this.outdated.value = saved.result === CLOSED ? 'finished' : 'unfinished';
-      store.keepEarlier(saved);
+      store.saveEarlier(saved);
       return;
     }
     this.#resumed = saved;
@@ -242,7 +242,7 @@ export class TicketWork implements AttemptStore {
     this.#hasClaimed = true;
   }
 
-  #judge(closing: Omit<Closing, 'debrief'>): void {
+  #judge(closing: Omit<ClosedTicket, 'debrief'>): void {
     const { world, run } = this.#scene;
     this.#scene.setPace('paused');
     this.closing.value = world && {

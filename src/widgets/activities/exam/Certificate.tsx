@@ -8,13 +8,13 @@ import type { Lang } from '../../../i18n/texts.ts';
 import { changeAttempt } from './actions.ts';
 import './certificate.css';
 import { Button } from '../../ui/controls/Button.tsx';
-import { type Course, ticketTitle } from './course.ts';
+import { type ExamCourseData, ticketTitle } from './course.ts';
 import { moduleName } from './module-names.ts';
 import { dateText, examTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
-  readonly course: Course;
+  readonly course: ExamCourseData;
   readonly attempt: Attempt;
   /** The attempt's one-based number among the learner's attempts. */
   readonly number: number;

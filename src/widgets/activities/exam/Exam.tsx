@@ -3,11 +3,11 @@ import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { readAttempts } from '../../../course/exam/attempt.ts';
 import { incidentsOf, openIncident, withoutRemovedIncident } from '../../../course/exam/incidents.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { changeAttempt, enterPart, finishWritten } from './actions.ts';
-import type { Course } from './course.ts';
+import type { ExamCourseData } from './course.ts';
 import './exam.css';
 import './parts.css';
 import { EXAM_MODULES } from '../../../course/exam/blueprint.ts';
@@ -20,7 +20,7 @@ import { Written } from './Written.tsx';
 
 interface Props {
   readonly lang: Lang;
-  readonly course: Course;
+  readonly course: ExamCourseData;
 }
 
 function Part({ lang, course }: Props) {
@@ -73,4 +73,4 @@ function Exam(props: Props) {
   );
 }
 
-export default guarded(Exam);
+export default withErrorBoundary(Exam);

@@ -8,13 +8,13 @@ import type { Lang } from '../../../i18n/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { playableRevision } from '../../workbench/exercises.ts';
 import { loadIncident } from '../drill/load-incident.ts';
-import type { Course } from './course.ts';
-import { IncidentDesk } from './IncidentDesk.tsx';
+import type { ExamCourseData } from './course.ts';
+import { IncidentView } from './IncidentDesk.tsx';
 import { examTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
-  readonly course: Course;
+  readonly course: ExamCourseData;
   readonly attempt: Attempt;
   readonly drawn: Drawn;
 }
@@ -32,5 +32,5 @@ export function ExamIncident({ lang, course: { tickets, lessons }, attempt, draw
     true,
   );
   if (!incident) return <p role="status">{text('preparing')}</p>;
-  return <IncidentDesk {...{ lang, attempt, drawn, incident, lessons }} />;
+  return <IncidentView {...{ lang, attempt, drawn, incident, lessons }} />;
 }

@@ -48,7 +48,7 @@ interface Props {
 
 let visits = 0;
 
-export function IncidentDesk({ lang, attempt, drawn, incident, lessons }: Props) {
+export function IncidentView({ lang, attempt, drawn, incident, lessons }: Props) {
   const text = examTexts(lang);
   const { verdict, result } = drawn;
   const before = incidentsOf(attempt).slice(0, -1);

@@ -10,14 +10,14 @@ import {
 } from '../../../course/exam/incidents.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { beginIncident } from './actions.ts';
-import { type Course, ticketTitle } from './course.ts';
+import { type ExamCourseData, ticketTitle } from './course.ts';
 import { RULES } from './Intro.tsx';
 import { examTexts } from './texts.ts';
-import { Verdict } from './WrittenResult.tsx';
+import { PassBadge } from './WrittenResult.tsx';
 
 interface Props {
   readonly lang: Lang;
-  readonly course: Course;
+  readonly course: ExamCourseData;
   readonly attempt: Attempt;
   /** An incident is the next step towards a pass. */
   readonly isNext: boolean;
@@ -35,7 +35,7 @@ export function IncidentResults({ lang, course, attempt, isNext }: Props) {
   return (
     <section class="exam-card exam-incidents">
       <h3>
-        {text('incidents')} {isDone ? <Verdict lang={lang} isPassed /> : null}
+        {text('incidents')} {isDone ? <PassBadge lang={lang} isPassed /> : null}
       </h3>
       <p class="exam-size">
         {text(incidents.length > 0 ? 'incidentsPassed' : 'incidentsSize', { ...RULES, passed })}
@@ -45,7 +45,7 @@ export function IncidentResults({ lang, course, attempt, isNext }: Props) {
           {incidents.map((incident, at) => (
             <li key={at}>
               {ticketTitle(course, incident.drill)}{' '}
-              <Verdict lang={lang} isPassed={isIncidentPassed(incident)} />
+              <PassBadge lang={lang} isPassed={isIncidentPassed(incident)} />
               <p class="exam-note">
                 {unmet(incident)
                   .map((criterion) => text(`incident.not.${criterion}`))

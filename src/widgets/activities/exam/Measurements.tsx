@@ -3,7 +3,7 @@ import { type Reports, TOLERANCE_S } from '../../../course/exam/tasks.ts';
 import { gradeNumber } from '../../../course/quiz/grade-number.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { CLIENT_LOG } from '../../../shell/client-log-place.ts';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { examTexts } from './texts.ts';
 
 interface Props {
@@ -27,11 +27,11 @@ export function Measurements({ lang, status, hasFailover, asked, reports, onChan
   return (
     <div class="exam-reports">
       <p role="status" class="guide-task">
-        <Words text={status} />
+        <InlineMarkdown text={status} />
       </p>
       {hasFailover ? null : <p>{text('measure.cut')}</p>}
       <p>
-        <Words text={text('measure.log', CLIENT_LOG)} />
+        <InlineMarkdown text={text('measure.log', CLIENT_LOG)} />
       </p>
       {asked.map((report) => (
         <div key={report}>
@@ -49,7 +49,7 @@ export function Measurements({ lang, status, hasFailover, asked, reports, onChan
           </label>
           <p role="status">{isUnreadable(reports[report], lang) ? text('notDuration') : ''}</p>
           <p class="guide-note">
-            <Words text={text(`measure.${report}`)} />
+            <InlineMarkdown text={text(`measure.${report}`)} />
           </p>
         </div>
       ))}

@@ -8,14 +8,14 @@ import {
   metTasks,
   TASKS_TO_PASS,
 } from '../../../course/exam/tasks.ts';
-import { fillPlaces, type Lang } from '../../../i18n/texts.ts';
+import { fillPlaceholders, type Lang } from '../../../i18n/texts.ts';
 import { changeAttempt, newSeed } from './actions.ts';
-import type { Course } from './course.ts';
+import type { ExamCourseData } from './course.ts';
 import { RULES } from './Intro.tsx';
 import { ReportResults } from './ReportResults.tsx';
 import { TaskList } from './TaskList.tsx';
 import { examTexts } from './texts.ts';
-import { Verdict } from './WrittenResult.tsx';
+import { PassBadge } from './WrittenResult.tsx';
 
 interface Props {
   readonly lang: Lang;
@@ -66,16 +66,16 @@ function NextSteps({ lang, attempt, isWrittenPassed }: Props) {
   );
 }
 
-export function PracticalResult({ tasks, ...props }: Props & { readonly tasks: Course['tasks'] }) {
+export function PracticalResult({ tasks, ...props }: Props & { readonly tasks: ExamCourseData['tasks'] }) {
   const { lang, attempt } = props;
   const text = examTexts(lang);
   const { seed = 0, reports, result } = attempt.practical ?? {};
   const isPassed = isPracticalPassed(result);
-  const assigned = tasks.map(({ id, task }) => ({ id, task: fillPlaces(task, assignmentOf(seed)) }));
+  const assigned = tasks.map(({ id, task }) => ({ id, task: fillPlaceholders(task, assignmentOf(seed)) }));
   return (
     <section class="exam-card">
       <h3>
-        {text('build')} {result ? <Verdict lang={lang} isPassed={isPassed} /> : null}
+        {text('build')} {result ? <PassBadge lang={lang} isPassed={isPassed} /> : null}
       </h3>
       <p class="exam-size">
         {result ? text('tasksMet', { ...RULES, met: metTasks(result).length }) : text('practicalSize', RULES)}

@@ -1,7 +1,7 @@
 /** One task of the practical build, with the facts that it needs and whether it is complete now. */
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { TaskList } from './TaskList.tsx';
 import { examTexts } from './texts.ts';
 
@@ -23,7 +23,7 @@ export function PracticalTask({ lang, task, isMet, facts }: Props) {
         <TaskList lang={lang} tasks={[task]} met={isMet ? [task.id] : []} />
       </div>
       <p class="guide-note">
-        <Words
+        <InlineMarkdown
           text={FAILOVER_TASKS.includes(task.id) ? `**${text('readAhead')}** ${text('measure.cut')}` : facts}
         />
       </p>

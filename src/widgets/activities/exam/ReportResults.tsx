@@ -7,7 +7,7 @@ import {
   type Reports,
 } from '../../../course/exam/tasks.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { examTexts } from './texts.ts';
 
 interface Props {
@@ -43,7 +43,7 @@ export function ReportResults({ lang, reports, result: { measured, isRight, time
             </p>
             {mistake && times ? (
               <p>
-                <Words text={`${calculation(lang, report, times)} ${text(`mistake.${mistake}`)}`} />
+                <InlineMarkdown text={`${calculation(lang, report, times)} ${text(`mistake.${mistake}`)}`} />
               </p>
             ) : null}
           </div>

@@ -10,7 +10,7 @@ import { NextStepButton } from '../../study/progress/NextStepButton.tsx';
 import { AnswerReview } from '../../study/quiz/AnswerReview.tsx';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { Certificate } from './Certificate.tsx';
-import type { Course } from './course.ts';
+import type { ExamCourseData } from './course.ts';
 import { IncidentResults } from './IncidentResults.tsx';
 import { StartButton } from './Intro.tsx';
 import { PracticalResult } from './PartResults.tsx';
@@ -20,7 +20,7 @@ import { WrittenResult } from './WrittenResult.tsx';
 
 interface Props {
   readonly lang: Lang;
-  readonly course: Course;
+  readonly course: ExamCourseData;
   /** Oldest first. */
   readonly attempts: readonly Attempt[];
   /** The `startedAt` of the attempt that was open on this page until just now. */

@@ -2,7 +2,7 @@
 import { TriangleAlert } from 'lucide-preact';
 import { useMemo } from 'preact/hooks';
 import type { Lang } from '../../../i18n/texts.ts';
-import { hasRoomFor } from '../../ui/record/room.ts';
+import { hasStorageSpaceFor } from '../../ui/record/room.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { examTexts } from './texts.ts';
 
@@ -11,7 +11,7 @@ const ATTEMPT_CHARACTERS = 130_000;
 
 export function StorageWarning({ lang }: { readonly lang: Lang }) {
   const { isLoaded, problem } = useRecord();
-  const isShort = useMemo(() => isLoaded && !hasRoomFor(ATTEMPT_CHARACTERS), [isLoaded, problem]);
+  const isShort = useMemo(() => isLoaded && !hasStorageSpaceFor(ATTEMPT_CHARACTERS), [isLoaded, problem]);
   if (problem !== 'newer' && problem !== 'unsaved' && !isShort) return null;
   return (
     <p class="exam-prose exam-storage" role="alert">

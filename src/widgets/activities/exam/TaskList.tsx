@@ -2,7 +2,7 @@
 import { Square, SquareCheck } from 'lucide-preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { examTexts } from './texts.ts';
 
 type Tasks = readonly Pick<Step, 'id' | 'task'>[];
@@ -22,7 +22,7 @@ export function TaskList({ lang, tasks, met }: Props) {
           {met.includes(id) ? <SquareCheck /> : <Square />}
           <span>
             <span class="sr-only">{text(met.includes(id) ? 'met' : 'open')} </span>
-            <Words text={task} />
+            <InlineMarkdown text={task} />
           </span>
         </li>
       ))}

@@ -5,10 +5,10 @@ import type { Attempt } from '../../../course/exam/attempt.ts';
 import {
   type Clock,
   EXTENSION_MINUTES,
-  extended,
+  extendClock,
   remainingMs,
-  resumed,
-  ticked,
+  resumeClock,
+  tickClock,
 } from '../../../course/exam/clock.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -29,15 +29,16 @@ function useSecondsLeft(props: Props): number {
   latest.current = props;
   const [nowMs, setNow] = useState(0);
   useLayoutEffect(() => {
-    const save = (change: typeof ticked) => changeClock(props.attempt, (clock) => change(clock, Date.now()));
-    const onHide = () => save(ticked);
-    save(resumed);
+    const save = (change: typeof tickClock) =>
+      changeClock(props.attempt, (clock) => change(clock, Date.now()));
+    const onHide = () => save(tickClock);
+    save(resumeClock);
     const timer = setInterval(() => {
       const { attempt, onExpired } = latest.current;
       if (!attempt.clock) return;
       setNow(Date.now());
-      if (remainingMs(ticked(attempt.clock, Date.now())) === 0) onExpired();
-      else if (Math.abs(Date.now() - attempt.clock.tickAt) >= SAVE_EVERY_MS) save(ticked);
+      if (remainingMs(tickClock(attempt.clock, Date.now())) === 0) onExpired();
+      else if (Math.abs(Date.now() - attempt.clock.tickAt) >= SAVE_EVERY_MS) save(tickClock);
     }, 1000);
     addEventListener('pagehide', onHide);
     return () => {
@@ -46,7 +47,7 @@ function useSecondsLeft(props: Props): number {
     };
   }, []);
   const { clock } = props.attempt;
-  return clock ? Math.round(remainingMs(ticked(clock, nowMs)) / 1000) : 0;
+  return clock ? Math.round(remainingMs(tickClock(clock, nowMs)) / 1000) : 0;
 }
 
 function changeClock(attempt: Attempt, change: (clock: Clock) => Clock): void {
@@ -63,7 +64,7 @@ export function Timer(props: Props) {
       <span role="timer" aria-label={text('timeLeft')}>
         <TimerIcon /> {`${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`}
       </span>
-      <Button title={text('extendTitle')} onClick={() => changeClock(props.attempt, extended)}>
+      <Button title={text('extendTitle')} onClick={() => changeClock(props.attempt, extendClock)}>
         <span class="sr-only">{text('extendTitle')} </span>
         {text('extend', { minutes })}
       </Button>

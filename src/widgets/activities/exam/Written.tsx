@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Attempt } from '../../../course/exam/attempt.ts';
-import { type Answer, fits, grade } from '../../../course/quiz/grade.ts';
+import { type Answer, grade, matchesQuestionType } from '../../../course/quiz/grade.ts';
 import type { Questions } from '../../../course/quiz/round.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { verdictSentence } from '../../study/quiz/model.ts';
@@ -24,7 +24,7 @@ interface Props {
 function answerTo({ lang, attempt, questions }: Props, key: string) {
   const question = questions.get(key);
   const stored = attempt.answers[key];
-  const answer = question && stored && fits(question, stored) ? stored : undefined;
+  const answer = question && stored && matchesQuestionType(question, stored) ? stored : undefined;
   return { question, answer, graded: question && answer && grade(question, answer, lang) };
 }
 

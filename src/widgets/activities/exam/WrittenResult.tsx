@@ -4,7 +4,7 @@ import type { Lang } from '../../../i18n/texts.ts';
 import { blockName, type ModuleTitles, moduleName, writtenRule } from './module-names.ts';
 import { examTexts } from './texts.ts';
 
-export function Verdict({ lang, isPassed }: { readonly lang: Lang; readonly isPassed: boolean }) {
+export function PassBadge({ lang, isPassed }: { readonly lang: Lang; readonly isPassed: boolean }) {
   return (
     <span class="exam-verdict" data-passed={isPassed}>
       {examTexts(lang)(isPassed ? 'passed' : 'failed')}
@@ -24,7 +24,7 @@ export function WrittenResult({ lang, modules, score }: Props) {
   return (
     <section class="exam-card">
       <h3>
-        {text('written')} <Verdict lang={lang} isPassed={score.isPassed} />
+        {text('written')} <PassBadge lang={lang} isPassed={score.isPassed} />
       </h3>
       <p class="exam-size">
         {text('score', { right: score.right, total: score.total, percent: Math.floor(score.percent) })}

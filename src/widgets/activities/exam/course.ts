@@ -1,19 +1,19 @@
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
-import type { Path } from '../../../course/record/next-step.ts';
+import type { LearningPath } from '../../../course/record/next-step.ts';
 import type { LessonLinks } from '../drill/Reading.tsx';
 import type { ModuleTitles } from './module-names.ts';
 
 /** Course data prepared at build time, so that the exam can show a result without loading the simulator. */
-export interface Course {
+export interface ExamCourseData {
   /** The practical tasks, with their placeholders still unfilled. */
   readonly tasks: readonly { readonly id: string; readonly title: string; readonly task: string }[];
   /** The drill tickets that ask for the cause. */
   readonly tickets: readonly (TicketEntry & { readonly title: string })[];
   readonly lessons: LessonLinks;
   readonly modules: ModuleTitles;
-  readonly path: Path;
+  readonly path: LearningPath;
   readonly hours: number;
 }
 
-export const ticketTitle = ({ tickets }: Course, drill: string) =>
+export const ticketTitle = ({ tickets }: ExamCourseData, drill: string) =>
   tickets.find(({ drills }) => drills.includes(drill))?.title ?? drill;

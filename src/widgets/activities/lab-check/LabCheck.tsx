@@ -7,8 +7,8 @@ import type { Lang } from '../../../i18n/texts.ts';
 import type { LabPart, LabRequest } from '../../../my-cluster/lab-check/judge.ts';
 import { storedResult, type Task, withStoredVerdicts } from '../../../my-cluster/lab-check/result.ts';
 import { refusalText } from '../../../my-cluster/sentences/input-text.ts';
-import { download } from '../../ui/frame/download.ts';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { importWithRetry } from '../../ui/frame/download.ts';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useJob } from '../../ui/job/useJob.ts';
 import { recordStore } from '../../ui/record/store.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
@@ -56,7 +56,7 @@ function LabCheck({ lang, exercise, tasks, paths }: Props) {
     setRefusal(message);
   };
   const check = async () => {
-    const { importCluster } = await download(() => import('../../../my-cluster/resolve/resolve.ts'));
+    const { importCluster } = await importWithRetry(() => import('../../../my-cluster/resolve/resolve.ts'));
     const result = importCluster(box.current?.value ?? '');
     if (!result.ok) return refuse(refusalText(formText, result.refusal));
     setRefusal(undefined);
@@ -112,4 +112,4 @@ function LabCheck({ lang, exercise, tasks, paths }: Props) {
   );
 }
 
-export default guarded(LabCheck);
+export default withErrorBoundary(LabCheck);

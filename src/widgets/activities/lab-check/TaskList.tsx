@@ -2,7 +2,7 @@
 import type { Task, TaskGoal } from '../../../my-cluster/lab-check/result.ts';
 import type { Blind } from '../../../my-cluster/lab-check/sight.ts';
 import { Status } from '../../ui/drawings/Sign.tsx';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
 import type { PathStep } from '../../workbench/click-path/step.ts';
 import { type LabCheckTexts, lookForText } from './texts.ts';
@@ -40,10 +40,10 @@ function Goal({ text, goal }: { readonly text: LabCheckTexts; readonly goal: Tas
     <li data-goal={goal.key} data-verdict={verdict}>
       {verdict ? <Status tone={TONES[verdict]}>{text(`verdict.${verdict}`)}</Status> : null}{' '}
       <div>
-        <Words text={goal.text} />
+        <InlineMarkdown text={goal.text} />
         {[...notes].filter(Boolean).map((note) => (
           <p key={note} class="lc-note">
-            <Words text={note} />
+            <InlineMarkdown text={note} />
           </p>
         ))}
       </div>
@@ -65,7 +65,7 @@ function HowTo({ text, hint, path }: HowToProps) {
   if (path.every(({ command }) => command !== undefined))
     return (
       <p>
-        {path[0]?.note} <Words text={hint} />
+        {path[0]?.note} <InlineMarkdown text={hint} />
       </p>
     );
   return (
@@ -73,7 +73,7 @@ function HowTo({ text, hint, path }: HowToProps) {
       <p>{text('hint.clicks')}</p>
       <ClickPath steps={path} detail="all" />
       <p>
-        {text('hint.commands')} <Words text={hint} />
+        {text('hint.commands')} <InlineMarkdown text={hint} />
       </p>
     </>
   );
@@ -85,7 +85,7 @@ export function TaskList({ text, tasks, paths }: Props) {
       {tasks.map((task) => (
         <li key={task.id}>
           <p>
-            <b>{task.title}.</b> <Words text={task.task} />
+            <b>{task.title}.</b> <InlineMarkdown text={task.task} />
           </p>
           <ul class="lc-goals">
             {task.goals.map((goal) => (

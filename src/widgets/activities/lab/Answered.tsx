@@ -2,7 +2,7 @@
 import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 
 function answerParts(question: LocalQuestion, lang: Lang): readonly { text: string; why: string }[] {
   switch (question.type) {
@@ -26,14 +26,14 @@ export function Answered({ lang, question }: { readonly lang: Lang; readonly que
   return (
     <dl class="lab-answered">
       <dt>
-        <Words text={question.question} />
+        <InlineMarkdown text={question.question} />
       </dt>
       {answerParts(question, lang).map(({ text, why }) => (
         <dd key={text}>
           <strong>
-            <Words text={text} />
+            <InlineMarkdown text={text} />
           </strong>
-          <Words text={why && ` – ${why}`} />
+          <InlineMarkdown text={why && ` – ${why}`} />
         </dd>
       ))}
     </dl>

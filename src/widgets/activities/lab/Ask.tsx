@@ -9,9 +9,9 @@ import { blankAnswer, verdictSentence } from '../../study/quiz/model.ts';
 import '../../study/quiz/quiz.css';
 import { quizTexts } from '../../study/quiz/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { reveal } from '../../workbench/guide/reveal.ts';
-import { remarkOn } from './remark.ts';
+import { wrongAnswerFeedback } from './remark.ts';
 import { labTexts } from './texts.ts';
 
 interface Props {
@@ -37,12 +37,12 @@ export function CheckButton({ lang, isPrimary }: { readonly lang: Lang; readonly
   );
 }
 
-export function Ask({ lang, id, question, isInView, onRight, onWrong }: Props) {
+export function LabQuestion({ lang, id, question, isInView, onRight, onWrong }: Props) {
   const [draft, setDraft] = useState<Answer>(() => blankAnswer(question, SEED));
-  const [said, setSaid] = useState<Grade>();
+  const [feedback, setFeedback] = useState<Grade>();
   const check = () => {
     const graded = grade(question, draft, lang);
-    setSaid(graded);
+    setFeedback(graded);
     if (graded.verdict === 'right') onRight(draft);
     if (graded.verdict === 'wrong') onWrong();
   };
@@ -52,7 +52,7 @@ export function Ask({ lang, id, question, isInView, onRight, onWrong }: Props) {
       id={FORM_ID}
       noValidate
       ref={isInView ? reveal : null}
-      data-verdict={said?.verdict}
+      data-verdict={feedback?.verdict}
       onSubmit={(event) => {
         event.preventDefault();
         check();
@@ -60,7 +60,7 @@ export function Ask({ lang, id, question, isInView, onRight, onWrong }: Props) {
     >
       <fieldset>
         <legend>
-          <Words text={question.question} />
+          <InlineMarkdown text={question.question} />
         </legend>
         <Entry
           lang={lang}
@@ -71,15 +71,15 @@ export function Ask({ lang, id, question, isInView, onRight, onWrong }: Props) {
           graded={undefined}
           onChange={(answer) => {
             setDraft(answer);
-            setSaid(undefined);
+            setFeedback(undefined);
           }}
         />
       </fieldset>
 
-      <p class="question-verdict" id={`${id}-verdict`} role="status" ref={said ? reveal : null}>
-        {said ? verdictSentence(question, said, lang) : ''}
-        {said?.verdict === 'wrong' ? (
-          <Words text={` ${remarkOn(question, draft, said, labTexts(lang))}`} />
+      <p class="question-verdict" id={`${id}-verdict`} role="status" ref={feedback ? reveal : null}>
+        {feedback ? verdictSentence(question, feedback, lang) : ''}
+        {feedback?.verdict === 'wrong' ? (
+          <InlineMarkdown text={` ${wrongAnswerFeedback(question, draft, feedback, labTexts(lang))}`} />
         ) : null}
       </p>
     </form>

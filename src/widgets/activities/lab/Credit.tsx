@@ -31,7 +31,13 @@ export function Credit({ lang, id, isHowTo }: Props) {
   );
 }
 
-export function WayOn({ lang, lesson }: { readonly lang: Lang; readonly lesson: LessonLink | undefined }) {
+export function ContinueButton({
+  lang,
+  lesson,
+}: {
+  readonly lang: Lang;
+  readonly lesson: LessonLink | undefined;
+}) {
   const next = useModule(() => import('../../study/progress/NextStepButton.tsx'), true);
   return next ? <next.NextStepButton lang={lang} from={lesson} /> : null;
 }

@@ -1,6 +1,6 @@
 /** The hints that the learner has asked for. */
 import type { VNode } from 'preact';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { reveal } from '../../workbench/guide/reveal.ts';
 
 interface Props {
@@ -13,7 +13,7 @@ export function Hints({ hints, shown }: Props) {
     <ol class="lab-hints" aria-live="polite">
       {hints.slice(0, shown).map((hint) => (
         <li key={typeof hint === 'string' ? hint : ''} ref={reveal}>
-          {typeof hint === 'string' ? <Words text={hint} /> : hint}
+          {typeof hint === 'string' ? <InlineMarkdown text={hint} /> : hint}
         </li>
       ))}
     </ol>

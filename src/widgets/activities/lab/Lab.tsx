@@ -4,8 +4,8 @@ import { useMemo, useRef } from 'preact/hooks';
 import type { Start } from '../../../course/start/start.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
-import { Words } from '../../ui/text/Words.tsx';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { suggestInputMode } from '../../workbench/input-mode.ts';
 import type { WorkbenchProps, WorkbenchView } from '../../workbench/props.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
@@ -95,7 +95,7 @@ function Lab({ id, goal, start, lesson, lessons, isGuided, host, ...workbench }:
         ) : (
           <>
             <p>
-              <Words text={goal} />
+              <InlineMarkdown text={goal} />
             </p>
             <p role="status">{text('loading')}</p>
           </>
@@ -105,4 +105,4 @@ function Lab({ id, goal, start, lesson, lessons, isGuided, host, ...workbench }:
   );
 }
 
-export default guarded(Lab);
+export default withErrorBoundary(Lab);

@@ -1,12 +1,12 @@
 /** The guide pane of an exercise with steps and a cluster. */
 import type { ComponentChildren } from 'preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { Goals } from '../../workbench/guide/Goals.tsx';
 import { Actions } from './Actions.tsx';
 import { Answered } from './Answered.tsx';
 import { endScreen } from './end-screens.tsx';
-import type { GuideProps, LessonLink, Screen, StepLessons } from './guide-props.ts';
+import type { GuideProps, GuideScreen, LessonLink, StepLessons } from './guide-props.ts';
 import { OpenStep } from './OpenStep.tsx';
 import { PredictButtons, PredictionResult } from './Prediction.tsx';
 import { isEarlierRevision } from './revision.ts';
@@ -18,7 +18,7 @@ interface Props extends GuideProps {
   readonly lesson: LessonLink;
   readonly lessons: StepLessons;
   /** Replaces what follows the last step. */
-  readonly ending?: Screen;
+  readonly ending?: GuideScreen;
   /** Follows the text of each open step. */
   readonly extra?: ComponentChildren;
 }
@@ -30,7 +30,7 @@ export function LabGuide({ lesson, lessons, ending, extra, ...props }: Props) {
   const { clicks, parts } = help;
   const { intro, steps, guided } = guide.lab;
   const { stepIndex, openIndex, predicted, undoesInputs } = guide.view.value;
-  const stepScreen = (step: Step): Screen => {
+  const stepScreen = (step: Step): GuideScreen => {
     const hints = (clicks && parts?.hintsOf(step, { ...props, clicks })) ?? step.hints;
     return {
       content: (
@@ -47,7 +47,7 @@ export function LabGuide({ lesson, lessons, ending, extra, ...props }: Props) {
       ) : (
         <>
           <p class="lab-sentence" role="status">
-            {clicks?.instruction.value ? <Words text={clicks.instruction.value.sentence} /> : null}
+            {clicks?.instruction.value ? <InlineMarkdown text={clicks.instruction.value.sentence} /> : null}
           </p>
           <Actions {...props} {...{ step, help }} hintCount={hints.length} />
         </>

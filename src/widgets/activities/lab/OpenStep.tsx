@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { commandsOf } from '../../../course/script/script.ts';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { Goals } from '../../workbench/guide/Goals.tsx';
 import type { GuideProps } from './guide-props.ts';
 import { Hints } from './Hints.tsx';
@@ -19,14 +19,14 @@ interface Props extends GuideProps {
 }
 
 /** A guided lab shows its commands or clicks. Other labs say only where to click. */
-function Way({ help: { clicks, parts }, hints: _, ...props }: Props) {
-  if (clicks && parts) return <parts.Where {...props} clicks={clicks} />;
+function StepDirections({ help: { clicks, parts }, hints: _, ...props }: Props) {
+  if (clicks && parts) return <parts.StepLocation {...props} clicks={clicks} />;
   const { guided, kind } = props.guide.lab;
   return (
     <>
       {commandsOf(guided && kind === 'lab' ? props.step.solution : []).map(({ host, text }, index) => (
         <p key={index}>
-          <Words text={`${host}: \`${text}\``} />
+          <InlineMarkdown text={`${host}: \`${text}\``} />
         </p>
       ))}
     </>
@@ -46,9 +46,9 @@ export function OpenStep(props: Props) {
       {view.isSetBack ? <p class="guide-warning">{text('setBack')}</p> : null}
       <div class="guide-task">
         <p>
-          <Words text={(help.parts && help.clicks?.task) ?? step.task} />
+          <InlineMarkdown text={(help.parts && help.clicks?.task) ?? step.task} />
         </p>
-        {isPredicting ? null : <Way {...props} />}
+        {isPredicting ? null : <StepDirections {...props} />}
       </div>
       {step.prediction && isPredicting ? (
         <Predict lang={lang} prediction={step.prediction} onPredict={(option) => guide.predict(option)} />

@@ -4,13 +4,13 @@ import { useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { ContinueHere } from '../../ui/frame/ContinueHere.tsx';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
-import { Words } from '../../ui/text/Words.tsx';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { HelpButton } from '../../workbench/guide/HelpButton.tsx';
 import { Answered } from './Answered.tsx';
 import { CheckButton } from './Ask.tsx';
-import { Credit, WayOn } from './Credit.tsx';
-import type { LessonLink, Screen } from './guide-props.ts';
+import { ContinueButton, Credit } from './Credit.tsx';
+import type { GuideScreen, LessonLink } from './guide-props.ts';
 import { Hints } from './Hints.tsx';
 import { Questions } from './Questions.tsx';
 import { Steps } from './Steps.tsx';
@@ -26,7 +26,7 @@ interface Props extends PaperSteps {
   readonly lesson: LessonLink;
   /** `store` and `ending` let another page save the work and supply the final screen. */
   readonly store?: PaperStore;
-  readonly ending?: Screen;
+  readonly ending?: GuideScreen;
 }
 
 function PaperLab({ name, ...props }: Props) {
@@ -63,12 +63,12 @@ function PaperLab({ name, ...props }: Props) {
       {text('restart')}
     </Button>
   );
-  const screen: Screen = step
+  const screen: GuideScreen = step
     ? {
         content: (
           <>
             <p class="guide-task">
-              <Words text={step.task} />
+              <InlineMarkdown text={step.task} />
             </p>
             <Questions
               {...{ lang, questions }}
@@ -94,7 +94,7 @@ function PaperLab({ name, ...props }: Props) {
         actions: (
           <>
             {restartButton}
-            {ending?.actions ?? <WayOn {...{ lang, lesson }} />}
+            {ending?.actions ?? <ContinueButton {...{ lang, lesson }} />}
           </>
         ),
       };
@@ -115,4 +115,4 @@ function PaperLab({ name, ...props }: Props) {
   );
 }
 
-export default guarded(PaperLab);
+export default withErrorBoundary(PaperLab);

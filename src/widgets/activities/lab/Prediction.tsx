@@ -7,7 +7,7 @@ import type { Prediction } from '../../../course/exercise/exercise.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { labTexts } from './texts.ts';
 
 interface Props {
@@ -48,7 +48,7 @@ export function Predict({
     >
       <fieldset>
         <legend>
-          <Words text={`${text('predict')} ${prediction.text}`} />
+          <InlineMarkdown text={`${text('predict')} ${prediction.text}`} />
         </legend>
         {prediction.options.map((option) => (
           <label key={option.id} class="question-option">
@@ -60,7 +60,7 @@ export function Predict({
               onChange={() => setChosen(option.id)}
             />
             <span>
-              <Words text={option.text} />
+              <InlineMarkdown text={option.text} />
             </span>
           </label>
         ))}
@@ -92,21 +92,22 @@ export function PredictionResult({ lang, prediction, predicted, outcome }: Resul
   return (
     <dl class="lab-answered lab-prediction" data-right={own && happened ? isRight : undefined}>
       <dt>
-        <Words text={prediction.text} />
+        <InlineMarkdown text={prediction.text} />
       </dt>
       {own ? (
         <dd>
-          <strong>{text(isRight ? 'predict.right' : 'predict.own')}</strong> <Words text={own.text} />
+          <strong>{text(isRight ? 'predict.right' : 'predict.own')}</strong>{' '}
+          <InlineMarkdown text={own.text} />
         </dd>
       ) : null}
       {happened && !isRight ? (
         <dd>
-          <strong>{text('predict.happened')}</strong> <Words text={happened.text} />
+          <strong>{text('predict.happened')}</strong> <InlineMarkdown text={happened.text} />
         </dd>
       ) : null}
       {happened?.why ? (
         <dd>
-          <Words text={happened.why} />
+          <InlineMarkdown text={happened.why} />
         </dd>
       ) : null}
     </dl>

@@ -4,7 +4,7 @@ import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { reveal } from '../../workbench/guide/reveal.ts';
 import { Answered } from './Answered.tsx';
-import { Ask } from './Ask.tsx';
+import { LabQuestion } from './Ask.tsx';
 
 interface Props {
   readonly lang: Lang;
@@ -29,7 +29,7 @@ export function Questions({ lang, id, questions, answered, revealed, isInView, o
         <Answered key={asked.id} lang={lang} question={asked} />
       ))}
       {open ? (
-        <Ask
+        <LabQuestion
           key={`${id}-${open.id}`}
           lang={lang}
           id={`${id}-${open.id}`}

@@ -5,10 +5,10 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';
 import { StepMenu } from '../../workbench/guide/StepMenu.tsx';
-import type { Screen, StepLessons } from './guide-props.ts';
+import type { GuideScreen, StepLessons } from './guide-props.ts';
 import './lab.css';
 import { labTexts } from './texts.ts';
 
@@ -27,7 +27,7 @@ interface Props {
   readonly openIndex: number;
   readonly onNext: () => void;
   /** The content of the open step, or the ending after the last one. */
-  readonly screen: Screen | undefined;
+  readonly screen: GuideScreen | undefined;
   /** Returns the content shown before and after the explanation of a finished step. */
   readonly resultOf: (index: number) => {
     readonly before?: ComponentChildren;
@@ -55,7 +55,7 @@ function Result({
         </p>
         {step.done ? (
           <p>
-            <Words text={step.done} />
+            <InlineMarkdown text={step.done} />
           </p>
         ) : null}
       </div>
@@ -128,17 +128,17 @@ export function Steps(props: Props) {
     >
       {hasTask && intro && index === 0 ? (
         <p class="lab-intro">
-          <Words text={intro} />
+          <InlineMarkdown text={intro} />
         </p>
       ) : null}
       {hasTask && step.idea ? (
         <p class="lab-idea">
-          <Words text={step.idea} />
+          <InlineMarkdown text={step.idea} />
         </p>
       ) : null}
       {step && isEarlier ? (
         <p class="guide-task">
-          <Words text={step.task} />
+          <InlineMarkdown text={step.task} />
         </p>
       ) : null}
       <div class="lab-stack" aria-live="polite">
@@ -152,7 +152,7 @@ export function Steps(props: Props) {
         <details class="guide-note" open={laterIntro === 'open'}>
           <summary>{text('scenario')}</summary>
           <p>
-            <Words text={intro} />
+            <InlineMarkdown text={intro} />
           </p>
         </details>
       ) : null}

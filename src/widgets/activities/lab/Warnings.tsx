@@ -1,7 +1,7 @@
 /** Advice after a near miss. */
 import type { Warning } from '../../../course/exercise/attempt.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { reveal } from '../../workbench/guide/reveal.ts';
 import { labTexts } from './texts.ts';
 
@@ -20,7 +20,7 @@ export function Warnings({ lang, warnings, failure }: Props) {
     <>
       {[...new Set(texts.concat(failure ?? []))].map((text) => (
         <p key={text} class="guide-warning" ref={reveal}>
-          <Words text={text} />
+          <InlineMarkdown text={text} />
         </p>
       ))}
     </>

@@ -116,7 +116,7 @@ export class LabClock {
   }
 
   #hasRequest(): boolean {
-    return this.#requests.some((isAtWork) => isAtWork());
+    return this.#requests.some((isRunning) => isRunning());
   }
 
   #isBusy(session: string): boolean {

@@ -1,7 +1,7 @@
 /** The `data-control` of the guide's own buttons, so that "Show me where" can point at them. */
-import { faultWords } from '../../../course/script/directives.ts';
+import { formatFault } from '../../../course/script/directives.ts';
 import type { Fault } from '../../../simulator/hardware/types.ts';
 
 export const WAIT_CONTROL = 'lab-wait';
 
-export const faultControl = (fault: Fault): string => `lab-fault:${faultWords(fault)}`;
+export const faultControl = (fault: Fault): string => `lab-fault:${formatFault(fault)}`;

@@ -5,14 +5,14 @@
 import type { Mistake } from '../../../course/exercise/exercise.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useModule } from '../../ui/frame/useModule.ts';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { clockText } from '../../workbench/scene/clock-text.ts';
 import { loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
-import { Credit, WayOn } from './Credit.tsx';
-import type { GuideProps, LessonLink, Screen } from './guide-props.ts';
+import { ContinueButton, Credit } from './Credit.tsx';
+import type { GuideProps, GuideScreen, LessonLink } from './guide-props.ts';
 import { labTexts } from './texts.ts';
 
-function mistakeScreen({ lang, guide }: GuideProps, { step, wayBack }: Mistake): Screen {
+function mistakeScreen({ lang, guide }: GuideProps, { step, wayBack }: Mistake): GuideScreen {
   const text = labTexts(lang);
   const { aside, hasFailed } = guide.view.value;
   const { title, task, done } = aside === 'mistake' ? step : wayBack;
@@ -22,21 +22,21 @@ function mistakeScreen({ lang, guide }: GuideProps, { step, wayBack }: Mistake):
     content: (
       <>
         <p>
-          <Words text={task} />
+          <InlineMarkdown text={task} />
         </p>
         <p class={aside === 'mistake' || hasFailed ? 'guide-warning' : 'guide-result'}>
-          <Words text={hasFailed ? text('failed') : done} />
+          <InlineMarkdown text={hasFailed ? text('failed') : done} />
         </p>
         <p class="guide-note">{text('aside')}</p>
       </>
     ),
     actions: (
       <>
-        <Button isPrimary={!hasFix} onClick={() => guide.returnToMine()}>
+        <Button isPrimary={!hasFix} onClick={() => guide.restoreLearnerRun()}>
           {text('mine')}
         </Button>
         {hasFix ? (
-          <Button isPrimary onClick={() => guide.showWayBack()}>
+          <Button isPrimary onClick={() => guide.showRecovery()}>
             {text('showWayBack')}
           </Button>
         ) : null}
@@ -60,7 +60,7 @@ function Summary({ lesson, ...props }: GuideProps & { readonly lesson: LessonLin
 }
 
 /** `own` is a custom ending, for a page that runs the exercise outside the course. */
-export function endScreen(props: GuideProps, lesson: LessonLink, own: Screen | undefined): Screen {
+export function endScreen(props: GuideProps, lesson: LessonLink, own: GuideScreen | undefined): GuideScreen {
   const { lang, guide } = props;
   const text = labTexts(lang);
   const { mistake, guided } = guide.lab;
@@ -82,6 +82,6 @@ export function endScreen(props: GuideProps, lesson: LessonLink, own: Screen | u
         ) : null}
       </>
     ),
-    actions: own?.actions ?? <WayOn lang={lang} lesson={guided ? undefined : lesson} />,
+    actions: own?.actions ?? <ContinueButton lang={lang} lesson={guided ? undefined : lesson} />,
   };
 }

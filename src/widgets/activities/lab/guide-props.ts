@@ -11,7 +11,7 @@ export interface GuideProps {
 }
 
 /** One screen of the guide pane. */
-export interface Screen {
+export interface GuideScreen {
   /** Default: the step's title. */
   readonly title?: string | undefined;
   readonly content: ComponentChildren;

@@ -20,31 +20,31 @@ import type { Answer } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { HelpKind } from '../../../course/record/help.ts';
 import type { SavedRun } from '../../../course/run/saved-run.ts';
-import type { Failure } from '../../../course/script/run.ts';
+import type { ScriptFailure } from '../../../course/script/run.ts';
 import { commandsOf } from '../../../course/script/script.ts';
 import type { Fault } from '../../../simulator/hardware/types.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
-import { download } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/download.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
 import { isLearnerInput } from '../../workbench/scene/inputs.ts';
 import { RUN_FIELD } from '../../workbench/scene/linked-run.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
-import { stageOf } from '../../workbench/scene/scene-stage.ts';
+import { scriptTargetOf } from '../../workbench/scene/scene-stage.ts';
 import { TaskRunner } from '../../workbench/scene/task-runner.ts';
-import type { Desk } from '../../workbench/terminal/desk.ts';
+import type { TerminalController } from '../../workbench/terminal/desk.ts';
 import { LabClock } from './clock.ts';
 import { repairsFor } from './repairs.ts';
-import { paneOf, Subject } from './subject.ts';
-import { type Aside, type LabView, START } from './view.ts';
+import { PaneSwitcher, paneOf } from './subject.ts';
+import { type Demonstration, INITIAL_LAB_VIEW, type LabView } from './view.ts';
 
 export class Guide {
   readonly lab: Exercise;
-  readonly view: Signal<LabView> = signal(START);
-  readonly subject: Subject;
+  readonly view: Signal<LabView> = signal(INITIAL_LAB_VIEW);
+  readonly subject: PaneSwitcher;
   readonly clock: LabClock;
   readonly #scene: ClusterScene;
-  readonly #desk: Desk;
+  readonly #terminals: TerminalController;
   readonly #run: Attempt;
   readonly #report: (event: LabEvent) => void;
   readonly #verifier = new TaskRunner();
@@ -53,13 +53,18 @@ export class Guide {
   #isReturning = false;
 
   /** `report` receives the learner's actions on this page, but not progress restored from a link. */
-  constructor(lab: Exercise, scene: ClusterScene, desk: Desk, report: (event: LabEvent) => void = () => {}) {
+  constructor(
+    lab: Exercise,
+    scene: ClusterScene,
+    terminal: TerminalController,
+    report: (event: LabEvent) => void = () => {},
+  ) {
     this.#report = report;
     this.lab = lab;
-    this.#desk = desk;
+    this.#terminals = terminal;
     this.#scene = scene;
-    this.#run = new Attempt(lab, stageOf(scene));
-    this.subject = new Subject(scene);
+    this.#run = new Attempt(lab, scriptTargetOf(scene));
+    this.subject = new PaneSwitcher(scene);
     this.clock = new LabClock(scene, () => this.#openStep());
   }
 
@@ -213,7 +218,7 @@ export class Guide {
   /** Records a correct answer to a question. */
   settle(question: string, answer?: Answer): void {
     this.#report({ kind: 'done', step: this.#run.step?.id ?? '', question, answer });
-    this.#run.settle(question);
+    this.#run.markAnswered(question);
     this.#update();
   }
 
@@ -233,12 +238,12 @@ export class Guide {
     this.#show('mistake', this.lab.mistake?.step, () => this.#run.makeMistake());
   }
 
-  showWayBack(): void {
+  showRecovery(): void {
     this.#show('way-back', this.lab.mistake?.wayBack, () => this.#run.takeWayBack());
   }
 
   /** Ends the demonstration and restores the learner's own run. */
-  async returnToMine(): Promise<void> {
+  async restoreLearnerRun(): Promise<void> {
     if (!this.#own || this.#isReturning) return;
     this.#isReturning = true;
     await this.#scene.play(this.#own.run);
@@ -266,7 +271,7 @@ export class Guide {
 
   #openStep(): Step | undefined {
     const { isReady, aside } = this.view.peek();
-    const step = isReady && !aside && !this.#run.look().isReached ? this.#run.step : undefined;
+    const step = isReady && !aside && !this.#run.evaluate().isReached ? this.#run.step : undefined;
     // A command that is tried beside a result must not start the next step's long wait.
     return step && this.#isHeld ? { ...step, waitMs: undefined } : step;
   }
@@ -279,7 +284,7 @@ export class Guide {
       return;
     }
     this.#verifier.abort();
-    this.view.value = START;
+    this.view.value = INITIAL_LAB_VIEW;
     if (handOver?.()) return;
     const { run } = this.#scene;
     if (fields && run) {
@@ -293,14 +298,14 @@ export class Guide {
 
   *#verify(run: SavedRun, progress: Progress): Task<History> {
     const simulation = yield* buildCluster(this.#scene.start, this.lab.lang);
-    return yield* withDownloads(() => verifyProgress(this.lab, simulation, run, progress), download);
+    return yield* withDownloads(() => verifyProgress(this.lab, simulation, run, progress), importWithRetry);
   }
 
   #resume(history: History, { step, result = step, answered, hints, predicted }: Progress): void {
     this.#run.resume(history);
     const { stepIndex } = this.#run;
     const isSetBack = stepIndex < step;
-    if (!isSetBack) for (const question of answered) this.#run.settle(question);
+    if (!isSetBack) for (const question of answered) this.#run.markAnswered(question);
     const openIndex = Math.min(result, stepIndex);
     const open = this.lab.steps[openIndex];
     if (open) this.subject.prepare(paneOf(open));
@@ -313,10 +318,11 @@ export class Guide {
   #chooseTerminal(step: Step | undefined): void {
     const { world } = this.#scene;
     const host = commandsOf(step?.solution ?? [])[0]?.host;
-    if (world && host && (this.lab.guided || isOff(world, this.#desk.active.peek()))) this.#desk.choose(host);
+    if (world && host && (this.lab.guided || isOff(world, this.#terminals.active.peek())))
+      this.#terminals.choose(host);
   }
 
-  #show(aside: Aside, step: Step | undefined, play: () => Failure | undefined): void {
+  #show(aside: Demonstration, step: Step | undefined, play: () => ScriptFailure | undefined): void {
     const { run } = this.#scene;
     if (!run || this.#scene.status.peek() !== 'ready') return;
     this.#own ??= { run, saved: this.#scene.save() ?? '' };
@@ -324,7 +330,7 @@ export class Guide {
       this.#change({ aside });
       this.subject.show(step ? paneOf(step) : 'cluster');
       if (play()) this.#change({ hasFailed: true });
-      this.#desk.choose(commandsOf(step?.solution ?? []).at(-1)?.host ?? this.#desk.active.peek());
+      this.#terminals.choose(commandsOf(step?.solution ?? []).at(-1)?.host ?? this.#terminals.active.peek());
     });
     this.#scene.setPace('paused');
   }
@@ -334,18 +340,18 @@ export class Guide {
     if (!before.isReady) return;
     // Neither a demonstration nor viewing an earlier time finishes or reopens a step.
     const isLive = before.aside === undefined && !this.#scene.isInPast.peek();
-    if (isLive) this.#run.followBack();
-    let state = this.#run.look();
+    if (isLive) this.#run.syncAfterRewind();
+    let state = this.#run.evaluate();
     if (isLive && state.isReached) {
       if (!before.isReached && !isOpening) this.clock.windDown();
       for (let { step } = this.#run; step && !this.#lacksSetup && this.#run.advance(); { step } = this.#run) {
         if (!isOpening) this.#report({ kind: 'done', step: step.id });
-        state = this.#run.look();
+        state = this.#run.evaluate();
       }
     }
     if (isLive && !this.#isHeld && this.#lacksSetup && !this.#scene.pending.peek()) {
       batch(() => this.#run.setUpStep());
-      state = this.#run.look();
+      state = this.#run.evaluate();
     }
     const { stepIndex, settled } = this.#run;
     this.#change({

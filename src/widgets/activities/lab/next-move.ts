@@ -1,6 +1,6 @@
 /** Chooses the buttons of an open step: the next level of help, and the primary action. */
 import type { Step } from '../../../course/exercise/exercise.ts';
-import { faultWords } from '../../../course/script/directives.ts';
+import { formatFault } from '../../../course/script/directives.ts';
 import type { ScriptLine } from '../../../course/script/script.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import type { ClickGuide } from './click/click-guide.ts';
@@ -48,7 +48,7 @@ function openAction(
   let commands = inputs.filter(isCommand).length;
   return solution
     .filter(isAction)
-    .find((line) => (line.kind === 'fault' ? !caused.includes(faultWords(line.fault)) : commands-- <= 0));
+    .find((line) => (line.kind === 'fault' ? !caused.includes(formatFault(line.fault)) : commands-- <= 0));
 }
 
 export function stepMoves(
@@ -61,8 +61,8 @@ export function stepMoves(
   if (guide.lab.kind !== 'lab')
     return { faults: [], offersWait: !isReached, primary: isReached ? 'answer' : undefined };
   const inputs = guide.inputs.slice(step.setup?.filter(({ kind }) => kind !== 'advance').length);
-  const caused = inputs.flatMap((input) => (input.kind === 'hardware.fault' ? faultWords(input.fault) : []));
-  const faults = isReached ? [] : step.buttons.filter(({ fault }) => faultWords(fault) !== caused.at(-1));
+  const caused = inputs.flatMap((input) => (input.kind === 'hardware.fault' ? formatFault(input.fault) : []));
+  const faults = isReached ? [] : step.buttons.filter(({ fault }) => formatFault(fault) !== caused.at(-1));
   const action = openAction(step, inputs, caused);
   const tracked = clicks?.mode === 'click' ? clicks : undefined;
   const kind = tracked ? tracked.nextKind.value : action?.kind;
@@ -79,7 +79,7 @@ export function stepMoves(
     // Only guided labs push the reset. Elsewhere the warning often suggests a repair, which teaches more.
     if (warnings.length > 0) return guide.lab.guided ? 'reset' : undefined;
     if (!isReached && kind === 'fault')
-      return faults.find(({ fault }) => !caused.includes(faultWords(fault)));
+      return faults.find(({ fault }) => !caused.includes(formatFault(fault)));
     if (kind === 'command') return tracked?.elsewhere.value ? 'open' : undefined;
     if (isReached) return 'answer';
     // A typed command that missed its goal is more likely wrong than slow.

@@ -5,7 +5,7 @@ import type { Texts } from '../../../i18n/texts.ts';
 import type { LabText } from './texts.ts';
 
 /** Returns the likely misconception, or how much of the answer is right. */
-export function remarkOn(
+export function wrongAnswerFeedback(
   question: LocalQuestion,
   answer: Answer,
   { notes, why }: SettledGrade,

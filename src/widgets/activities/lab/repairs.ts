@@ -3,7 +3,7 @@
  * the step's button, and that must be undone too.
  */
 import type { Exercise } from '../../../course/exercise/exercise.ts';
-import { faultWords } from '../../../course/script/directives.ts';
+import { formatFault } from '../../../course/script/directives.ts';
 import type { Fault } from '../../../simulator/hardware/types.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 
@@ -17,14 +17,14 @@ function inverseOf(fault: Fault): Fault | undefined {
 /** Returns the repairs to apply along with `button`. Faults that the lab itself asks for are left to its own steps. */
 export function repairsFor(button: Fault, { steps }: Exercise, inputs: readonly Input[]): Fault[] {
   if (button.kind !== 'heal' && button.kind !== 'power-on') return [];
-  const planned = steps.flatMap(({ buttons }) => buttons.map(({ fault }) => faultWords(fault)));
+  const planned = steps.flatMap(({ buttons }) => buttons.map(({ fault }) => formatFault(fault)));
   const repairs = new Map<string, Fault>();
   for (const input of inputs) {
     if (input.kind !== 'hardware.fault') continue;
-    const words = faultWords(input.fault);
+    const words = formatFault(input.fault);
     const inverse = inverseOf(input.fault);
     repairs.delete(words);
-    if (inverse && !planned.includes(words)) repairs.set(faultWords(inverse), inverse);
+    if (inverse && !planned.includes(words)) repairs.set(formatFault(inverse), inverse);
   }
   return [...repairs.values()];
 }

@@ -19,7 +19,7 @@ function withoutWindows(tab: NodeTab): NodeTab {
   return { ...tab, dialog, task: undefined, retry: undefined, error: undefined };
 }
 
-export class Subject {
+export class PaneSwitcher {
   /** The pane that is in front on a narrow screen. Each request has a new key. */
   readonly front: Signal<{ readonly pane: WorkbenchPane; readonly key: number }> = signal({
     pane: 'terminal',

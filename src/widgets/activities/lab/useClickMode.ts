@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { inputMode } from '../../workbench/input-mode.ts';
 import { loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
-import { deskOf } from '../../workbench/terminal/desk.ts';
+import { terminalControllerOf } from '../../workbench/terminal/desk.ts';
 import type * as ClickMode from './click/ClickMode.tsx';
 import type { GuideProps } from './guide-props.ts';
 
@@ -20,7 +20,7 @@ export function useClickMode({ guide, scene }: GuideProps): ClickHelp {
   const isNeeded = guide.lab.kind === 'lab' && (mode === 'click' || request !== undefined);
   const parts = useModule(() => import('./click/ClickMode.tsx'), isNeeded);
   const clicks = useMemo(
-    () => parts && new parts.ClickGuide(guide, scene, deskOf(scene, []), mode),
+    () => parts && new parts.ClickGuide(guide, scene, terminalControllerOf(scene, []), mode),
     [parts, guide, mode],
   );
   useEffect(() => clicks?.begin(), [clicks]);

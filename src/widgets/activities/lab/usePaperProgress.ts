@@ -13,18 +13,18 @@ import {
 import type { Answer } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { HelpKind } from '../../../course/record/help.ts';
-import { firstPart, keepPart, pageWork } from '../../ui/frame/kept-part.ts';
+import { initialPart, pageWork, savePart } from '../../ui/frame/kept-part.ts';
 import { Ownership } from '../../ui/record/ownership.ts';
 import { recordStore } from '../../ui/record/store.ts';
 import type { AttemptStore } from '../../workbench/useExercise.ts';
 
 /** A step whose questions and answers were computed at build time. */
-export interface AskedStep extends Pick<Step, 'id' | 'title' | 'task' | 'done' | 'hints'> {
+export interface PaperStep extends Pick<Step, 'id' | 'title' | 'task' | 'done' | 'hints'> {
   readonly questions: readonly LocalQuestion[];
 }
 
 export interface PaperSteps extends StepOrder {
-  readonly steps: readonly AskedStep[];
+  readonly steps: readonly PaperStep[];
 }
 
 /** Saves the progress and receives the learner's actions. */
@@ -36,16 +36,16 @@ function courseStore(id: string, name: string, { steps }: PaperSteps): PaperStor
   return {
     ...pageWork(name, true),
     read() {
-      const part = firstPart(name);
+      const part = initialPart(name);
       return part.kind === 'fields' ? part.fields : undefined;
     },
-    write: (fields) => keepPart(name, fields, true),
+    write: (fields) => savePart(name, fields, true),
     report: (event) => recordStore.update((record) => withLabEvent(record, { id, steps }, event, Date.now())),
   };
 }
 
 /** Finishes the current step when all its questions are answered. */
-function advance(steps: readonly AskedStep[], progress: Progress): Progress {
+function advance(steps: readonly PaperStep[], progress: Progress): Progress {
   const isDone = steps[progress.step]?.questions.every(({ id }) => progress.answered.includes(id));
   return isDone ? { ...NO_PROGRESS, step: progress.step + 1, result: progress.step } : progress;
 }

@@ -3,7 +3,7 @@ import type { StepState } from '../../../course/exercise/attempt.ts';
 import type { Progress } from '../../../course/exercise/progress.ts';
 
 /** A demonstration shown instead of the learner's attempt: the common mistake, or the recovery from it. */
-export type Aside = 'mistake' | 'way-back';
+export type Demonstration = 'mistake' | 'way-back';
 
 export interface LabView extends StepState {
   readonly isReady: boolean;
@@ -20,13 +20,13 @@ export interface LabView extends StepState {
   readonly settled: readonly string[];
   /** Number of revealed hints of the current step. */
   readonly hints: number;
-  readonly aside?: Aside | undefined;
+  readonly aside?: Demonstration | undefined;
   readonly hasFailed?: boolean | undefined;
   /** The saved attempt claimed a later step than its replay reaches. */
   readonly isSetBack?: boolean;
 }
 
-export const START: LabView = {
+export const INITIAL_LAB_VIEW: LabView = {
   isReady: false,
   stepIndex: 0,
   openIndex: 0,

@@ -3,9 +3,9 @@ import { useComputed } from '@preact/signals';
 import { RotateCcw } from 'lucide-preact';
 import { useEffect, useState } from 'preact/hooks';
 import type de from '../../../../content/i18n/cluster.de.json';
-import { fillPlaces, type Lang } from '../../../i18n/texts.ts';
+import { fillPlaceholders, type Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { ClusterPicture } from '../../workbench/picture/ClusterPicture.tsx';
 import { loadModel } from '../../workbench/picture/usePicture.ts';
 import type { ClusterView } from '../../workbench/picture/view.ts';
@@ -47,7 +47,9 @@ function Failover({ lang, texts, initial, sandboxHref }: Props) {
     setLoading(false);
     run.apply({ kind: 'hardware.fault', fault });
   };
-  const label = isUnderWay ? texts[`button.${phase}`] : fillPlaces(texts[`button.${fault.kind}`], fault);
+  const label = isUnderWay
+    ? texts[`button.${phase}`]
+    : fillPlaceholders(texts[`button.${fault.kind}`], fault);
   return (
     <section
       id="living-cluster"
@@ -60,7 +62,7 @@ function Failover({ lang, texts, initial, sandboxHref }: Props) {
       <div class="failover-head">
         <span>{texts.title}</span>
         <span>
-          {fillPlaces(texts.speed, { speed: SPEED })} <b role="timer">{clock}</b>
+          {fillPlaceholders(texts.speed, { speed: SPEED })} <b role="timer">{clock}</b>
         </span>
       </div>
       <div class="failover-picture">
@@ -79,4 +81,4 @@ function Failover({ lang, texts, initial, sandboxHref }: Props) {
   );
 }
 
-export default guarded(Failover);
+export default withErrorBoundary(Failover);

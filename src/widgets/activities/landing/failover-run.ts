@@ -4,7 +4,7 @@ import type { World } from '../../../simulator/cluster.ts';
 import type { Fault } from '../../../simulator/hardware/types.ts';
 import type { Simulation } from '../../../simulator/kernel/simulation.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
-import { download } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/download.ts';
 import type { PictureScene } from '../../workbench/picture/usePicture.ts';
 
 /** A failover takes three to four minutes, which this shows in under ten seconds. */
@@ -42,7 +42,9 @@ export class FailoverRun implements PictureScene {
   }
 
   async wake(): Promise<void> {
-    const { startDualNode } = await download(() => import('../../../simulator/experiments/dual-node.ts'));
+    const { startDualNode } = await importWithRetry(
+      () => import('../../../simulator/experiments/dual-node.ts'),
+    );
     this.#start = startDualNode;
     if (!this.#simulation) this.reset();
   }

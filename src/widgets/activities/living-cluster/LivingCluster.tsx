@@ -2,7 +2,7 @@
 
 import type { Start } from '../../../course/start/start.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { ClockControls } from '../../workbench/ClockControls.tsx';
 import { ClusterPicture } from '../../workbench/picture/ClusterPicture.tsx';
 import type { ClusterView } from '../../workbench/picture/view.ts';
@@ -46,4 +46,4 @@ function LivingCluster({ lang, scene: name, scenario, initial, title, resetLabel
   );
 }
 
-export default guarded(LivingCluster);
+export default withErrorBoundary(LivingCluster);

@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { CheckRequest, CheckResult } from '../../../course/maker/check-file.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { download } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/download.ts';
 import { JobBar } from '../../ui/job/JobBar.tsx';
 import { useJob } from '../../ui/job/useJob.ts';
 import { exerciseProblemText } from '../shared-exercise/read.ts';
@@ -23,7 +23,7 @@ export function Check({ lang, files, onResult }: CheckProps) {
   const job = useJob<CheckRequest, CheckResult>('exercise-check');
   const reported = useRef(0);
   const run = async () => {
-    const { wordingOf } = await download(() => import('./files.ts'));
+    const { wordingOf } = await importWithRetry(() => import('./files.ts'));
     job.run({ files, ...wordingOf(lang) });
   };
   useEffect(() => {
@@ -40,7 +40,7 @@ export function Check({ lang, files, onResult }: CheckProps) {
         phase={job.phase}
         progress={(job.parts.length + 0.5) / files.length}
         label={text('check.running')}
-        words={{ cancel: text('cancel'), again: text('check.again') }}
+        buttonLabels={{ cancel: text('cancel'), again: text('check.again') }}
         run={run}
         cancel={job.cancel}
       />

@@ -1,21 +1,21 @@
 /** The checks that changed in each step, to choose its goals from. */
-import type { Offer } from '../../../course/maker/goals.ts';
+import type { GoalOffer } from '../../../course/maker/goals.ts';
 import type { RecordedExercise } from '../../../course/maker/record.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import type { Draft } from './draft.ts';
 import { makerTexts } from './texts.ts';
 import type { Recorder } from './useRecording.ts';
 
-const keyOf = ({ check }: Offer) => JSON.stringify(check);
-const isByWaiting = ({ caveat }: Offer) => caveat === 'waiting';
+const keyOf = ({ check }: GoalOffer) => JSON.stringify(check);
+const isByWaiting = ({ caveat }: GoalOffer) => caveat === 'waiting';
 
 /** Returns the chosen goals per step. The default is the top-ranked offer, if it has no caveat. */
 export function chosenOffers(
   { steps }: RecordedExercise,
   goals: Draft['goals'],
-): readonly (readonly Offer[])[] {
+): readonly (readonly GoalOffer[])[] {
   return steps.map(({ offers }, index) => {
     const keys = goals[index];
     return offers.filter((offer, at) => (keys ? keys.includes(keyOf(offer)) : at === 0 && !offer.caveat));
@@ -33,7 +33,7 @@ interface Props {
 export function GoalChoice({ lang, recorder, recorded, goals, onChange }: Props) {
   const text = makerTexts(lang);
   const chosen = chosenOffers(recorded, goals);
-  const toggle = (step: number, offer: Offer, isOn: boolean) => {
+  const toggle = (step: number, offer: GoalOffer, isOn: boolean) => {
     const others = (chosen[step] ?? []).filter((one) => one !== offer);
     onChange(chosen.with(step, isOn ? [...others, offer] : others).map((offers) => offers.map(keyOf)));
   };
@@ -54,7 +54,7 @@ export function GoalChoice({ lang, recorder, recorded, goals, onChange }: Props)
               key={keyOf(offer)}
               label={
                 <>
-                  <Words text={recorder.goalText(offer.check, lang)} />
+                  <InlineMarkdown text={recorder.goalText(offer.check, lang)} />
                   {offer.caveat ? <small> {text(`goals.${offer.caveat}`)}</small> : null}
                 </>
               }

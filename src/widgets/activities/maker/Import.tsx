@@ -7,11 +7,11 @@ import { Status } from '../../ui/drawings/Sign.tsx';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';
 import { readText } from '../../ui/files/read-text.ts';
 import { ownExercises } from '../../ui/files/shelf.ts';
-import { download } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/download.ts';
 import { exerciseWarningTexts } from '../shared-exercise/read.ts';
 import { Check, hasPassed, Problems } from './Check.tsx';
 import { exerciseDraftFile } from './draft.ts';
-import { importedDraft, keep } from './kept.ts';
+import { importedDraft, saveExercise } from './kept.ts';
 import { makerTexts } from './texts.ts';
 
 type Tools = typeof import('./files.ts');
@@ -29,18 +29,18 @@ interface Batch {
 }
 
 /** Another exercise with the same id is never replaced. */
-function add({ readPassedExercise, freeId, rewriteId }: Tools, text: string): Outcome['result'] {
-  const read = readPassedExercise(text);
+function add({ readStandaloneExercise, freeId, rewriteId }: Tools, text: string): Outcome['result'] {
+  const read = readStandaloneExercise(text);
   if ('problem' in read) return { refusal: read };
   const ids = ownExercises.ids();
   const isSame = (id: string) => {
-    const kept = readPassedExercise(ownExercises.read(id) ?? '');
-    return 'file' in kept && JSON.stringify({ ...kept.file, id }) === JSON.stringify({ ...read.file, id });
+    const saved = readStandaloneExercise(ownExercises.read(id) ?? '');
+    return 'file' in saved && JSON.stringify({ ...saved.file, id }) === JSON.stringify({ ...read.file, id });
   };
   if (ids.some(isSame)) return 'known';
   const isTaken = ids.includes(read.file.id);
   const id = isTaken ? freeId(read.file.id, ids) : read.file.id;
-  keep(id, isTaken ? rewriteId(text, id) : text);
+  saveExercise(id, isTaken ? rewriteId(text, id) : text);
   return isTaken ? 'renamed' : 'added';
 }
 
@@ -54,7 +54,7 @@ export function Import({ lang }: { readonly lang: Lang }) {
   const [batch, setBatch] = useState<Batch>();
   const [outcomes, setOutcomes] = useState<readonly Outcome[]>([]);
   const onFiles = async (chosen: readonly File[]) => {
-    const tools = await download(() => import('./files.ts'));
+    const tools = await importWithRetry(() => import('./files.ts'));
     const all = await Promise.all(
       chosen.map(async (file) => ({ name: file.name, read: await readFile(file, tools.BYTES_MAX) })),
     );

@@ -1,6 +1,6 @@
 /** The workbench on which a trainer records an exercise. */
 import type { Start } from '../../../course/start/start.ts';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import type { WorkbenchProps } from '../../workbench/props.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
@@ -36,4 +36,4 @@ function Maker({ start, ...shared }: Props) {
   );
 }
 
-export default guarded(Maker);
+export default withErrorBoundary(Maker);

@@ -7,17 +7,17 @@ import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { ownExercises } from '../../ui/files/shelf.ts';
 import { Dialog } from '../../ui/frame/Dialog.tsx';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useLeaveWarning } from '../../ui/frame/useLeaveWarning.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { exerciseProblemText } from '../shared-exercise/read.ts';
 import { Check, hasPassed, Problems } from './Check.tsx';
 import { Import } from './Import.tsx';
-import { discard, keep, keptVersion } from './kept.ts';
+import { deleteExercise, savedExercisesVersion, saveExercise } from './kept.ts';
 import './maker.css';
 import { Share } from './Share.tsx';
 import { makerTexts } from './texts.ts';
-import { WordsForm } from './WordsForm.tsx';
+import { ExerciseTextsForm } from './WordsForm.tsx';
 
 interface RowProps {
   readonly lang: Lang;
@@ -26,7 +26,7 @@ interface RowProps {
   readonly source: string;
 }
 
-type Words = ReturnType<RowProps['tools']['wordsOf']>;
+type Words = ReturnType<RowProps['tools']['formTextsOf']>;
 
 interface EditProps extends RowProps {
   readonly file: ExerciseFile;
@@ -39,23 +39,23 @@ interface EditProps extends RowProps {
 function EditTexts({ lang, tools, id, source, file, edits, setEdits }: EditProps) {
   const text = makerTexts(lang);
   const root = useRef<HTMLDivElement>(null);
-  const words = edits ?? tools.wordsOf(file, lang);
+  const words = edits ?? tools.formTextsOf(file, lang);
   const [files, setFiles] = useState<readonly [string]>();
   const [failed, setFailed] = useState<CheckResult>();
   const onResult = (result: CheckResult) => {
     if (files && hasPassed(result)) {
-      keep(id, files[0]);
+      saveExercise(id, files[0]);
       setEdits(undefined);
       root.current?.closest('dialog')?.close();
     } else setFailed(result);
   };
   const submit = () => {
     setFailed(undefined);
-    setFiles([tools.rewriteWords(source, file, lang, words)]);
+    setFiles([tools.rewriteTexts(source, file, lang, words)]);
   };
   return (
     <div ref={root}>
-      <WordsForm lang={lang} words={words} onChange={setEdits} onSubmit={submit}>
+      <ExerciseTextsForm lang={lang} words={words} onChange={setEdits} onSubmit={submit}>
         <p class="field-hint">{text('list.editNote')}</p>
         <div class="button-row">
           <button type="submit" class="button button-primary">
@@ -66,7 +66,7 @@ function EditTexts({ lang, tools, id, source, file, edits, setEdits }: EditProps
         <div role="alert" class="maker-notice">
           {failed ? <Problems lang={lang} result={failed} /> : null}
         </div>
-      </WordsForm>
+      </ExerciseTextsForm>
     </div>
   );
 }
@@ -74,12 +74,12 @@ function EditTexts({ lang, tools, id, source, file, edits, setEdits }: EditProps
 function Row({ onDelete, ...props }: RowProps & { readonly onDelete: () => void }) {
   const { lang, tools, id, source } = props;
   const text = makerTexts(lang);
-  const read = useMemo(() => tools.readPassedExercise(source), [source]);
+  const read = useMemo(() => tools.readStandaloneExercise(source), [source]);
   const [open, setOpen] = useState<'share' | 'edit' | 'delete'>();
   const [edits, setEdits] = useState<Words>();
   useLeaveWarning(edits !== undefined);
   const file = 'file' in read ? read.file : undefined;
-  const title = file ? tools.wordsOf(file, lang).title : id;
+  const title = file ? tools.formTextsOf(file, lang).title : id;
   const close = () => setOpen(undefined);
   return (
     <li>
@@ -123,10 +123,10 @@ function OwnExercises({ lang }: { readonly lang: Lang }) {
   const text = makerTexts(lang);
   const heading = useRef<HTMLHeadingElement>(null);
   const [ids, setIds] = useState<readonly string[]>();
-  useEffect(() => setIds(ownExercises.ids()), [keptVersion.value]);
+  useEffect(() => setIds(ownExercises.ids()), [savedExercisesVersion.value]);
   const tools = useModule(() => import('./files.ts'), Boolean(ids?.length));
   const remove = (id: string) => {
-    discard(id);
+    deleteExercise(id);
     heading.current?.focus();
   };
   return (
@@ -152,4 +152,4 @@ function OwnExercises({ lang }: { readonly lang: Lang }) {
   );
 }
 
-export default guarded(OwnExercises);
+export default withErrorBoundary(OwnExercises);

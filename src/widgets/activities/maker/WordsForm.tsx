@@ -1,7 +1,7 @@
 /** The form for an exercise's title, and for the task and hints of each step. */
 import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
-import type { StepWords, Words } from '../../../course/maker/write-file.ts';
+import type { FormTexts, StepFormTexts } from '../../../course/maker/write-file.ts';
 import '../../ui/controls/fields.css';
 import type { Lang } from '../../../i18n/texts.ts';
 import { makerTexts } from './texts.ts';
@@ -51,15 +51,15 @@ function Field({ label, value, onChange, rows, hint, refusal }: FieldProps) {
 
 interface StepProps {
   readonly lang: Lang;
-  readonly step: StepWords;
+  readonly step: StepFormTexts;
   readonly hasTitle: boolean;
   readonly isFirst: boolean;
-  readonly onChange: (step: StepWords) => void;
+  readonly onChange: (step: StepFormTexts) => void;
 }
 
 function StepFields({ lang, step, hasTitle, isFirst, onChange }: StepProps) {
   const text = makerTexts(lang);
-  const field = (name: keyof StepWords) => ({
+  const field = (name: keyof StepFormTexts) => ({
     value: step[name],
     onChange: (value: string) => onChange({ ...step, [name]: value }),
   });
@@ -92,14 +92,14 @@ function StepFields({ lang, step, hasTitle, isFirst, onChange }: StepProps) {
 
 interface Props {
   readonly lang: Lang;
-  readonly words: Words;
-  readonly onChange: (words: Words) => void;
+  readonly words: FormTexts;
+  readonly onChange: (words: FormTexts) => void;
   readonly onSubmit: () => void;
   /** Further fields, and the buttons. */
   readonly children: ComponentChildren;
 }
 
-export function WordsForm({ lang, words, onChange, onSubmit, children }: Props) {
+export function ExerciseTextsForm({ lang, words, onChange, onSubmit, children }: Props) {
   const text = makerTexts(lang);
   const hasSteps = words.steps.length > 1;
   return (

@@ -2,23 +2,23 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { CheckResult } from '../../../course/maker/check-file.ts';
 import type { RecordedExercise } from '../../../course/maker/record.ts';
-import type { Words } from '../../../course/maker/write-file.ts';
+import type { FormTexts } from '../../../course/maker/write-file.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Choice } from '../../ui/controls/Choice.tsx';
 import { Status } from '../../ui/drawings/Sign.tsx';
 import { ownExercises } from '../../ui/files/shelf.ts';
-import { download } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/download.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { Check, hasPassed, Problems } from './Check.tsx';
 import type { Draft } from './draft.ts';
 import { chosenOffers, GoalChoice } from './GoalChoice.tsx';
-import { keep, keptVersion } from './kept.ts';
+import { savedExercisesVersion, saveExercise } from './kept.ts';
 import { Share } from './Share.tsx';
 import { makerTexts } from './texts.ts';
 import type { DraftSession } from './useDraft.ts';
 import type { Recorder } from './useRecording.ts';
-import { WordsForm } from './WordsForm.tsx';
+import { ExerciseTextsForm } from './WordsForm.tsx';
 
 const KINDS = ['lab', 'drill'] as const;
 
@@ -28,7 +28,7 @@ interface Props extends DraftSession {
 }
 
 /** One entry for each step that is recorded now. */
-function wordsOf({ words, marks }: Draft): Words {
+function wordsOf({ words, marks }: Draft): FormTexts {
   const steps = marks.slice(1).map((_, index) => words.steps[index] ?? { title: '', task: '', hints: '' });
   return { ...words, steps };
 }
@@ -63,7 +63,7 @@ export function GoalStage({
 export function TextStage({ lang, draft, update }: Omit<Props, 'recorded'>) {
   const text = makerTexts(lang);
   return (
-    <WordsForm
+    <ExerciseTextsForm
       lang={lang}
       words={wordsOf(draft)}
       onChange={(words) => update({ words })}
@@ -85,7 +85,7 @@ export function TextStage({ lang, draft, update }: Omit<Props, 'recorded'>) {
         </button>
         <Button onClick={() => update({ stage: 'goals' })}>{text('back')}</Button>
       </div>
-    </WordsForm>
+    </ExerciseTextsForm>
   );
 }
 
@@ -104,7 +104,7 @@ export function CheckStage({ lang, recorded, draft, update }: Props) {
   }, [tools]);
   const onResult = (result: CheckResult) => {
     if (written && hasPassed(result)) {
-      keep(written.id, written.files[0]);
+      saveExercise(written.id, written.files[0]);
       update({ stage: 'share', id: written.id });
     } else setFailed(result);
   };
@@ -130,12 +130,12 @@ export function ShareStage({
   onNew,
 }: Omit<Props, 'recorded'> & { readonly onNew: () => void }) {
   const text = makerTexts(lang);
-  const file = useMemo(() => ownExercises.read(id), [id, keptVersion.value]);
+  const file = useMemo(() => ownExercises.read(id), [id, savedExercisesVersion.value]);
   // The texts may have been edited in the list since the draft was checked.
   const change = async (): Promise<void> => {
-    const tools = await download(() => import('./files.ts'));
-    const read = tools.readPassedExercise(ownExercises.read(id) ?? '');
-    update({ stage: 'texts', ...('file' in read && { words: tools.wordsOf(read.file, lang) }) });
+    const tools = await importWithRetry(() => import('./files.ts'));
+    const read = tools.readStandaloneExercise(ownExercises.read(id) ?? '');
+    update({ stage: 'texts', ...('file' in read && { words: tools.formTextsOf(read.file, lang) }) });
   };
   return (
     <>

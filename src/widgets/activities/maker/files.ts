@@ -1,12 +1,12 @@
 /** Reads and writes exercise files. It brings YAML and the schema along, so it is imported on demand. */
 
 export { BYTES_MAX, readYaml } from '../../../course/exercise/read.ts';
-export { readPassedExercise } from '../../../course/maker/shared-file.ts';
+export { readStandaloneExercise } from '../../../course/maker/shared-file.ts';
 export {
+  formTextsOf,
   freeId,
   rewriteId,
-  rewriteWords,
-  wordsOf,
+  rewriteTexts,
   writeExercise,
 } from '../../../course/maker/write-file.ts';
 export { wordingOf } from './wording.ts';

@@ -11,17 +11,17 @@ import type { DraftWithRun } from './draft.ts';
 export const importedDraft = signal<DraftWithRun | undefined>(undefined);
 
 /** Incremented whenever an exercise is saved or deleted. */
-export const keptVersion = signal(0);
+export const savedExercisesVersion = signal(0);
 
 /** `exercise check` finds files with this ending in a folder. */
 export const exerciseFileName = (id: string) => fileNameOf([id], 'exercise.yaml');
 
-export function keep(id: string, file: string): void {
+export function saveExercise(id: string, file: string): void {
   ownExercises.write(id, file, exerciseFileName(id));
-  keptVersion.value++;
+  savedExercisesVersion.value++;
 }
 
-export function discard(id: string): void {
+export function deleteExercise(id: string): void {
   ownExercises.remove(id);
-  keptVersion.value++;
+  savedExercisesVersion.value++;
 }

@@ -1,7 +1,7 @@
 /** Records an exercise on the page. It needs the whole simulator, so it is imported on demand. */
 
 import type { Task } from '../../../course/base/task.ts';
-import type { Run } from '../../../course/demo/clicks-as-commands.ts';
+import type { RecordedRun } from '../../../course/demo/clicks-as-commands.ts';
 import { readCheck, type WrittenCheck } from '../../../course/exercise/check.ts';
 import { sentenceOf } from '../../../course/exercise/sentence.ts';
 import type { Mark } from '../../../course/maker/marks.ts';
@@ -18,7 +18,7 @@ export type Recording =
   | RecordProblem
   | { readonly problem: 'error'; readonly detail: string };
 
-export function* record(start: Start, run: Run, marks: readonly Mark[], lang: Lang): Task<Recording> {
+export function* record(start: Start, run: RecordedRun, marks: readonly Mark[], lang: Lang): Task<Recording> {
   try {
     return yield* recordExercise(start, run, marks, {
       build: (one) => buildCluster(one, lang),

@@ -76,7 +76,7 @@ export function FailureTable({ lang, cluster, rows, findings }: Props) {
   const text = myClusterTexts(lang);
   const table = useMemo(() => tableOf(text, cluster, rows, findings), [rows, findings]);
   const [opened, setOpened] = useState<Row>();
-  const bench = useModule(() => import('./RowWorkbench.tsx'), opened !== undefined);
+  const workbench = useModule(() => import('./RowWorkbench.tsx'), opened !== undefined);
   return (
     <div class="mc-failures">
       <Table
@@ -89,8 +89,8 @@ export function FailureTable({ lang, cluster, rows, findings }: Props) {
         ))}
       </Table>
       <p class="mc-muted">{text('report.footnote')}</p>
-      {opened && bench ? (
-        <bench.RowWorkbench {...{ lang, cluster }} row={opened} onClose={() => setOpened(undefined)} />
+      {opened && workbench ? (
+        <workbench.RowWorkbench {...{ lang, cluster }} row={opened} onClose={() => setOpened(undefined)} />
       ) : null}
     </div>
   );

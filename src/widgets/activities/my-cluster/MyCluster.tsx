@@ -6,7 +6,7 @@ import type { LineRange, Paste } from '../../../my-cluster/parse/paste.ts';
 import { importCluster } from '../../../my-cluster/resolve/resolve.ts';
 import { refusalText } from '../../../my-cluster/sentences/input-text.ts';
 import { onAddressChange, partInAddress, writePart } from '../../ui/frame/address.ts';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import './my-cluster.css';
 import { carryOnLanguageSwitch, takeCarriedCluster } from './language-switch.ts';
 import { PasteForm } from './PasteForm.tsx';
@@ -88,4 +88,4 @@ function MyCluster({ lang }: { readonly lang: Lang }) {
   );
 }
 
-export default guarded(MyCluster);
+export default withErrorBoundary(MyCluster);

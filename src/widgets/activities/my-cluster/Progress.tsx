@@ -1,11 +1,11 @@
 /** Shows a simulation's progress, or the reason why it stopped. */
 import type { ClusterTexts } from '../../../my-cluster/sentences/names.ts';
 import { JobBar } from '../../ui/job/JobBar.tsx';
-import type { Simulation } from './useSimulation.ts';
+import type { FailureSimulation } from './useSimulation.ts';
 
 interface Props {
   readonly text: ClusterTexts;
-  readonly simulation: Simulation;
+  readonly simulation: FailureSimulation;
 }
 
 function problemOf({ text, simulation: { phase, error } }: Props): string {
@@ -24,7 +24,7 @@ export function Progress({ text, simulation }: Props) {
         {...{ phase, run, cancel }}
         progress={total ? done / total : 0}
         label={total === undefined ? text('report.building') : text('report.progress', { done, total })}
-        words={{ cancel: text('report.cancel'), again: text('report.again') }}
+        buttonLabels={{ cancel: text('report.cancel'), again: text('report.again') }}
       />
     </div>
   );

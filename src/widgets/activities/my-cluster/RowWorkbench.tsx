@@ -13,7 +13,7 @@ import { failureRun } from '../../../my-cluster/twin/failure-run.ts';
 import { SIMULATED_GUESTS_MAX } from '../../../my-cluster/twin/guests.ts';
 import type { ClusterView } from '../../workbench/picture/view.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
-import { deskOf } from '../../workbench/terminal/desk.ts';
+import { terminalControllerOf } from '../../workbench/terminal/desk.ts';
 import { WorkbenchDialog } from '../../workbench/WorkbenchDialog.tsx';
 import { withGuestNames } from './named-guests.ts';
 import { Statements } from './Statements.tsx';
@@ -47,7 +47,7 @@ export function RowWorkbench({ lang, cluster, row, onClose }: Props) {
   const play = async () => {
     await scene.play(run);
     if (isClosed.current) return;
-    deskOf(scene, hosts).choose(hostToWatch(row, hosts));
+    terminalControllerOf(scene, hosts).choose(hostToWatch(row, hosts));
     scene.setPace('10');
   };
   useEffect(() => {

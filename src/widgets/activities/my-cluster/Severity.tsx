@@ -3,7 +3,7 @@
 import type { Tone } from '../../../course/base/tone.ts';
 import type { ClusterTexts } from '../../../my-cluster/sentences/names.ts';
 import type { Assessment } from '../../../my-cluster/sentences/report-text.ts';
-import { Sign } from '../../ui/drawings/Sign.tsx';
+import { StatusIcon } from '../../ui/drawings/Sign.tsx';
 
 export const SEVERITY_TONES = { critical: 'failed', warning: 'degraded', note: 'unknown' } as const;
 
@@ -15,7 +15,7 @@ function verdictTone({ verdict, findings: [worst] }: Assessment): Tone {
 export function Badge({ tone, word }: { readonly tone: Tone; readonly word: string }) {
   return (
     <span class="mc-badge" data-tone={tone}>
-      <Sign /> {word}
+      <StatusIcon /> {word}
     </span>
   );
 }

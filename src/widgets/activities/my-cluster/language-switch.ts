@@ -1,6 +1,6 @@
 /** Carries the report to the page in the other language, or across the reload after a failed download. The tab holds it only until that page has opened. */
 import type { Cluster } from '../../../my-cluster/inventory.ts';
-import { rememberByTab, rememberedByTab } from '../../ui/browser/browser-memory.ts';
+import { readSessionStorage, writeSessionStorage } from '../../ui/browser/browser-memory.ts';
 import { RELOAD_EVENT } from '../../ui/frame/download-notice.ts';
 import { fragmentTo, parseFragment, readPart } from '../../ui/frame/fragment.ts';
 import { decodeCluster, encodeCluster, WIDGET_ID } from './share-link.ts';
@@ -9,7 +9,7 @@ const KEY = 'quorate-my-cluster-switch';
 
 /** Saves the cluster when the language link or that reload is chosen. Returns a function that removes the listeners. */
 export function carryOnLanguageSwitch(cluster: Cluster): () => void {
-  const carry = () => rememberByTab(KEY, fragmentTo(WIDGET_ID, encodeCluster(cluster, true)));
+  const carry = () => writeSessionStorage(KEY, fragmentTo(WIDGET_ID, encodeCluster(cluster, true)));
   const onClick = ({ target, ctrlKey, metaKey, shiftKey, altKey }: MouseEvent): void => {
     const staysInTab = !(ctrlKey || metaKey || shiftKey || altKey);
     if (staysInTab && target instanceof Element && target.closest('a[data-keep-fragment]')) carry();
@@ -23,8 +23,8 @@ export function carryOnLanguageSwitch(cluster: Cluster): () => void {
 }
 
 export function takeCarriedCluster(): Cluster | undefined {
-  const part = readPart(parseFragment(rememberedByTab(KEY) ?? ''), WIDGET_ID);
-  rememberByTab(KEY, undefined);
+  const part = readPart(parseFragment(readSessionStorage(KEY) ?? ''), WIDGET_ID);
+  writeSessionStorage(KEY, undefined);
   const cluster = part.kind === 'fields' ? decodeCluster(part.fields) : undefined;
   return cluster === 'too-large' ? undefined : cluster;
 }

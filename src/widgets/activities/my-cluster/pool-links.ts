@@ -1,7 +1,7 @@
 /** The link fields that open a pool in the vdev builder and in the expansion planner. Both support only data vdevs. */
 
-import { diskRange } from '../../../course/models/pool-design/design.ts';
-import { diskWord, writeRack, writeVdevs } from '../../../course/models/pool-design/notation.ts';
+import { diskSizeRange } from '../../../course/models/pool-design/design.ts';
+import { diskToken, writeRack, writeVdevs } from '../../../course/models/pool-design/notation.ts';
 import { limits } from '../../../course/models/pool-planner/journey.ts';
 import type { Pool, Vdev } from '../../../my-cluster/inventory.ts';
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
@@ -19,7 +19,7 @@ function dataVdevs({ vdevs }: Pool): Vdev[] {
 }
 
 function sizesOf({ disks }: Vdev, diskGb: number): number[] {
-  return disks.map(({ sizeBytes = diskGb * 1e9 }) => Math.max(diskRange.minimum, sizeBytes));
+  return disks.map(({ sizeBytes = diskGb * 1e9 }) => Math.max(diskSizeRange.minimum, sizeBytes));
 }
 
 export function builderFields(pool: Pool, diskGb: number): Fields {
@@ -44,7 +44,7 @@ export function plannerFields(pool: Pool, diskGb: number): Fields | undefined {
   const vdevs = dataVdevs(pool);
   const [first] = vdevs;
   if (!first || vdevs.some(({ type }) => type.startsWith('draid'))) return undefined;
-  const disksOf = (vdev: Vdev) => `${vdev.disks.length}.${diskWord(Math.min(...sizesOf(vdev, diskGb)))}`;
+  const disksOf = (vdev: Vdev) => `${vdev.disks.length}.${diskToken(Math.min(...sizesOf(vdev, diskGb)))}`;
   const rowsOf = (list: readonly Vdev[]) =>
     list.map((vdev) => `${vdev.type === 'disk' ? 'stripe' : vdev.type}.${disksOf(vdev)}`).join('~');
   const fits = (list: readonly Vdev[]) => list.flatMap(({ disks }) => disks).length <= limits.disks;

@@ -21,7 +21,7 @@ export function encodeCluster({ inventory, assumptions }: Cluster, keepsNames: b
 }
 
 /** Versions 1 and 2 are deflated without a checksum. */
-function unpackReleased(data: string, bytesMax: number): ReturnType<typeof unpackFile> {
+function unpackLegacy(data: string, bytesMax: number): ReturnType<typeof unpackFile> {
   const json = inflateSync(fromBase64Url(data), { out: new Uint8Array(bytesMax + 1) });
   return json.length > bytesMax ? { problem: 'too-large', bytesMax } : { text: strFromU8(json) };
 }
@@ -31,7 +31,7 @@ export function decodeCluster({ v, data = '' }: Fields): Cluster | 'too-large' |
   if (v !== FORMAT && v !== '2' && v !== '1') return undefined;
   if (data.length > DATA_LENGTH_MAX) return 'too-large';
   try {
-    const json = (v === FORMAT ? unpackFile : unpackReleased)(data, JSON_BYTES_MAX);
+    const json = (v === FORMAT ? unpackFile : unpackLegacy)(data, JSON_BYTES_MAX);
     if ('problem' in json) return json.problem === 'too-large' ? json.problem : undefined;
     const content: unknown = JSON.parse(json.text);
     return clusterSchema.safeParse(v === '1' ? migrateClusterLink(content) : content).data;

@@ -3,7 +3,7 @@ import type { Cluster } from '../../../my-cluster/inventory.ts';
 import type { ReportPart, Row } from '../../../my-cluster/report/types.ts';
 import { type Phase, useJob } from '../../ui/job/useJob.ts';
 
-export interface Simulation {
+export interface FailureSimulation {
   /** `done` only if every failure was simulated. */
   readonly phase: Phase;
   /** Empty while it runs; incomplete after a cancel or an error. */
@@ -20,7 +20,7 @@ const DEBOUNCE_MS = 300;
 const NOTHING: readonly never[] = [];
 
 /** Simulates the cluster's failures in the worker, again whenever the cluster changes. */
-export function useSimulation(cluster: Cluster): Simulation {
+export function useSimulation(cluster: Cluster): FailureSimulation {
   const job = useJob<Cluster, ReportPart>('my-cluster');
   const [simulated, setSimulated] = useState<Cluster>();
   const run = () => {

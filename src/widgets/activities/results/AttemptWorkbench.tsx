@@ -11,7 +11,7 @@ import type { Start } from '../../../course/start/start.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { resetTabs } from '../../workbench/browser.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
-import { deskOf } from '../../workbench/terminal/desk.ts';
+import { terminalControllerOf } from '../../workbench/terminal/desk.ts';
 import { WorkbenchDialog } from '../../workbench/WorkbenchDialog.tsx';
 import { Findings } from './Findings.tsx';
 import { resultsTexts } from './texts.ts';
@@ -31,7 +31,7 @@ export function AttemptWorkbench({ lang, title, task, result, start, journal, on
   // A page keeps its scenes, so all attempts at one task share one.
   const name = `attempt-${fingerprintOf(start)}`;
   const scene = openScene(name, { scenario: start, lang, pace: 'paused' });
-  const desk = deskOf(scene, []);
+  const terminal = terminalControllerOf(scene, []);
   const isClosed = useRef(false);
   const play = async () => {
     const graded = gradedJournal(journal, result);
@@ -41,7 +41,7 @@ export function AttemptWorkbench({ lang, title, task, result, start, journal, on
     const sessions = graded.entries.flatMap(
       ({ input }) => (input.kind === 'shell.line' && hosts.find((host) => host === input.session)) || [],
     );
-    desk.choose(sessions.at(-1) ?? hosts[0] ?? '');
+    terminal.choose(sessions.at(-1) ?? hosts[0] ?? '');
     scene.setPace('paused');
   };
   useEffect(() => {
@@ -52,7 +52,7 @@ export function AttemptWorkbench({ lang, title, task, result, start, journal, on
       if (scene.world) void scene.begin(start);
       else scene.cancel();
       scene.setPace('paused');
-      desk.clear();
+      terminal.clear();
       resetTabs(scene);
     };
   }, []);

@@ -2,7 +2,7 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
-import { type Received, workOf } from '../../../course/assignment/received.ts';
+import { type ReceivedHandIn, workOf } from '../../../course/assignment/received.ts';
 import type { TaskResult } from '../../../course/assignment/result.ts';
 import type { Start } from '../../../course/start/start.ts';
 import type { Lang } from '../../../i18n/texts.ts';
@@ -13,7 +13,7 @@ import { Findings } from './Findings.tsx';
 import { resultsTexts, taskTitle, timeText } from './texts.ts';
 
 export interface Attempt {
-  readonly received: Received;
+  readonly received: ReceivedHandIn;
   readonly task: AssignedTask;
   readonly result: TaskResult;
 }
@@ -30,8 +30,8 @@ interface Props {
 export function Details({ lang, tasks, attempt: { received, task, result }, start, onClose }: Props) {
   const text = resultsTexts(lang);
   const journal = useMemo(() => workOf(received)[task.id]?.journal, [received, task]);
-  const [isOnBench, setOnBench] = useState(false);
-  const bench = useModule(() => import('./AttemptWorkbench.tsx'), isOnBench);
+  const [isWorkbenchOpen, setWorkbenchOpen] = useState(false);
+  const workbench = useModule(() => import('./AttemptWorkbench.tsx'), isWorkbenchOpen);
   const actions = result.actions?.flatMap((position) => journal?.entries[position] ?? []);
   const graded = (actions?.length ?? 0) - (result.actionsAfterPass ?? 0);
   const list = useModule(() => import('../../workbench/ActionList.tsx'), actions !== undefined);
@@ -46,7 +46,7 @@ export function Details({ lang, tasks, attempt: { received, task, result }, star
           </p>
           {start && journal ? (
             <p>
-              <Button isPrimary onClick={() => setOnBench(true)}>
+              <Button isPrimary onClick={() => setWorkbenchOpen(true)}>
                 {text('bench.open')}
               </Button>
             </p>
@@ -70,10 +70,10 @@ export function Details({ lang, tasks, attempt: { received, task, result }, star
           ) : null}
         </div>
       </Dialog>
-      {isOnBench && bench && start && journal ? (
-        <bench.AttemptWorkbench
+      {isWorkbenchOpen && workbench && start && journal ? (
+        <workbench.AttemptWorkbench
           {...{ lang, title, task, result, start, journal }}
-          onClose={() => setOnBench(false)}
+          onClose={() => setWorkbenchOpen(false)}
         />
       ) : null}
     </>

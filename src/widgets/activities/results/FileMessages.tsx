@@ -1,8 +1,8 @@
 /** A message for each file that is not in the table, with its name and the cause. */
-import { HAND_INS_MAX, type Inbox, type Refusal } from '../../../course/assignment/inbox.ts';
+import { HAND_INS_MAX, type Inbox, type RejectedFile } from '../../../course/assignment/inbox.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { Sign } from '../../ui/drawings/Sign.tsx';
+import { StatusIcon } from '../../ui/drawings/Sign.tsx';
 import { fileProblemText } from '../../ui/files/texts.ts';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
 import { resultsTexts } from './texts.ts';
@@ -13,7 +13,7 @@ interface Props {
   readonly shownId: string | undefined;
 }
 
-function causeText(lang: Lang, refusal: Refusal): string {
+function causeText(lang: Lang, refusal: RejectedFile): string {
   const text = resultsTexts(lang);
   if (refusal.kind === 'refused') return plainText(fileProblemText(lang, refusal.expected, refusal.cause));
   return refusal.kind === 'duplicate'
@@ -45,7 +45,7 @@ export function FileMessages({ lang, inbox, shownId }: Props) {
       <ul>
         {messages.map(({ fileName, tone, cause }, index) => (
           <li key={index}>
-            <Sign tone={tone} /> <bdi>{plainText(fileName)}</bdi>: {cause}
+            <StatusIcon tone={tone} /> <bdi>{plainText(fileName)}</bdi>: {cause}
           </li>
         ))}
       </ul>

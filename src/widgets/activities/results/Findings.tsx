@@ -6,7 +6,7 @@ import { isAttempt } from '../../../course/assignment/table.ts';
 import { PASS_PERCENT } from '../../../course/record/progress.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Status } from '../../ui/drawings/Sign.tsx';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { costTexts } from '../drill/costs.ts';
 import { writtenRule } from '../exam/module-names.ts';
 import { metText, StatusWord } from './Outcome.tsx';
@@ -44,14 +44,14 @@ export function Findings({ lang, text, task, result }: Props & { readonly lang: 
       {status === 'reported' ? <p>{text('details.reported')}</p> : null}
       {noteTexts(text, result).map((note) => (
         <p key={note}>
-          <Words text={note} />
+          <InlineMarkdown text={note} />
         </p>
       ))}
       {isAttempt(result) ? (
         <>
           {namedCause ? (
             <p>
-              {text('item.answer')} <Words text={plainText(namedCause)} />
+              {text('item.answer')} <InlineMarkdown text={plainText(namedCause)} />
             </p>
           ) : null}
           {costs ? <p>{text('costs', costTexts(costs, lang))}</p> : null}
@@ -60,7 +60,7 @@ export function Findings({ lang, text, task, result }: Props & { readonly lang: 
           ) : null}
           {harms?.map((harm) => (
             <p key={harm.text}>
-              <Status tone="degraded">{text('harm')}</Status>: <Words text={plainText(harm.text)} />
+              <Status tone="degraded">{text('harm')}</Status>: <InlineMarkdown text={plainText(harm.text)} />
             </p>
           ))}
           {isQuestions(task) ? null : <p>{text('help.reported', { help: helpText(text, help) })}</p>}
@@ -69,10 +69,10 @@ export function Findings({ lang, text, task, result }: Props & { readonly lang: 
               <li key={item.id}>
                 <ItemState {...{ text, task, item }} />{' '}
                 <span>
-                  <Words text={plainText(item.text)} />
+                  <InlineMarkdown text={plainText(item.text)} />
                   {item.wrongAnswer ? (
                     <span class="results-answer">
-                      {text('item.answer')} <Words text={plainText(item.wrongAnswer)} />
+                      {text('item.answer')} <InlineMarkdown text={plainText(item.wrongAnswer)} />
                     </span>
                   ) : null}
                 </span>

@@ -3,7 +3,7 @@ import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
 import { type Grades, missedItems } from '../../../course/assignment/table.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { isQuestions, resultsTexts, taskTitle } from './texts.ts';
 
 const SHOWN_MAX = 8;
@@ -31,7 +31,7 @@ export function MostMissed({ lang, tasks, grades }: Props) {
             <ol>
               {items.slice(0, SHOWN_MAX).map((item) => (
                 <li key={`${item.task.id} ${item.id}`}>
-                  <Words text={plainText(item.text)} />
+                  <InlineMarkdown text={plainText(item.text)} />
                   <div class="results-muted">
                     <b>{text('missed.count', { missed: item.missed, of: item.of })}</b> ·{' '}
                     {taskTitle(tasks, item.task)}

@@ -4,7 +4,7 @@ import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Assignment } from '../../../course/assignment/assignment.ts';
 import { handInsFor } from '../../../course/assignment/inbox.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
-import type { Received } from '../../../course/assignment/received.ts';
+import type { ReceivedHandIn } from '../../../course/assignment/received.ts';
 import { rowsOf } from '../../../course/assignment/table.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import { fileNameOf } from '../../../course/files/file-name.ts';
@@ -26,8 +26,8 @@ interface Props {
   readonly id: string;
   readonly assignment: Assignment;
   /** All loaded hand-ins, including those for other assignments. */
-  readonly handIns: readonly Received[];
-  readonly onRemove: (received: Received) => void;
+  readonly handIns: readonly ReceivedHandIn[];
+  readonly onRemove: (received: ReceivedHandIn) => void;
 }
 
 export function Report({ lang, tickets, id, assignment, handIns: all, onRemove }: Props) {
@@ -49,7 +49,7 @@ export function Report({ lang, tickets, id, assignment, handIns: all, onRemove }
   const isRunning = phase === 'running';
   // Every result from the worker renders this component, but the table changes only with the revision.
   const results = useMemo(() => {
-    const remove = (received: Received) => {
+    const remove = (received: ReceivedHandIn) => {
       onRemove(received);
       focusHeading();
     };
@@ -95,7 +95,7 @@ export function Report({ lang, tickets, id, assignment, handIns: all, onRemove }
           phase={phase}
           progress={counts.done / Math.max(1, counts.total)}
           label={text('grading.progress', counts)}
-          words={{ cancel: text('grading.cancel'), again: text('grading.continue') }}
+          buttonLabels={{ cancel: text('grading.cancel'), again: text('grading.continue') }}
           run={grading.resume}
           cancel={grading.cancel}
         />

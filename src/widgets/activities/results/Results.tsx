@@ -4,7 +4,7 @@ import {
   EMPTY_INBOX,
   HAND_INS_MAX,
   handInsFor,
-  shownId,
+  shownAssignmentId,
   withoutHandIn,
 } from '../../../course/assignment/inbox.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
@@ -12,7 +12,7 @@ import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Select } from '../../ui/controls/Select.tsx';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { FileMessages } from './FileMessages.tsx';
 import './results.css';
@@ -28,7 +28,7 @@ function Results({ lang, tickets }: Props) {
   const text = resultsTexts(lang);
   const { inbox, setInbox, unread, add } = useInbox();
   const { assignments, handIns, refusals } = inbox;
-  const id = shownId(inbox);
+  const id = shownAssignmentId(inbox);
   const assignment = id === undefined ? undefined : assignments.get(id)?.assignment;
   const report = useModule(() => import('./Report.tsx'), assignment !== undefined);
   const selectId = useId();
@@ -106,4 +106,4 @@ function Results({ lang, tickets }: Props) {
   );
 }
 
-export default guarded(Results);
+export default withErrorBoundary(Results);

@@ -3,7 +3,7 @@ import { X } from 'lucide-preact';
 import { useMemo } from 'preact/hooks';
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
-import type { Received } from '../../../course/assignment/received.ts';
+import type { ReceivedHandIn } from '../../../course/assignment/received.ts';
 import { type Grades, type Row, scoreOf, totalOf } from '../../../course/assignment/table.ts';
 import { helpVerdict } from '../../../course/record/help.ts';
 import type { Lang } from '../../../i18n/texts.ts';
@@ -26,7 +26,7 @@ interface Shared {
   readonly tasks: readonly AssignedTask[];
   readonly isRunning: boolean;
   readonly onOpen: (attempt: Attempt) => void;
-  readonly onRemove: (received: Received) => void;
+  readonly onRemove: (received: ReceivedHandIn) => void;
 }
 
 interface CellProps {
@@ -158,7 +158,7 @@ function Totals({
 
 interface Props extends Shared {
   readonly rows: readonly Row[];
-  readonly gradesOf: (received: Received) => Grades;
+  readonly gradesOf: (received: ReceivedHandIn) => Grades;
 }
 
 export function ResultsTable({ rows, gradesOf, ...shared }: Props) {

@@ -1,7 +1,7 @@
 /** Downloads the exercises and questions that an assignment names. */
 import type { Assignment } from '../../../course/assignment/assignment.ts';
 import { collectMaterial } from '../../../course/assignment/grade/collect.ts';
-import type { Material, PaperLab } from '../../../course/assignment/grade/material.ts';
+import type { GradingMaterial, PaperLab } from '../../../course/assignment/grade/material.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import { pickRevision } from '../../../course/exercise/revision.ts';
 import { moduleOfKey } from '../../../course/quiz/key.ts';
@@ -53,7 +53,7 @@ export function downloadMaterial(
   assignment: Assignment,
   lang: Lang,
   tickets: readonly TicketEntry[],
-): Promise<Material> {
+): Promise<GradingMaterial> {
   return collectMaterial(assignment, {
     lang,
     tickets,

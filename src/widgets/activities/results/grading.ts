@@ -1,25 +1,25 @@
 /** The page's side of grading: the material for the job `grade`. */
 import type { Assignment } from '../../../course/assignment/assignment.ts';
-import type { Material } from '../../../course/assignment/grade/material.ts';
+import type { GradingMaterial } from '../../../course/assignment/grade/material.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import type { Start } from '../../../course/start/start.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { download } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/download.ts';
 
-export type { GradePart, GradeRequest, Material } from '../../../course/assignment/grade/material.ts';
+export type { GradePart, GradeRequest, GradingMaterial } from '../../../course/assignment/grade/material.ts';
 
 /** Rejects when questions cannot be downloaded; the next call tries again. An unknown task is no error. */
 export async function loadMaterial(
   assignment: Assignment,
   lang: Lang,
   tickets: readonly TicketEntry[],
-): Promise<Material> {
-  const { downloadMaterial } = await download(() => import('./download-material.ts'));
+): Promise<GradingMaterial> {
+  const { downloadMaterial } = await importWithRetry(() => import('./download-material.ts'));
   return downloadMaterial(assignment, lang, tickets);
 }
 
 /** Returns the Start from which this task's journals are replayed; undefined if the task has no cluster. */
-export function startOf(material: Material, taskId: string): Start | undefined {
+export function startOf(material: GradingMaterial, taskId: string): Start | undefined {
   const task = material.find(({ id }) => id === taskId);
   return task && 'start' in task ? task.start : undefined;
 }

@@ -2,7 +2,7 @@
 import { readAssignment } from '../../../course/assignment/assignment.ts';
 import { HAND_IN_FILE } from '../../../course/assignment/hand-in.ts';
 import { type Inbox, withKnownAssignment } from '../../../course/assignment/inbox.ts';
-import { type DroppedFile, readDropped } from '../../../course/assignment/received.ts';
+import { type DroppedFile, readDroppedFile } from '../../../course/assignment/received.ts';
 import { readText } from '../../ui/files/read-text.ts';
 import { ownAssignments } from '../../ui/files/shelf.ts';
 
@@ -10,7 +10,7 @@ export async function readFile(file: File): Promise<DroppedFile> {
   const read = await readText(file, HAND_IN_FILE.bytesMax);
   return 'problem' in read
     ? { kind: 'refused', expected: 'hand-in', cause: read }
-    : readDropped(file.name, read.text);
+    : readDroppedFile(file.name, read.text);
 }
 
 /** Adds those of the trainer's assignments that a hand-in or the link names. */

@@ -2,7 +2,7 @@
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import { type CsvCell, writeCsv } from '../../../course/assignment/csv.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
-import type { Received } from '../../../course/assignment/received.ts';
+import type { ReceivedHandIn } from '../../../course/assignment/received.ts';
 import type { TaskResult } from '../../../course/assignment/result.ts';
 import { type Grades, isAttempt, metCount, type Row, scoreOf } from '../../../course/assignment/table.ts';
 import type { Lang } from '../../../i18n/texts.ts';
@@ -32,7 +32,7 @@ export function resultsCsv(
   lang: Lang,
   tasks: readonly AssignedTask[],
   rows: readonly Row[],
-  gradesOf: (received: Received) => Grades,
+  gradesOf: (received: ReceivedHandIn) => Grades,
 ): string {
   const text = resultsTexts(lang);
   const taskHeadings = (task: AssignedTask) =>

@@ -2,7 +2,7 @@
 import de from '../../../../content/i18n/results.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/results.en.json' with { type: 'json' };
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';
-import type { Verdict } from '../../../course/assignment/grade/material.ts';
+import type { TaskVerdict } from '../../../course/assignment/grade/material.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
 import { HELP_KINDS, type Help, helpVerdict } from '../../../course/record/help.ts';
 import { LOCALES } from '../../../i18n/language.ts';
@@ -33,13 +33,13 @@ export function helpText(text: ResultsTexts, help: Help): string {
   );
 }
 
-function causeText(text: ResultsTexts, { isCauseRight, namedCause }: Verdict): string | undefined {
+function causeText(text: ResultsTexts, { isCauseRight, namedCause }: TaskVerdict): string | undefined {
   if (isCauseRight === undefined) return namedCause === '' ? text('cause.none') : undefined;
   return text(isCauseRight ? 'cause.right' : 'cause.wrong');
 }
 
 /** The reasons for a verdict, apart from its goals and harms. */
-export function noteTexts(text: ResultsTexts, verdict: Verdict): readonly string[] {
+export function noteTexts(text: ResultsTexts, verdict: TaskVerdict): readonly string[] {
   const { result, warnings = [], note } = verdict;
   return [
     result === 'harmed' || result === 'patched' ? text(`result.${result}`) : undefined,

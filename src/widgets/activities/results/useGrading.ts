@@ -2,11 +2,11 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Assignment } from '../../../course/assignment/assignment.ts';
 import { Gradebook, nextBatch } from '../../../course/assignment/gradebook.ts';
-import type { Received } from '../../../course/assignment/received.ts';
+import type { ReceivedHandIn } from '../../../course/assignment/received.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { type Phase, useJob } from '../../ui/job/useJob.ts';
-import { type GradePart, type GradeRequest, loadMaterial, type Material } from './grading.ts';
+import { type GradePart, type GradeRequest, type GradingMaterial, loadMaterial } from './grading.ts';
 
 /** Each render totals the whole table and allocates memory, so results are batched for this long. */
 const REDRAW_MS = 1000;
@@ -18,7 +18,7 @@ interface Input {
   readonly lang: Lang;
   readonly tickets: readonly TicketEntry[];
   readonly assignment: Assignment;
-  readonly handIns: readonly Received[];
+  readonly handIns: readonly ReceivedHandIn[];
 }
 
 export function useGrading({ lang, tickets, assignment, handIns }: Input) {
@@ -26,8 +26,11 @@ export function useGrading({ lang, tickets, assignment, handIns }: Input) {
   /** Incremented whenever the gradebook changes. */
   const [revision, setRevision] = useState(0);
   const [stop, setStop] = useState<Stop>();
-  const [batch, setBatch] = useState<readonly Received[]>();
-  const [loaded, setLoaded] = useState<{ readonly assignment: Assignment; readonly material: Material }>();
+  const [batch, setBatch] = useState<readonly ReceivedHandIn[]>();
+  const [loaded, setLoaded] = useState<{
+    readonly assignment: Assignment;
+    readonly material: GradingMaterial;
+  }>();
   const material = loaded?.assignment === assignment ? loaded.material : undefined;
   const job = useJob<GradeRequest, GradePart>('grade', { keepsWorker: false });
   const parts = useRef(job.parts);

@@ -3,10 +3,10 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { EMPTY_INBOX, type Inbox, withFile, withFixedChoice } from '../../../course/assignment/inbox.ts';
 import type { DroppedFile } from '../../../course/assignment/received.ts';
 import { onAddressChange, partInAddress } from '../../ui/frame/address.ts';
-import { download } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/download.ts';
 import { useLeaveWarning } from '../../ui/frame/useLeaveWarning.ts';
 
-const loadReader = () => download(() => import('./read-files.ts'));
+const loadReader = () => importWithRetry(() => import('./read-files.ts'));
 
 function linkedId(): string | undefined {
   const part = partInAddress('results');

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { ExerciseFile } from '../../../course/exercise/schema.ts';
-import { bindPassed, passedIncident } from '../../../course/maker/shared-file.ts';
+import { bindStandalone, standaloneIncident } from '../../../course/maker/shared-file.ts';
 import type { Start } from '../../../course/start/start.ts';
 import { checkSentences } from '../../ui/text/check-sentences.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
@@ -11,13 +11,13 @@ import { foreignTexts, markForeignTexts } from './foreign-texts.ts';
 import { PlayedLab } from './PlayedLab.tsx';
 import { PlayedPaper } from './PlayedPaper.tsx';
 import { PlayedTicket } from './PlayedTicket.tsx';
-import { paperOf } from './paper.ts';
-import type { Setting } from './setting.ts';
+import { paperExerciseOf } from './paper.ts';
+import type { ExercisePageContext } from './setting.ts';
 import { sharedTexts } from './texts.ts';
 import { SETUP_SECONDS_MAX, type SetupProblem, trySetup } from './try-setup.ts';
 
 interface Props {
-  readonly setting: Setting;
+  readonly setting: ExercisePageContext;
   readonly file: ExerciseFile;
   /** Renders an error message with a way to continue. */
   readonly refuse: (message: string) => ComponentChildren;
@@ -55,11 +55,14 @@ export function PlayedFile({ file, setting, refuse }: Props) {
   const { lang } = setting;
   const { incident, exercise } = useMemo(() => {
     const sentences = checkSentences(lang);
-    return { incident: passedIncident(file, lang, sentences), exercise: bindPassed(file, lang, sentences) };
+    return {
+      incident: standaloneIncident(file, lang, sentences),
+      exercise: bindStandalone(file, lang, sentences),
+    };
   }, []);
   useEffect(() => markForeignTexts(foreignTexts(file, lang, incident?.names), lang), []);
   const { start } = exercise;
-  if (!start) return <PlayedPaper setting={setting} paper={paperOf(exercise)} />;
+  if (!start) return <PlayedPaper setting={setting} paper={paperExerciseOf(exercise)} />;
   return (
     <AfterSetup {...{ setting, start, refuse }}>
       {incident ? (

@@ -15,18 +15,18 @@ import { DrillAccess } from './DrillAccess.tsx';
 import { StepsStore } from './kept-attempt.ts';
 import { StepsVerdict, useOwnVerdict } from './StepsVerdict.tsx';
 import { NextLink, Note } from './Surroundings.tsx';
-import type { Setting } from './setting.ts';
+import type { ExercisePageContext } from './setting.ts';
 import { sharedTexts } from './texts.ts';
 
 interface Props {
-  readonly setting: Setting;
+  readonly setting: ExercisePageContext;
   readonly lab: Exercise;
   readonly start: Start;
 }
 
 let visits = 0;
 
-function hostOf({ setting, lab, start }: Props) {
+function createLabHost({ setting, lab, start }: Props) {
   const { lang, attempt, link } = setting;
   // Returning to an exercise within the page must load the saved attempt, not reuse the scene of the earlier visit.
   const name = `exercise-${++visits}`;
@@ -81,7 +81,7 @@ function hostOf({ setting, lab, start }: Props) {
 
 export function PlayedLab(props: Props) {
   const { setting, lab, start } = props;
-  const { scene, ...place } = useMemo(() => hostOf(props), []);
+  const { scene, ...place } = useMemo(() => createLabHost(props), []);
   useEffect(() => () => scene.setPace('paused'), []);
   return (
     <Lab

@@ -2,11 +2,17 @@
 import { useMemo } from 'preact/hooks';
 import PaperLab from '../lab/PaperLab.tsx';
 import { StepsStore } from './kept-attempt.ts';
-import type { Paper } from './paper.ts';
+import type { PaperExercise } from './paper.ts';
 import { NextLink, Note } from './Surroundings.tsx';
-import type { Setting } from './setting.ts';
+import type { ExercisePageContext } from './setting.ts';
 
-export function PlayedPaper({ setting, paper }: { readonly setting: Setting; readonly paper: Paper }) {
+export function PlayedPaper({
+  setting,
+  paper,
+}: {
+  readonly setting: ExercisePageContext;
+  readonly paper: PaperExercise;
+}) {
   const { lang, attempt, back } = setting;
   const { title, tool, ...lab } = paper;
   const store = useMemo(() => new StepsStore(attempt, paper), []);

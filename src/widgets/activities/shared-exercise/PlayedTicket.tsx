@@ -1,12 +1,12 @@
 /** One case of a ticket, in the workbench of the course's drills. */
 import type { Incident } from '../../../course/drill/incident.ts';
-import { TicketDesk } from '../drill/DrillDesk.tsx';
+import { TicketWorkbench } from '../drill/DrillDesk.tsx';
 import { ticketStore } from './kept-attempt.ts';
 import { Note } from './Surroundings.tsx';
-import type { Setting } from './setting.ts';
+import type { ExercisePageContext } from './setting.ts';
 
 interface Props {
-  readonly setting: Setting;
+  readonly setting: ExercisePageContext;
   readonly incident: Incident;
   /** The case number. A ticket from a file has none. */
   readonly number?: number;
@@ -15,7 +15,7 @@ interface Props {
 export function PlayedTicket({ setting, incident, number = 0 }: Props) {
   const { lang, lessons, attempt, back, link } = setting;
   return (
-    <TicketDesk
+    <TicketWorkbench
       {...{ lang, lessons, incident, number }}
       store={ticketStore(attempt)}
       heading={{ title: incident.exercise.title, back, link }}

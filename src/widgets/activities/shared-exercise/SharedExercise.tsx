@@ -2,8 +2,8 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/texts.ts';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';
-import { download } from '../../ui/frame/download.ts';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { importWithRetry } from '../../ui/frame/download.ts';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
@@ -28,7 +28,7 @@ function Opener({ lang, problem = '' }: { readonly lang: Lang; readonly problem?
   const open = async ([chosen]: readonly File[]) => {
     if (!chosen) return;
     setMessage('');
-    const packed = await (await download(loadPlayer)).packChosen(lang, chosen);
+    const packed = await (await importWithRetry(loadPlayer)).packExerciseFile(lang, chosen);
     if ('message' in packed) return setMessage(packed.message);
     // The URL may already hold this exercise. It then does not change, so restore the message.
     setMessage(problem);
@@ -59,4 +59,4 @@ function SharedExercise({ lang, lessons }: Props) {
   return <player.LinkedExercise key={field} {...{ lang, lessons, field, refuse }} />;
 }
 
-export default guarded(SharedExercise);
+export default withErrorBoundary(SharedExercise);

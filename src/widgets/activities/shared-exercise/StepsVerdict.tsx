@@ -1,6 +1,6 @@
 /** The verdict after the last step of an exercise, with its reasons. */
 import { useEffect, useState } from 'preact/hooks';
-import type { Verdict } from '../../../course/assignment/grade/material.ts';
+import type { TaskVerdict } from '../../../course/assignment/grade/material.ts';
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import type { Start } from '../../../course/start/start.ts';
 import type { Lang } from '../../../i18n/texts.ts';
@@ -10,7 +10,7 @@ import { drillTexts } from '../drill/texts.ts';
 import { Warnings } from '../drill/Verdict.tsx';
 import { StatusWord } from '../results/Outcome.tsx';
 import { noteTexts, resultsTexts } from '../results/texts.ts';
-import { ownVerdict } from './own-verdict.ts';
+import { gradeOwnWork } from './own-verdict.ts';
 import { sharedTexts } from './texts.ts';
 
 /** `finished`: the saved work, once its steps are done. The last verdict stays while later work is graded. */
@@ -18,12 +18,15 @@ export function useOwnVerdict(
   exercise: Exercise,
   start: Start,
   finished: Fields | undefined,
-): Verdict | undefined {
-  const [graded, setGraded] = useState<{ readonly marks: string | undefined; readonly verdict: Verdict }>();
+): TaskVerdict | undefined {
+  const [graded, setGraded] = useState<{
+    readonly marks: string | undefined;
+    readonly verdict: TaskVerdict;
+  }>();
   useEffect(() => {
     if (!finished) return setGraded(undefined);
     const runner = new TaskRunner();
-    void runner.run(ownVerdict(exercise, start, finished), (verdict) =>
+    void runner.run(gradeOwnWork(exercise, start, finished), (verdict) =>
       setGraded({ marks: finished.marks, verdict }),
     );
     return () => runner.abort();
@@ -31,7 +34,7 @@ export function useOwnVerdict(
   return finished && graded?.marks === finished.marks ? graded?.verdict : undefined;
 }
 
-function Reasons({ lang, verdict }: { readonly lang: Lang; readonly verdict: Verdict }) {
+function Reasons({ lang, verdict }: { readonly lang: Lang; readonly verdict: TaskVerdict }) {
   const text = resultsTexts(lang);
   const { status, harms = [] } = verdict;
   const noHarm = text(verdict.actionsAfterPass ? 'harms.noneUntilPass' : 'harms.none');
@@ -57,7 +60,7 @@ export function StepsVerdict({
   verdict,
 }: {
   readonly lang: Lang;
-  readonly verdict: Verdict | undefined;
+  readonly verdict: TaskVerdict | undefined;
 }) {
   return (
     <div class="played-harms" role="status">

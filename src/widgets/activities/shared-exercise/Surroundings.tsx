@@ -1,9 +1,9 @@
 /** The note above the guide of a shared or assigned exercise, and the link at its end. */
 import { LinkButton } from '../../ui/controls/Button.tsx';
-import type { Setting } from './setting.ts';
+import type { ExercisePageContext } from './setting.ts';
 
 interface Props {
-  readonly setting: Setting;
+  readonly setting: ExercisePageContext;
 }
 
 export function Note({ setting }: Props) {

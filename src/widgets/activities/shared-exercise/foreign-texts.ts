@@ -1,12 +1,12 @@
 /** Marks the texts of an exercise that exist only in another language, so that a screen reader pronounces them right. */
 
-import { filled } from '../../../course/exercise/bind.ts';
+import { fillPlaceholders } from '../../../course/exercise/bind.ts';
 import type { Values } from '../../../course/exercise/exercise.ts';
 import type { ExerciseFile } from '../../../course/exercise/schema.ts';
 import type { Lang } from '../../../i18n/language.ts';
 
 /** Selects the elements that contain an exercise's texts. */
-const PLACES = '[data-pane="guide"], .wb-title, .played-paper';
+const TEXT_CONTAINERS = '[data-pane="guide"], .wb-title, .played-paper';
 
 /** Reduces a text to its letters, so that its Markdown source matches its rendered form, even after a step number. */
 const lettersOf = (text: string): string => text.replace(/\]\(https:[^)]*\)|\P{L}/gu, '');
@@ -18,7 +18,7 @@ function stringsIn(value: unknown): readonly string[] {
 
 /** Maps each untranslated text, reduced by `lettersOf`, to its language. */
 export function foreignTexts({ texts = {} }: ExerciseFile, lang: Lang, names: Values = {}) {
-  const named = filled(texts, names);
+  const named = fillPlaceholders(texts, names);
   const own = new Set(['', ...stringsIn(named[lang])]);
   return new Map(
     Object.entries(named).flatMap(([other, written]) =>
@@ -46,11 +46,11 @@ function mark(node: Node, foreign: ReadonlyMap<string, string>, pageLang: Lang):
  */
 export function markForeignTexts(foreign: ReadonlyMap<string, string>, pageLang: Lang): () => void {
   const markAll = () => {
-    for (const place of document.querySelectorAll(PLACES)) mark(place, foreign, pageLang);
+    for (const place of document.querySelectorAll(TEXT_CONTAINERS)) mark(place, foreign, pageLang);
   };
   const matters = ({ target }: MutationRecord) => {
     const element = target instanceof Element ? target : target.parentElement;
-    return element?.closest(PLACES) ?? element?.querySelector(PLACES);
+    return element?.closest(TEXT_CONTAINERS) ?? element?.querySelector(TEXT_CONTAINERS);
   };
   const observer = new MutationObserver((changes) => changes.some(matters) && markAll());
   if (foreign.size > 0) {

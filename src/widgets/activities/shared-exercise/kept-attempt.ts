@@ -21,7 +21,7 @@ type Answers = Readonly<Record<string, { readonly answer: Answer; readonly at?: 
 
 type Outline = StepOrder & Pick<Exercise, 'revision'>;
 
-export class KeptAttempt {
+export class SavedAttempt {
   readonly #store: RecordStore;
   readonly key: string;
 
@@ -75,7 +75,7 @@ const isDone = (fields: Fields | undefined) => fields !== undefined && runStatus
  * Adapts the attempt to a `TicketStore`. A debrief shows the solution, so retrying after one counts as having used
  * that help.
  */
-export function ticketStore(attempt: KeptAttempt): TicketStore {
+export function ticketStore(attempt: SavedAttempt): TicketStore {
   return {
     key: attempt.key,
     saved: () => attempt.saved(),
@@ -92,7 +92,7 @@ export function ticketStore(attempt: KeptAttempt): TicketStore {
 
 /** Stores the work on an exercise with steps. A paper lab has no scene. */
 export class StepsStore implements PaperStore {
-  readonly #attempt: KeptAttempt;
+  readonly #attempt: SavedAttempt;
   readonly #exercise: Outline;
   readonly #scene: ClusterScene | undefined;
   readonly #resumed: Fields | undefined;
@@ -100,7 +100,7 @@ export class StepsStore implements PaperStore {
   /** The fields that this page last read or wrote. */
   readonly #latest: Signal<Fields | undefined>;
 
-  constructor(attempt: KeptAttempt, exercise: Outline, scene?: ClusterScene) {
+  constructor(attempt: SavedAttempt, exercise: Outline, scene?: ClusterScene) {
     this.#attempt = attempt;
     this.#exercise = exercise;
     this.#scene = scene;
@@ -150,11 +150,11 @@ export class StepsStore implements PaperStore {
   #standingAnswers(progress: Fields): Answers {
     const { step, answered } = readProgress(progress, this.#exercise);
     const ids = this.#exercise.steps.map(({ id }) => id);
-    const stands = (key: string) => {
+    const isStillValid = (key: string) => {
       const [id = '', question = ''] = key.split('/');
       return ids.slice(0, step).includes(id) || (ids[step] === id && answered.includes(question));
     };
-    return Object.fromEntries(Object.entries(this.#answers).filter(([key]) => stands(key)));
+    return Object.fromEntries(Object.entries(this.#answers).filter(([key]) => isStillValid(key)));
   }
 
   get #now(): Moment | undefined {

@@ -5,37 +5,37 @@ import { fingerprintOf } from '../../../course/base/fingerprint.ts';
 import { BYTES_MAX } from '../../../course/exercise/read.ts';
 import { packFile, unpackFile } from '../../../course/files/packed.ts';
 import type { FileProblem } from '../../../course/files/problem.ts';
-import { type PassedProblem, readPassedExercise } from '../../../course/maker/shared-file.ts';
+import { readStandaloneExercise, type StandaloneProblem } from '../../../course/maker/shared-file.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { readText } from '../../ui/files/read-text.ts';
 import { linkWith } from '../../ui/frame/address.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { recordStore } from '../../ui/record/store.ts';
 import type { LessonLinks } from '../drill/Reading.tsx';
-import { KeptAttempt } from './kept-attempt.ts';
+import { SavedAttempt } from './kept-attempt.ts';
 import { PlayedFile } from './PlayedFile.tsx';
 import { exerciseProblemText } from './read.ts';
-import type { Setting } from './setting.ts';
+import type { ExercisePageContext } from './setting.ts';
 import { EXERCISE_PART, sharedTexts } from './texts.ts';
 
 /** Packs the chosen file into a link field, or returns an error message. */
-export async function packChosen(
+export async function packExerciseFile(
   lang: Lang,
   chosen: File,
 ): Promise<{ readonly field: string } | { readonly message: string }> {
-  const refuse = (problem: PassedProblem) => ({
+  const refuse = (problem: StandaloneProblem) => ({
     message: `${chosen.name}: ${exerciseProblemText(lang, problem)}`,
   });
   const read = await readText(chosen, BYTES_MAX);
   if ('problem' in read) return refuse(read);
-  const passed = readPassedExercise(read.text);
+  const passed = readStandaloneExercise(read.text);
   return 'problem' in passed ? refuse(passed) : { field: packFile(read.text) };
 }
 
 function readLink(field: string) {
   const damaged: FileProblem = { problem: 'damaged-link' };
   const unpacked = field === '' ? damaged : unpackFile(field, BYTES_MAX);
-  return 'problem' in unpacked ? unpacked : readPassedExercise(unpacked.text);
+  return 'problem' in unpacked ? unpacked : readStandaloneExercise(unpacked.text);
 }
 
 interface Props {
@@ -53,9 +53,9 @@ export function LinkedExercise({ lang, lessons, field, refuse }: Props) {
   // Anyone can choose an id, so the work is keyed by the exercise's content. Texts are excluded, so that correcting
   // one keeps the work.
   const { texts: _, ...logic } = read.file;
-  const setting: Setting = {
+  const setting: ExercisePageContext = {
     ...{ lang, lessons, back: { ...other, label: text('back') }, next: other },
-    attempt: new KeptAttempt(recordStore, `exercise:${fingerprintOf(logic)}`),
+    attempt: new SavedAttempt(recordStore, `exercise:${fingerprintOf(logic)}`),
     note: text('note'),
     ending: text('ending'),
     link: () => linkWith(EXERCISE_PART, { file: field }),

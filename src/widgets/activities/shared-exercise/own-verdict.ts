@@ -1,5 +1,5 @@
 /** Grades the learner's saved work on an exercise with steps, as the trainer's page grades the hand-in. */
-import type { Verdict } from '../../../course/assignment/grade/material.ts';
+import type { TaskVerdict } from '../../../course/assignment/grade/material.ts';
 import { gradeSteps } from '../../../course/assignment/grade/replayed.ts';
 import { runWorkOf } from '../../../course/assignment/run-work.ts';
 import { type Task, waitFor } from '../../../course/base/task.ts';
@@ -11,9 +11,9 @@ import { checkSentences } from '../../ui/text/check-sentences.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
 import { loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
 
-const FAILED: Verdict = { status: 'cannot-tell', items: [], note: { reason: 'error' } };
+const FAILED: TaskVerdict = { status: 'cannot-tell', items: [], note: { reason: 'error' } };
 
-export function* ownVerdict(exercise: Exercise, start: Start, saved: Fields): Task<Verdict> {
+export function* gradeOwnWork(exercise: Exercise, start: Start, saved: Fields): Task<TaskVerdict> {
   try {
     const { journal, ...work } = yield* runWorkOf(saved);
     if (!journal) return FAILED;

@@ -2,11 +2,19 @@ import type { Exercise } from '../../../course/exercise/exercise.ts';
 import type { PaperSteps } from '../lab/usePaperProgress.ts';
 
 /** An exercise without a cluster as plain data, with its answers worked out. */
-export interface Paper extends PaperSteps, Pick<Exercise, 'id' | 'revision' | 'title' | 'tool'> {
+export interface PaperExercise extends PaperSteps, Pick<Exercise, 'id' | 'revision' | 'title' | 'tool'> {
   readonly goal: string;
 }
 
-export function paperOf({ id, revision, title, tool, intro, steps, releasedSteps }: Exercise): Paper {
+export function paperExerciseOf({
+  id,
+  revision,
+  title,
+  tool,
+  intro,
+  steps,
+  releasedSteps,
+}: Exercise): PaperExercise {
   const asked = steps.map(({ id: step, title: heading, task, done, hints, questions }) => ({
     ...{ id: step, title: heading, task, done, hints },
     questions: questions.map(({ ask }) => ask()),

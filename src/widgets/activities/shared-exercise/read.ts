@@ -2,7 +2,7 @@
 
 import type { YamlWarning } from '../../../course/exercise/yaml-warnings.ts';
 import { packFile } from '../../../course/files/packed.ts';
-import type { PassedProblem } from '../../../course/maker/shared-file.ts';
+import type { StandaloneProblem } from '../../../course/maker/shared-file.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { fileProblemText } from '../../ui/files/texts.ts';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
@@ -14,7 +14,7 @@ export function exerciseLink(lang: Lang, text: string): string {
   return pagePath(lang, 'exercise') + fragmentTo(EXERCISE_PART, { file: packFile(text) });
 }
 
-export function exerciseProblemText(lang: Lang, refusal: PassedProblem): string {
+export function exerciseProblemText(lang: Lang, refusal: StandaloneProblem): string {
   const text = sharedTexts(lang);
   if (refusal.problem === 'demo') return text('demo');
   if (refusal.problem !== 'exercise') return fileProblemText(lang, 'exercise', refusal);

@@ -1,6 +1,6 @@
 import type { Lang } from '../../../i18n/texts.ts';
 import type { LessonLinks } from '../drill/Reading.tsx';
-import type { KeptAttempt } from './kept-attempt.ts';
+import type { SavedAttempt } from './kept-attempt.ts';
 
 export interface Link {
   readonly href: string;
@@ -8,9 +8,9 @@ export interface Link {
 }
 
 /** The texts, links and storage that a page supplies when it runs a shared or assigned exercise. */
-export interface Setting {
+export interface ExercisePageContext {
   readonly lang: Lang;
-  readonly attempt: KeptAttempt;
+  readonly attempt: SavedAttempt;
   readonly lessons: LessonLinks;
   /** A note above the guide that says where the exercise comes from. */
   readonly note: string;

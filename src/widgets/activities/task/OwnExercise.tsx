@@ -1,20 +1,20 @@
 /** A task whose exercise the assignment itself holds. Only such a task downloads the YAML reader and the schema. */
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { readPassedExercise } from '../../../course/maker/shared-file.ts';
+import { readStandaloneExercise } from '../../../course/maker/shared-file.ts';
 import { PlayedFile } from '../shared-exercise/PlayedFile.tsx';
 import { exerciseProblemText } from '../shared-exercise/read.ts';
-import type { Setting } from '../shared-exercise/setting.ts';
+import type { ExercisePageContext } from '../shared-exercise/setting.ts';
 
 interface Props {
-  readonly setting: Setting;
+  readonly setting: ExercisePageContext;
   /** The content of the exercise file. */
   readonly text: string;
   readonly refuse: (message: string) => ComponentChildren;
 }
 
 export function OwnExercise({ setting, text, refuse }: Props) {
-  const read = useMemo(() => readPassedExercise(text), [text]);
+  const read = useMemo(() => readStandaloneExercise(text), [text]);
   if ('problem' in read) return <>{refuse(exerciseProblemText(setting.lang, read))}</>;
   return <PlayedFile {...{ setting, refuse }} file={read.file} />;
 }

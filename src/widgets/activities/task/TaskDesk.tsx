@@ -2,32 +2,32 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { type AssignedTask, assignedRevision } from '../../../course/assignment/assignment.ts';
-import { keptAssignment, workKey } from '../../../course/assignment/kept.ts';
+import { savedAssignment, workKey } from '../../../course/assignment/kept.ts';
 import { parseCase } from '../../../course/drill/case-number.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import { pickRevision } from '../../../course/exercise/revision.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { download } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/download.ts';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { recordStore } from '../../ui/record/store.ts';
 import { loadExercise } from '../../workbench/exercises.ts';
 import { loadIncident } from '../drill/load-incident.ts';
 import type { LessonLinks } from '../drill/Reading.tsx';
-import { KeptAttempt } from '../shared-exercise/kept-attempt.ts';
+import { SavedAttempt } from '../shared-exercise/kept-attempt.ts';
 import { PlayedLab } from '../shared-exercise/PlayedLab.tsx';
 import { PlayedPaper } from '../shared-exercise/PlayedPaper.tsx';
 import { PlayedTicket } from '../shared-exercise/PlayedTicket.tsx';
-import type { Paper } from '../shared-exercise/paper.ts';
-import type { Link, Setting } from '../shared-exercise/setting.ts';
+import type { PaperExercise } from '../shared-exercise/paper.ts';
+import type { ExercisePageContext, Link } from '../shared-exercise/setting.ts';
 import { taskTexts } from './texts.ts';
 
 /** Course data prepared at build time. */
-export interface Course {
+export interface TaskCourseData {
   readonly lang: Lang;
   readonly tickets: readonly TicketEntry[];
   readonly lessons: LessonLinks;
-  readonly paperLabs: readonly Paper[];
+  readonly paperLabs: readonly PaperExercise[];
 }
 
 function Refusal({ message, back }: { readonly message: string; readonly back: Link }) {
@@ -49,7 +49,11 @@ function unlessUnknown(error: unknown): undefined {
   return undefined;
 }
 
-async function deskOf(task: AssignedTask, course: Course, setting: Setting): Promise<ComponentChildren> {
+async function loadTaskContent(
+  task: AssignedTask,
+  course: TaskCourseData,
+  setting: ExercisePageContext,
+): Promise<ComponentChildren> {
   const { lang } = course;
   const refuse = (message: string) => <Refusal message={message} back={setting.back} />;
   const unknown = refuse(taskTexts(lang)('unknown', { title: task.title }));
@@ -60,7 +64,7 @@ async function deskOf(task: AssignedTask, course: Course, setting: Setting): Pro
     return incident ? <PlayedTicket {...{ setting, incident }} number={task.case} /> : unknown;
   }
   if (task.kind === 'exercise') {
-    const { OwnExercise } = await download(() => import('./OwnExercise.tsx'));
+    const { OwnExercise } = await importWithRetry(() => import('./OwnExercise.tsx'));
     return <OwnExercise {...{ setting, refuse }} text={task.file} />;
   }
   if (task.kind !== 'lab') return refuse(taskTexts(lang)('elsewhere', { title: task.title }));
@@ -76,34 +80,34 @@ async function deskOf(task: AssignedTask, course: Course, setting: Setting): Pro
 }
 
 interface Props {
-  readonly course: Course;
+  readonly course: TaskCourseData;
   readonly id: string;
   readonly taskId: string;
 }
 
-export function TaskDesk({ course, id, taskId }: Props) {
+export function TaskView({ course, id, taskId }: Props) {
   const { lang, lessons } = course;
   const text = taskTexts(lang);
-  const assignment = useMemo(() => keptAssignment(recordStore.record, id), []);
+  const assignment = useMemo(() => savedAssignment(recordStore.record, id), []);
   const task = assignment?.tasks.find((one) => one.id === taskId);
   const href = pagePath(lang, 'assignment') + (assignment ? fragmentTo('assignment', { id }) : '');
   const back = { href, label: text('back') };
-  const [desk, setDesk] = useState<ComponentChildren>();
+  const [content, setContent] = useState<ComponentChildren>();
   useEffect(() => {
     if (!assignment || !task) return;
     const { title, tasks } = assignment;
     const place = text('note', { title, number: tasks.indexOf(task) + 1, tasks: tasks.length });
-    const setting: Setting = {
+    const setting: ExercisePageContext = {
       ...{ lang, lessons, back },
-      attempt: new KeptAttempt(recordStore, workKey(id, taskId)),
+      attempt: new SavedAttempt(recordStore, workKey(id, taskId)),
       note: task.kind === 'exercise' ? `${place} ${text('own')}` : place,
       ending: text('ending'),
       next: { href, label: text('next') },
     };
-    deskOf(task, course, setting).then(setDesk, (error: unknown) =>
-      setDesk(<Refusal message={text('failed', { message: String(error) })} back={back} />),
+    loadTaskContent(task, course, setting).then(setContent, (error: unknown) =>
+      setContent(<Refusal message={text('failed', { message: String(error) })} back={back} />),
     );
   }, []);
   if (!task) return <Refusal message={text(assignment ? 'noTask' : 'noAssignment')} back={back} />;
-  return <>{desk ?? <p role="status">{text('loading')}</p>}</>;
+  return <>{content ?? <p role="status">{text('loading')}</p>}</>;
 }

@@ -1,7 +1,7 @@
 /** The workbench in which a lesson's transcripts run. It has its own scene, so it never touches a lab or the demo. */
 
 import { useEffect } from 'preact/hooks';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { closeDock, docked } from '../../workbench/dock.ts';
 import type { WorkbenchProps } from '../../workbench/props.ts';
 import { onLearnerInput } from '../../workbench/scene/inputs.ts';
@@ -42,4 +42,4 @@ function TranscriptDock({ player, ...props }: Props) {
   );
 }
 
-export default guarded(TranscriptDock);
+export default withErrorBoundary(TranscriptDock);

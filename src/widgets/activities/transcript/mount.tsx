@@ -7,14 +7,14 @@ import { showTab } from '../../workbench/browser.ts';
 import { focusTerminal, openDock } from '../../workbench/dock.ts';
 import type { WorkbenchView } from '../../workbench/props.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
-import { deskOf } from '../../workbench/terminal/desk.ts';
+import { terminalControllerOf } from '../../workbench/terminal/desk.ts';
 import { TranscriptPlayer } from './player.ts';
 import TranscriptDock from './TranscriptDock.tsx';
 
 const name = 'transcript';
 const lang = toLang(document.documentElement.lang);
 const scene = openScene(name, { scenario: 'pair-qdevice', lang, pace: 'paused' });
-const player = new TranscriptPlayer(scene, deskOf(scene, []));
+const player = new TranscriptPlayer(scene, terminalControllerOf(scene, []));
 const container = document.createElement('div');
 container.style.display = 'contents';
 let presses = 0;

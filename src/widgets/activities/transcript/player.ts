@@ -4,7 +4,7 @@ import type { Transcript } from '../../../course/run/transcript.ts';
 import { isSameStart } from '../../../course/start/start.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
-import type { Desk } from '../../workbench/terminal/desk.ts';
+import type { TerminalController } from '../../workbench/terminal/desk.ts';
 
 /** A wait is shown as a time-lapse of at most this many frames. */
 const FRAMES_MAX = 60;
@@ -18,14 +18,14 @@ const SLICE_MS = 20;
 export class TranscriptPlayer {
   readonly isPlaying = signal(false);
   readonly #scene: ClusterScene;
-  readonly #desk: Desk;
+  readonly #terminals: TerminalController;
   #request = 0;
   /** Where the last step ended. A later step continues from there if nothing has changed since. */
   #reached: { readonly transcript: Transcript; readonly index: number; readonly state: string } | undefined;
 
-  constructor(scene: ClusterScene, desk: Desk) {
+  constructor(scene: ClusterScene, terminal: TerminalController) {
     this.#scene = scene;
-    this.#desk = desk;
+    this.#terminals = terminal;
   }
 
   /** The latest call wins. Input by the reader ends a time-lapse. */
@@ -49,8 +49,8 @@ export class TranscriptPlayer {
         ? last.index + 1
         : 0;
     this.#reached = undefined;
-    this.#desk.clear();
-    this.#desk.choose(transcript.steps[index]?.host ?? '');
+    this.#terminals.clear();
+    this.#terminals.choose(transcript.steps[index]?.host ?? '');
     if (from === 0) await scene.begin(transcript.start);
     if (!isLatest() || !isSameStart(scene.start, transcript.start)) return;
     scene.setPace('paused');

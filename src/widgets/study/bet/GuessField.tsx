@@ -8,7 +8,7 @@ import { fieldNote } from '../../ui/controls/reading-note.ts';
 import { TextField } from '../../ui/controls/TextField.tsx';
 import { useDraft } from '../../ui/controls/useDraft.ts';
 import { guessRange } from './model.ts';
-import { wagerTexts } from './texts.ts';
+import { betTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -21,7 +21,7 @@ interface Props {
 
 export function GuessField({ lang, id, label, value, issue, onChange }: Props) {
   const format = (guess: Duration | undefined) => (guess ? formatDuration(guess, lang) : '');
-  const zeroWords = wagerTexts(lang)('zeroWords').split(', ');
+  const zeroWords = betTexts(lang)('zeroWords').split(', ');
   const read = (text: string): Checked<Duration | undefined> => {
     const typed = text.trim().toLowerCase();
     if (typed === '') return accepted(undefined);
@@ -41,7 +41,7 @@ export function GuessField({ lang, id, label, value, issue, onChange }: Props) {
       label={label}
       draft={draft}
       notation={{ limit: (hours) => formatHours(hours, lang), example: '90 s' }}
-      kept={value ? formatDuration(value, lang) : undefined}
+      lastValidText={value ? formatDuration(value, lang) : undefined}
       issue={issue}
     />
   );

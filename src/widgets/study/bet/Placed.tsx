@@ -6,27 +6,27 @@ import type { Lang } from '../../../i18n/texts.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Table } from '../../ui/readouts/Table.tsx';
-import { type Answers, type GuessKind, guessKinds, placesOf, type Wager } from './model.ts';
-import { wagerTexts } from './texts.ts';
-import { verdictOf } from './verdict.ts';
+import { type Answers, architecturesOf, type Bet, type GuessKind, guessKinds } from './model.ts';
+import { betTexts } from './texts.ts';
+import { guessFeedback } from './verdict.ts';
 
 interface Props {
   readonly lang: Lang;
-  readonly wager: Wager;
+  readonly bet: Bet;
   readonly answers: Answers | undefined;
   readonly change: () => void;
 }
 
-export function Placed({ lang, wager, answers, change }: Props) {
-  const text = wagerTexts(lang);
-  const cell = (place: Architecture, kind: GuessKind) => {
-    const guess = wager[place]?.[kind];
+export function PlacedBet({ lang, bet, answers, change }: Props) {
+  const text = betTexts(lang);
+  const cell = (architecture: Architecture, kind: GuessKind) => {
+    const guess = bet[architecture]?.[kind];
     const time = guess && formatDuration(guess, lang);
     if (!answers) return time;
-    const worstMs = kind === 'lostData' ? answers[place]?.worstLossMs : undefined;
+    const worstMs = kind === 'lostData' ? answers[architecture]?.worstLossMs : undefined;
     return (
       <>
-        {answers[place]?.[kind]} {time && <small>{text('yoursValue', { time })}</small>}{' '}
+        {answers[architecture]?.[kind]} {time && <small>{text('yoursValue', { time })}</small>}{' '}
         {worstMs && <small class="wager-worst">{text('worstLoss', { time: spanText(worstMs, lang) })}</small>}
       </>
     );
@@ -38,18 +38,18 @@ export function Placed({ lang, wager, answers, change }: Props) {
         caption={text(answers ? 'answers' : 'yours')}
         headings={[text('architecture'), ...guessKinds.map((kind) => text(kind))]}
       >
-        {(answers ? architectures : placesOf(wager)).map((place) => (
-          <tr key={place}>
-            <th scope="row">{text(`servers.${place}`)}</th>
+        {(answers ? architectures : architecturesOf(bet)).map((architecture) => (
+          <tr key={architecture}>
+            <th scope="row">{text(`servers.${architecture}`)}</th>
             {guessKinds.map((kind) => (
-              <td key={kind}>{cell(place, kind)}</td>
+              <td key={kind}>{cell(architecture, kind)}</td>
             ))}
           </tr>
         ))}
       </Table>
       {measured &&
         guessKinds.map((kind) => (
-          <p key={kind}>{verdictOf(lang, kind, wager['dual-node'][kind], measured[kind])}</p>
+          <p key={kind}>{guessFeedback(lang, kind, bet['dual-node'][kind], measured[kind])}</p>
         ))}
       <Button onClick={change}>{text('change')}</Button>
     </div>

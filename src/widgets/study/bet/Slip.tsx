@@ -4,22 +4,22 @@ import type { Architecture } from '../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { ArchitecturePicture } from '../../ui/drawings/ArchitecturePicture.tsx';
 import { GuessField } from './GuessField.tsx';
-import { guessKinds, type Slip as SlipState, withGuess } from './model.ts';
-import { wagerTexts } from './texts.ts';
+import { type BetDraft, guessKinds, withGuess } from './model.ts';
+import { betTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
   readonly id: string;
-  readonly places: readonly Architecture[];
-  readonly slip: SlipState;
+  readonly architectures: readonly Architecture[];
+  readonly draft: BetDraft;
   /** Whether to mark empty fields as errors. */
   readonly marksMissing: boolean;
-  readonly change: (slip: SlipState) => void;
+  readonly change: (draft: BetDraft) => void;
   readonly submit: () => void;
 }
 
-export function Slip({ lang, id, places, slip, marksMissing, change, submit }: Props) {
-  const text = wagerTexts(lang);
+export function BetForm({ lang, id, architectures, draft, marksMissing, change, submit }: Props) {
+  const text = betTexts(lang);
   return (
     <form
       class="wager-form"
@@ -31,20 +31,20 @@ export function Slip({ lang, id, places, slip, marksMissing, change, submit }: P
     >
       <p class="wager-hint">{text('hint')}</p>
       <div class="wager-places">
-        {places.map((place) => (
-          <fieldset key={place} class="wager-place">
-            <legend>{text(`servers.${place}`)}</legend>
-            <ArchitecturePicture architecture={place} />
-            <p>{text(`about.${place}`)}</p>
+        {architectures.map((architecture) => (
+          <fieldset key={architecture} class="wager-place">
+            <legend>{text(`servers.${architecture}`)}</legend>
+            <ArchitecturePicture architecture={architecture} />
+            <p>{text(`about.${architecture}`)}</p>
             {guessKinds.map((kind) => (
               <GuessField
                 key={kind}
                 lang={lang}
-                id={`${id}-${place}-${kind}`}
+                id={`${id}-${architecture}-${kind}`}
                 label={text(kind)}
-                value={slip[place][kind]}
-                issue={marksMissing && !slip[place][kind] ? { code: 'empty' } : undefined}
-                onChange={(guess) => change(withGuess(slip, place, kind, guess))}
+                value={draft[architecture][kind]}
+                issue={marksMissing && !draft[architecture][kind] ? { code: 'empty' } : undefined}
+                onChange={(guess) => change(withGuess(draft, architecture, kind, guess))}
               />
             ))}
           </fieldset>

@@ -1,13 +1,13 @@
 /** The bet on a power cut. It is saved in the learner record, so that later simulations can show it too. */
 import { type Architecture, architectures } from '../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { WidgetFrame } from '../../ui/frame/WidgetFrame.tsx';
-import { type Answers, guessKinds, type Slip as SlipState } from './model.ts';
-import { Placed } from './Placed.tsx';
-import { Slip } from './Slip.tsx';
-import { wagerTexts } from './texts.ts';
-import { type Happening, useWager } from './useWager.ts';
+import { type Answers, type BetDraft, guessKinds } from './model.ts';
+import { PlacedBet } from './Placed.tsx';
+import { BetForm } from './Slip.tsx';
+import { betTexts } from './texts.ts';
+import { type BetStatus, useBet } from './useWager.ts';
 import './wager.css';
 
 interface WagerProps {
@@ -18,8 +18,8 @@ interface WagerProps {
 }
 
 function Wager({ lang, id = 'wager', answers }: WagerProps) {
-  const text = wagerTexts(lang);
-  const { slip, places, placed, isOpen, happening, fill, submit, reopen, forget } = useWager(
+  const text = betTexts(lang);
+  const { draft, places, placed, isOpen, status, fill, submit, reopen, forget } = useBet(
     answers ? ['dual-node'] : architectures,
   );
   return (
@@ -31,14 +31,14 @@ function Wager({ lang, id = 'wager', answers }: WagerProps) {
       stage={
         <>
           {placed && !isOpen ? (
-            <Placed lang={lang} wager={placed} answers={answers} change={reopen} />
+            <PlacedBet lang={lang} bet={placed} answers={answers} change={reopen} />
           ) : (
-            <Slip
+            <BetForm
               lang={lang}
               id={id}
-              places={places}
-              slip={slip}
-              marksMissing={happening === 'incomplete'}
+              architectures={places}
+              draft={draft}
+              marksMissing={status === 'incomplete'}
               change={fill}
               submit={submit}
             />
@@ -48,22 +48,22 @@ function Wager({ lang, id = 'wager', answers }: WagerProps) {
           </noscript>
         </>
       }
-      happened={sentence(lang, happening, slip, places)}
+      summary={summaryText(lang, status, draft, places)}
       onReset={forget}
     />
   );
 }
 
-function sentence(
+function summaryText(
   lang: Lang,
-  happening: Happening,
-  slip: SlipState,
+  status: BetStatus,
+  draft: BetDraft,
   places: readonly Architecture[],
 ): string {
-  const text = wagerTexts(lang);
-  if (happening !== 'incomplete') return text(`happened.${happening}`);
-  const missing = places.flatMap((place) => guessKinds.filter((kind) => !slip[place][kind])).length;
+  const text = betTexts(lang);
+  if (status !== 'incomplete') return text(`happened.${status}`);
+  const missing = places.flatMap((place) => guessKinds.filter((kind) => !draft[place][kind])).length;
   return missing === 1 ? text('incompleteOne') : text('incomplete', { count: missing });
 }
 
-export default guarded(Wager);
+export default withErrorBoundary(Wager);

@@ -13,7 +13,7 @@ export type GuessKind = (typeof guessKinds)[number];
 
 /** Both guesses for one architecture. */
 type Guess = Readonly<Record<GuessKind, Duration>>;
-export type Wager = Readonly<Partial<Record<Architecture, Guess>> & { 'dual-node': Guess }>;
+export type Bet = Readonly<Partial<Record<Architecture, Guess>> & { 'dual-node': Guess }>;
 
 /** The simulated downtime and data loss, as formatted durations and in seconds. */
 type Answer = Readonly<Record<GuessKind, string>> & {
@@ -23,80 +23,80 @@ type Answer = Readonly<Record<GuessKind, string>> & {
 export type Answers = Readonly<Partial<Record<Architecture, Answer>>>;
 
 /** Returns the architectures that a bet covers. */
-export function placesOf(wager: Wager): readonly Architecture[] {
-  return architectures.filter((place) => wager[place]);
+export function architecturesOf(bet: Bet): readonly Architecture[] {
+  return architectures.filter((architecture) => bet[architecture]);
 }
 
 /** A bet that is still being filled in. */
-export type Slip = Readonly<Record<Architecture, Readonly<Partial<Record<GuessKind, Duration>>>>>;
+export type BetDraft = Readonly<Record<Architecture, Readonly<Partial<Record<GuessKind, Duration>>>>>;
 
-export const emptySlip: Slip = { 'single-node': {}, 'dual-node': {}, ceph: {} };
+export const emptyBetDraft: BetDraft = { 'single-node': {}, 'dual-node': {}, ceph: {} };
 
 /** The limits of a guess in hours: from zero to one year. */
 export const guessRange: Range = { minimum: 0, maximum: 8_760 };
 
 /** Returns the draft with one guess set, or removed if it is undefined. */
 export function withGuess(
-  slip: Slip,
-  place: Architecture,
+  draft: BetDraft,
+  architecture: Architecture,
   kind: GuessKind,
   guess: Duration | undefined,
-): Slip {
-  const { [kind]: _, ...others } = slip[place];
-  return { ...slip, [place]: guess ? { ...others, [kind]: guess } : others };
+): BetDraft {
+  const { [kind]: _, ...others } = draft[architecture];
+  return { ...draft, [architecture]: guess ? { ...others, [kind]: guess } : others };
 }
 
 /** Returns the bet if the draft has all guesses for these architectures, and otherwise undefined. */
-export function completeWager(
-  slip: Slip,
-  places: readonly Architecture[] = architectures,
-): Wager | undefined {
-  const dual = completeGuess(slip['dual-node']);
-  if (places.every((place) => place === 'dual-node')) return dual && { 'dual-node': dual };
-  const single = completeGuess(slip['single-node']);
-  const ceph = completeGuess(slip.ceph);
+export function completeBet(
+  draft: BetDraft,
+  required: readonly Architecture[] = architectures,
+): Bet | undefined {
+  const dual = completeGuess(draft['dual-node']);
+  if (required.every((architecture) => architecture === 'dual-node')) return dual && { 'dual-node': dual };
+  const single = completeGuess(draft['single-node']);
+  const ceph = completeGuess(draft.ceph);
   return single && dual && ceph ? { 'single-node': single, 'dual-node': dual, ceph } : undefined;
 }
 
-function completeGuess({ downtime, lostData }: Slip[Architecture]): Guess | undefined {
+function completeGuess({ downtime, lostData }: BetDraft[Architecture]): Guess | undefined {
   return downtime && lostData ? { downtime, lostData } : undefined;
 }
 
 /** The result of reading a saved bet. */
-export type Stored =
+export type StoredBet =
   | { readonly kind: 'none' }
-  | { readonly kind: 'placed'; readonly wager: Wager }
+  | { readonly kind: 'placed'; readonly wager: Bet }
   | { readonly kind: 'damaged' }
   | { readonly kind: 'newer' };
 
 const version = 1;
 
 /** Serialises a bet: the version, then `architecture:downtime,lostData` for each architecture. */
-export function writeWager(wager: Wager): string {
+export function writeBet(bet: Bet): string {
   const token = ({ value, unit }: Duration) => `${value}${unit}`;
-  const parts = architectures.flatMap((place) => {
-    const guess = wager[place];
-    return guess ? `${place}:${token(guess.downtime)},${token(guess.lostData)}` : [];
+  const parts = architectures.flatMap((architecture) => {
+    const guess = bet[architecture];
+    return guess ? `${architecture}:${token(guess.downtime)},${token(guess.lostData)}` : [];
   });
   return [`v${version}`, ...parts].join('|');
 }
 
 /** Parses the output of `writeBet`. It distinguishes a newer version from damaged text. */
-export function readWager(text: string | null): Stored {
+export function readBet(text: string | null): StoredBet {
   if (text === null) return { kind: 'none' };
   const [head = '', ...parts] = text.split('|');
   const written = /^v(\d+)$/u.exec(head)?.[1];
   if (written !== undefined && Number(written) > version) return { kind: 'newer' };
   if (written !== String(version)) return { kind: 'damaged' };
-  let slip = emptySlip;
-  for (const place of architectures) {
-    const part = parts.find((candidate) => candidate.startsWith(`${place}:`));
-    const [downtime = '', lostData = ''] = part?.slice(place.length + 1).split(',') ?? [];
-    slip = withGuess(slip, place, 'downtime', readToken(downtime));
-    slip = withGuess(slip, place, 'lostData', readToken(lostData));
+  let draft = emptyBetDraft;
+  for (const architecture of architectures) {
+    const part = parts.find((candidate) => candidate.startsWith(`${architecture}:`));
+    const [downtime = '', lostData = ''] = part?.slice(architecture.length + 1).split(',') ?? [];
+    draft = withGuess(draft, architecture, 'downtime', readToken(downtime));
+    draft = withGuess(draft, architecture, 'lostData', readToken(lostData));
   }
-  const wager = completeWager(slip, parts.length === 1 ? ['dual-node'] : architectures);
-  return wager ? { kind: 'placed', wager } : { kind: 'damaged' };
+  const bet = completeBet(draft, parts.length === 1 ? ['dual-node'] : architectures);
+  return bet ? { kind: 'placed', wager: bet } : { kind: 'damaged' };
 }
 
 function readToken(text: string): Duration | undefined {

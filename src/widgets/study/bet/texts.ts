@@ -2,8 +2,8 @@ import de from '../../../../content/i18n/wager.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/wager.en.json' with { type: 'json' };
 import { type Lang, type Texts, textsFor } from '../../../i18n/texts.ts';
 
-export type WagerText = keyof typeof de;
+export type BetText = keyof typeof de;
 
-export function wagerTexts(lang: Lang): Texts<WagerText> {
+export function betTexts(lang: Lang): Texts<BetText> {
   return textsFor(lang, { de, en });
 }

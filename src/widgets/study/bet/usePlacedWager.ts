@@ -1,18 +1,18 @@
 /** Reads the learner's placed bet, for widgets that compare it with a measurement. */
 import { useEffect, useState } from 'preact/hooks';
-import type { Wager } from './model.ts';
-import { onWagerChange, storedWager } from './storage.ts';
+import type { Bet } from './model.ts';
+import { onBetChange, storedBet } from './storage.ts';
 
 /** Undefined if no bet was placed, and until browser storage has been read. */
-export function usePlacedWager(): Wager | undefined {
-  const [wager, setWager] = useState<Wager | undefined>(undefined);
+export function usePlacedBet(): Bet | undefined {
+  const [bet, setBet] = useState<Bet | undefined>(undefined);
   useEffect(() => {
     const read = () => {
-      const stored = storedWager();
-      setWager(stored.kind === 'placed' ? stored.wager : undefined);
+      const stored = storedBet();
+      setBet(stored.kind === 'placed' ? stored.wager : undefined);
     };
     read();
-    return onWagerChange(read);
+    return onBetChange(read);
   }, []);
-  return wager;
+  return bet;
 }

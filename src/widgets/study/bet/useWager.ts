@@ -1,10 +1,10 @@
 /** The state of the bet widget: an empty form on the server, then the bet saved in the browser. */
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Architecture } from '../../../course/worlds/architectures.ts';
-import { completeWager, emptySlip, placesOf, type Slip, type Wager } from './model.ts';
-import { forgetWager, isInTalk, onWagerChange, storedWager, storeWager } from './storage.ts';
+import { architecturesOf, type Bet, type BetDraft, completeBet, emptyBetDraft } from './model.ts';
+import { deleteBet, isInTalk, onBetChange, storeBet, storedBet } from './storage.ts';
 
-export type Happening =
+export type BetStatus =
   | 'start'
   | 'placed'
   | 'found'
@@ -18,49 +18,49 @@ export type Happening =
   | 'incomplete';
 
 interface State {
-  readonly slip: Slip;
+  readonly draft: BetDraft;
   /** The placed bet. It stays in force while the form is reopened to change it. */
-  readonly placed: Wager | undefined;
+  readonly placed: Bet | undefined;
   readonly isOpen: boolean;
-  readonly happening: Happening;
+  readonly status: BetStatus;
 }
 
-const blank: State = { slip: emptySlip, placed: undefined, isOpen: true, happening: 'start' };
+const blank: State = { draft: emptyBetDraft, placed: undefined, isOpen: true, status: 'start' };
 
 /** `asked` lists the architectures to bet on. A saved bet that covers more keeps them all. */
-export function useWager(asked: readonly Architecture[]) {
+export function useBet(asked: readonly Architecture[]) {
   const [state, setState] = useState<State>(blank);
   // Read the saved bet before the user can type, or it would overwrite their input.
   useLayoutEffect(() => {
     const read = () => {
-      const stored = storedWager();
+      const stored = storedBet();
       if (stored.kind === 'placed')
         setState({
-          slip: { ...emptySlip, ...stored.wager },
+          draft: { ...emptyBetDraft, ...stored.wager },
           placed: stored.wager,
           isOpen: false,
-          happening: isInTalk() ? 'talk' : 'found',
+          status: isInTalk() ? 'talk' : 'found',
         });
-      else setState({ ...blank, happening: stored.kind === 'none' ? 'start' : stored.kind });
+      else setState({ ...blank, status: stored.kind === 'none' ? 'start' : stored.kind });
     };
     read();
-    return onWagerChange(read);
+    return onBetChange(read);
   }, []);
-  const kept = state.placed ? placesOf(state.placed) : [];
-  const places = kept.length > asked.length ? kept : asked;
+  const saved = state.placed ? architecturesOf(state.placed) : [];
+  const places = saved.length > asked.length ? saved : asked;
   return {
     ...state,
     places,
-    fill: (slip: Slip) => setState({ ...state, slip }),
-    reopen: () => setState({ ...state, isOpen: true, happening: 'changing' }),
+    fill: (draft: BetDraft) => setState({ ...state, draft }),
+    reopen: () => setState({ ...state, isOpen: true, status: 'changing' }),
     submit: () => {
-      const wager = completeWager(state.slip, places);
-      if (!wager) return setState({ ...state, happening: 'incomplete' });
-      setState({ slip: state.slip, placed: wager, isOpen: false, happening: storeWager(wager) });
+      const bet = completeBet(state.draft, places);
+      if (!bet) return setState({ ...state, status: 'incomplete' });
+      setState({ draft: state.draft, placed: bet, isOpen: false, status: storeBet(bet) });
     },
     forget: () => {
-      forgetWager();
-      setState({ ...blank, happening: 'forgotten' });
+      deleteBet();
+      setState({ ...blank, status: 'forgotten' });
     },
   };
 }

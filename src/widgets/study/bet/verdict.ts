@@ -3,10 +3,10 @@ import { type Duration, hoursOf } from '../../../availability/notation/time-unit
 import type { Lang } from '../../../i18n/texts.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
 import type { GuessKind } from './model.ts';
-import { wagerTexts } from './texts.ts';
+import { betTexts } from './texts.ts';
 
-export function verdictOf(lang: Lang, kind: GuessKind, guess: Duration, measuredS: number): string {
-  const text = wagerTexts(lang);
+export function guessFeedback(lang: Lang, kind: GuessKind, guess: Duration, measuredS: number): string {
+  const text = betTexts(lang);
   const gapS = measuredS - Math.round(hoursOf(guess) * 3600);
   const side = gapS === 0 ? 'exact' : gapS > 0 ? 'more' : 'less';
   return `${text(`${kind}.${side}`, { time: spanText(Math.abs(gapS) * 1000, lang) })} ${text(`${kind}.why`)}`;

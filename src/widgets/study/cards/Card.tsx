@@ -15,7 +15,7 @@ interface Props {
   readonly details?: ComponentChildren;
   readonly back: ComponentChildren;
   /** The card's next due date for each rating, as text. */
-  readonly comesAgain: Readonly<Record<Grade, string>>;
+  readonly nextDueTexts: Readonly<Record<Grade, string>>;
   readonly onGrade: (grade: Grade) => void;
 }
 
@@ -28,15 +28,15 @@ export function showCard(card: Element | null | undefined): void {
   if (card.getBoundingClientRect().top < headerPx) card.scrollIntoView({ block: 'start' });
 }
 
-export function Card({ lang, front, details, back, comesAgain, onGrade }: Props) {
+export function Card({ lang, front, details, back, nextDueTexts, onGrade }: Props) {
   const text = cardTexts(lang);
   const [isTurned, setTurned] = useState(false);
-  const known = useRef<HTMLButtonElement>(null);
+  const goodButton = useRef<HTMLButtonElement>(null);
   const card = useRef<HTMLFormElement>(null);
   // Focus the "good" rating, so that the key that flipped the card also moves on.
   useLayoutEffect(() => {
     if (!isTurned) return;
-    known.current?.focus({ preventScroll: true });
+    goodButton.current?.focus({ preventScroll: true });
     showCard(card.current);
   }, [isTurned]);
 
@@ -81,7 +81,7 @@ export function Card({ lang, front, details, back, comesAgain, onGrade }: Props)
             key={grade}
             type="button"
             class="button"
-            ref={grade === 3 ? known : undefined}
+            ref={grade === 3 ? goodButton : undefined}
             onClick={() => onGrade(grade)}
           >
             <span>
@@ -90,7 +90,7 @@ export function Card({ lang, front, details, back, comesAgain, onGrade }: Props)
               </span>{' '}
               {text(`grade.${grade}`)}
             </span>{' '}
-            <span class="question-hint">{comesAgain[grade]}</span>
+            <span class="question-hint">{nextDueTexts[grade]}</span>
           </button>
         ))}
       </fieldset>

@@ -2,22 +2,22 @@
  * Flash cards with spaced repetition: shows a deck's cards for today one by one, and reschedules each by its rating.
  */
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { parseLearned } from '../../../course/cards/saved-cards.ts';
-import { begunToday, NEW_A_DAY, today } from '../../../course/cards/today.ts';
+import { parseCardHistory } from '../../../course/cards/saved-cards.ts';
+import { begunToday, dailyCards, NEW_CARDS_PER_DAY } from '../../../course/cards/today.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Select } from '../../ui/controls/Select.tsx';
 import '../../ui/controls/fields.css';
 import type { Lang } from '../../../i18n/texts.ts';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import '../quiz/quiz.css';
 import { Card, showCard } from './Card.tsx';
 import './cards.css';
 import { faceOf, faceOfQuestion } from './faces.tsx';
 import {
   type CardFace,
-  comesAgain,
   deckOf,
   doneSentence,
+  dueTextsByGrade,
   KINDS,
   type Module,
   missedIn,
@@ -42,19 +42,24 @@ function Cards({ lang, cards, modules }: Props) {
   );
   const [deckName, setDeckName] = useState('');
   const [side, setSide] = useState<Side>('term');
-  const [newMost, setNewMost] = useState(NEW_A_DAY);
+  const [newCardLimit, setNewCardLimit] = useState(NEW_CARDS_PER_DAY);
   const frame = useRef<HTMLElement>(null);
   const hasMoved = useRef(false);
 
   const deck = deckOf(cards, deckName, side);
   const questions = missedIn(missed, deckName, modules);
-  const { queue, unseen, next } = today([...questions.keys(), ...deck.keys()], memory, nowMs, newMost);
+  const { queue, unseen, next } = dailyCards(
+    [...questions.keys(), ...deck.keys()],
+    memory,
+    nowMs,
+    newCardLimit,
+  );
   const [id = ''] = queue;
   const card = deck.get(id);
   const question = questions.get(id);
   const asked = card ? faceOf(card, side) : question && faceOfQuestion(question, lang);
-  const learned = parseLearned(memory[id]);
-  const place = `${id} ${learned?.reps}`;
+  const learned = parseCardHistory(memory[id]);
+  const cardKey = `${id} ${learned?.reps}`;
   // Focus the next card, or the closing message after the last one. Changing the deck does not move the focus.
   useEffect(() => {
     if (hasMoved.current) {
@@ -62,14 +67,14 @@ function Cards({ lang, cards, modules }: Props) {
       showCard(frame.current?.querySelector('.card'));
     }
     hasMoved.current = false;
-  }, [place]);
-  const moving = (step: () => void) => {
+  }, [cardKey]);
+  const withFocusMove = (step: () => void) => {
     hasMoved.current = true;
     step();
   };
 
   const count = (slug: string) => deckOf(cards, slug, side).size + missedIn(missed, slug, modules).size;
-  const more = Math.min(unseen, NEW_A_DAY);
+  const more = Math.min(unseen, NEW_CARDS_PER_DAY);
   return (
     <section class="quiz cards not-content" aria-label={text('title')} ref={frame} data-pagefind-ignore>
       <p class="quiz-notice" role="status">
@@ -108,11 +113,11 @@ function Cards({ lang, cards, modules }: Props) {
               {queue.length === 1 ? text('leftOne') : text('left', { count: queue.length })}
             </p>
             <Card
-              key={place}
+              key={cardKey}
               lang={lang}
               {...asked}
-              comesAgain={comesAgain(learned, nowMs, lang)}
-              onGrade={(grade) => moving(() => answer(id, grade))}
+              nextDueTexts={dueTextsByGrade(learned, nowMs, lang)}
+              onGrade={(grade) => withFocusMove(() => answer(id, grade))}
             />
           </>
         ) : null}
@@ -122,7 +127,10 @@ function Cards({ lang, cards, modules }: Props) {
               {count(deckName) === 0 ? text('noneMissed') : doneSentence(next, lang)}
             </p>
             {more > 0 ? (
-              <Button isPrimary onClick={() => moving(() => setNewMost(begunToday(memory, nowMs) + more))}>
+              <Button
+                isPrimary
+                onClick={() => withFocusMove(() => setNewCardLimit(begunToday(memory, nowMs) + more))}
+              >
                 {more === 1 ? text('moreOne') : text('more', { count: more })}
               </Button>
             ) : null}
@@ -141,4 +149,4 @@ function Cards({ lang, cards, modules }: Props) {
   );
 }
 
-export default guarded(Cards);
+export default withErrorBoundary(Cards);

@@ -2,7 +2,7 @@
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import { shownOrder } from '../../../course/quiz/shuffle.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { valueText } from '../quiz/model.ts';
 import { QuestionLinks } from '../quiz/QuestionLinks.tsx';
 import { TerminalText } from '../quiz/TerminalText.tsx';
@@ -12,12 +12,12 @@ import type { CardFace, Side } from './model.ts';
 export function faceOf(card: CardFace, side: Side) {
   const term = (
     <span class={card.kind ? 'card-question' : 'card-term'}>
-      <Words text={card.term} />
+      <InlineMarkdown text={card.term} />
     </span>
   );
   const meaning = (
     <span class="card-meaning">
-      <Words text={card.meaning} />
+      <InlineMarkdown text={card.meaning} />
     </span>
   );
   const full = card.full === '' ? null : <span class="card-full">{card.full}</span>;
@@ -63,7 +63,7 @@ export function faceOfQuestion(question: LocalQuestion, lang: Lang) {
   return {
     front: (
       <span class="card-question">
-        <Words text={question.question} />
+        <InlineMarkdown text={question.question} />
       </span>
     ),
     details: choices.length > 0 && (
@@ -74,7 +74,7 @@ export function faceOfQuestion(question: LocalQuestion, lang: Lang) {
         <ul>
           {choices.map((choice) => (
             <li key={choice}>
-              <Words text={choice} />
+              <InlineMarkdown text={choice} />
             </li>
           ))}
         </ul>
@@ -86,10 +86,10 @@ export function faceOfQuestion(question: LocalQuestion, lang: Lang) {
           {answersOf(question, lang).map(({ text, why }) => (
             <li key={text}>
               <strong>
-                <Words text={text} />
+                <InlineMarkdown text={text} />
               </strong>
               <p class="quiz-why">
-                <Words text={why} />
+                <InlineMarkdown text={why} />
               </p>
             </li>
           ))}

@@ -1,6 +1,12 @@
 /** The view model of the flash cards: decks, sides and due date texts. */
-import { daysBetween, GRADES, type Grade, type Learned, withGrade } from '../../../course/cards/schedule.ts';
-import type { Today } from '../../../course/cards/today.ts';
+import {
+  type CardHistory,
+  daysBetween,
+  GRADES,
+  type Grade,
+  withGrade,
+} from '../../../course/cards/schedule.ts';
+import type { DailyCards } from '../../../course/cards/today.ts';
 import { missedCardId, moduleOfKey } from '../../../course/quiz/key.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/texts.ts';
@@ -58,14 +64,18 @@ export function missedIn(
 }
 
 /** Returns the card's next due date for each rating: “today”, “in 3 days”. */
-export function comesAgain(learned: Learned | undefined, nowMs: number, lang: Lang): Record<Grade, string> {
+export function dueTextsByGrade(
+  learned: CardHistory | undefined,
+  nowMs: number,
+  lang: Lang,
+): Record<Grade, string> {
   const when = (grade: Grade) => dayText(daysBetween(nowMs, withGrade(learned, grade, nowMs).due), lang);
   const [again, hard, good, easy] = GRADES.map(when);
   return { 1: again ?? '', 2: hard ?? '', 3: good ?? '', 4: easy ?? '' };
 }
 
 /** The sentence at the end of a day's cards. */
-export function doneSentence(next: Today['next'], lang: Lang): string {
+export function doneSentence(next: DailyCards['next'], lang: Lang): string {
   const text = cardTexts(lang);
   if (!next) return text('done');
   const when = dayText(next.days, lang);

@@ -1,8 +1,8 @@
 /** The flash cards' review schedule in the learner record, and the missed questions that have become cards. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { missedKeyOf, parseLearned } from '../../../course/cards/saved-cards.ts';
+import { missedKeyOf, parseCardHistory } from '../../../course/cards/saved-cards.ts';
 import { type Grade, withGrade } from '../../../course/cards/schedule.ts';
-import type { Memory } from '../../../course/cards/today.ts';
+import type { CardSchedule } from '../../../course/cards/today.ts';
 import type { Questions } from '../../../course/quiz/round.ts';
 import { readSection, withEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/texts.ts';
@@ -12,7 +12,7 @@ import { loadQuestions } from '../quiz/load-bank.ts';
 
 export function useCards(lang: Lang, modules: readonly string[]) {
   const { record, isLoaded } = useRecord();
-  const { memory, nowMs } = useMemo<{ memory: Memory; nowMs: number }>(
+  const { memory, nowMs } = useMemo<{ memory: CardSchedule; nowMs: number }>(
     () => ({ memory: Object.fromEntries(readSection(record, 'cards')), nowMs: Date.now() }),
     [record, isLoaded],
   );
@@ -35,7 +35,7 @@ export function useCards(lang: Lang, modules: readonly string[]) {
     missed: keys.flatMap((key) => questions?.get(key) ?? []),
     answer: (id: string, grade: Grade) => {
       const stored = recordStore.get('cards', id);
-      recordStore.set('cards', id, { ...stored, ...withGrade(parseLearned(stored), grade, Date.now()) });
+      recordStore.set('cards', id, { ...stored, ...withGrade(parseCardHistory(stored), grade, Date.now()) });
       setNotice(undefined);
     },
     forgetAll: () => {

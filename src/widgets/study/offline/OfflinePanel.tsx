@@ -4,7 +4,7 @@ import { CircleCheck, CloudDownload, RefreshCw } from 'lucide-preact';
 import { useEffect, useState } from 'preact/hooks';
 import { LANGUAGES } from '../../../i18n/language.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { CopyControls } from './CopyControls.tsx';
 import { offlineTexts } from './texts.ts';
 import { useOffline } from './useOffline.ts';
@@ -38,4 +38,4 @@ function OfflinePanel({ lang }: { readonly lang: Lang }) {
   );
 }
 
-export default guarded(OfflinePanel);
+export default withErrorBoundary(OfflinePanel);

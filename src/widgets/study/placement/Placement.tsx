@@ -4,7 +4,7 @@ import { type PlacementModule, questionCount } from '../../../course/advice/plac
 import { isNewcomer } from '../../../course/record/next-step.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import type { TitledCourse } from '../progress/outline.ts';
@@ -31,13 +31,13 @@ function Placement({ lang, course, modules }: Props) {
   );
   const frame = useRef<HTMLElement>(null);
   const hasMoved = useRef(false);
-  const place = round && `${round.seed} ${round.at}`;
+  const questionKey = round && `${round.seed} ${round.at}`;
   // After a reload, an unanswered question takes the focus too, so that the keyboard shortcuts keep working.
   useLayoutEffect(() => {
     const target = frame.current?.querySelector<HTMLElement>('legend, .quiz-result-title, button');
     if (hasMoved.current) target?.focus();
-    else if (place && document.activeElement === document.body) target?.focus({ preventScroll: true });
-  }, [place]);
+    else if (questionKey && document.activeElement === document.body) target?.focus({ preventScroll: true });
+  }, [questionKey]);
   const move = (step: () => unknown) => {
     hasMoved.current = true;
     step();
@@ -54,7 +54,7 @@ function Placement({ lang, course, modules }: Props) {
         <>
           <progress value={round.at} max={round.queue.length} aria-hidden="true" />
           <PlacementQuestion
-            key={place}
+            key={questionKey}
             lang={lang}
             id={`placement-${round.at}`}
             question={question}
@@ -96,4 +96,4 @@ function Placement({ lang, course, modules }: Props) {
   );
 }
 
-export default guarded(Placement);
+export default withErrorBoundary(Placement);

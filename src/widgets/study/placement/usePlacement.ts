@@ -10,7 +10,7 @@ import {
 import type { Answer } from '../../../course/quiz/grade.ts';
 import { moduleOfKey } from '../../../course/quiz/key.ts';
 import { type BankQuestion, byKey } from '../../../course/quiz/local-bank.ts';
-import { presentId, startRound } from '../../../course/quiz/round.ts';
+import { currentQuestionId, startRound } from '../../../course/quiz/round.ts';
 import { parseRound, toSavedRound } from '../../../course/quiz/saved-round.ts';
 import { readEntry, withEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/texts.ts';
@@ -27,7 +27,8 @@ export function usePlacement(lang: Lang, modules: readonly PlacementModule[]) {
   const entry = readEntry(record, 'quizzes', PLACEMENT_QUIZ);
   const saved = useMemo(() => parseRound(entry), [entry]);
   const stored = saved.kind === 'found' ? saved.round : undefined;
-  const isUsable = stored?.queue.every((key) => questions.has(key)) && presentId(stored) !== undefined;
+  const isUsable =
+    stored?.queue.every((key) => questions.has(key)) && currentQuestionId(stored) !== undefined;
   const round = isUsable ? stored : undefined;
 
   const load = async () => {
@@ -53,7 +54,7 @@ export function usePlacement(lang: Lang, modules: readonly PlacementModule[]) {
   const answer = (given: Answer) => {
     if (!round) return;
     const next = withPlacementAnswer(round, given);
-    const isOver = presentId(next) === undefined;
+    const isOver = currentQuestionId(next) === undefined;
     const nowMs = Date.now();
     recordStore.update((latest) => {
       const moved = withEntry(
@@ -72,7 +73,7 @@ export function usePlacement(lang: Lang, modules: readonly PlacementModule[]) {
   return {
     result: isWaiting ? undefined : result,
     round,
-    question: round && questions.get(presentId(round) ?? ''),
+    question: round && questions.get(currentQuestionId(round) ?? ''),
     isReady: isLoaded && !isWaiting,
     hasFailed,
     /** A test was begun, but it is damaged or its questions have changed. */

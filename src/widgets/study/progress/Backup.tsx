@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { FILE_MEGABYTES_MAX } from '../../../course/record/file.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Dialog } from '../../ui/frame/Dialog.tsx';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import './backup.css';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';
@@ -109,4 +109,4 @@ function Backup({ lang }: { readonly lang: Lang }) {
   );
 }
 
-export default guarded(Backup);
+export default withErrorBoundary(Backup);

@@ -1,7 +1,7 @@
 /** The primary button at the end of an activity. It names the learner's next step. */
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { Path } from '../../../course/record/next-step.ts';
+import type { LearningPath } from '../../../course/record/next-step.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
@@ -13,14 +13,14 @@ interface Props {
   readonly lang: Lang;
   readonly from?: LabOrigin | undefined;
   /** The learning path, if the page already has it. Otherwise it is downloaded. */
-  readonly path?: Path;
+  readonly path?: LearningPath;
 }
 
-async function loadPath(lang: Lang): Promise<Path> {
+async function loadPath(lang: Lang): Promise<LearningPath> {
   const url = `${pagePath(lang, '')}outline.json`;
   const response = await fetch(url);
   if (!response.ok) throw new Error(`${url}: HTTP ${response.status}`);
-  const outline: { readonly path: Path } = await response.json();
+  const outline: { readonly path: LearningPath } = await response.json();
   return outline.path;
 }
 

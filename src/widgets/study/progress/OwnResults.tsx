@@ -9,10 +9,10 @@ import { type LearnerRecord, readEntry } from '../../../course/record/record.ts'
 import type { Measurement } from '../../../course/record/sections.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
-import { readWager } from '../bet/model.ts';
+import { readBet } from '../bet/model.ts';
 import './own-results.css';
 import { progressTexts } from './texts.ts';
 
@@ -40,7 +40,7 @@ const PAGES = {
 } as const;
 
 function betOf(record: LearnerRecord): Measurement | undefined {
-  const stored = readWager(readEntry(record, 'bet', 'bet') ?? null);
+  const stored = readBet(readEntry(record, 'bet', 'bet') ?? null);
   if (stored.kind !== 'placed') return undefined;
   const { downtime, lostData } = stored.wager['dual-node'];
   return { downtimeS: hoursOf(downtime) * 3600, lostS: hoursOf(lostData) * 3600 };
@@ -127,4 +127,4 @@ function OwnResults(props: Props) {
   );
 }
 
-export default guarded(OwnResults);
+export default withErrorBoundary(OwnResults);

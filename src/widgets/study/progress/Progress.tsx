@@ -1,9 +1,9 @@
 /** The progress page: the next step, what is done so far, and the level in each module. */
 import { evidenceOf } from '../../../course/advice/evidence.ts';
-import { keptIds } from '../../../course/assignment/kept-ids.ts';
+import { savedAssignmentIds } from '../../../course/assignment/kept-ids.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { EarlierPlacement } from './EarlierPlacement.tsx';
@@ -24,7 +24,7 @@ function Progress({ lang, course }: Props) {
   const evidence = evidenceOf(record, course);
   return (
     <div class="progress not-content" data-pagefind-ignore>
-      {keptIds(record).length > 0 ? (
+      {savedAssignmentIds(record).length > 0 ? (
         <p>
           <LinkButton href={pagePath(lang, 'assignment')}>{progressTexts(lang)('assignments')}</LinkButton>
         </p>
@@ -45,4 +45,4 @@ function Progress({ lang, course }: Props) {
   );
 }
 
-export default guarded(Progress);
+export default withErrorBoundary(Progress);

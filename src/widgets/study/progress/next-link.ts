@@ -1,12 +1,18 @@
 /** The address and the text of the button that leads to the next step. */
-import { isNewcomer, nextStep, type Path, type Step, stepFrom } from '../../../course/record/next-step.ts';
+import {
+  isNewcomer,
+  type LearningPath,
+  type LearningStep,
+  nextStep,
+  stepFrom,
+} from '../../../course/record/next-step.ts';
 import { type LearnerRecord, readEntry, withEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { pathTexts } from './path-texts.ts';
 
 export interface NextLink {
-  readonly kind?: Step['kind'];
+  readonly kind?: LearningStep['kind'];
   readonly href: string;
   readonly label: string;
 }
@@ -18,11 +24,11 @@ export interface LabOrigin {
   readonly isHowTo?: boolean;
 }
 
-function linkTo(lang: Lang, { kind, slug, label }: Step): NextLink {
+function linkTo(lang: Lang, { kind, slug, label }: LearningStep): NextLink {
   return { kind, href: pagePath(lang, slug), label: pathTexts(lang)('continue', { step: label }) };
 }
 
-function stepAfter(record: LearnerRecord, path: Path, page: string): Step {
+function stepAfter(record: LearnerRecord, path: LearningPath, page: string): LearningStep {
   const index = path.steps.findIndex(({ slug }) => slug === page || slug.startsWith(`${page}/`));
   const step = path.steps[index];
   if (step?.slug !== page) return stepFrom(record, path, Math.max(0, index));
@@ -36,7 +42,7 @@ function stepAfter(record: LearnerRecord, path: Path, page: string): Step {
  * Returns the link to the learner's next step.
  * @param page The slug of the lesson, module or quiz at whose end the link appears.
  */
-export function nextLink(lang: Lang, record: LearnerRecord, path: Path, page?: string): NextLink {
+export function nextLink(lang: Lang, record: LearnerRecord, path: LearningPath, page?: string): NextLink {
   if (page !== undefined) {
     const onward = linkTo(lang, stepAfter(record, path, page));
     return page.endsWith('/quiz') ? { ...onward, label: pathTexts(lang)('skipQuiz') } : onward;
@@ -52,7 +58,7 @@ export function nextLink(lang: Lang, record: LearnerRecord, path: Path, page?: s
 export function linkAfterActivity(
   lang: Lang,
   record: LearnerRecord,
-  path: Path,
+  path: LearningPath,
   pathname: string,
   from?: LabOrigin,
 ): NextLink {

@@ -2,7 +2,7 @@
 
 import type { CourseOutline } from '../../../course/advice/outline.ts';
 import { labName } from '../../../course/exercise/lab-name.ts';
-import type { Path } from '../../../course/record/next-step.ts';
+import type { LearningPath } from '../../../course/record/next-step.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { progressTexts } from './texts.ts';
@@ -20,7 +20,7 @@ export interface TitledModule {
 
 export interface TitledCourse extends CourseOutline {
   readonly modules: readonly TitledModule[];
-  readonly path: Path;
+  readonly path: LearningPath;
   readonly drills: readonly string[];
 }
 

@@ -7,7 +7,7 @@ import { moduleOfKey } from '../../../course/quiz/key.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import './answer-review.css';
 import { QuestionReview } from './QuestionReview.tsx';
 import { quizTexts } from './texts.ts';
@@ -52,7 +52,7 @@ function Item({
           <span>
             {`${number}. `}
             <strong class={result === 'skipped' ? undefined : 'sr-only'}>{text(`review.${result}`)} </strong>
-            <Words text={question.question} />
+            <InlineMarkdown text={question.question} />
           </span>
         </summary>
         {isOpen ? (

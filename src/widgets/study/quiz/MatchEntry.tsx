@@ -5,10 +5,10 @@
 import { useState } from 'preact/hooks';
 import { shownOrder } from '../../../course/quiz/shuffle.ts';
 import { plain } from '../../ui/text/backticks.ts';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import type { EntryProps } from './entry.ts';
 import { withPair } from './model.ts';
-import { RightParts } from './RightParts.tsx';
+import { RowFeedback } from './RightParts.tsx';
 import { quizTexts } from './texts.ts';
 
 export function MatchEntry(props: EntryProps<'match', 'match'>) {
@@ -16,7 +16,7 @@ export function MatchEntry(props: EntryProps<'match', 'match'>) {
   const text = quizTexts(lang);
   const [dragged, setDragged] = useState<number>();
   const { rights } = props.answer;
-  if (graded) return <RightParts lang={lang} graded={graded} />;
+  if (graded) return <RowFeedback lang={lang} graded={graded} />;
   const order = shownOrder(question, seed);
   const free = order.filter((place) => !rights.includes(place));
   return (
@@ -34,7 +34,7 @@ export function MatchEntry(props: EntryProps<'match', 'match'>) {
             }}
           >
             <label for={`${id}-match-${at}`}>
-              <Words text={left} />
+              <InlineMarkdown text={left} />
             </label>
             <select
               id={`${id}-match-${at}`}
@@ -66,7 +66,7 @@ export function MatchEntry(props: EntryProps<'match', 'match'>) {
               }}
               onDragEnd={() => setDragged(undefined)}
             >
-              <Words text={question.pairs[place]?.right ?? ''} />
+              <InlineMarkdown text={question.pairs[place]?.right ?? ''} />
             </li>
           ))}
         </ul>

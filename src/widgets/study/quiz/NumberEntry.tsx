@@ -2,7 +2,7 @@
  * The input for a numeric question. After grading, it shows the correct value, its derivation and the likely mistake.
  */
 import { answerNote } from '../../ui/controls/reading-note.ts';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import type { EntryProps } from './entry.ts';
 import { valueText } from './model.ts';
 import { quizTexts } from './texts.ts';
@@ -18,7 +18,7 @@ export function NumberEntry({
   const text = quizTexts(lang);
   const { value, unit } = question;
   const note = answerNote(answer.typed, lang, unit);
-  const slip = graded?.verdict === 'wrong' ? graded.why : '';
+  const likelyMistake = graded?.verdict === 'wrong' ? graded.why : '';
   return (
     <>
       <div class="question-number">
@@ -39,9 +39,9 @@ export function NumberEntry({
       <div id={`${id}-reading`} aria-live="polite">
         {note && <p class="question-hint">{note}</p>}
       </div>
-      {slip !== '' ? (
+      {likelyMistake !== '' ? (
         <p class="quiz-why">
-          <Words text={slip} />
+          <InlineMarkdown text={likelyMistake} />
         </p>
       ) : null}
       {graded ? (
@@ -49,7 +49,7 @@ export function NumberEntry({
           {graded.verdict === 'right' ? null : (
             <strong>{text('solutionIs', { value: valueText(value, unit, lang) })} </strong>
           )}
-          <Words text={question.why} />
+          <InlineMarkdown text={question.why} />
         </p>
       ) : null}
     </>

@@ -1,7 +1,7 @@
 /** The options of a choice question, numbered for keyboard shortcuts. After grading, each shows its explanation. */
 import type { LocalOption } from '../../../course/quiz/local-question.ts';
 import { shownOrder } from '../../../course/quiz/shuffle.ts';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import type { ChoiceType, EntryProps } from './entry.ts';
 import { withOption } from './model.ts';
 import { quizTexts } from './texts.ts';
@@ -35,7 +35,7 @@ export function Options(props: EntryProps<ChoiceType, 'choice'>) {
                   {at + 1}
                 </span>
                 <span>
-                  <Words text={option.text} />
+                  <InlineMarkdown text={option.text} />
                 </span>
               </label>
               {graded ? (
@@ -44,7 +44,7 @@ export function Options(props: EntryProps<ChoiceType, 'choice'>) {
                     {text(option.right ? 'isRight' : 'isWrong')}
                     {isChosen ? `, ${text('chosen')}` : ''}:
                   </strong>{' '}
-                  <Words text={option.why} />
+                  <InlineMarkdown text={option.why} />
                 </p>
               ) : null}
             </li>

@@ -5,10 +5,10 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Button } from '../../ui/controls/Button.tsx';
 import { plain } from '../../ui/text/backticks.ts';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import type { EntryProps } from './entry.ts';
 import { withMove } from './model.ts';
-import { RightParts } from './RightParts.tsx';
+import { RowFeedback } from './RightParts.tsx';
 import { quizTexts } from './texts.ts';
 
 type Step = -1 | 1;
@@ -24,7 +24,7 @@ export function OrderEntry({ lang, question, answer, graded, onChange }: EntryPr
     if (pressed)
       list.current?.querySelector<HTMLElement>(`[data-move="${pressed.item} ${pressed.step}"]`)?.focus();
   }, [pressed, order]);
-  if (graded) return <RightParts lang={lang} graded={graded} />;
+  if (graded) return <RowFeedback lang={lang} graded={graded} />;
 
   const move = (from: number, to: number, step: Step) => {
     setPressed({ item: order[from] ?? 0, step });
@@ -55,7 +55,7 @@ export function OrderEntry({ lang, question, answer, graded, onChange }: EntryPr
               }}
             >
               <span>
-                <Words text={words} />
+                <InlineMarkdown text={words} />
               </span>
               {([-1, 1] as const).map((step) => (
                 <Button

@@ -4,7 +4,7 @@ import { Entry } from './Entry.tsx';
 import type { QuestionProps } from './entry.ts';
 import { blankAnswer } from './model.ts';
 import './quiz.css';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { TerminalText } from './TerminalText.tsx';
 import { quizTexts } from './texts.ts';
 
@@ -24,7 +24,7 @@ export function QuestionFields({ label, answer, graded, ...props }: Props) {
       <legend tabIndex={-1}>
         <span class="question-label">{label}</span>
         <span class="quiz-question">
-          <Words text={question.question} />
+          <InlineMarkdown text={question.question} />
         </span>
       </legend>
       {question.type === 'read-output' ? (

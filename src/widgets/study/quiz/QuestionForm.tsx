@@ -22,17 +22,17 @@ export function QuestionForm({ lang, id, question, seed, label, settled, onSettl
   const text = quizTexts(lang);
   const [draft, setDraft] = useState<Answer>(() => blankAnswer(question, seed));
   const [unclear, setUnclear] = useState<Grade>();
-  const after = useRef<HTMLDivElement>(null);
-  const settledNow = useRef(false);
-  const given = settled && grade(question, settled, lang);
-  const graded = given?.verdict === 'unclear' ? undefined : given;
+  const actionsRef = useRef<HTMLDivElement>(null);
+  const wasJustSubmitted = useRef(false);
+  const submittedGrade = settled && grade(question, settled, lang);
+  const graded = submittedGrade?.verdict === 'unclear' ? undefined : submittedGrade;
   // Move the focus from Check to the button that replaces it, so that Enter continues.
   useLayoutEffect(() => {
-    if (!settled || !settledNow.current) return;
-    settledNow.current = false;
-    after.current?.querySelector('button')?.focus();
+    if (!settled || !wasJustSubmitted.current) return;
+    wasJustSubmitted.current = false;
+    actionsRef.current?.querySelector('button')?.focus();
     // The explanations push the verdict down, and a button that already has the focus does not scroll.
-    after.current?.scrollIntoView({ block: 'nearest' });
+    actionsRef.current?.scrollIntoView({ block: 'nearest' });
   }, [settled]);
 
   const change = (answer: Answer) => {
@@ -40,17 +40,17 @@ export function QuestionForm({ lang, id, question, seed, label, settled, onSettl
     setUnclear(undefined);
   };
   const check = () => {
-    const found = grade(question, draft, lang);
-    if (found.verdict === 'unclear') return setUnclear(found);
-    settledNow.current = true;
+    const draftGrade = grade(question, draft, lang);
+    if (draftGrade.verdict === 'unclear') return setUnclear(draftGrade);
+    wasJustSubmitted.current = true;
     onSettle(draft);
   };
-  const said = graded ?? unclear;
+  const shownGrade = graded ?? unclear;
   return (
     <form
       class="question"
       noValidate
-      data-verdict={said?.verdict}
+      data-verdict={shownGrade?.verdict}
       onSubmit={(event) => {
         event.preventDefault();
         if (!settled) check();
@@ -67,10 +67,10 @@ export function QuestionForm({ lang, id, question, seed, label, settled, onSettl
         onChange={change}
       />
       <p class="question-verdict" id={`${id}-verdict`} role="status">
-        {said ? verdictSentence(question, said, lang) : ''}
+        {shownGrade ? verdictSentence(question, shownGrade, lang) : ''}
       </p>
       {graded ? <QuestionLinks lang={lang} question={question} /> : null}
-      <div class="quiz-actions" ref={after}>
+      <div class="quiz-actions" ref={actionsRef}>
         {settled ? (
           children
         ) : (

@@ -1,8 +1,8 @@
 /** A complete quiz: the start screen, the questions one by one, and the result. Wrong answers can be retried. */
 import { useEffect, useRef } from 'preact/hooks';
-import { presentId } from '../../../course/quiz/round.ts';
+import { currentQuestionId } from '../../../course/quiz/round.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { QuestionForm } from './QuestionForm.tsx';
 import { Result } from './Result.tsx';
 import { quizTexts } from './texts.ts';
@@ -20,7 +20,7 @@ function Quiz(props: Props) {
     useRound(props);
   const frame = useRef<HTMLElement>(null);
   const hasMoved = useRef(false);
-  const place = round && `${round.seed} ${round.pass} ${round.at}`;
+  const questionKey = round && `${round.seed} ${round.pass} ${round.at}`;
   // Focus each new question and the result. On page load, focus only an open question, so that the keyboard shortcuts
   // keep working, and only if nothing else has the focus.
   useEffect(() => {
@@ -28,13 +28,13 @@ function Quiz(props: Props) {
     if (hasMoved.current) heading?.focus();
     else if (heading?.localName === 'legend' && document.activeElement === document.body)
       heading.focus({ preventScroll: true });
-  }, [place]);
-  const moving = (step: () => unknown) => () => {
+  }, [questionKey]);
+  const withFocusMove = (step: () => unknown) => () => {
     hasMoved.current = true;
     step();
   };
 
-  const asked = round && questions.get(presentId(round) ?? '');
+  const asked = round && questions.get(currentQuestionId(round) ?? '');
   const isLast = round !== undefined && round.at === round.queue.length - 1;
   const shownNotice = hasFailed ? 'failed' : notice === 'continued' && !asked ? undefined : notice;
   return (
@@ -47,7 +47,7 @@ function Quiz(props: Props) {
           <p>{text('intro', { count: size, all: pool })}</p>
           {best ? <p>{text('best', { right: best.right, count: best.total })}</p> : null}
           <p class="question-hint">{text('keys')}</p>
-          <Button isPrimary disabled={!isReady && !hasFailed} onClick={moving(reload)}>
+          <Button isPrimary disabled={!isReady && !hasFailed} onClick={withFocusMove(reload)}>
             {text(hasFailed ? 'reload' : 'start')}
           </Button>
         </div>
@@ -56,7 +56,7 @@ function Quiz(props: Props) {
         <>
           <progress value={round.at} max={round.queue.length} aria-hidden="true" />
           <QuestionForm
-            key={place}
+            key={questionKey}
             lang={lang}
             id={`quiz-${round.at}`}
             question={asked}
@@ -68,7 +68,7 @@ function Quiz(props: Props) {
             settled={round.given[asked.id]}
             onSettle={(given) => answer(asked, given)}
           >
-            <Button isPrimary onClick={moving(next)}>
+            <Button isPrimary onClick={withFocusMove(next)}>
               {text(isLast ? 'finish' : 'next')}
             </Button>
           </QuestionForm>
@@ -80,8 +80,8 @@ function Quiz(props: Props) {
           round={round}
           questions={questions}
           best={best}
-          onRetry={moving(retry)}
-          onRestart={moving(start)}
+          onRetry={withFocusMove(retry)}
+          onRestart={withFocusMove(start)}
         />
       ) : null}
       {asked ? null : <p class="quiz-foot">{text('where')}</p>}
@@ -89,4 +89,4 @@ function Quiz(props: Props) {
   );
 }
 
-export default guarded(Quiz);
+export default withErrorBoundary(Quiz);

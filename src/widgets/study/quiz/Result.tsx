@@ -4,7 +4,7 @@ import type { Score } from '../../../course/record/sections.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { NextStepButton } from '../progress/NextStepButton.tsx';
 import { QuestionLinks } from './QuestionLinks.tsx';
 import { quizTexts } from './texts.ts';
@@ -49,7 +49,7 @@ export function Result({ lang, round, questions, best, onRetry, onRestart }: Pro
             {missed.map((question) => (
               <li key={question.id}>
                 <p>
-                  <Words text={question.question} />
+                  <InlineMarkdown text={question.question} />
                 </p>
                 <QuestionLinks lang={lang} question={question} />
               </li>

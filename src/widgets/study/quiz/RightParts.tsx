@@ -4,7 +4,7 @@
  */
 import type { SettledGrade } from '../../../course/quiz/grade.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { quizTexts } from './texts.ts';
 
 interface Props {
@@ -12,7 +12,7 @@ interface Props {
   readonly graded: SettledGrade;
 }
 
-export function RightParts({ lang, graded }: Props) {
+export function RowFeedback({ lang, graded }: Props) {
   const text = quizTexts(lang);
   return (
     <>
@@ -20,27 +20,27 @@ export function RightParts({ lang, graded }: Props) {
         {graded.notes.map((note, at) => (
           <li key={note.text}>
             <p class="quiz-part">
-              <Words text={note.label ?? text('step', { n: at + 1 })} />
+              <InlineMarkdown text={note.label ?? text('step', { n: at + 1 })} />
             </p>
             <div>
               <p data-state={note.isRight ? 'right' : 'wrong'}>
                 <strong>{text(note.isRight ? 'yourRightChoice' : 'yourChoice')}:</strong>{' '}
-                <Words text={note.chosen || text('noChoice')} />
+                <InlineMarkdown text={note.chosen || text('noChoice')} />
               </p>
               {note.isRight ? null : (
                 <p data-state="right">
-                  <strong>{text('correct')}:</strong> <Words text={note.text} />
+                  <strong>{text('correct')}:</strong> <InlineMarkdown text={note.text} />
                 </p>
               )}
               <p class="quiz-why">
-                <Words text={note.why} />
+                <InlineMarkdown text={note.why} />
               </p>
             </div>
           </li>
         ))}
       </ol>
       <p class="quiz-why">
-        <Words text={graded.why} />
+        <InlineMarkdown text={graded.why} />
       </p>
     </>
   );

@@ -4,7 +4,7 @@
  */
 
 /** Reads a `localStorage` entry; null if there is none. */
-export function remembered(name: string): string | null {
+export function readStorage(name: string): string | null {
   try {
     return localStorage.getItem(name);
   } catch {
@@ -13,7 +13,7 @@ export function remembered(name: string): string | null {
 }
 
 /** Writes a `localStorage` entry. Returns false if the browser refuses. */
-export function remember(name: string, text: string): boolean {
+export function writeStorage(name: string, text: string): boolean {
   try {
     localStorage.setItem(name, text);
     return true;
@@ -22,7 +22,7 @@ export function remember(name: string, text: string): boolean {
   }
 }
 
-export function forget(name: string): void {
+export function removeStorage(name: string): void {
   try {
     localStorage.removeItem(name);
   } catch {
@@ -31,7 +31,7 @@ export function forget(name: string): void {
 }
 
 /** Reads an entry of this tab's `sessionStorage`; null if there is none. */
-export function rememberedByTab(name: string): string | null {
+export function readSessionStorage(name: string): string | null {
   try {
     return sessionStorage.getItem(name);
   } catch {
@@ -40,7 +40,7 @@ export function rememberedByTab(name: string): string | null {
 }
 
 /** Writes a `sessionStorage` entry, or removes it if `text` is undefined. Returns false if the browser refuses. */
-export function rememberByTab(name: string, text: string | undefined): boolean {
+export function writeSessionStorage(name: string, text: string | undefined): boolean {
   try {
     if (text === undefined) sessionStorage.removeItem(name);
     else sessionStorage.setItem(name, text);
@@ -51,11 +51,11 @@ export function rememberByTab(name: string, text: string | undefined): boolean {
 }
 
 /** Calls the listener when another window changes this `localStorage` entry. Returns a function that unsubscribes. */
-export function onRememberedElsewhere(name: string, listener: () => void): () => void {
-  const hear = ({ key }: StorageEvent) => {
+export function onStorageChange(name: string, listener: () => void): () => void {
+  const onStorage = ({ key }: StorageEvent) => {
     // A null key means that the whole storage was cleared.
     if (key === name || key === null) listener();
   };
-  addEventListener('storage', hear);
-  return () => removeEventListener('storage', hear);
+  addEventListener('storage', onStorage);
+  return () => removeEventListener('storage', onStorage);
 }

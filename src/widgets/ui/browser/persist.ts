@@ -1,10 +1,10 @@
-import { rememberByTab, rememberedByTab } from './browser-memory.ts';
+import { readSessionStorage, writeSessionStorage } from './browser-memory.ts';
 
 const ASKED_KEY = 'quorate-persist-asked';
 
 /** Asks the browser not to evict this site's data. Once per tab, because Firefox passes the question on to the user. */
 export function requestPersistence(): void {
   // Plain http has no `navigator.storage`.
-  if (!navigator.storage?.persist || rememberedByTab(ASKED_KEY)) return;
-  if (rememberByTab(ASKED_KEY, 'yes')) navigator.storage.persist().catch(() => false);
+  if (!navigator.storage?.persist || readSessionStorage(ASKED_KEY)) return;
+  if (writeSessionStorage(ASKED_KEY, 'yes')) navigator.storage.persist().catch(() => false);
 }

@@ -1,4 +1,4 @@
 /** Whether the browser's data saver (Save-Data) is switched on. */
-export function savesData(): boolean {
+export function isDataSaverOn(): boolean {
   return 'connection' in navigator && Object(navigator.connection).saveData === true;
 }

@@ -1,7 +1,7 @@
 /** The site's button, and a link that looks like one. */
 import type { AnchorHTMLAttributes, ButtonHTMLAttributes, Ref } from 'preact';
 
-interface Look {
+interface Appearance {
   /** The main action. A screen has at most one. */
   readonly isPrimary?: boolean | undefined;
   /** Without a border, for toolbars. */
@@ -9,13 +9,13 @@ interface Look {
   readonly class?: string | undefined;
 }
 
-function classOf({ isPrimary, isQuiet, class: extra }: Look): string {
+function classOf({ isPrimary, isQuiet, class: extra }: Appearance): string {
   return ['button', isPrimary && 'button-primary', isQuiet && 'button-quiet', extra]
     .filter(Boolean)
     .join(' ');
 }
 
-interface Props extends Look, Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'class' | 'ref'> {
+interface Props extends Appearance, Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'class' | 'ref'> {
   readonly buttonRef?: Ref<HTMLButtonElement>;
 }
 
@@ -26,7 +26,7 @@ export function Button({ isPrimary, isQuiet, class: extra, buttonRef = null, ...
   );
 }
 
-interface LinkProps extends Look, Omit<AnchorHTMLAttributes<HTMLAnchorElement>, 'class' | 'ref'> {
+interface LinkProps extends Appearance, Omit<AnchorHTMLAttributes<HTMLAnchorElement>, 'class' | 'ref'> {
   readonly href: string;
 }
 

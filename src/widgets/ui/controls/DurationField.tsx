@@ -49,7 +49,7 @@ export function DurationField(props: Props) {
       label={label}
       draft={draft}
       notation={{ limit: (hours) => formatHours(hours, lang), example: lang === 'de' ? '2,5 h' : '2.5 h' }}
-      kept={written}
+      lastValidText={written}
       issue={props.issue}
       hint={props.hint}
       below={

@@ -26,12 +26,20 @@ interface Props extends NumberFieldProps {
   readonly explain?: DraftOptions<number, Issue>['explain'];
   readonly notation: FieldNotation;
   /** Formats the last valid value for the error message. Defaults to `format`. */
-  readonly say?: (value: number) => string;
+  readonly formatForMessage?: (value: number) => string;
   readonly inputMode: 'decimal' | 'numeric';
   readonly children?: ComponentChildren;
 }
 
-export function NotationField({ value, format, read, explain, onChange, say = format, ...field }: Props) {
+export function NotationField({
+  value,
+  format,
+  read,
+  explain,
+  onChange,
+  formatForMessage = format,
+  ...field
+}: Props) {
   const draft = useDraft<number>({ value, format, read, explain, onChange });
-  return <TextField {...field} draft={draft} kept={say(value)} />;
+  return <TextField {...field} draft={draft} lastValidText={formatForMessage(value)} />;
 }

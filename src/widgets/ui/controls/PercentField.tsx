@@ -24,7 +24,7 @@ export function PercentField({ range, readsShares, ...field }: Props) {
         limit: (percent) => `${formatNumber(percent, lang, digits)}${noBreakSpace}%`,
         example: lang === 'de' ? '99,99' : '99.99',
       }}
-      say={(share) => formatPercentExactly(share, lang)}
+      formatForMessage={(share) => formatPercentExactly(share, lang)}
       inputMode="decimal"
     >
       <span class="field-suffix" aria-hidden="true">

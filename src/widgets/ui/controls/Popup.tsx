@@ -14,7 +14,7 @@ interface Props extends Omit<HTMLAttributes<HTMLDivElement>, 'ref'> {
 const MARGIN_PX = 6;
 const STEPS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };
 
-function place(popup: HTMLElement, anchor: HTMLElement, beside: HTMLElement): void {
+function positionPopup(popup: HTMLElement, anchor: HTMLElement, beside: HTMLElement): void {
   const box = beside.getBoundingClientRect();
   // A popover does not inherit the transform that scales a slide.
   const scale = box.width / beside.offsetWidth;
@@ -44,7 +44,7 @@ export function Popup({ anchor, beside = anchor, onClose, class: extra = '', ...
   useLayoutEffect(() => {
     const popup = ref.current;
     if (!popup) return undefined;
-    const position = (): void => place(popup, anchor, beside);
+    const position = (): void => positionPopup(popup, anchor, beside);
     popup.showPopover();
     position();
     if (isMenu) popup.querySelector('button')?.focus({ preventScroll: true });

@@ -14,7 +14,7 @@ interface Props {
   readonly draft: Pick<Draft<unknown>, 'text' | 'issue' | 'note' | 'type' | 'settle'>;
   readonly notation: FieldNotation;
   /** The last valid value, mentioned in the error message; undefined if there is none. */
-  readonly kept?: string | undefined;
+  readonly lastValidText?: string | undefined;
   /** An issue from outside the field, such as one between two fields. */
   readonly issue?: Issue | undefined;
   readonly hint?: string | undefined;
@@ -26,7 +26,7 @@ interface Props {
 }
 
 export function TextField(props: Props) {
-  const { lang, id, label, draft, notation, kept, hint } = props;
+  const { lang, id, label, draft, notation, lastValidText, hint } = props;
   const text = sharedTexts(lang);
   const issue = draft.issue ?? props.issue;
   const describedBy = [issue ? `${id}-issue` : '', draft.note ? `${id}-note` : '', hint ? `${id}-hint` : '']
@@ -58,7 +58,7 @@ export function TextField(props: Props) {
         <p class="field-issue" id={`${id}-issue`}>
           <span aria-hidden="true">✕ </span>
           {issueText(issue, lang, notation)}{' '}
-          {draft.issue && kept !== undefined ? text('keeps', { value: kept }) : null}
+          {draft.issue && lastValidText !== undefined ? text('keeps', { value: lastValidText }) : null}
         </p>
       ) : null}
       <div id={`${id}-note`} aria-live="polite">

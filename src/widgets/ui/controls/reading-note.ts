@@ -6,7 +6,7 @@ import { formatNumber, significant } from '../../../availability/notation/format
 import { quantityReadings } from '../../../availability/notation/quantity.ts';
 import {
   convert,
-  decimalTwin,
+  decimalCounterpart,
   isTimeUnit,
   type Quantity,
   type Unit,
@@ -58,6 +58,6 @@ export function answerNote(typed: string, lang: Lang, unit: Unit): string | unde
 /** The question about an ambiguous unit: `KB` where `KiB` is asked for, or `M` in a duration. */
 export function unitQuestion(lang: Lang, unit: Unit): string {
   const text = textsFor(lang, { de, en });
-  const twin = decimalTwin(unit);
+  const twin = decimalCounterpart(unit);
   return twin ? text('whichSize', { unit, twin }) : text('whichM');
 }

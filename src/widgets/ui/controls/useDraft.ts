@@ -39,7 +39,10 @@ export function useDraft<Value, Problem = Issue>({
   const [note, setNote] = useState<{ text: string | undefined; belongsTo: string }>();
   const identity = identify(value);
   // Otherwise a replaced text would reappear when the value changes back.
-  useLayoutEffect(() => setDraft((kept) => (kept?.belongsTo === identity ? kept : null)), [identity]);
+  useLayoutEffect(
+    () => setDraft((previous) => (previous?.belongsTo === identity ? previous : null)),
+    [identity],
+  );
   const text = draft !== null && draft.belongsTo === identity ? draft.text : format(value);
   const current = read(text);
   return {

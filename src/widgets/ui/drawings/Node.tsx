@@ -2,7 +2,7 @@
 import { Power } from 'lucide-preact';
 import type { ComponentChildren, JSX } from 'preact';
 import './node.css';
-import { Sign, type Tone } from './Sign.tsx';
+import { StatusIcon, type Tone } from './Sign.tsx';
 
 interface PartProps {
   /** Without it, the part is drawn in neutral colours. */
@@ -27,7 +27,7 @@ export function NodeBox(props: PartProps & { readonly head: ComponentChildren })
 export function GuestPill({ tone, isOff, class: name = '', style, children }: PartProps) {
   return (
     <span class={`draw-guest ${name}`} style={style} data-tone={tone} data-off={isOff}>
-      {tone && <Sign />} {children}
+      {tone && <StatusIcon />} {children}
     </span>
   );
 }
@@ -44,7 +44,7 @@ export function PowerButton({ children, class: name = '', ...button }: JSX.Intri
 export function QDeviceMark() {
   return (
     <span class="draw-qdevice">
-      <Sign />
+      <StatusIcon />
     </span>
   );
 }

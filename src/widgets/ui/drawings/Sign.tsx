@@ -6,7 +6,7 @@ import './drawing.css';
 export type { Tone };
 
 /** Without `tone`, it takes its shape and colour from the nearest `data-tone`. */
-export function Sign({ tone }: { readonly tone?: Tone }) {
+export function StatusIcon({ tone }: { readonly tone?: Tone }) {
   return <span class="sign" data-tone={tone} aria-hidden="true" />;
 }
 
@@ -14,7 +14,7 @@ export function Sign({ tone }: { readonly tone?: Tone }) {
 export function Status({ tone, children }: { readonly tone?: Tone; readonly children: ComponentChildren }) {
   return (
     <span class="draw-status" data-tone={tone}>
-      <Sign /> {children}
+      <StatusIcon /> {children}
     </span>
   );
 }

@@ -5,7 +5,7 @@
 import { parseJson } from '../../../course/base/json.ts';
 import { readStored, removeStored, storeOrReport } from '../frame/unsaved.ts';
 
-export class Shelf {
+export class DocumentStore {
   readonly #key: string;
 
   /** `key` holds the list of ids, and `key ID` the text of each document. */
@@ -41,7 +41,7 @@ export class Shelf {
 }
 
 /** Exercise files in YAML, by the exercise's id. */
-export const ownExercises = new Shelf('quorate.presenter.exercises');
+export const ownExercises = new DocumentStore('quorate.presenter.exercises');
 
 /** Assignment files that the trainer has shared, by `assignmentId`. */
-export const ownAssignments = new Shelf('quorate.presenter.assignments');
+export const ownAssignments = new DocumentStore('quorate.presenter.assignments');

@@ -4,7 +4,7 @@ import type { Expression, Quantity } from '../../../availability/expression.ts';
 import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { sharedTexts } from '../controls/texts.ts';
-import { bindingOf } from './binding.ts';
+import { precedenceOf } from './binding.ts';
 import { binomialTerms } from './chunks.ts';
 import { quantityText } from './quantity-text.ts';
 
@@ -67,7 +67,7 @@ export function ExpressionMath({ lang, shown, expression }: MathProps) {
 /** Adds brackets if the enclosing operator has higher precedence. */
 function Bracketed({ binding, ...math }: MathProps & { readonly binding: number }) {
   const inner = <ExpressionMath {...math} />;
-  if (bindingOf(math.expression) >= binding) return inner;
+  if (precedenceOf(math.expression) >= binding) return inner;
   return (
     <mrow>
       <mo>(</mo>

@@ -1,6 +1,6 @@
 /** One line of a computation: symbol = formula = formula with numbers = result. */
 import { type Expression, type Quantity, quantity } from '../../../availability/expression.ts';
-import type { Step } from '../../../availability/step.ts';
+import type { CalculationStep } from '../../../availability/step.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { chunksOf } from './chunks.ts';
 import { ExpressionMath, QuantityMath, type Shown } from './ExpressionMath.tsx';
@@ -9,7 +9,7 @@ import { resultText } from './quantity-text.ts';
 
 interface Props {
   readonly lang: Lang;
-  readonly step: Step;
+  readonly step: CalculationStep;
   /** Replaces the step's own symbol on the left-hand side, for example with a group of a block diagram. */
   readonly subject?: Quantity;
 }

@@ -7,7 +7,7 @@ import {
   power,
   product,
 } from '../../../availability/expression.ts';
-import { bindingOf } from './binding.ts';
+import { precedenceOf } from './binding.ts';
 
 /** A piece that stays together: operator, opening brackets, expression, closing brackets. */
 export interface Chunk {
@@ -18,9 +18,9 @@ export interface Chunk {
 }
 
 /** Returns the chunks of an expression in reading order. `precedence` is that of the enclosing operator. */
-export function chunksOf(expression: Expression, binding = 0): readonly Chunk[] {
+export function chunksOf(expression: Expression, precedence = 0): readonly Chunk[] {
   const chunks = flatChunks(expression);
-  return bindingOf(expression) < binding ? bracketed(chunks) : chunks;
+  return precedenceOf(expression) < precedence ? bracketed(chunks) : chunks;
 }
 
 function flatChunks(expression: Expression): readonly Chunk[] {
@@ -32,20 +32,20 @@ function flatChunks(expression: Expression): readonly Chunk[] {
     case 'binomial-sum':
       return joined('+', binomialTerms(expression), 1);
     case 'difference':
-      return [...chunksOf(expression.left, 1), ...led('−', chunksOf(expression.right, 2))];
+      return [...chunksOf(expression.left, 1), ...withLeadingOperator('−', chunksOf(expression.right, 2))];
     default:
       return [{ operator: '', open: 0, expression, close: 0 }];
   }
 }
 
-function joined(operator: string, parts: readonly Expression[], binding: number): readonly Chunk[] {
+function joined(operator: string, parts: readonly Expression[], precedence: number): readonly Chunk[] {
   return parts.flatMap((part, index) => {
-    const chunks = chunksOf(part, binding);
-    return index === 0 ? chunks : led(operator, chunks);
+    const chunks = chunksOf(part, precedence);
+    return index === 0 ? chunks : withLeadingOperator(operator, chunks);
   });
 }
 
-function led(operator: string, chunks: readonly Chunk[]): readonly Chunk[] {
+function withLeadingOperator(operator: string, chunks: readonly Chunk[]): readonly Chunk[] {
   return chunks.map((chunk, index) => (index === 0 ? { ...chunk, operator } : chunk));
 }
 

@@ -38,7 +38,7 @@ export class ErrorBoundary extends Component<Props, State> {
 }
 
 /** Wraps a whole widget, hooks included. Use it for every island: `export default withErrorBoundary(Calculator)`. */
-export function guarded<Props extends { lang: Lang }>(
+export function withErrorBoundary<Props extends { lang: Lang }>(
   Widget: FunctionComponent<Props>,
 ): FunctionComponent<Props> {
   return (props: Props) => (

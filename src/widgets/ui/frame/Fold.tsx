@@ -10,7 +10,7 @@ interface Props {
   readonly children: ComponentChildren;
 }
 
-export function Fold({ title, note, isOpen, children }: Props) {
+export function Disclosure({ title, note, isOpen, children }: Props) {
   return (
     <details class="widget-fold" open={isOpen}>
       <summary>

@@ -7,7 +7,7 @@ import type { ComponentChildren } from 'preact';
 import type { Texts } from '../../../i18n/texts.ts';
 import { Guess, type GuessProps } from './Guess.tsx';
 import type { LinkedSettings } from './useLinkedSettings.ts';
-import { useSettled } from './useSettled.ts';
+import { useDebouncedSentence } from './useSettled.ts';
 import { WidgetFrame, type WidgetFrameProps } from './WidgetFrame.tsx';
 
 interface Props<Settings>
@@ -15,7 +15,7 @@ interface Props<Settings>
     WidgetFrameProps,
     | 'lang'
     | 'controls'
-    | 'happened'
+    | 'summary'
     | 'terminal'
     | 'isCompact'
     | 'hasControlsFirst'
@@ -42,7 +42,7 @@ interface Props<Settings>
 
 export function LinkedFrame<Settings>(props: Props<Settings>) {
   const { linked, text, stageClass, onReset, guess, children, question = text('question'), ...frame } = props;
-  const happened = useSettled(frame.happened);
+  const summary = useDebouncedSentence(frame.summary);
   return (
     <WidgetFrame
       {...frame}
@@ -69,7 +69,7 @@ export function LinkedFrame<Settings>(props: Props<Settings>) {
           </noscript>
         </div>
       }
-      happened={happened}
+      summary={summary}
       onReset={() => {
         onReset?.();
         linked.reset();

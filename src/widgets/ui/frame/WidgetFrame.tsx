@@ -15,7 +15,7 @@ import type { Lang } from '../../../i18n/texts.ts';
 import { textsFor } from '../../../i18n/texts.ts';
 import { MoreControls } from './MoreControls.tsx';
 import { type TerminalLink, TryInTerminal } from './TryInTerminal.tsx';
-import type { Phase } from './useLinkedSettings.ts';
+import type { SettingsPhase } from './useLinkedSettings.ts';
 
 export interface WidgetFrameProps {
   readonly lang: Lang;
@@ -26,7 +26,7 @@ export interface WidgetFrameProps {
   readonly question?: ComponentChildren;
   /** A `Guess` below the question. */
   readonly guess?: ComponentChildren;
-  readonly phase?: Phase | undefined;
+  readonly phase?: SettingsPhase | undefined;
   readonly stage: ComponentChildren;
   /** Controls and presets that the opening question does not need. A lesson collapses them. */
   readonly more?: ComponentChildren;
@@ -43,7 +43,7 @@ export interface WidgetFrameProps {
   /** Further buttons for the footer. */
   readonly actions?: ComponentChildren;
   /** A one-sentence summary of the result, announced to screen readers when it changes. */
-  readonly happened: string;
+  readonly summary: string;
   readonly onReset?: () => void;
   /** Returns a URL that restores the current settings. Called on demand. */
   readonly link?: () => string;
@@ -87,7 +87,7 @@ export function WidgetFrame(props: WidgetFrameProps) {
       <p class={`widget-happened${props.isCompact ? ' sr-only' : ''}`}>
         <span class="widget-happened-label">{text('happened')}</span>
         <span aria-live="polite" aria-atomic="true">
-          {props.happened}
+          {props.summary}
         </span>
       </p>
       {props.more ? (

@@ -29,7 +29,7 @@ export function followAddress(): void {
   isFollowing = true;
   current = parseFragment(trimPunctuation(location.hash));
   partsInAddress.value = formatFragment({ anchor: '', parts: current.parts });
-  addEventListener('hashchange', takeOver);
+  addEventListener('hashchange', onHashChange);
   if (current.parts.size > 0) scrollToAnchor(current.anchor);
 }
 
@@ -82,7 +82,7 @@ export function onAddressChange(listener: Listener): () => void {
   return () => listeners.delete(listener);
 }
 
-function takeOver(): void {
+function onHashChange(): void {
   const next = parseFragment(trimPunctuation(location.hash));
   const hadParts = next.parts.size > 0;
   current = keepParts(next, current);

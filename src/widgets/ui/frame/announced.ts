@@ -1,21 +1,21 @@
 /** An append-only list whose listeners receive every item, including those added before they subscribed. */
 
-export interface Announced<Thing> {
-  add(thing: Thing): void;
+export interface ObservableList<Item> {
+  add(item: Item): void;
   /** Calls the listener for each existing and future item. Returns a function that unsubscribes. */
-  each(listener: (thing: Thing) => void): () => void;
+  each(listener: (item: Item) => void): () => void;
 }
 
-export function announced<Thing>(): Announced<Thing> {
-  const things: Thing[] = [];
-  const listeners = new Set<(thing: Thing) => void>();
+export function observableList<Item>(): ObservableList<Item> {
+  const items: Item[] = [];
+  const listeners = new Set<(item: Item) => void>();
   return {
-    add(thing) {
-      things.push(thing);
-      for (const listener of listeners) listener(thing);
+    add(item) {
+      items.push(item);
+      for (const listener of listeners) listener(item);
     },
     each(listener) {
-      for (const thing of things) listener(thing);
+      for (const item of items) listener(item);
       listeners.add(listener);
       return () => listeners.delete(listener);
     },

@@ -14,7 +14,7 @@ export function isDownloadError(error: unknown): boolean {
  * Wraps a dynamic import. After a network error the promise stays pending until a retry succeeds, so the caller
  * keeps its state and continues where it was. Other errors reject as usual.
  */
-export async function download<T>(load: () => Promise<T>, canRetry = isDownloadError): Promise<T> {
+export async function importWithRetry<T>(load: () => Promise<T>, canRetry = isDownloadError): Promise<T> {
   for (let isRepeat = false; ; isRepeat = true) {
     try {
       return await load();
@@ -26,4 +26,4 @@ export async function download<T>(load: () => Promise<T>, canRetry = isDownloadE
 }
 
 /** Like `importWithRetry`, for a data file or a worker. Every rejection of `load` counts as a failed download. */
-export const downloadFile = <T>(load: () => Promise<T>) => download(load, () => true);
+export const loadWithRetry = <T>(load: () => Promise<T>) => importWithRetry(load, () => true);

@@ -1,16 +1,16 @@
 /** The address at which the audience can reach the course, which may differ from the presenter's. */
 import { ROOT_LANGUAGE } from '../../../i18n/language.ts';
-import { remembered } from '../browser/browser-memory.ts';
+import { readStorage } from '../browser/browser-memory.ts';
 import { pagePath } from './page-path.ts';
 
 /** An address's reachability, judged from its text alone: this computer, the local network or anyone. */
 export type Reach = 'computer' | 'network' | 'anyone';
 
 /** Loopback, unspecified and link-local addresses. */
-const OF_COMPUTER =
+const THIS_COMPUTER_HOST =
   /(?:^|\.)localhost(?:\.localdomain)?$|^(?:0|127|169\.254)(?:\.\d+)+$|^\[(?:::1?|fe[89ab]\w:.*)\]$/;
 /** Private ranges, and names that only a local resolver knows. */
-const OF_NETWORK = [
+const LOCAL_NETWORK_HOSTS = [
   /^(?:10|192\.168|172\.(?:1[6-9]|2\d|3[01])|100\.(?:6[4-9]|[7-9]\d|1[01]\d|12[0-7]))(?:\.\d+)+$/,
   /^\[f[cd]\w\w:/,
   /^[^.[]+$/,
@@ -29,8 +29,8 @@ export function reachOf(address: string): Reach {
   const url = URL.canParse(address) ? new URL(address) : undefined;
   if (!url || !/^https?:$/.test(url.protocol)) return 'computer';
   const host = hostOf(url);
-  if (OF_COMPUTER.test(host)) return 'computer';
-  return OF_NETWORK.some((pattern) => pattern.test(host)) ? 'network' : 'anyone';
+  if (THIS_COMPUTER_HOST.test(host)) return 'computer';
+  return LOCAL_NETWORK_HOSTS.some((pattern) => pattern.test(host)) ? 'network' : 'anyone';
 }
 
 /** A local server rarely has a certificate, so it gets http if no scheme is given. */
@@ -66,6 +66,6 @@ export function ownRoot(): string {
 
 /** Returns a shareable URL for a page of this site, below the public address if one is set. */
 export function publicAddress(address: string): string {
-  const publicRoot = parsePublicAddress(remembered('quorate.presenter.address') ?? '');
+  const publicRoot = parsePublicAddress(readStorage('quorate.presenter.address') ?? '');
   return toPublic(new URL(address, location.href).href, ownRoot(), publicRoot);
 }

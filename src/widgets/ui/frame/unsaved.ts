@@ -1,5 +1,5 @@
 /** Tracks failed storage writes on this page, apart from the learner record. The storage notice reports them. */
-import { forget, remember, remembered } from '../browser/browser-memory.ts';
+import { readStorage, removeStorage, writeStorage } from '../browser/browser-memory.ts';
 import { requestPersistence } from '../browser/persist.ts';
 
 /** Dispatched on `window` before the page exports or closes, so that widgets flush pending saves. */
@@ -24,9 +24,9 @@ export const refusedEntries = new Map<string, RefusedEntry>();
  * the notice exports `fileText()`.
  */
 export function storeOrReport(key: string, text: string, fileName?: string, fileText = () => text): boolean {
-  remember(key, text);
+  writeStorage(key, text);
   // Read back, because a refused write of the theme does not throw.
-  const isStored = remembered(key) === text;
+  const isStored = readStorage(key) === text;
   if (isStored && fileName) requestPersistence();
   if (isStored) refusedEntries.delete(key);
   else if (refusedEntries.get(key)?.text !== text)
@@ -37,11 +37,11 @@ export function storeOrReport(key: string, text: string, fileName?: string, file
 
 /** The latest text under a key, even if the browser has refused it. */
 export function readStored(key: string): string | undefined {
-  return refusedEntries.get(key)?.text ?? remembered(key) ?? undefined;
+  return refusedEntries.get(key)?.text ?? readStorage(key) ?? undefined;
 }
 
 export function removeStored(key: string): void {
-  forget(key);
+  removeStorage(key);
   if (refusedEntries.delete(key)) dispatchEvent(new Event(REFUSED_EVENT));
 }
 

@@ -29,14 +29,14 @@ interface BoundField<Value> {
  * The origin of the settings. `still`: the static build. `opening`: a lesson's untouched opening state. `changed`:
  * the reader. `linked`: a link.
  */
-export type Phase = 'still' | 'opening' | 'changed' | 'linked';
+export type SettingsPhase = 'still' | 'opening' | 'changed' | 'linked';
 
 export interface LinkedSettings<Settings> {
   /** The widget's id on this page. */
   readonly id: string;
   readonly settings: Settings;
   /** Undefined for a widget without an `opening`. */
-  readonly phase: Phase | undefined;
+  readonly phase: SettingsPhase | undefined;
   /** The number of resets. Use it as a `key` to remount components on reset. */
   readonly round: number;
   /** The link's settings could not be decoded. */
@@ -56,7 +56,7 @@ export interface LinkedSettings<Settings> {
 export function useLinkedSettings<Settings>(codec: SettingsCodec<Settings>): LinkedSettings<Settings> {
   const [settings, setSettings] = useState(codec.initial);
   const [isDamaged, setDamaged] = useState(false);
-  const [phase, setPhase] = useState<Phase>(codec.opening === codec.initial ? 'opening' : 'still');
+  const [phase, setPhase] = useState<SettingsPhase>(codec.opening === codec.initial ? 'opening' : 'still');
   const [round, setRound] = useState(0);
   const isPrinting = usePrinting();
 
@@ -67,7 +67,7 @@ export function useLinkedSettings<Settings>(codec: SettingsCodec<Settings>): Lin
   };
 
   /** Whether the URL holds this widget's settings. If not, the page's defaults apply. */
-  const isGiven = useRef(false);
+  const isInUrl = useRef(false);
 
   /** The part last written to the URL by this hook. A jump to a heading keeps it, and must not count as a new link. */
   const ownPart = useRef<string | undefined>(undefined);
@@ -76,12 +76,12 @@ export function useLinkedSettings<Settings>(codec: SettingsCodec<Settings>): Lin
   useLayoutEffect(() => {
     const read = () => {
       const part = partInAddress(codec.id);
-      if (part.kind === 'absent' && !isGiven.current) return;
+      if (part.kind === 'absent' && !isInUrl.current) return;
       if (part.kind === 'fields' && encodeFields(part.fields) === ownPart.current) return;
       ownPart.current = undefined;
-      isGiven.current = part.kind !== 'absent';
+      isInUrl.current = part.kind !== 'absent';
       const decoded = part.kind === 'fields' ? codec.decode(part.fields) : null;
-      setDamaged(isGiven.current && decoded === null);
+      setDamaged(isInUrl.current && decoded === null);
       if (decoded === null) return open();
       setSettings(decoded);
       setPhase('linked');
@@ -95,7 +95,7 @@ export function useLinkedSettings<Settings>(codec: SettingsCodec<Settings>): Lin
     setSettings(next);
     setDamaged(false);
     setPhase((before) => (before === 'linked' ? before : 'changed'));
-    isGiven.current = true;
+    isInUrl.current = true;
     const fields = codec.encode(next);
     ownPart.current = encodeFields(fields);
     writePart(codec.id, fields);
@@ -104,7 +104,7 @@ export function useLinkedSettings<Settings>(codec: SettingsCodec<Settings>): Lin
     open();
     setRound(round + 1);
     setDamaged(false);
-    isGiven.current = false;
+    isInUrl.current = false;
     ownPart.current = undefined;
     writePart(codec.id, null);
   };

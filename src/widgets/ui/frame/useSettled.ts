@@ -1,14 +1,14 @@
 /** Debounces the text of a live region, so that a moving slider is not announced at every step. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
-const restMs = 500;
+const DEBOUNCE_MS = 500;
 /** Changes that follow each other faster than this come from a drag or an animation. */
 const CLICK_GAP_MS = 200;
 
 const isAdjusting = () =>
   document.activeElement?.matches('input:not([type="checkbox"], [type="radio"]), textarea, [role="slider"]');
 
-export function useSettled(sentence: string): string {
+export function useDebouncedSentence(sentence: string): string {
   const [settled, setSettled] = useState(sentence);
   const changedAtMs = useRef(Number.NEGATIVE_INFINITY);
   useLayoutEffect(() => {
@@ -17,7 +17,7 @@ export function useSettled(sentence: string): string {
     changedAtMs.current = performance.now();
     // After a click the sentence changes together with the picture.
     if (isClick) return setSettled(sentence);
-    const timer = setTimeout(() => setSettled(sentence), restMs);
+    const timer = setTimeout(() => setSettled(sentence), DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [sentence, settled]);
   return settled;

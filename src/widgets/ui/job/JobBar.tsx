@@ -4,7 +4,7 @@ import './job.css';
 import type { Phase } from './useJob.ts';
 
 /** Omit `start` for a job that starts automatically. It can then be restarted only after a cancellation or an error. */
-interface Words {
+interface ButtonLabels {
   readonly start?: string;
   readonly cancel: string;
   readonly again: string;
@@ -16,25 +16,25 @@ interface Props {
   readonly progress: number;
   /** The progress as text. */
   readonly label: string;
-  readonly words: Words;
+  readonly buttonLabels: ButtonLabels;
   readonly run: () => void;
   readonly cancel: () => void;
 }
 
 /** Returns the button's label in this phase; undefined if no button is needed. */
-function wordFor(phase: Phase, { start, cancel, again }: Words): string | undefined {
+function buttonLabelFor(phase: Phase, { start, cancel, again }: ButtonLabels): string | undefined {
   if (phase === 'running') return cancel;
   if (phase === 'idle') return start;
   return phase === 'done' ? start && again : (start ?? again);
 }
 
-export function JobBar({ phase, progress, label, words, run, cancel }: Props) {
+export function JobBar({ phase, progress, label, buttonLabels, run, cancel }: Props) {
   const isRunning = phase === 'running';
-  const word = wordFor(phase, words);
-  if (word === undefined) return null;
+  const buttonLabel = buttonLabelFor(phase, buttonLabels);
+  if (buttonLabel === undefined) return null;
   return (
     <p class="job-bar">
-      <Button onClick={isRunning ? cancel : run}>{word}</Button>
+      <Button onClick={isRunning ? cancel : run}>{buttonLabel}</Button>
       {isRunning ? (
         <>
           <progress value={progress} aria-label={label} />

@@ -1,7 +1,7 @@
 /** Runs a long computation in a Web Worker, streams its partial results and lets the page cancel it. */
 
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { downloadFile, isDownloadError } from '../frame/download.ts';
+import { isDownloadError, loadWithRetry } from '../frame/download.ts';
 import type { JobMessage, JobName, JobRequest } from './messages.ts';
 
 /** `broken`: the worker stopped with an error. */
@@ -67,7 +67,7 @@ export function useJob<Request, Part>(name: JobName, { keepsWorker = true } = {}
       setState({ phase: 'running', parts: [] });
       used.worker.postMessage({ name, request } satisfies JobRequest<JobName, Request>);
     };
-    void downloadFile(() => new Promise<void>(send));
+    void loadWithRetry(() => new Promise<void>(send));
   };
 
   const end = (phase: Phase) => {

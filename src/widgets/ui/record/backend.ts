@@ -1,6 +1,6 @@
 /** The storage backend of the learner record. */
 import { isReleasedKey } from '../../../course/record/migrate.ts';
-import { forget, onRememberedElsewhere, remember, remembered } from '../browser/browser-memory.ts';
+import { onStorageChange, readStorage, removeStorage, writeStorage } from '../browser/browser-memory.ts';
 
 export interface RecordBackend {
   /** The text of `formatRecord`; null when nothing is stored, undefined when storage cannot be read. */
@@ -39,20 +39,20 @@ export function localBackend(learner?: string): RecordBackend {
         return undefined;
       }
     },
-    save: (text) => remember(key, text),
+    save: (text) => writeStorage(key, text),
     subscribe: (listener) => {
       // A page in the back/forward cache gets no storage events.
       addEventListener('pageshow', listener);
-      const stop = onRememberedElsewhere(key, listener);
+      const stop = onStorageChange(key, listener);
       return () => {
         removeEventListener('pageshow', listener);
         stop();
       };
     },
-    loadReleased: () => Object.fromEntries(oldKeys().map((name) => [name, remembered(name) ?? ''])),
-    backUp: (text) => void remember(backupKey, text),
+    loadReleased: () => Object.fromEntries(oldKeys().map((name) => [name, readStorage(name) ?? ''])),
+    backUp: (text) => void writeStorage(backupKey, text),
     clearOld: () => {
-      for (const name of [...oldKeys(), backupKey]) forget(name);
+      for (const name of [...oldKeys(), backupKey]) removeStorage(name);
     },
   };
 }

@@ -2,7 +2,7 @@
 import { formatRecord, parseRecord } from '../../../course/record/format.ts';
 import { migrate } from '../../../course/record/migrate.ts';
 import {
-  cleared,
+  clearRecord,
   EMPTY_RECORD,
   isAhead,
   type LearnerRecord,
@@ -38,7 +38,7 @@ export class RecordStore {
   #stop: (() => void) | undefined;
   #record = EMPTY_RECORD;
   /** The part of the record that has been saved to storage or exported to a file. */
-  #kept = EMPTY_RECORD;
+  #saved = EMPTY_RECORD;
   /** The stored text when it was last read or written. */
   #text: string | null = null;
   #isNewer = false;
@@ -64,13 +64,13 @@ export class RecordStore {
 
   /** Would closing the page lose something that the learner did? */
   get hasUnsavedWork(): boolean {
-    return (this.#isNewer || this.#isUnsaved) && sectionsWithNewWork(this.#record, this.#kept).length > 0;
+    return (this.#isNewer || this.#isUnsaved) && sectionsWithNewWork(this.#record, this.#saved).length > 0;
   }
 
   /** Returns the record for export to a file, after which it no longer counts as unsaved work. */
   export(): LearnerRecord {
-    this.#kept = this.record;
-    return this.#kept;
+    this.#saved = this.record;
+    return this.#saved;
   }
 
   get<S extends Section>(section: S, id: string): Values[S] | undefined {
@@ -103,7 +103,7 @@ export class RecordStore {
     backend.clearOld?.();
     this.#isNewer = false;
     this.#isDamaged = false;
-    return this.update((record) => cleared(record, Date.now()));
+    return this.update((record) => clearRecord(record, Date.now()));
   }
 
   /** Calls back after each change, in this tab or another. Returns a function that stops it. */
@@ -119,7 +119,7 @@ export class RecordStore {
     this.#createBackend = () => backend;
     this.#backend = undefined;
     this.#record = EMPTY_RECORD;
-    this.#kept = EMPTY_RECORD;
+    this.#saved = EMPTY_RECORD;
     this.#text = null;
     this.#isNewer = false;
     this.#isUnsaved = false;
@@ -138,7 +138,7 @@ export class RecordStore {
     const hasMore = isAhead(released.record, this.#record);
     this.#isDamaged ||= isOldDamage;
     if (hasMore) this.#record = mergeRecords(this.#record, released.record);
-    this.#kept = this.#record;
+    this.#saved = this.#record;
     if (isBehind || hasMore || isOldDamage) this.#save(backend);
     this.#stop = backend.subscribe(() => {
       if (this.#read(backend)) this.#save(backend);
@@ -157,7 +157,7 @@ export class RecordStore {
     this.#isNewer = parsed?.kind === 'newer';
     if (text === null) {
       // The browser's data was deleted, perhaps to free space for the work on this page.
-      this.#kept = EMPTY_RECORD;
+      this.#saved = EMPTY_RECORD;
       if (!hasUnsavedWork) this.#record = EMPTY_RECORD;
       return hasUnsavedWork;
     }
@@ -169,7 +169,7 @@ export class RecordStore {
     }
     const isBehind = stored.damagedEntries > 0 || isAhead(this.#record, stored.record);
     this.#record = mergeRecords(this.#record, stored.record);
-    this.#kept = mergeRecords(this.#kept, stored.record);
+    this.#saved = mergeRecords(this.#saved, stored.record);
     return isBehind;
   }
 
@@ -179,7 +179,7 @@ export class RecordStore {
     this.#isUnsaved = !backend.save(text);
     if (this.#isUnsaved) return;
     this.#text = text;
-    this.#kept = this.#record;
+    this.#saved = this.#record;
   }
 
   #notify(): void {

@@ -16,18 +16,18 @@ function Code({ text }: { readonly text: string }) {
   );
 }
 
-function marked([whole, strong, emphasis, label, href, lineBreak]: RegExpExecArray) {
+function renderMatch([whole, strong, emphasis, label, href, lineBreak]: RegExpExecArray) {
   if (strong)
     return (
       <strong>
-        <Words text={strong} />
+        <InlineMarkdown text={strong} />
       </strong>
     );
   if (emphasis) return <em>{emphasis}</em>;
   if (label)
     return (
       <a href={href} rel="noreferrer">
-        <Words text={label} />
+        <InlineMarkdown text={label} />
       </a>
     );
   return lineBreak ? <br /> : mapCode(whole, (piece) => <Code key={piece} text={piece} />);
@@ -37,7 +37,7 @@ function marked([whole, strong, emphasis, label, href, lineBreak]: RegExpExecArr
  * Renders the inline Markdown of a question or exercise: code, emphasis, links and line breaks. HTML is shown as
  * text.
  */
-export function Words({ text }: { readonly text: string }) {
+export function InlineMarkdown({ text }: { readonly text: string }) {
   let from = 0;
   const parts = [...text.matchAll(MARKUP)].map((match) => {
     const before = text.slice(from, match.index);
@@ -45,7 +45,7 @@ export function Words({ text }: { readonly text: string }) {
     return (
       <Fragment key={match.index}>
         {before}
-        {marked(match)}
+        {renderMatch(match)}
       </Fragment>
     );
   });

@@ -7,7 +7,7 @@ import type { Lang } from '../../../i18n/texts.ts';
 import { ErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { browserOf } from '../browser.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
-import type { Desk } from '../terminal/desk.ts';
+import type { TerminalController } from '../terminal/desk.ts';
 import type { OutputOptions } from '../terminal/line-style.ts';
 import { HighlightContext } from '../web-interface/highlight.ts';
 import WebInterface from '../web-interface/WebInterface.tsx';
@@ -16,19 +16,19 @@ interface Props extends OutputOptions {
   readonly lang: Lang;
   readonly scene: ClusterScene;
   readonly front: string;
-  readonly desk: Desk;
+  readonly terminals: TerminalController;
   /** Renders the terminal with these tabs, showing one of them. */
   readonly terminal: (tabs: readonly string[], shown: string) => ComponentChildren;
 }
 
 /** The shell belongs to the node that is selected in the tree, whichever node serves the page. */
-function NodeShell({ scene, front, desk, terminal }: Props) {
+function NodeShell({ scene, front, terminals, terminal }: Props) {
   const selected = useMemo(
     () => computed(() => tabOf(browserOf(scene).state.value, front).resource),
     [scene, front],
   );
   const node = /^node\/(.+)$/.exec(selected.value)?.[1] ?? front;
-  useLayoutEffect(() => desk.choose(node), [desk, node]);
+  useLayoutEffect(() => terminals.choose(node), [terminals, node]);
   return <>{terminal([node], node)}</>;
 }
 

@@ -1,6 +1,6 @@
 /** The cluster at a glance, beside the web interface. Its parts fail and recover as in the full picture. */
 
-import { type Controls, Part, PowerButton, Sign } from '../picture/Part.tsx';
+import { type Controls, Part, PowerButton, StatusIcon } from '../picture/Part.tsx';
 import { PictureFrame, type PictureProps } from '../picture/PictureFrame.tsx';
 import { usePicture } from '../picture/usePicture.ts';
 import type { ClusterView, NetworkItem, NodeItem, Summary } from '../picture/view.ts';
@@ -25,7 +25,7 @@ function SmallNode({ controls, node }: { readonly controls: Controls; readonly n
     >
       <div class="draw-node-head">
         <Part controls={controls} item={node} class="small-name" details={node.votes ? [node.votes] : []}>
-          <Sign />
+          <StatusIcon />
           <b>{node.label}</b>
         </Part>
         <PowerButton controls={controls} host={node} />
@@ -33,7 +33,7 @@ function SmallNode({ controls, node }: { readonly controls: Controls; readonly n
       <div class="small-guests">
         {guests.map((guest) => (
           <Part key={guest.key} controls={controls} item={guest} class="draw-guest">
-            <Sign />
+            <StatusIcon />
             {guest.vmid}
           </Part>
         ))}
@@ -56,7 +56,7 @@ function SmallNetwork({ controls, network, cableName }: NetworkProps) {
   return (
     <div class="small-network" data-tone={tone}>
       <Part controls={controls} item={{ ...network, tone }} class="small-link">
-        <Sign />
+        <StatusIcon />
         {faulty.length > 0 ? `${network.label}:` : network.label}
       </Part>
       {faulty.map((cable) => (
@@ -66,7 +66,7 @@ function SmallNetwork({ controls, network, cableName }: NetworkProps) {
           item={{ ...cable, name: `${network.label}, ${cableName(cable.column)}` }}
           class="small-link"
         >
-          <Sign />
+          <StatusIcon />
           {cableName(cable.column)}
         </Part>
       ))}
@@ -114,7 +114,7 @@ export function SmallPicture({ lang, scene, canFault = true, conceal = false, ad
               {witnesses.map((witness) => (
                 <Part key={witness.key} controls={controls} item={witness} class="small-link">
                   <span class="draw-qdevice" data-storage={witness.isStorage}>
-                    <Sign />
+                    <StatusIcon />
                   </span>
                 </Part>
               ))}

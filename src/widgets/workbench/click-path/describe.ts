@@ -13,7 +13,7 @@ import { findAction } from '../../../course/web-interface/actions/index.ts';
 import { type Field, type Form, isEditable, itemsOf } from '../../../course/web-interface/form.ts';
 import type { LabelText } from '../../../course/web-interface/labels.ts';
 import { DATACENTER, kindOf, MENUS } from '../../../course/web-interface/menus.ts';
-import type { Move } from '../../../course/web-interface/path.ts';
+import type { ClickPathMove } from '../../../course/web-interface/path.ts';
 import { type Lang, type Texts, textsFor } from '../../../i18n/texts.ts';
 import { clusterResources, type ResourceRow } from '../../../shell/api/resources.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
@@ -125,7 +125,7 @@ function formOf(action: Action | undefined, context: Context, { values = {} }: C
 }
 
 /** `world` may be from before the guest or row exists. Undefined for a fault, a wait or a key. */
-export function describeMove(move: Move, world: ShellWorld, lang: Lang): PathStep | undefined {
+export function describeMove(move: ClickPathMove, world: ShellWorld, lang: Lang): PathStep | undefined {
   if (move.kind === 'line') return undefined;
   const text = textsFor(lang, { de, en });
   if (move.kind === 'shell') {
@@ -147,7 +147,7 @@ export function describeMove(move: Move, world: ShellWorld, lang: Lang): PathSte
 }
 
 /** The steps of a whole path. A page that was just opened is not named again. */
-export function describePath(moves: readonly Move[], world: ShellWorld, lang: Lang): PathStep[] {
+export function describePath(moves: readonly ClickPathMove[], world: ShellWorld, lang: Lang): PathStep[] {
   const steps = moves.map((move) => describeMove(move, world, lang));
   const isRepeat = (at: number) => JSON.stringify(steps[at]) === JSON.stringify(steps[at - 1]);
   return steps.flatMap((step, at) => (step && !isRepeat(at) ? [step] : []));

@@ -1,18 +1,18 @@
 /** The form for building the cluster that a scene starts with. Lessons use it as `<Begin>`. */
 import { useEffect, useId, useState } from 'preact/hooks';
-import { bondsOf, canHaveCeph, NODES_MAX } from '../../../simulator/scenarios/own-cluster-name.ts';
+import { canHaveCeph, NODES_MAX, topologiesOf } from '../../../simulator/scenarios/own-cluster-name.ts';
 import { RELEASES, releaseLabel } from '../../../simulator/scenarios/releases.ts';
 import '../../ui/controls/fields.css';
 import { Select } from '../../ui/controls/Select.tsx';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import '../../ui/frame/frame.css';
 import type { Start } from '../../../course/start/start.ts';
 import type { Lang, Texts } from '../../../i18n/texts.ts';
-import { firstPart } from '../../ui/frame/kept-part.ts';
+import { initialPart } from '../../ui/frame/kept-part.ts';
 import { openScene } from '../scene/page-scenes.ts';
-import { followRelease } from '../scene/release.ts';
+import { applyChosenRelease } from '../scene/release.ts';
 import './begin.css';
-import { type Choices, canHaveGuests, choicesOf, fitting, startOf } from './start.ts';
+import { type Choices, canHaveGuests, choicesOf, normaliseChoices, startOf } from './start.ts';
 import { type BeginText, beginTexts } from './texts.ts';
 
 interface BeginProps {
@@ -33,8 +33,8 @@ const NODES = Array.from({ length: NODES_MAX }, (_, at) => String(at + 1));
 
 function ClusterFields({ lang, text, start, change }: FieldProps) {
   const id = useId();
-  const { nodes, bond, release, ceph } = start;
-  const bonds = bondsOf(nodes);
+  const { nodes, topology, release, ceph } = start;
+  const topologies = topologiesOf(nodes);
   const releases = ceph === 'none' ? RELEASES : RELEASES.slice(0, 1);
   return (
     <>
@@ -48,10 +48,10 @@ function ClusterFields({ lang, text, start, change }: FieldProps) {
       <Select
         id={`${id}-bond`}
         label={text('bond')}
-        options={bonds.map((value) => ({ value, label: text(`bond.${value}`) }))}
-        value={bond}
-        onChange={(value) => change({ bond: value })}
-        hint={bonds.includes('qdevice') ? undefined : text('bondHint')}
+        options={topologies.map((value) => ({ value, label: text(`bond.${value}`) }))}
+        value={topology}
+        onChange={(value) => change({ topology: value })}
+        hint={topologies.includes('qdevice') ? undefined : text('bondHint')}
       />
       <Select
         id={`${id}-release`}
@@ -68,10 +68,10 @@ const POOLS = ['none', 'mirror', 'mirrors', 'raidz1', 'raidz2'] as const;
 
 function StorageFields({ text, start, change }: FieldProps) {
   const id = useId();
-  const { pool, ceph, hasGuests, bond, nodes } = start;
+  const { pool, ceph, hasGuests, topology, nodes } = start;
   const cephs = canHaveCeph(start) ? (['none', 'installed', 'running'] as const) : (['none'] as const);
   const guests = canHaveGuests(start, pool) ? (['none', 'some'] as const) : (['none'] as const);
-  const running = text(bond === 'apart' || nodes === 1 ? 'guests.apart' : 'guests.some');
+  const running = text(topology === 'apart' || nodes === 1 ? 'guests.apart' : 'guests.some');
   return (
     <>
       <Select
@@ -107,27 +107,27 @@ function Begin({ lang, scene: name, scenario }: BeginProps) {
   /** Choices that are not built yet; they stay when another run begins. */
   const [chosen, setChosen] = useState<Choices | undefined>();
   /** The fields are disabled until hydration, because earlier choices would be lost. */
-  const [isAwake, setIsAwake] = useState(false);
-  const [said, setSaid] = useState<'building' | 'built' | undefined>();
+  const [isHydrated, setIsHydrated] = useState(false);
+  const [buildStatus, setBuildStatus] = useState<'building' | 'built' | undefined>();
   const run = scene.runs.value;
-  const start = chosen ?? choicesOf(isAwake ? scene.start : scene.pageStart);
+  const start = chosen ?? choicesOf(isHydrated ? scene.start : scene.pageStart);
   useEffect(() => {
     // Only the first run follows the course-wide release. A cluster built later keeps the release chosen for it.
-    if (scene.runs.peek() === 1 && firstPart(name).kind === 'absent') void followRelease(scene);
+    if (scene.runs.peek() === 1 && initialPart(name).kind === 'absent') void applyChosenRelease(scene);
   }, [run]);
-  useEffect(() => setIsAwake(true), []);
+  useEffect(() => setIsHydrated(true), []);
 
   const build = (origin: Start) => {
-    setSaid('building');
+    setBuildStatus('building');
     // Building takes a moment, so let the status message render first.
     setTimeout(async () => {
       await scene.wake();
       await scene.begin(origin);
       setChosen((now) => (now === chosen ? undefined : now));
-      setSaid('built');
+      setBuildStatus('built');
     });
   };
-  const change = (part: Partial<Choices>) => setChosen(fitting({ ...start, ...part }));
+  const change = (part: Partial<Choices>) => setChosen(normaliseChoices({ ...start, ...part }));
   const fields = { lang, text, start, change };
   return (
     <details class="widget begin not-content" data-pagefind-ignore>
@@ -140,7 +140,7 @@ function Begin({ lang, scene: name, scenario }: BeginProps) {
           build(startOf(start));
         }}
       >
-        <fieldset class="begin-fields" disabled={!isAwake}>
+        <fieldset class="begin-fields" disabled={!isHydrated}>
           <ClusterFields {...fields} />
           <StorageFields {...fields} />
         </fieldset>
@@ -156,11 +156,11 @@ function Begin({ lang, scene: name, scenario }: BeginProps) {
           </button>
         </div>
         <p class="field-hint">
-          {text('note')} <span role="status">{said ? text(said) : null}</span>
+          {text('note')} <span role="status">{buildStatus ? text(buildStatus) : null}</span>
         </p>
       </form>
     </details>
   );
 }
 
-export default guarded(Begin);
+export default withErrorBoundary(Begin);

@@ -3,11 +3,11 @@ import { GUESTS, HA_GUESTS } from '../../../course/start/presets.ts';
 import type { Start } from '../../../course/start/start.ts';
 import type { PveRelease } from '../../../simulator/os/pve-releases.ts';
 import {
-  bondsOf,
   canHaveCeph,
   type OwnCluster,
   ownClusterName,
   readOwnCluster,
+  topologiesOf,
 } from '../../../simulator/scenarios/own-cluster-name.ts';
 
 /** Vdevs of the pool `tank` that every node gets, on its SATA disks. */
@@ -31,7 +31,7 @@ export interface Choices extends OwnCluster {
 /** Shown for `pair-qdevice`, and for clusters that the form cannot describe. */
 const PAIR: OwnCluster = {
   nodes: 2,
-  bond: 'qdevice',
+  topology: 'qdevice',
   ceph: 'none',
 };
 
@@ -41,18 +41,24 @@ export function canHaveGuests({ ceph }: Pick<OwnCluster, 'ceph'>, pool: Choices[
 }
 
 /** Resets choices that conflict with the others. Ceph is available only with the newest release. */
-export function fitting(start: Choices): Choices {
-  const bond = bondsOf(start.nodes).includes(start.bond) ? start.bond : 'cluster';
-  const ceph = canHaveCeph({ ...start, bond }) ? start.ceph : 'none';
+export function normaliseChoices(start: Choices): Choices {
+  const topology = topologiesOf(start.nodes).includes(start.topology) ? start.topology : 'cluster';
+  const ceph = canHaveCeph({ ...start, topology }) ? start.ceph : 'none';
   const release = ceph === 'none' ? start.release : '9.1';
-  return { ...start, bond, ceph, release, hasGuests: start.hasGuests && canHaveGuests({ ceph }, start.pool) };
+  return {
+    ...start,
+    topology,
+    ceph,
+    release,
+    hasGuests: start.hasGuests && canHaveGuests({ ceph }, start.pool),
+  };
 }
 
 export function startOf(choices: Choices): Start {
-  const { nodes, bond, ceph, pool, hasGuests, release } = choices;
+  const { nodes, topology, ceph, pool, hasGuests, release } = choices;
   const vdevs = LAYOUTS.find((layout) => layout.pool === pool)?.vdevs;
   const isOnCeph = ceph === 'running';
-  const guests = nodes > 1 && bond !== 'apart' ? HA_GUESTS : GUESTS;
+  const guests = nodes > 1 && topology !== 'apart' ? HA_GUESTS : GUESTS;
   return {
     cluster: ownClusterName(choices),
     release,
@@ -67,9 +73,16 @@ export function startOf(choices: Choices): Start {
 /** Derives the form's choices from a running Start. */
 export function choicesOf({ cluster, release = '9.1', workload, setup }: Start): Choices {
   if (cluster === 'talk-screenshot')
-    return fitting({ nodes: 3, bond: 'cluster', ceph: 'running', pool: 'none', hasGuests: true, release });
+    return normaliseChoices({
+      nodes: 3,
+      topology: 'cluster',
+      ceph: 'running',
+      pool: 'none',
+      hasGuests: true,
+      release,
+    });
   const own = typeof cluster === 'string' ? readOwnCluster(cluster) : undefined;
   const pool = LAYOUTS.find(({ vdevs }) => vdevs === workload?.pools?.[0]?.vdevs)?.pool ?? 'none';
   const hasGuests = Boolean(workload?.guests?.length) || setup?.[0] === CEPH_VM_UNDER_HA[0];
-  return fitting({ ...(own ?? PAIR), pool, hasGuests, release });
+  return normaliseChoices({ ...(own ?? PAIR), pool, hasGuests, release });
 }

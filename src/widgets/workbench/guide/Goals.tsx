@@ -1,7 +1,7 @@
 /** The checklist of a step or ticket. */
 import { Square, SquareCheck } from 'lucide-preact';
 import type { Lang } from '../../../i18n/texts.ts';
-import { Words } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/Words.tsx';
 import { workbenchTexts } from '../texts.ts';
 
 interface Props {
@@ -19,7 +19,7 @@ export function Goals({ lang, goals }: Props) {
           {isMet ? <SquareCheck /> : <Square />}
           <span>
             <span class="sr-only">{text(isMet ? 'goal.met' : 'goal.open')} </span>
-            <Words text={label} />
+            <InlineMarkdown text={label} />
           </span>
         </li>
       ))}

@@ -21,7 +21,7 @@ interface Props {
 }
 
 /** The elements to try, in order, when the focused control disappears. */
-const FOCUS_HEIRS = ['.question :is(input, select)', '.guide-actions .button-primary', 'h2'];
+const FOCUS_FALLBACKS = ['.question :is(input, select)', '.guide-actions .button-primary', 'h2'];
 
 export function GuideFrame({
   stepKey,
@@ -47,7 +47,7 @@ export function GuideFrame({
       // Undo and Reset change the step too, but the learner is still using their buttons.
       if (focused || document.activeElement === document.body) find('h2')?.focus();
     } else if (focused && !focused.isConnected) {
-      FOCUS_HEIRS.map(find).find(Boolean)?.focus({ preventScroll: true });
+      FOCUS_FALLBACKS.map(find).find(Boolean)?.focus({ preventScroll: true });
     }
   });
   return (

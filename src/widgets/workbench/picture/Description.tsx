@@ -1,34 +1,34 @@
 /** The state of the cluster in words, with a forecast for guests that are down. */
 import { useEffect, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/texts.ts';
-import { Sign } from '../../ui/drawings/Sign.tsx';
+import { StatusIcon } from '../../ui/drawings/Sign.tsx';
 import { useIsShown } from '../../ui/frame/useIsShown.ts';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
-import { useTelling } from '../scene/useTelling.ts';
+import { useThrottledView } from '../scene/useTelling.ts';
 import { workbenchTexts } from '../texts.ts';
 import './description.css';
 import { useForecast } from './useForecast.ts';
 
 export function Description({ lang, scene }: { readonly lang: Lang; readonly scene: ClusterScene }) {
   const { ref, tabIndex } = useScrollStop<HTMLElement>();
-  const [away, setAway] = useState<readonly string[]>([]);
+  const [downGuests, setDownGuests] = useState<readonly string[]>([]);
   const isShown = useIsShown(ref);
-  const forecast = useForecast(scene, isShown ? away : []);
-  const description = useTelling(
+  const forecast = useForecast(scene, isShown ? downGuests : []);
+  const description = useThrottledView(
     scene,
     () => import('./model/description.ts'),
     ({ describeCluster }, world) => describeCluster(world, lang, forecast),
-    { about: [lang, scene.runs.value, forecast], followsTime: true, isShown },
+    { dependencies: [lang, scene.runs.value, forecast], followsTime: true, isShown },
   );
-  useEffect(() => setAway(description?.away ?? []), [description?.away.join()]);
+  useEffect(() => setDownGuests(description?.downGuests ?? []), [description?.downGuests.join()]);
   useEffect(() => void scene.wake(), [scene]);
   return (
     <section class="pic-description" aria-label={workbenchTexts(lang)('description')} {...{ ref, tabIndex }}>
       <ul>
-        {description?.truths.map(({ key, tone, text }) => (
+        {description?.sentences.map(({ key, tone, text }) => (
           <li key={key}>
-            <Sign tone={tone} /> {text}
+            <StatusIcon tone={tone} /> {text}
           </li>
         ))}
       </ul>

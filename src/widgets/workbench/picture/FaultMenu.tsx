@@ -1,7 +1,7 @@
 /** The faults and repairs of one part. Opens outside the drawing where there is room, and closes on a choice. */
 import { Button } from '../../ui/controls/Button.tsx';
 import { Popup } from '../../ui/controls/Popup.tsx';
-import { Sign } from './Part.tsx';
+import { StatusIcon } from './Part.tsx';
 import type { FaultAction, Item } from './view.ts';
 
 export interface OpenMenu {
@@ -35,7 +35,7 @@ export function FaultMenu({ item, anchor, actions, emptyText, onChoose, onClose 
             onChoose(action);
           }}
         >
-          <Sign />
+          <StatusIcon />
           {action.label}
         </Button>
       ))}

@@ -1,6 +1,6 @@
 /** Draws the connections between the nodes: the QDevice, the networks and replication. */
 import './links.css';
-import { type Controls, Part, PowerButton, Sign } from './Part.tsx';
+import { type Controls, Part, PowerButton, StatusIcon } from './Part.tsx';
 import type { ClusterView, NetworkItem, WitnessItem } from './view.ts';
 
 function Witness({ controls, witness }: { readonly controls: Controls; readonly witness: WitnessItem }) {
@@ -13,7 +13,7 @@ function Witness({ controls, witness }: { readonly controls: Controls; readonly 
       <span class="pic-vote" data-linked={left} data-tone={witness.tone} />
       <Part controls={controls} item={witness} class="pic-witness-name">
         <span class="draw-qdevice" data-storage={witness.isStorage}>
-          <Sign />
+          <StatusIcon />
         </span>
         <span class="pic-witness-text">
           <b>{witness.label}</b> <span>{witness.status}</span>
@@ -37,13 +37,13 @@ function Network({
   return (
     <div class="pic-network" data-tone={network.tone} style={{ '--lane': lane }}>
       <Part controls={controls} item={network} class="pic-switch">
-        {network.tone !== 'healthy' && <Sign />}
+        {network.tone !== 'healthy' && <StatusIcon />}
         <span>{network.label}</span>
       </Part>
       {network.cables.map((cable) => (
         <span key={cable.key} class="pic-port" style={{ '--column': cable.column }}>
           <Part controls={controls} item={cable} class="pic-cable">
-            <Sign />
+            <StatusIcon />
           </Part>
         </span>
       ))}

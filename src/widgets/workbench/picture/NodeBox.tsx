@@ -1,6 +1,6 @@
 /** A node: name and quorum on top, guests as pills, disks at the bottom. */
 import { ChevronDown } from 'lucide-preact';
-import { type Controls, Part, PowerButton, Sign } from './Part.tsx';
+import { type Controls, Part, PowerButton, StatusIcon } from './Part.tsx';
 import type { DiskGroup, GuestItem, NodeItem } from './view.ts';
 
 const CHEVRON = <ChevronDown aria-hidden="true" />;
@@ -15,7 +15,7 @@ function Guest({ controls, guest }: { readonly controls: Controls; readonly gues
       isStatic={isReplica}
       details={ha ? [ha] : []}
     >
-      <Sign />
+      <StatusIcon />
       <b>{guest.label}</b>{' '}
       <span class="pic-guest-status">
         <span>{guest.status}</span>
@@ -31,7 +31,7 @@ function Disks({ controls, group }: { readonly controls: Controls; readonly grou
     <div class="pic-disks">
       {disks.map((disk) => (
         <Part key={disk.key} controls={controls} item={disk} class="pic-slab">
-          <Sign />
+          <StatusIcon />
         </Part>
       ))}
       {pool ? (
@@ -63,7 +63,7 @@ export function NodeBox({ controls, node }: { readonly controls: Controls; reado
       </div>
       <div class="pic-node-status">
         <b class="draw-status">
-          <Sign /> {node.status}
+          <StatusIcon /> {node.status}
         </b>{' '}
         {node.votes && <span>{node.votes}</span>}
       </div>

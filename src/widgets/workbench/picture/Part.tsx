@@ -16,7 +16,7 @@ export interface Controls {
 }
 
 /** Takes its shape and colour from the nearest `data-tone`. */
-export function Sign() {
+export function StatusIcon() {
   return <span class="sign" aria-hidden="true" />;
 }
 

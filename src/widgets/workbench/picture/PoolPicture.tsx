@@ -2,7 +2,7 @@
 
 import { LevelMeter } from '../../ui/drawings/Meter.tsx';
 import { Disks, Vdev, Vdevs } from '../../ui/drawings/Pool.tsx';
-import { Sign, Status } from '../../ui/drawings/Sign.tsx';
+import { Status, StatusIcon } from '../../ui/drawings/Sign.tsx';
 import { type Controls, Part } from './Part.tsx';
 import { PictureFrame, type PictureProps } from './PictureFrame.tsx';
 import './pool.css';
@@ -47,7 +47,7 @@ function Pool({ controls, pool }: { readonly controls: Controls; readonly pool: 
     <div class="draw-node pic-pool" data-pool={pool.label} data-tone={pool.tone}>
       <div class="pic-pool-head">
         <Part controls={controls} item={pool} class="pic-pool-name">
-          <b>{pool.label}</b> <Sign /> <span>{pool.status}</span>
+          <b>{pool.label}</b> <StatusIcon /> <span>{pool.status}</span>
         </Part>
         {pool.bars.map(({ label, percent, tone }) => (
           <p key={label} class="pic-bar" data-tone={tone}>

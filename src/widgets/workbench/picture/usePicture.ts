@@ -5,7 +5,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/texts.ts';
 import type { World } from '../../../simulator/cluster.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
-import { download } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/download.ts';
 import { useIsShown } from '../../ui/frame/useIsShown.ts';
 import type { FaultAction } from './view.ts';
 
@@ -37,7 +37,7 @@ const INTERVAL_PER_COST = 10;
 let model: Model | undefined;
 
 export async function loadModel(): Promise<Model> {
-  model ??= await download(() => import('./model/index.ts'));
+  model ??= await importWithRetry(() => import('./model/index.ts'));
   return model;
 }
 

@@ -12,8 +12,8 @@ interface Props {
  * The server rendered the children for an unloaded scene, and hydration does not update attributes, so a remount is
  * needed.
  */
-export function Anew({ scene, children }: Props) {
-  const [isServed, setIsServed] = useState(scene.status.peek() !== 'asleep');
-  useEffect(() => setIsServed(false), []);
-  return <Fragment key={isServed ? 'served' : 'own'}>{children}</Fragment>;
+export function Remount({ scene, children }: Props) {
+  const [isServerMarkup, setIsServerMarkup] = useState(scene.status.peek() !== 'asleep');
+  useEffect(() => setIsServerMarkup(false), []);
+  return <Fragment key={isServerMarkup ? 'served' : 'own'}>{children}</Fragment>;
 }

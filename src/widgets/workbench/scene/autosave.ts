@@ -13,7 +13,7 @@ const INTERVAL_MS = 20_000;
 export type SaveReason = 'action' | 'time' | 'leaving';
 
 /** Saving a run that is loading, rewound or only partly replayed would lose work. */
-function isWhole(scene: ClusterScene): boolean {
+function isSafeToSave(scene: ClusterScene): boolean {
   return (
     scene.world !== undefined &&
     scene.status.peek() !== 'loading' &&
@@ -25,7 +25,7 @@ function isWhole(scene: ClusterScene): boolean {
 /**
  * Calls back when the run is rewound, reset or stepped, or set to another speed, but not when its clock merely runs.
  */
-function onSteering(scene: ClusterScene, listener: () => void): () => void {
+function onPlaybackChange(scene: ClusterScene, listener: () => void): () => void {
   const read = () => ({
     isOpen: scene.runs.value > 0,
     generation: scene.generation.value,
@@ -73,7 +73,7 @@ export class Autosave {
       onLearnerInput(scene, () => this.soon()),
       scene.onTakeBack(() => this.soon()),
       scene.restores.subscribe((count) => count > 0 && this.soon()),
-      onSteering(scene, () => {
+      onPlaybackChange(scene, () => {
         this.#hasSteered = true;
       }),
       // A reset is reported before its run has loaded.
@@ -115,7 +115,7 @@ export class Autosave {
 
   #save(reason: SaveReason): void {
     // A run that was only opened is not new work, however long its clock has run.
-    if (!(this.#hasActed || this.#hasSteered) || !isWhole(this.#scene)) return;
+    if (!(this.#hasActed || this.#hasSteered) || !isSafeToSave(this.#scene)) return;
     asOwner(this.#scene, () => {
       this.#hasUnsavedAction = false;
       this.#savedAtMs = this.#scene.nowMs.peek();

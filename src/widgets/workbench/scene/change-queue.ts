@@ -2,7 +2,7 @@
 import { type Signal, signal } from '@preact/signals';
 import { NotLoaded } from '../../../simulator/kernel/not-loaded.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
-import { download } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/download.ts';
 
 interface Change {
   /** Called again after NotLoaded, so it must continue where it stopped. */
@@ -40,7 +40,7 @@ export class ChangeQueue {
   async #resumeAfter({ load }: NotLoaded, held: Change[]): Promise<void> {
     this.#held = held;
     try {
-      await download(load);
+      await importWithRetry(load);
     } catch (error) {
       this.clear();
       this.#onError(error);

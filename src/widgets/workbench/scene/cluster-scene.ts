@@ -13,7 +13,7 @@ import type { ShellWorld } from '../../../shell/types.ts';
 import { Simulation } from '../../../simulator/kernel/simulation.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import { isMilestone } from '../../../simulator/story/milestones.ts';
-import { download } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/download.ts';
 import { type DownloadedWorld, preparedWorld } from './prepared-world.ts';
 import type { SceneRuntime } from './runtime.ts';
 
@@ -28,7 +28,7 @@ export function openSessions(simulation: Simulation<ShellWorld>, lang: Lang): vo
 }
 
 async function loadSetup(reference: StepsReference, lang: Lang) {
-  const exercises = await download(() => import('../exercises.ts'));
+  const exercises = await importWithRetry(() => import('../exercises.ts'));
   return exercises.loadSetup(reference, lang);
 }
 
@@ -57,7 +57,7 @@ export function buildCluster(
       define: shellDefinition,
       loadSetup: (reference) => loadSetup(reference, lang),
     });
-  }, download);
+  }, importWithRetry);
 }
 
 function lineOf(input: Input): string {

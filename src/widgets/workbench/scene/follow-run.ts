@@ -34,6 +34,6 @@ export function followRun<W extends KernelWorld>(simulation: Simulation<W>, show
   }
   if (firstChange >= 0) goTo(endMs);
   goTo(nowMs);
-  if (nowMs === endMs) simulation.forgetFuture();
+  if (nowMs === endMs) simulation.discardFuture();
   return isChanged;
 }

@@ -1,7 +1,7 @@
 /** Opens a scene's run from the URL fragment or from the work saved for it. */
 import type { Fields, PartReading } from '../../ui/frame/fragment.ts';
-import { firstPart } from '../../ui/frame/kept-part.ts';
-import { benchFields, decodeBenchStart, startWithBench } from './bench-link.ts';
+import { initialPart } from '../../ui/frame/kept-part.ts';
+import { decodeZfsSandboxStart, startWithZfsSandbox, zfsSandboxFields } from './bench-link.ts';
 import type { ClusterScene } from './page-scenes.ts';
 
 /** The field of a link that holds a run. */
@@ -10,7 +10,7 @@ export const RUN_FIELD = 'run';
 type PresentPart = Exclude<PartReading, { kind: 'absent' }>;
 
 /** The scene that a link opens in, and the `session` in which its setup commands are typed. */
-export interface LinkedPlace {
+export interface SceneLinkOptions {
   readonly scene: ClusterScene;
   /** The scene's name, which is its key in the URL fragment. */
   readonly name: string;
@@ -21,7 +21,7 @@ export interface LinkedPlace {
   readonly isRunOptional?: boolean;
 }
 
-function isForScene({ isRunOptional }: LinkedPlace, part: PartReading): part is PresentPart {
+function isForScene({ isRunOptional }: SceneLinkOptions, part: PartReading): part is PresentPart {
   if (part.kind !== 'fields') return part.kind !== 'absent';
   return !isRunOptional || part.fields[RUN_FIELD] !== undefined;
 }
@@ -30,14 +30,14 @@ function isForScene({ isRunOptional }: LinkedPlace, part: PartReading): part is 
  * Opens the run or ZFS sandbox in a fragment part. An unreadable part is passed on as an empty run, so that the scene
  * reports it.
  */
-export function follow(place: LinkedPlace, part: PresentPart): Promise<unknown> {
-  if (!isForScene(place, part)) return Promise.resolve();
-  const { scene, session = '', isFree } = place;
+export function openLinkedRun(options: SceneLinkOptions, part: PresentPart): Promise<unknown> {
+  if (!isForScene(options, part)) return Promise.resolve();
+  const { scene, session = '', isFree } = options;
   const fields = part.kind === 'fields' ? part.fields : {};
-  if (fields[benchFields.bench] === undefined) return scene.open(fields[RUN_FIELD] ?? '', isFree);
-  const read = decodeBenchStart(fields);
+  if (fields[zfsSandboxFields.bench] === undefined) return scene.open(fields[RUN_FIELD] ?? '', isFree);
+  const read = decodeZfsSandboxStart(fields);
   return read.ok
-    ? scene.begin(startWithBench(scene.pageStart, session, read.start))
+    ? scene.begin(startWithZfsSandbox(scene.pageStart, session, read.start))
     : scene.refuse(`bench-${read.problem}`);
 }
 
@@ -45,7 +45,10 @@ export function follow(place: LinkedPlace, part: PresentPart): Promise<unknown> 
  * Returns a handler that calls `act` only when the part has changed. Clicking a heading also changes the URL, and
  * must not discard the work done since.
  */
-export function newParts(first: PartReading, act: (part: PresentPart) => void): (part: PartReading) => void {
+export function whenPartChanges(
+  first: PartReading,
+  act: (part: PresentPart) => void,
+): (part: PartReading) => void {
   let before = JSON.stringify(first);
   return (part) => {
     const written = JSON.stringify(part);
@@ -55,13 +58,13 @@ export function newParts(first: PartReading, act: (part: PresentPart) => void): 
 }
 
 /** Loads the scene from its saved work or the URL. Only the first widget to call this has an effect. */
-export function wakeLinked(place: LinkedPlace): Promise<void> {
-  const first = firstPart(place.name);
-  return place.scene.wake(isForScene(place, first) ? () => follow(place, first) : undefined);
+export function loadSceneFromLink(options: SceneLinkOptions): Promise<void> {
+  const first = initialPart(options.name);
+  return options.scene.wake(isForScene(options, first) ? () => openLinkedRun(options, first) : undefined);
 }
 
 /** The fields that came with the current run, from a link or from before a reload; undefined for a fresh run. */
-export function linkedFields({ scene, name }: Pick<LinkedPlace, 'scene' | 'name'>): Fields | undefined {
-  const part = firstPart(name);
+export function linkedFields({ scene, name }: Pick<SceneLinkOptions, 'scene' | 'name'>): Fields | undefined {
+  const part = initialPart(name);
   return part.kind === 'fields' && scene.source !== undefined ? part.fields : undefined;
 }

@@ -4,7 +4,7 @@ import type { KernelWorld, SimEvent } from '../../../simulator/kernel/types.ts';
 import type { HasTime } from './page-clock.ts';
 
 /** `event` = run as fast as possible until something happens, then pause. */
-export type Pace = 'paused' | '1' | '10' | '60' | 'event';
+export type ClockSpeed = 'paused' | '1' | '10' | '60' | 'event';
 
 const FACTOR = { '1': 1, '10': 10, '60': 60 } as const;
 /** The most real time to catch up on in one tick, after the page was busy or suspended. */
@@ -13,9 +13,9 @@ const REAL_MS_PER_TICK_MAX = 250;
 const TIMERS_PER_TICK_MAX = 400;
 
 /** Converts elapsed real time to virtual time at a fixed speed. */
-export function virtualMs(pace: Exclude<Pace, 'event'>, realMs: number): number {
-  if (pace === 'paused') return 0;
-  return Math.round(Math.min(Math.max(0, realMs), REAL_MS_PER_TICK_MAX) * FACTOR[pace]);
+export function virtualMs(speed: Exclude<ClockSpeed, 'event'>, realMs: number): number {
+  if (speed === 'paused') return 0;
+  return Math.round(Math.min(Math.max(0, realMs), REAL_MS_PER_TICK_MAX) * FACTOR[speed]);
 }
 
 /** Virtual time advances in steps of this size, between which the page can take over. */
@@ -37,15 +37,15 @@ export function passTime<W extends KernelWorld>(
 }
 
 /** Defines the activity that counts as the next event: noteworthy events and terminal output. */
-export interface Happenings<W extends KernelWorld> {
+export interface ActivityFilter<W extends KernelWorld> {
   readonly isNoteworthy: (event: SimEvent, world: Readonly<W>) => boolean;
   readonly outputCount: (world: Readonly<W>) => number;
 }
 
 /** Returns a function that reports whether there has been any activity since this call. */
-export function watchNews<W extends KernelWorld>(
+export function watchActivity<W extends KernelWorld>(
   simulation: Simulation<W>,
-  { isNoteworthy, outputCount }: Happenings<W>,
+  { isNoteworthy, outputCount }: ActivityFilter<W>,
 ): () => boolean {
   const seen = simulation.world.events.length;
   const shown = outputCount(simulation.world);
@@ -55,23 +55,23 @@ export function watchNews<W extends KernelWorld>(
   };
 }
 
-export type Search = 'found' | 'searching';
+export type ActivitySearchResult = 'found' | 'searching';
 
 /**
  * Runs timer by timer until something happens, at most `limitMs` of virtual time and a bounded number of timers.
  * Without a timer left, the whole of `limitMs` passes.
  */
-export function searchHappening<W extends KernelWorld>(
+export function advanceToActivity<W extends KernelWorld>(
   simulation: Simulation<W>,
-  happenings: Happenings<W>,
+  filter: ActivityFilter<W>,
   limitMs: number,
   hasTime: HasTime,
-): Search {
+): ActivitySearchResult {
   let leftMs = limitMs;
   for (let timers = 0; timers < TIMERS_PER_TICK_MAX && leftMs > 0 && hasTime(); timers++) {
-    const hasNews = watchNews(simulation, happenings);
+    const hasActivity = watchActivity(simulation, filter);
     leftMs -= simulation.advanceToNextTimer(leftMs);
-    if (hasNews()) return 'found';
+    if (hasActivity()) return 'found';
   }
   return 'searching';
 }

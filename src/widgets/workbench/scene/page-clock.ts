@@ -24,25 +24,25 @@ export function runPageClock(tick: (realMs: number, hasTime: HasTime) => boolean
   let timer: ReturnType<typeof setTimeout> | undefined;
   let beforeMs = 0;
   let isStopped = false;
-  const go = () => {
+  const runTick = () => {
     const nowMs = performance.now();
     const passedMs = Math.floor((nowMs - beforeMs) / TICK_MS) * TICK_MS;
     beforeMs += passedMs;
     const isBusy = tick(passedMs, () => performance.now() < nowMs + COMPUTING_MS);
     if (isStopped) return;
-    timer = setTimeout(go, isBusy ? 0 : Math.ceil(beforeMs + TICK_MS - performance.now()));
+    timer = setTimeout(runTick, isBusy ? 0 : Math.ceil(beforeMs + TICK_MS - performance.now()));
   };
-  const goWhileSeen = () => {
+  const runWhileVisible = () => {
     clearTimeout(timer);
     if (document.hidden) return;
     beforeMs = performance.now();
-    timer = setTimeout(go, TICK_MS);
+    timer = setTimeout(runTick, TICK_MS);
   };
-  document.addEventListener('visibilitychange', goWhileSeen);
-  goWhileSeen();
+  document.addEventListener('visibilitychange', runWhileVisible);
+  runWhileVisible();
   return () => {
     isStopped = true;
     clearTimeout(timer);
-    document.removeEventListener('visibilitychange', goWhileSeen);
+    document.removeEventListener('visibilitychange', runWhileVisible);
   };
 }

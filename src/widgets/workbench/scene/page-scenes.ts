@@ -7,9 +7,9 @@ import { type Start, toStart } from '../../../course/start/start.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { NotLoaded } from '../../../simulator/kernel/not-loaded.ts';
-import { announced } from '../../ui/frame/announced.ts';
-import { download } from '../../ui/frame/download.ts';
-import type { Pace } from './pace.ts';
+import { observableList } from '../../ui/frame/announced.ts';
+import { importWithRetry } from '../../ui/frame/download.ts';
+import type { ClockSpeed } from './pace.ts';
 import { runPageClock } from './page-clock.ts';
 import { Scene } from './scene.ts';
 
@@ -21,7 +21,7 @@ export interface SceneOptions {
   readonly seed?: number;
   /** Language of the page. */
   readonly lang: Lang;
-  readonly pace?: Exclude<Pace, 'event'>;
+  readonly pace?: Exclude<ClockSpeed, 'event'>;
   /** With `on-demand`, an input that needs a missing program takes effect after its download, not within `apply`. */
   readonly programs?: 'all' | 'on-demand';
   /** Loads the packed World of `scenario`, for a page that does not contain it. */
@@ -35,7 +35,7 @@ const scenes = new Map<string, ClusterScene>();
 export const onDemandScenes = new WeakSet<ClusterScene>();
 
 /** Each scene of this page with its name. */
-export const pageScenes = announced<{ readonly name: string; readonly scene: ClusterScene }>();
+export const pageScenes = observableList<{ readonly name: string; readonly scene: ClusterScene }>();
 
 /**
  * Returns the named scene, creating it if necessary. It loads only when a widget activates it. The first caller's
@@ -49,7 +49,7 @@ export function openScene(name: string, options: SceneOptions): ClusterScene {
   if (typeof document !== 'undefined') {
     scenes.set(name, scene);
     pageScenes.add({ name, scene });
-    keepTime(scene);
+    connectClock(scene);
   }
   return scene;
 }
@@ -58,7 +58,7 @@ const areProgramsLoaded = signal(false);
 
 /** Loads all shell programs. Needed before a script runs synchronously, since it cannot wait for a download halfway. */
 export async function loadAllPrograms(): Promise<void> {
-  await download(() => import('../../../shell/programs/index.ts'));
+  await importWithRetry(() => import('../../../shell/programs/index.ts'));
   areProgramsLoaded.value = true;
 }
 
@@ -84,7 +84,7 @@ function makeScene({
     pace,
     async load() {
       const [{ clusterRuntime }, packed] = await Promise.all([
-        download(() => import('./cluster-scene.ts')),
+        importWithRetry(() => import('./cluster-scene.ts')),
         loadWorld?.(),
         programs === 'all' && loadAllPrograms(),
         loadMore?.(),
@@ -95,10 +95,10 @@ function makeScene({
 }
 
 /** Drives the scene from the page clock whenever it is ready and running. */
-function keepTime(scene: ClusterScene): void {
+function connectClock(scene: ClusterScene): void {
   effect(() => {
-    const isResting = scene.pace.value === 'paused' || scene.isLed.value || scene.isSuspended.value;
-    if (scene.status.value !== 'ready' || isResting) return undefined;
+    const isIdle = scene.pace.value === 'paused' || scene.isLed.value || scene.isSuspended.value;
+    if (scene.status.value !== 'ready' || isIdle) return undefined;
     return runPageClock((realMs, hasTime) => scene.tick(realMs, hasTime));
   });
 }

@@ -5,7 +5,7 @@ import type { JournalEntry, Simulation } from '../../../simulator/kernel/simulat
 import type { Input, KernelWorld } from '../../../simulator/kernel/types.ts';
 import { ChangeQueue } from './change-queue.ts';
 import { messageOf, type Notice } from './notice.ts';
-import { type Pace, passTime, searchHappening, virtualMs, watchNews } from './pace.ts';
+import { advanceToActivity, type ClockSpeed, passTime, virtualMs, watchActivity } from './pace.ts';
 import type { HasTime } from './page-clock.ts';
 import { RedrawRate } from './redraw-rate.ts';
 import type { LoadedRun } from './run-loader.ts';
@@ -24,7 +24,7 @@ export interface SceneMark {
 
 export type SceneStatus = 'asleep' | 'loading' | 'ready' | 'failed';
 
-type TakeBack = 'undos' | 'resets';
+type UndoKind = 'undos' | 'resets';
 
 export class Playback<W extends KernelWorld> {
   readonly status: Signal<SceneStatus> = signal('asleep');
@@ -48,26 +48,26 @@ export class Playback<W extends KernelWorld> {
   readonly isLed = signal(false);
   /** Another tab owns the run. Time stands still here, whatever the pace. */
   readonly isSuspended = signal(false);
-  readonly pace: Signal<Pace> = signal('paused');
+  readonly pace: Signal<ClockSpeed> = signal('paused');
   readonly notice: Signal<Notice | undefined> = signal(undefined);
 
   readonly #redrawRate = new RedrawRate();
-  readonly #takeBackListeners = new Set<(kind: TakeBack) => void>();
+  readonly #takeBackListeners = new Set<(kind: UndoKind) => void>();
   readonly #queue = new ChangeQueue((error) => this.#crash(error));
   /** Inputs that wait for the download of a program; undefined while there is none. Time stands still meanwhile. */
   readonly pending = this.#queue.pending;
 
   protected current: LoadedRun<W> | undefined;
-  readonly #defaultPace: Pace;
-  #paceBeforeRewind: Pace | undefined;
-  #paceBeforeIdle: Pace | undefined;
+  readonly #defaultPace: ClockSpeed;
+  #paceBeforeRewind: ClockSpeed | undefined;
+  #paceBeforeIdle: ClockSpeed | undefined;
   #searchedMs = 0;
   /** Virtual time that is due but has not been computed yet. */
   #owedMs = 0;
   #seen = 0;
   #shellWork = NO_WORK;
 
-  constructor(defaultPace: Pace) {
+  constructor(defaultPace: ClockSpeed) {
     this.#defaultPace = defaultPace;
   }
 
@@ -82,12 +82,12 @@ export class Playback<W extends KernelWorld> {
   }
 
   /** Calls back when an input is undone or a run with inputs is reset. Returns a function that unsubscribes. */
-  onTakeBack(listener: (kind: TakeBack) => void): () => void {
+  onTakeBack(listener: (kind: UndoKind) => void): () => void {
     this.#takeBackListeners.add(listener);
     return () => this.#takeBackListeners.delete(listener);
   }
 
-  protected reportTakeBack(kind: TakeBack): void {
+  protected reportTakeBack(kind: UndoKind): void {
     for (const listener of this.#takeBackListeners) listener(kind);
   }
 
@@ -116,7 +116,7 @@ export class Playback<W extends KernelWorld> {
     });
   }
 
-  setPace(pace: Pace): void {
+  setPace(pace: ClockSpeed): void {
     this.#paceBeforeRewind = undefined;
     this.#paceBeforeIdle = undefined;
     if (this.notice.peek()?.code === 'idle') this.notice.value = undefined;
@@ -208,7 +208,7 @@ export class Playback<W extends KernelWorld> {
 
   #search(simulation: Simulation<W>, runtime: SceneRuntime<W>, hasTime: HasTime): void {
     const from = simulation.nowMs;
-    const result = searchHappening(simulation, runtime, HOUR_MS, hasTime);
+    const result = advanceToActivity(simulation, runtime, HOUR_MS, hasTime);
     this.#searchedMs += simulation.nowMs - from;
     if (result === 'found') this.setPace('paused');
     else if (this.#searchedMs >= SEARCH_HOURS_MAX * HOUR_MS) {
@@ -256,12 +256,12 @@ export class Playback<W extends KernelWorld> {
       if (this.status.peek() === 'failed') return;
       const generation = this.generation.peek();
       const addWork = meterWork(run.runtime.totalWork);
-      const hasNews = watchNews(run.simulation, run.runtime);
+      const hasActivity = watchActivity(run.simulation, run.runtime);
       act(run.simulation, run.runtime);
       // Going back replays work that is counted already.
       if (generation === this.generation.peek()) this.#shellWork = addWork(this.#shellWork);
       this.#publish(run);
-      this.#redraw(tickMs === undefined || hasNews() ? undefined : tickMs);
+      this.#redraw(tickMs === undefined || hasActivity() ? undefined : tickMs);
     };
     this.#queue.add({ run: () => batch(apply), inputs });
   }

@@ -2,14 +2,14 @@
 import { isSameStart } from '../../../course/start/start.ts';
 import type { PveRelease } from '../../../simulator/os/pve-releases.ts';
 import { RELEASES } from '../../../simulator/scenarios/releases.ts';
-import { remembered } from '../../ui/browser/browser-memory.ts';
+import { readStorage } from '../../ui/browser/browser-memory.ts';
 import { storeOrReport } from '../../ui/frame/unsaved.ts';
 import type { ClusterScene } from './page-scenes.ts';
 
 const STORAGE_KEY = 'quorate-release';
 
 function chosenRelease(): PveRelease {
-  const stored = remembered(STORAGE_KEY);
+  const stored = readStorage(STORAGE_KEY);
   return RELEASES.find((release) => release === stored) ?? '9.1';
 }
 
@@ -20,7 +20,7 @@ export function chooseRelease(scene: ClusterScene, release: PveRelease): Promise
 }
 
 /** Restarts an untouched run with the release chosen for the course. */
-export async function followRelease(scene: ClusterScene): Promise<void> {
+export async function applyChosenRelease(scene: ClusterScene): Promise<void> {
   const start = { ...scene.pageStart, release: chosenRelease() };
   const isUntouched =
     !scene.canUndo.peek() && scene.source === undefined && isSameStart(scene.start, scene.pageStart);

@@ -8,7 +8,7 @@ import type { Simulation } from '../../../simulator/kernel/simulation.ts';
 import type { KernelWorld } from '../../../simulator/kernel/types.ts';
 import { splitName } from '../../../simulator/scenarios/bench-name.ts';
 import { splitRelease } from '../../../simulator/scenarios/releases.ts';
-import { download } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/download.ts';
 import { type DamagedLink, messageOf, type Notice } from './notice.ts';
 import type { SceneRuntime } from './runtime.ts';
 import { meterWork, type ShellWork } from './shell-work.ts';
@@ -111,7 +111,7 @@ export class RunLoader<W extends KernelWorld> {
   *#replay(simulation: Simulation<W>, run: SavedRun, knownStop?: ReplayStop): Task<Notice | undefined> {
     this.#isReplaying = true;
     this.#runtime.prefetch?.(run.entries.map(({ input }) => input));
-    const stop = (yield* replayRun(simulation, run, () => this.#isCancelled, download)) ?? knownStop;
+    const stop = (yield* replayRun(simulation, run, () => this.#isCancelled, importWithRetry)) ?? knownStop;
     yield* readAllEvents(simulation.world);
     if (stop) return { code: 'partial', playedMs: simulation.nowMs - simulation.startMs, ...stop };
     const hasChanged = run.outcome !== undefined && run.outcome !== this.#runtime.outcomeOf(simulation.world);

@@ -5,10 +5,10 @@ import type { encodeRun, readRun } from '../../../course/run/saved-run.ts';
 import type { Start } from '../../../course/start/start.ts';
 import type { Simulation } from '../../../simulator/kernel/simulation.ts';
 import type { Input, KernelWorld } from '../../../simulator/kernel/types.ts';
-import type { Happenings } from './pace.ts';
+import type { ActivityFilter } from './pace.ts';
 import type { ShellWork } from './shell-work.ts';
 
-export interface SceneRuntime<W extends KernelWorld> extends Happenings<W> {
+export interface SceneRuntime<W extends KernelWorld> extends ActivityFilter<W> {
   /** A fresh run, with its setup done. */
   readonly build: (start: Start) => Task<Simulation<W>>;
   /** Starts all downloads that these inputs are likely to need, so that they run in parallel. */

@@ -1,8 +1,8 @@
 /** Adapts a scene so that demo and lab scripts can run against it. */
-import type { Stage } from '../../../course/script/stage.ts';
+import type { ScriptTarget } from '../../../course/script/stage.ts';
 import type { ClusterScene } from './page-scenes.ts';
 
-export function stageOf(scene: ClusterScene): Stage {
+export function scriptTargetOf(scene: ClusterScene): ScriptTarget {
   return {
     get world() {
       if (!scene.world) throw new Error('The play began before its cluster was there.');
@@ -15,6 +15,6 @@ export function stageOf(scene: ClusterScene): Stage {
 }
 
 /** Lets the page draw before the next long piece of work. */
-export function nextTurn(): Promise<void> {
+export function yieldToPage(): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve));
 }

@@ -9,7 +9,7 @@ import { DEFAULT_SEED, isSameStart, type Start, scenarioName, toStart } from '..
 import type { KernelWorld } from '../../../simulator/kernel/types.ts';
 import { followRun, type ShownRun } from './follow-run.ts';
 import { type DamagedLink, messageOf, type Notice } from './notice.ts';
-import type { Pace } from './pace.ts';
+import type { ClockSpeed } from './pace.ts';
 import { Playback } from './playback.ts';
 import { type LoadedRun, RunLoader } from './run-loader.ts';
 import type { SceneRuntime } from './runtime.ts';
@@ -19,7 +19,7 @@ export interface SceneConfig<W extends KernelWorld> {
   /** The initial state when no link applies. */
   readonly start: Start;
   /** The pace a fresh run starts with. */
-  readonly pace: Exclude<Pace, 'event'>;
+  readonly pace: Exclude<ClockSpeed, 'event'>;
   /** Called when the first run is needed. */
   readonly load: () => Promise<SceneRuntime<W>>;
   /** Real milliseconds of setup or replay between two pauses. */

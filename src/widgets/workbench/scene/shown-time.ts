@@ -1,11 +1,11 @@
 /** The scene's time as its controls show it. */
 import { type ReadonlySignal, useComputed } from '@preact/signals';
 import { useRef } from 'preact/hooks';
-import type { Pace } from './pace.ts';
+import type { ClockSpeed } from './pace.ts';
 import type { ClusterScene } from './page-scenes.ts';
 
 /** The display step per speed, so that a fast clock updates four or five times a second instead of on every frame. */
-const STEP_MS: Readonly<Record<Pace, number>> = {
+const STEP_MS: Readonly<Record<ClockSpeed, number>> = {
   paused: 1_000,
   '1': 1_000,
   '10': 2_000,

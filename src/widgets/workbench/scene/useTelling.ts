@@ -2,7 +2,7 @@
 
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { ShellWorld } from '../../../shell/types.ts';
-import { download } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/download.ts';
 import type { ClusterScene } from './page-scenes.ts';
 
 /**
@@ -10,11 +10,11 @@ import type { ClusterScene } from './page-scenes.ts';
  */
 const PAUSE_MS = { least: 400, most: 1000 } as const;
 /** The pause as a multiple of the last update's duration, which leaves the remaining time for input. */
-const REST = 20;
+const PAUSE_FACTOR = 20;
 
-interface Subject {
+interface ViewOptions {
   /** Other dependencies of the view. */
-  readonly about: readonly unknown[];
+  readonly dependencies: readonly unknown[];
   /** Whether the view changes as time passes, even without events. */
   readonly followsTime?: boolean;
   /** A hidden widget keeps its last view. */
@@ -22,49 +22,49 @@ interface Subject {
 }
 
 /** `load` imports the module that `compute` needs. Returns undefined until it and the simulator have loaded. */
-export function useTelling<Late, Told>(
+export function useThrottledView<Module, View>(
   scene: ClusterScene,
-  load: () => Promise<Late>,
-  tell: (late: Late, world: ShellWorld) => Told,
-  { about, followsTime = false, isShown = true }: Subject,
-): Told | undefined {
-  const [told, setTold] = useState<Told | undefined>(undefined);
+  load: () => Promise<Module>,
+  compute: (module: Module, world: ShellWorld) => View,
+  { dependencies, followsTime = false, isShown = true }: ViewOptions,
+): View | undefined {
+  const [view, setView] = useState<View | undefined>(undefined);
   /** Cached, because importing it each time costs as much as computing the view. */
-  const late = useRef<Late>();
+  const module = useRef<Module>();
   useEffect(() => {
     if (!isShown) return undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;
-    let isGone = false;
+    let isCancelled = false;
     let pauseMs: number = PAUSE_MS.least;
-    const tellNow = async () => {
-      late.current ??= await download(load);
+    const update = async () => {
+      module.current ??= await importWithRetry(load);
       timer = undefined;
-      if (!scene.world || isGone) return;
+      if (!scene.world || isCancelled) return;
       const beganMs = performance.now();
-      const news = tell(late.current, scene.world);
-      const toldMs = performance.now() - beganMs;
+      const nextView = compute(module.current, scene.world);
+      const computeMs = performance.now() - beganMs;
       // Compute and render in separate tasks to keep input responsive.
       await new Promise((resolve) => setTimeout(resolve));
-      if (isGone) return;
+      if (isCancelled) return;
       const drawnFromMs = performance.now();
-      setTold(() => news);
+      setView(() => nextView);
       // Let the render finish, so that its cost is measured.
       await undefined;
-      const costMs = toldMs + performance.now() - drawnFromMs;
-      pauseMs = Math.min(PAUSE_MS.most, Math.max(PAUSE_MS.least, REST * costMs));
+      const costMs = computeMs + performance.now() - drawnFromMs;
+      pauseMs = Math.min(PAUSE_MS.most, Math.max(PAUSE_MS.least, PAUSE_FACTOR * costMs));
     };
-    if (scene.status.peek() === 'ready') void tellNow();
+    if (scene.status.peek() === 'ready') void update();
     let version: number | undefined;
     const stop = scene.redraws.subscribe(() => {
       if (scene.status.peek() !== 'ready' || (!followsTime && version === scene.version.peek())) return;
       version = scene.version.peek();
-      timer ??= setTimeout(() => void tellNow(), pauseMs);
+      timer ??= setTimeout(() => void update(), pauseMs);
     });
     return () => {
-      isGone = true;
+      isCancelled = true;
       stop();
       clearTimeout(timer);
     };
-  }, [scene, isShown, ...about]);
-  return told;
+  }, [scene, isShown, ...dependencies]);
+  return view;
 }

@@ -12,7 +12,7 @@ interface Props {
 }
 
 /** nano's own keys, so that the run is the same as if they had been pressed. */
-const ALL_ANEW = '\u001b\\\u001bt';
+const CLEAR_BUFFER = '\u001b\\\u001bt';
 const WRITE_OUT = '\u000f';
 const EXIT = '\u0018';
 const CANCEL = '\u0003';
@@ -87,16 +87,16 @@ function TextField({ text, editor, type }: Props) {
     field.current?.setSelectionRange(0, 0);
     field.current?.focus();
   }, []);
-  const handOver = () => {
+  const sendEdits = () => {
     const typed = field.current?.value ?? known.current;
     if (typed === known.current) return;
     // Clearing an empty file would make nano report "Nothing was cut".
-    const clear = known.current === '' ? '' : ALL_ANEW;
+    const clear = known.current === '' ? '' : CLEAR_BUFFER;
     known.current = typed;
     type(clear + typed.replace(/\n/g, ENTER));
   };
   const save = () => {
-    handOver();
+    sendEdits();
     type(editor.fileName === '' ? WRITE_OUT : WRITE_OUT + ENTER);
   };
   return (
@@ -111,7 +111,7 @@ function TextField({ text, editor, type }: Props) {
         autocomplete="off"
         spellcheck={false}
         translate={false}
-        onBlur={handOver}
+        onBlur={sendEdits}
         onKeyDown={(event) => {
           if (!event.ctrlKey || event.altKey || event.key.toLowerCase() !== 'o') return;
           event.preventDefault();
@@ -125,7 +125,7 @@ function TextField({ text, editor, type }: Props) {
         type="button"
         class="button"
         onClick={() => {
-          handOver();
+          sendEdits();
           type(EXIT);
         }}
       >

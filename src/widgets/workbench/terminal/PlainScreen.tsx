@@ -3,8 +3,8 @@ import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Texts } from '../../../i18n/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
-import type { Desk } from './desk.ts';
-import { isKeyForDesk, keyOf } from './keys.ts';
+import type { TerminalController } from './desk.ts';
+import { isShellKey, keyOf } from './keys.ts';
 import { LogLine } from './LogLine.tsx';
 import type { ScreenSize } from './output-scroll.ts';
 import type { SessionView } from './session-view.ts';
@@ -12,7 +12,7 @@ import type { TerminalText } from './texts.ts';
 
 interface Props {
   readonly text: Texts<TerminalText>;
-  readonly desk: Desk;
+  readonly terminals: TerminalController;
   readonly view: SessionView;
   readonly highlight?: readonly RegExp[];
   readonly linesBack: number | undefined;
@@ -102,20 +102,20 @@ function labelKey(mode: SessionView['mode']) {
   return mode === 'question' ? 'answer' : 'input';
 }
 
-function Entry({ text, desk, view }: Props) {
+function Entry({ text, terminals, view }: Props) {
   const field = useRef<HTMLInputElement>(null);
   const id = useId();
   const { host, mode, prompt } = view;
-  const { text: typed, cursor } = desk.line(host);
+  const { text: typed, cursor } = terminals.line(host);
 
   useLayoutEffect(() => {
     const early = field.current?.value ?? '';
     // Entered before this script arrived: see `site/scripts/early-lines.ts`.
     const lines = field.current?.dataset.earlyLines;
     delete field.current?.dataset.earlyLines;
-    if (lines) desk.paste(host, lines);
-    if (early !== '' && desk.line(host).text === '') desk.setLine(host, early, early.length);
-  }, [desk, host]);
+    if (lines) terminals.paste(host, lines);
+    if (early !== '' && terminals.line(host).text === '') terminals.setLine(host, early, early.length);
+  }, [terminals, host]);
 
   useLayoutEffect(() => {
     if (document.activeElement === field.current) field.current?.setSelectionRange(cursor, cursor);
@@ -126,13 +126,13 @@ function Entry({ text, desk, view }: Props) {
     if (!target) return;
     const state = {
       hasSelection: target.selectionStart !== target.selectionEnd || String(getSelection()) !== '',
-      isLeaving: desk.isLeaving.peek(),
-      isSearching: desk.isSearching(host),
+      isLeaving: terminals.isLeaving.peek(),
+      isSearching: terminals.isSearching(host),
     };
-    if (!isKeyForDesk(event, state)) return;
+    if (!isShellKey(event, state)) return;
     event.preventDefault();
-    desk.syncLine(host, target.value, target.selectionStart ?? target.value.length);
-    desk.press(host, keyOf(event));
+    terminals.syncLine(host, target.value, target.selectionStart ?? target.value.length);
+    terminals.press(host, keyOf(event));
   };
 
   return (
@@ -156,25 +156,25 @@ function Entry({ text, desk, view }: Props) {
         onKeyDown={onKeyDown}
         onBeforeInput={({ currentTarget }) => {
           // A demo takes its half-typed command away when a person starts to type.
-          const before = desk.line(host).text;
-          desk.onHands?.();
-          if (desk.line(host).text !== before) currentTarget.value = desk.line(host).text;
+          const before = terminals.line(host).text;
+          terminals.onUserInput?.();
+          if (terminals.line(host).text !== before) currentTarget.value = terminals.line(host).text;
         }}
-        onBlur={() => desk.stay()}
+        onBlur={() => terminals.cancelLeaving()}
         onInput={(event) => {
           const { value, selectionStart } = event.currentTarget;
-          desk.setLine(host, value, selectionStart ?? value.length);
+          terminals.setLine(host, value, selectionStart ?? value.length);
         }}
         onPaste={(event) => {
           const pasted = event.clipboardData?.getData('text') ?? '';
           const { value, selectionStart, selectionEnd } = event.currentTarget;
           const before = value.slice(0, selectionStart ?? value.length);
           event.preventDefault();
-          desk.syncLine(host, before + value.slice(selectionEnd ?? value.length), before.length);
-          desk.paste(host, pasted);
+          terminals.syncLine(host, before + value.slice(selectionEnd ?? value.length), before.length);
+          terminals.paste(host, pasted);
         }}
       />
-      <button type="button" class="button" onClick={() => desk.submit(host)}>
+      <button type="button" class="button" onClick={() => terminals.submit(host)}>
         {text('run')}
       </button>
     </div>
@@ -182,14 +182,14 @@ function Entry({ text, desk, view }: Props) {
 }
 
 export function PlainScreen(props: Props) {
-  const { text, desk, view } = props;
+  const { text, terminals, view } = props;
   const { host, editor } = view;
   const PlainEditor = useModule(() => import('./PlainEditor.tsx'), editor !== undefined)?.PlainEditor;
   return (
     <div class="term-plain">
       <Log key={host} {...props} />
       {editor && PlainEditor ? (
-        <PlainEditor text={text} editor={editor} type={(data) => desk.type(host, data)} />
+        <PlainEditor text={text} editor={editor} type={(data) => terminals.type(host, data)} />
       ) : (
         <Entry {...props} />
       )}

@@ -2,7 +2,7 @@
 import { useId, useState } from 'preact/hooks';
 import type { Texts } from '../../../i18n/texts.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
-import { download } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/download.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import type { SessionView } from './session-view.ts';
 import type { TerminalText } from './texts.ts';
@@ -20,7 +20,7 @@ export function ReportDifference({ text, scene, view, link }: Props) {
   const [expected, setExpected] = useState('');
   const report = async () => {
     await scene.wake();
-    const { reportText } = await download(() => import('../../../course/run/difference-report.ts'));
+    const { reportText } = await importWithRetry(() => import('../../../course/run/difference-report.ts'));
     const { run, world } = scene;
     if (!run || !world) return expected;
     const version = world.os[view.host]?.packages['pve-manager'] ?? '';

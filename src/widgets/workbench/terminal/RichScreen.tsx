@@ -2,11 +2,11 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Texts } from '../../../i18n/texts.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
-import type { Desk } from './desk.ts';
+import type { TerminalController } from './desk.ts';
 import type { OutputOptions } from './line-style.ts';
 import { newLines } from './new-lines.ts';
 import type { ScreenSize } from './output-scroll.ts';
-import { saidLine } from './said-line.ts';
+import { lineToAnnounce } from './said-line.ts';
 import type { SessionView } from './session-view.ts';
 import type { TerminalText } from './texts.ts';
 import type { ScreenChoice } from './useScreenChoice.ts';
@@ -15,7 +15,7 @@ interface Props extends OutputOptions {
   readonly onResize: (size: ScreenSize) => void;
   readonly text: Texts<TerminalText>;
   readonly scene: ClusterScene;
-  readonly desk: Desk;
+  readonly terminals: TerminalController;
   readonly view: SessionView;
   readonly linesBack: number | undefined;
   readonly mount: ScreenChoice['mount'];
@@ -29,7 +29,7 @@ export function isPlainFocused(): boolean {
 }
 
 /** Announces new output to screen readers, in portions of limited length. */
-function Speaker({ text, view }: Pick<Props, 'text' | 'view'>) {
+function OutputAnnouncer({ text, view }: Pick<Props, 'text' | 'view'>) {
   const before = useRef(view.lines);
   // Each announcement gets new paragraphs, which stay unchanged until the next one, so nothing is read twice.
   const [{ turn, spoken }, speak] = useState<{ readonly turn: number; readonly spoken: readonly string[] }>({
@@ -53,18 +53,24 @@ function Speaker({ text, view }: Pick<Props, 'text' | 'view'>) {
 }
 
 /** Announces the current line to screen readers after history recall or completion. */
-function LineSpeaker({ desk, host }: { readonly desk: Desk; readonly host: string }) {
-  const { text } = desk.shownLine(host);
+function LineAnnouncer({
+  terminals,
+  host,
+}: {
+  readonly terminals: TerminalController;
+  readonly host: string;
+}) {
+  const { text } = terminals.shownLine(host);
   const before = useRef(text);
-  const [said, setSaid] = useState('');
+  const [announcement, setAnnouncement] = useState('');
   useEffect(() => {
-    const next = saidLine(before.current, text);
+    const next = lineToAnnounce(before.current, text);
     before.current = text;
-    if (next !== undefined) setSaid(next);
+    if (next !== undefined) setAnnouncement(next);
   }, [text]);
   return (
     <p class="sr-only" aria-live="polite">
-      {said || null}
+      {announcement || null}
     </p>
   );
 }
@@ -72,7 +78,7 @@ function LineSpeaker({ desk, host }: { readonly desk: Desk; readonly host: strin
 export function RichScreen({
   text,
   scene,
-  desk,
+  terminals,
   view,
   mount,
   onResize,
@@ -81,28 +87,28 @@ export function RichScreen({
   linesBack,
   ...props
 }: Props) {
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const { host } = view;
   const [takesFocus] = useState(props.takesFocus);
   const screen = useRef<ReturnType<NonNullable<typeof mount>>>();
   useLayoutEffect(() => {
-    if (!place.current || !mount) return undefined;
-    const mounted = mount(place.current, { scene, desk, onResize });
+    if (!container.current || !mount) return undefined;
+    const mounted = mount(container.current, { scene, terminals, onResize });
     screen.current = mounted;
     if (takesFocus) mounted.focus();
     return () => mounted.dispose();
-  }, [mount, scene, desk]);
+  }, [mount, scene, terminals]);
   // Reuse the terminal across hosts, because creating one is too slow for a tab click.
   useLayoutEffect(
     () => screen.current?.show(host, text('input', { host }), { highlight, outputFrom }),
-    [mount, scene, desk, host, String(highlight), outputFrom],
+    [mount, scene, terminals, host, String(highlight), outputFrom],
   );
-  useLayoutEffect(() => screen.current?.scrollBack(linesBack), [mount, scene, desk, host, linesBack]);
+  useLayoutEffect(() => screen.current?.scrollBack(linesBack), [mount, scene, terminals, host, linesBack]);
   return (
     <>
-      <div class="term-rich" ref={place} />
-      <LineSpeaker key={`line-${host}`} desk={desk} host={host} />
-      <Speaker key={host} text={text} view={view} />
+      <div class="term-rich" ref={container} />
+      <LineAnnouncer key={`line-${host}`} terminals={terminals} host={host} />
+      <OutputAnnouncer key={host} text={text} view={view} />
     </>
   );
 }

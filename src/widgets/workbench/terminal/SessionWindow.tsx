@@ -4,7 +4,7 @@ import { ArrowDownToLine, ArrowUpToLine } from 'lucide-preact';
 import { useCallback, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/texts.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
-import type { Desk } from './desk.ts';
+import type { TerminalController } from './desk.ts';
 import { KeyRow } from './KeyRow.tsx';
 import type { OutputOptions } from './line-style.ts';
 import type { ScreenSize } from './output-scroll.ts';
@@ -25,7 +25,7 @@ const ROWS_MIN = 4;
 interface Props extends OutputOptions {
   readonly lang: Lang;
   readonly scene: ClusterScene;
-  readonly desk: Desk;
+  readonly terminals: TerminalController;
   readonly hosts: readonly string[];
   /** The machine in front. */
   readonly host: string;
@@ -39,7 +39,7 @@ interface Props extends OutputOptions {
 export function SessionWindow({
   lang,
   scene,
-  desk,
+  terminals,
   hosts,
   host,
   screen,
@@ -55,14 +55,14 @@ export function SessionWindow({
   const isRich = screen.kind === 'rich';
   const onResize = useCallback(
     (next: ScreenSize) => {
-      desk.resize(next.columns, Math.max(ROWS_MIN, next.rows));
+      terminals.resize(next.columns, Math.max(ROWS_MIN, next.rows));
       // The plain log scrolls sideways instead of wrapping.
       setSize(isRich ? next : { ...next, columns: Number.POSITIVE_INFINITY });
     },
-    [desk, isRich],
+    [terminals, isRich],
   );
-  const { linesBack, toggle } = useOutputScroll(desk, view, size, highlight);
-  const hint = desk.hint.value;
+  const { linesBack, toggle } = useOutputScroll(terminals, view, size, highlight);
+  const hint = terminals.hint.value;
   const status = statusOf(text, {
     view,
     hint,
@@ -70,7 +70,14 @@ export function SessionWindow({
     pending: pendingLine(scene, host),
     isPaused: scene.pace.value === 'paused',
   });
-  const shared = { text, desk, view, highlight: marksHighlight ? highlight : undefined, linesBack, onResize };
+  const shared = {
+    text,
+    terminals,
+    view,
+    highlight: marksHighlight ? highlight : undefined,
+    linesBack,
+    onResize,
+  };
   return (
     <>
       <div class="term-head">
@@ -81,9 +88,9 @@ export function SessionWindow({
           hosts={hosts}
           active={host}
           panelId={panelId}
-          onChoose={(next) => desk.choose(next)}
+          onChoose={(next) => terminals.choose(next)}
         />
-        <p class="term-help">{text(desk.isLeaving.value ? 'leaving' : 'tabHint')}</p>
+        <p class="term-help">{text(terminals.isLeaving.value ? 'leaving' : 'tabHint')}</p>
         {toggle ? (
           <button type="button" class="term-jump" onClick={toggle}>
             {linesBack === undefined ? <ArrowUpToLine /> : <ArrowDownToLine />}
@@ -106,8 +113,8 @@ export function SessionWindow({
         {view.editor && !isRich ? null : (
           <KeyRow
             text={text}
-            press={(key) => desk.press(host, key)}
-            insert={(typed) => desk.insert(host, typed)}
+            press={(key) => terminals.press(host, key)}
+            insert={(typed) => terminals.insert(host, typed)}
           />
         )}
       </div>

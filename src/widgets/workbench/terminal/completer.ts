@@ -1,25 +1,25 @@
 /** Tab completion, whose code is downloaded on demand like that of the programs it completes. */
-import type { Completed, completeLine } from '../../../shell/lineeditor/completion.ts';
+import type { CompletionResult, completeLine } from '../../../shell/lineeditor/completion.ts';
 import { NotLoaded } from '../../../simulator/kernel/not-loaded.ts';
-import { download } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/download.ts';
 
 let completion: typeof import('../../../shell/lineeditor/completion.ts') | undefined;
 
 export async function loadCompletion(): Promise<void> {
-  completion ??= await download(() => import('../../../shell/lineeditor/completion.ts'));
+  completion ??= await importWithRetry(() => import('../../../shell/lineeditor/completion.ts'));
 }
 
 /** Undefined if code is missing; `onLoaded` is then called once it has arrived. */
 export function tryComplete(
   args: Parameters<typeof completeLine>,
   onLoaded: () => void,
-): Completed | undefined {
+): CompletionResult | undefined {
   try {
     if (completion) return completion.completeLine(...args);
     void loadCompletion().then(onLoaded);
   } catch (error) {
     if (!(error instanceof NotLoaded)) throw error;
-    void download(error.load).then(onLoaded);
+    void importWithRetry(error.load).then(onLoaded);
   }
   return undefined;
 }

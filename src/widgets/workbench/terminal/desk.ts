@@ -6,11 +6,11 @@ import type { Key } from '../../../shell/lineeditor/key.ts';
 import { EMPTY_LINE, type Line, withText } from '../../../shell/lineeditor/line.ts';
 import { findPasteProblem, type PasteProblem } from '../../../shell/lineeditor/paste-problems.ts';
 import { type Effect, pressKey, typeText } from '../../../shell/lineeditor/press-key.ts';
-import { bytesOf, typedIn } from '../../../shell/lineeditor/typed-keys.ts';
+import { bytesOf, parseTerminalInput } from '../../../shell/lineeditor/typed-keys.ts';
 import type { SessionState } from '../../../shell/types.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import { keepAcrossReload } from '../../ui/frame/across-reload.ts';
-import { announced } from '../../ui/frame/announced.ts';
+import { observableList } from '../../ui/frame/announced.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { loadCompletion, prefetchLine, prefetchWhileTyping, tryComplete } from './completer.ts';
 import type { ShownLine } from './edit-line.ts';
@@ -23,19 +23,19 @@ export type Hint =
   | { readonly kind: 'search'; readonly query: string };
 
 /** The visible input state: the active session and its current line. */
-export interface ShownDesk {
+export interface ShownInput {
   readonly session: string;
   readonly text: string;
 }
 
-export class Desk {
+export class TerminalController {
   readonly active: Signal<string>;
   /** After Escape: the next Tab leaves the terminal. */
   readonly isLeaving = signal(false);
   readonly hint: Signal<Hint | undefined> = signal(undefined);
 
   /** Called when the user types or runs something, before it takes effect. */
-  onHands: (() => void) | undefined;
+  onUserInput: (() => void) | undefined;
 
   readonly #scene: ClusterScene;
   readonly #lines = new Map<string, Signal<Line>>();
@@ -96,7 +96,7 @@ export class Desk {
   }
 
   /** Call this on blur, so that Tab completes again instead of leaving the terminal. */
-  stay(): void {
+  cancelLeaving(): void {
     this.isLeaving.value = false;
   }
 
@@ -106,7 +106,7 @@ export class Desk {
   }
 
   setLine(session: string, text: string, cursor: number): void {
-    this.onHands?.();
+    this.onUserInput?.();
     this.isLeaving.value = false;
     this.#line(session).value = withText(this.#line(session).peek(), text, cursor);
   }
@@ -127,9 +127,9 @@ export class Desk {
       this.#typeRaw(session, typed);
       return;
     }
-    this.onHands?.();
+    this.onUserInput?.();
     this.isLeaving.value = false;
-    this.#line(session).value = typeText(this.#line(session).peek(), typed, this.#surroundings(session));
+    this.#line(session).value = typeText(this.#line(session).peek(), typed, this.#editorContext(session));
   }
 
   /** Bytes from the full terminal: keys, text, pasted lines. */
@@ -138,7 +138,7 @@ export class Desk {
       this.#typeRaw(session, data);
       return;
     }
-    for (const typed of typedIn(data)) {
+    for (const typed of parseTerminalInput(data)) {
       if (typed.kind === 'key') this.press(session, typed.key);
       else this.insert(session, typed.text);
     }
@@ -146,7 +146,7 @@ export class Desk {
 
   /** A program that reads single keys gets them as they are; Escape also lets the next Tab leave. */
   #typeRaw(session: string, data: string): void {
-    this.onHands?.();
+    this.onUserInput?.();
     this.isLeaving.value = data === '\u001b';
     if (data !== '') this.#apply(session, { kind: 'shell.type', session, data });
   }
@@ -182,13 +182,13 @@ export class Desk {
       this.#line(session).value = EMPTY_LINE;
       return;
     }
-    this.onHands?.();
+    this.onUserInput?.();
     this.isLeaving.value = key.name === 'Escape';
     this.hint.value = undefined;
-    const { line, effect } = pressKey(this.#line(session).peek(), key, this.#surroundings(session));
+    const { line, effect } = pressKey(this.#line(session).peek(), key, this.#editorContext(session));
     batch(() => {
       this.#line(session).value = line;
-      this.#carryOut(session, effect);
+      this.#execute(session, effect);
     });
   }
 
@@ -199,7 +199,7 @@ export class Desk {
 
   /** Runs a command from the lesson text in its host's tab, keeping any half-typed line. */
   run(session: string, line: string): void {
-    this.onHands?.();
+    this.onUserInput?.();
     this.choose(session);
     this.#send(session, line);
   }
@@ -211,7 +211,7 @@ export class Desk {
   }
 
   /** The tab in front and the line being typed there; a password is not shown. */
-  get shown(): ShownDesk {
+  get shown(): ShownInput {
     const session = this.active.value;
     const { text } = this.#line(session).value;
     return { session, text: this.#mode(session) === 'secret' ? '' : text };
@@ -234,7 +234,7 @@ export class Desk {
   }
 
   /** The line editor's context: history only at a command prompt, and completions only once their code has loaded. */
-  #surroundings(session: string) {
+  #editorContext(session: string) {
     const { world } = this.#scene;
     const state = world?.shell.sessions[session];
     return {
@@ -257,7 +257,7 @@ export class Desk {
     return this.#scene.world?.shell.sessions[session]?.mode ?? 'prompt';
   }
 
-  #carryOut(session: string, effect: Effect): void {
+  #execute(session: string, effect: Effect): void {
     switch (effect.kind) {
       case 'line':
         this.hint.value = this.#pasteHint(session, effect.text);
@@ -309,25 +309,30 @@ export class Desk {
   }
 }
 
-const desks = new WeakMap<ClusterScene, Desk>();
+const controllers = new WeakMap<ClusterScene, TerminalController>();
 
 /** The page's terminal controllers with their scenes. */
-export const pageDesks = announced<{ readonly scene: ClusterScene; readonly desk: Desk }>();
+export const pageTerminalControllers = observableList<{
+  readonly scene: ClusterScene;
+  readonly terminals: TerminalController;
+}>();
 
-function keepLineAcrossReload(scene: ClusterScene, desk: Desk): void {
-  const read = () => ({ [desk.shown.session]: pendingLine(scene, desk.shown.session) ?? desk.shown.text });
+function keepLineAcrossReload(scene: ClusterScene, controller: TerminalController): void {
+  const read = () => ({
+    [controller.shown.session]: pendingLine(scene, controller.shown.session) ?? controller.shown.text,
+  });
   for (const [session, text] of keepAcrossReload(`line ${scene.scenario}`, read)) {
-    if (text !== '') desk.demonstrate(session, text);
+    if (text !== '') controller.demonstrate(session, text);
   }
 }
 
 /** Returns a scene's controller, which its terminal and its demo player share. */
-export function deskOf(scene: ClusterScene, hosts: readonly string[]): Desk {
-  const known = desks.get(scene);
+export function terminalControllerOf(scene: ClusterScene, hosts: readonly string[]): TerminalController {
+  const known = controllers.get(scene);
   if (known) return known;
-  const desk = new Desk(scene, hosts);
-  desks.set(scene, desk);
-  if (typeof document !== 'undefined') keepLineAcrossReload(scene, desk);
-  pageDesks.add({ scene, desk });
-  return desk;
+  const controller = new TerminalController(scene, hosts);
+  controllers.set(scene, controller);
+  if (typeof document !== 'undefined') keepLineAcrossReload(scene, controller);
+  pageTerminalControllers.add({ scene, terminals: controller });
+  return controller;
 }

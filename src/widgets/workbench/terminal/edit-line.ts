@@ -41,6 +41,6 @@ export function redraw(
 }
 
 /** Moves the cursor to the end of the line, before Enter or Ctrl-C. */
-export function leave(startColumn: number, columns: number, line: ShownLine): string {
+export function moveToLineEnd(startColumn: number, columns: number, line: ShownLine): string {
   return redraw(startColumn, columns, line, { text: line.text, cursor: line.text.length });
 }

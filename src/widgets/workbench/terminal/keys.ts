@@ -8,9 +8,9 @@ export function keyOf(event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'altKey'>):
   return { name, ctrl: event.ctrlKey, alt: event.altKey };
 }
 
-const NAMED_FOR_DESK = new Set(['Enter', 'ArrowUp', 'ArrowDown', 'Escape']);
+const SHELL_KEYS = new Set(['Enter', 'ArrowUp', 'ArrowDown', 'Escape']);
 /** Ctrl combinations that the plain field sends to the shell. The browser handles the others (select all, paste). */
-const CTRL_FOR_DESK = new Set(['c', 'd', 'k', 'l', 'r', 'u', 'z']);
+const SHELL_CTRL_KEYS = new Set(['c', 'd', 'k', 'l', 'r', 'u', 'z']);
 
 export interface FieldState {
   /** Text is selected: Ctrl-C copies it. */
@@ -22,16 +22,16 @@ export interface FieldState {
 }
 
 /** Does a key pressed in the plain field go to the shell's line editor, and not to the browser? */
-export function isKeyForDesk(
+export function isShellKey(
   event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'altKey' | 'metaKey' | 'shiftKey' | 'isComposing'>,
   { hasSelection, isLeaving, isSearching }: FieldState,
 ): boolean {
   if (event.isComposing || event.metaKey) return false;
   if (event.key === 'Tab') return !event.shiftKey && !isLeaving;
-  if (NAMED_FOR_DESK.has(event.key)) return true;
+  if (SHELL_KEYS.has(event.key)) return true;
   if (event.ctrlKey && !event.altKey) {
     const name = event.key.toLowerCase();
-    return CTRL_FOR_DESK.has(name) && !(name === 'c' && hasSelection);
+    return SHELL_CTRL_KEYS.has(name) && !(name === 'c' && hasSelection);
   }
   return isSearching && (event.key.length === 1 || event.key === 'Backspace');
 }

@@ -7,7 +7,7 @@ import { chunksToDraw, EMPTY_SCREEN, type Screen, write } from './screen.ts';
 /** Clears screen and scrollback, cursor home, colours off. */
 const CLEAR_ALL = '\u001b[0m\u001b[H\u001b[2J\u001b[3J';
 
-export interface Picture extends OutputOptions {
+export interface PaintState extends OutputOptions {
   readonly output: readonly OutputChunk[];
   readonly session: string;
   /** Changes when earlier output is no longer valid. */
@@ -25,14 +25,14 @@ export class Painter {
   #generation = -1;
   #session = '';
   #shown: ShownLine = { text: '', cursor: 0 };
-  #last: Picture | undefined;
+  #last: PaintState | undefined;
 
   constructor(send: (text: string) => void) {
     this.#send = send;
   }
 
   /** Makes the next paint start from a cleared screen. */
-  forget(): void {
+  invalidate(): void {
     this.#seen = undefined;
   }
 
@@ -41,12 +41,12 @@ export class Painter {
     if (this.#last) this.paint({ ...this.#last, columns });
   }
 
-  paint(picture: Picture): void {
-    const { outputFrom, highlight } = picture;
+  paint(state: PaintState): void {
+    const { outputFrom, highlight } = state;
     if (outputFrom !== this.#last?.outputFrom || String(highlight) !== String(this.#last?.highlight))
-      this.forget();
-    this.#last = picture;
-    const { output, session, generation, columns, line } = picture;
+      this.invalidate();
+    this.#last = state;
+    const { output, session, generation, columns, line } = state;
     let text = '';
     const isOther = generation !== this.#generation || session !== this.#session;
     if (this.#seen === undefined || isOther || output.length < this.#seen) {
@@ -76,7 +76,7 @@ export class Painter {
     return { text: this.#screen.last, cursor: this.#screen.column };
   }
 
-  #withLine(line: Picture['line']): ShownLine {
+  #withLine(line: PaintState['line']): ShownLine {
     if (line.replacesPrompt) return line;
     if (line.text === '') return this.#bare();
     const prompt = this.#screen.last;

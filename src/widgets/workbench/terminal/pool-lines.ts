@@ -1,11 +1,11 @@
 /** Builds the `zpool` commands that create a pool from a list of vdevs. */
 
-import { vdevWords } from '../../../simulator/zfs/planner/words.ts';
+import { formatVdevSpec } from '../../../simulator/zfs/planner/words.ts';
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 import { replicationRefusals } from '../../../simulator/zfs/vdev/replication-level.ts';
 
 /** A vdev or a single device of the pool. */
-export interface LineVdev {
+export interface PoolSetupVdev {
   readonly purpose: 'data' | 'special' | 'log' | 'cache' | 'spare';
   readonly layout: Layout;
   readonly ashift: number;
@@ -16,8 +16,8 @@ export interface LineVdev {
  * Groups vdevs that one command can add: those with the same purpose and ashift. A single disk after a mirror or
  * raidz would become one of its members, so it needs its own command.
  */
-function batches(vdevs: readonly LineVdev[]): readonly (readonly LineVdev[])[] {
-  const found: LineVdev[][] = [];
+function batches(vdevs: readonly PoolSetupVdev[]): readonly (readonly PoolSetupVdev[])[] {
+  const found: PoolSetupVdev[][] = [];
   for (const vdev of vdevs) {
     const batch = found.at(-1);
     const last = batch?.at(-1);
@@ -30,7 +30,7 @@ function batches(vdevs: readonly LineVdev[]): readonly (readonly LineVdev[])[] {
 }
 
 /** Counts the mismatches that `zpool` would reject. Logs, caches and spares are not compared. */
-function concerns(vdevs: readonly LineVdev[]): number {
+function countMismatches(vdevs: readonly PoolSetupVdev[]): number {
   const compared = vdevs.filter(({ purpose }) => purpose === 'data' || purpose === 'special');
   return replicationRefusals(
     compared.map(({ layout, disks }) => ({ layout, sizes: disks.map(({ sizeBytes }) => sizeBytes) })),
@@ -41,15 +41,16 @@ function concerns(vdevs: readonly LineVdev[]): number {
  * Returns `zpool create` for the first data vdevs and `zpool add` for each further group, with `-f` where zpool needs
  * it.
  */
-export function poolLines(pool: string, vdevs: readonly LineVdev[]): readonly string[] {
-  const isData = ({ purpose }: LineVdev) => purpose === 'data';
+export function poolSetupCommands(pool: string, vdevs: readonly PoolSetupVdev[]): readonly string[] {
+  const isData = ({ purpose }: PoolSetupVdev) => purpose === 'data';
   const ordered = [...vdevs.filter(isData), ...vdevs.filter((vdev) => !isData(vdev))];
   const [first] = ordered;
-  let before: readonly LineVdev[] = [];
+  let before: readonly PoolSetupVdev[] = [];
   return batches(ordered).map((batch, at) => {
     const [{ purpose, ashift } = { purpose: 'data', ashift: 12 }] = batch;
     const isForced =
-      concerns([...before, ...batch]) > concerns(before) || (first && ashift > 0 && ashift !== first.ashift);
+      countMismatches([...before, ...batch]) > countMismatches(before) ||
+      (first && ashift > 0 && ashift !== first.ashift);
     before = [...before, ...batch];
     return [
       `zpool ${at === 0 ? 'create' : 'add'}`,
@@ -58,7 +59,7 @@ export function poolLines(pool: string, vdevs: readonly LineVdev[]): readonly st
       pool,
       ...(purpose === 'data' ? [] : [purpose]),
       ...batch.map(({ layout, disks }) =>
-        vdevWords(
+        formatVdevSpec(
           layout,
           disks.map(({ name }) => name),
         ),

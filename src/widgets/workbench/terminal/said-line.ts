@@ -12,6 +12,6 @@ function isLetterApart(one: string, other: string): boolean {
 }
 
 /** Returns the new line if it was recalled, completed or cleared; otherwise undefined. */
-export function saidLine(before: string, now: string): string | undefined {
+export function lineToAnnounce(before: string, now: string): string | undefined {
   return isLetterApart(before, now) ? undefined : now;
 }

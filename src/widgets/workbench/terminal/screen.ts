@@ -29,14 +29,14 @@ interface Cursor {
   isCovered: boolean;
 }
 
-const OWN_SCREEN = '?1049';
+const ALTERNATE_SCREEN = '?1049';
 
 function put(at: Cursor, text: string): void {
   at.line = at.line.padEnd(at.column).slice(0, at.column) + text + at.line.slice(at.column + text.length);
   at.column += text.length;
 }
 
-function carryOutSequence(at: Cursor, parameter: string, final: string): void {
+function applySequence(at: Cursor, parameter: string, final: string): void {
   if (final === 'J' && (parameter === '2' || parameter === '3')) {
     at.lines = [];
     at.line = '';
@@ -50,10 +50,15 @@ function carryOutSequence(at: Cursor, parameter: string, final: string): void {
   }
 }
 
-function carryOut(at: Cursor, token: string, parameter: string | undefined, final: string | undefined): void {
-  if (parameter === OWN_SCREEN) at.isCovered = final === 'h';
+function applyToken(
+  at: Cursor,
+  token: string,
+  parameter: string | undefined,
+  final: string | undefined,
+): void {
+  if (parameter === ALTERNATE_SCREEN) at.isCovered = final === 'h';
   else if (at.isCovered) return;
-  else if (final !== undefined) carryOutSequence(at, parameter ?? '', final);
+  else if (final !== undefined) applySequence(at, parameter ?? '', final);
   else if (token === '\n') {
     at.lines.push(at.line);
     at.line = '';
@@ -68,7 +73,7 @@ function carryOut(at: Cursor, token: string, parameter: string | undefined, fina
 export function write(screen: Screen, text: string): Screen {
   const { last, column, isCovered } = screen;
   const at: Cursor = { lines: [...screen.lines], line: last, column, isCovered };
-  for (const match of text.matchAll(TOKEN)) carryOut(at, match[0], match[1], match[2]);
+  for (const match of text.matchAll(TOKEN)) applyToken(at, match[0], match[1], match[2]);
   return { lines: at.lines, last: at.line, column: at.column, isCovered: at.isCovered };
 }
 
@@ -78,18 +83,18 @@ const DRAWN_CHARACTERS_MAX = 600_000;
 /** A session's chunks from index `from` on, without the oldest lines if they are too many to draw. */
 export function chunksToDraw(output: readonly OutputChunk[], session: string, from: number): OutputChunk[] {
   const chunks: OutputChunk[] = [];
-  let room = DRAWN_CHARACTERS_MAX;
+  let remaining = DRAWN_CHARACTERS_MAX;
   for (let at = output.length - 1; at >= from; at--) {
     const chunk = output[at];
     if (chunk?.session !== session) continue;
-    if (chunk.text.length > room) {
-      const tail = chunk.text.slice(chunk.text.length - room);
+    if (chunk.text.length > remaining) {
+      const tail = chunk.text.slice(chunk.text.length - remaining);
       // Begins at a whole line, unless the lines are huge themselves.
       chunks.push({ ...chunk, text: tail.replace(/^.{0,1000}\n/, '') });
       break;
     }
     chunks.push(chunk);
-    room -= chunk.text.length;
+    remaining -= chunk.text.length;
   }
   return chunks.reverse();
 }

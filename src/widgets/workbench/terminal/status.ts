@@ -8,7 +8,7 @@ import type { TerminalText } from './texts.ts';
 const CANDIDATES_MAX = 30;
 
 /** The inputs to the status line. */
-export interface Situation {
+export interface TerminalStatusInput {
   readonly view: SessionView;
   readonly status: ClusterScene['status']['value'];
   readonly isPaused: boolean;
@@ -25,7 +25,7 @@ function hintText(text: Texts<TerminalText>, hint: Hint): string {
 }
 
 /** Returns the text of the status line. */
-export function statusOf(text: Texts<TerminalText>, situation: Situation): string {
+export function statusOf(text: Texts<TerminalText>, situation: TerminalStatusInput): string {
   const { view, status, isPaused, hint } = situation;
   if (status === 'asleep' || status === 'loading') return text('loading');
   if (situation.pending !== undefined) return text('loadingProgram', { line: situation.pending });

@@ -1,6 +1,6 @@
 /** The terminal's scroll position: at a highlighted line, at the start of a tall output, or at the prompt. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import type { Desk } from './desk.ts';
+import type { TerminalController } from './desk.ts';
 import { type ScreenSize, tallOutput } from './output-scroll.ts';
 import type { SessionView } from './session-view.ts';
 
@@ -12,7 +12,7 @@ export interface OutputScroll {
 }
 
 export function useOutputScroll(
-  desk: Desk,
+  terminals: TerminalController,
   { host, lines, mode }: SessionView,
   size: ScreenSize | undefined,
   highlight: readonly RegExp[] | undefined,
@@ -25,7 +25,7 @@ export function useOutputScroll(
   // The learner's choice holds until there is new output.
   const [choice, setChoice] = useState<{ readonly lines: readonly string[]; readonly top?: number }>();
   const top = choice?.lines === lines ? choice.top : output?.highlightTop;
-  const typed = desk.line(host).text;
+  const typed = terminals.line(host).text;
   useEffect(() => {
     if (typed !== '' && top !== undefined) setChoice({ lines });
   }, [typed]);

@@ -5,8 +5,8 @@
 
 import { useComputed } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { remembered } from '../../ui/browser/browser-memory.ts';
-import { download } from '../../ui/frame/download.ts';
+import { readStorage } from '../../ui/browser/browser-memory.ts';
+import { importWithRetry } from '../../ui/frame/download.ts';
 import { storeOrReport } from '../../ui/frame/unsaved.ts';
 import { type ClusterScene, hasAllPrograms, onDemandScenes } from '../scene/page-scenes.ts';
 
@@ -39,14 +39,14 @@ export function useScreenChoice(scene: ClusterScene): ScreenChoice {
 
   useEffect(() => {
     const fits = matchMedia(FULL_TERMINAL_MEDIA).matches;
-    const choice = chosen.current ?? remembered(STORAGE_KEY) ?? (fits && isDue ? 'rich' : 'plain');
+    const choice = chosen.current ?? readStorage(STORAGE_KEY) ?? (fits && isDue ? 'rich' : 'plain');
     if (choice === 'rich') setWanted('rich');
   }, [isDue]);
 
   useEffect(() => {
     if (wanted !== 'rich' || mount) return undefined;
     let isGone = false;
-    download(() => import('./xterm-screen.ts')).then(
+    importWithRetry(() => import('./xterm-screen.ts')).then(
       ({ mountXterm }) => {
         if (!isGone) setMount({ mount: mountXterm });
       },

@@ -8,14 +8,14 @@ import '@xterm/xterm/css/xterm.css';
 import { effect, signal } from '@preact/signals';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { themeOf } from './colours.ts';
-import type { Desk } from './desk.ts';
+import type { TerminalController } from './desk.ts';
 import type { OutputOptions } from './line-style.ts';
 import type { ScreenSize } from './output-scroll.ts';
 import { Painter } from './painter.ts';
 
 export interface XtermOptions {
   readonly scene: ClusterScene;
-  readonly desk: Desk;
+  readonly terminals: TerminalController;
   readonly onResize: (size: ScreenSize) => void;
 }
 
@@ -36,10 +36,10 @@ const READ_LINES = 200;
 const READ_PAUSE_MS = 200;
 
 /** Whether the browser should handle this key itself: copy, paste or move the focus. */
-function isForBrowser(event: KeyboardEvent, terminal: Terminal, desk: Desk): boolean {
+function isForBrowser(event: KeyboardEvent, terminal: Terminal, terminals: TerminalController): boolean {
   const isCommand = event.ctrlKey || event.metaKey;
   const name = event.key.toLowerCase();
-  if (event.key === 'Tab') return event.shiftKey || desk.isLeaving.peek();
+  if (event.key === 'Tab') return event.shiftKey || terminals.isLeaving.peek();
   if (isCommand && name === 'c') return terminal.hasSelection();
   return isCommand && name === 'v';
 }
@@ -68,7 +68,7 @@ function rowAbove({ buffer: { active } }: Terminal, lines: number): number {
  * Mirrors the terminal's content as text for screen readers. xterm's own mode for that lays out the whole page for
  * each line, which would delay input on a busy cluster.
  */
-function keepText(terminal: Terminal, element: HTMLElement): () => void {
+function mirrorText(terminal: Terminal, element: HTMLElement): () => void {
   const twin = document.createElement('p');
   twin.className = 'term-twin sr-only';
   element.prepend(twin);
@@ -88,7 +88,7 @@ function keepText(terminal: Terminal, element: HTMLElement): () => void {
 
 /** Puts a terminal into `element`. */
 export function mountXterm(element: HTMLElement, options: XtermOptions): XtermScreen {
-  const { scene, desk } = options;
+  const { scene, terminals } = options;
   const shown = signal<OutputOptions & { readonly session: string }>({ session: '' });
   const fit = new FitAddon();
   const terminal = new Terminal({
@@ -102,16 +102,16 @@ export function mountXterm(element: HTMLElement, options: XtermOptions): XtermSc
   terminal.loadAddon(fit);
   terminal.open(element);
   fit.fit();
-  terminal.textarea?.addEventListener('blur', () => desk.stay());
-  const dropText = keepText(terminal, element);
+  terminal.textarea?.addEventListener('blur', () => terminals.cancelLeaving());
+  const stopMirroring = mirrorText(terminal, element);
 
-  terminal.attachCustomKeyEventHandler((event) => !isForBrowser(event, terminal, desk));
-  terminal.onData((data) => desk.type(shown.peek().session, data));
+  terminal.attachCustomKeyEventHandler((event) => !isForBrowser(event, terminal, terminals));
+  terminal.onData((data) => terminals.type(shown.peek().session, data));
   // Take the paste before xterm does: it would report a pasted tab as the Tab key.
   const onPaste = (event: ClipboardEvent) => {
     event.preventDefault();
     event.stopImmediatePropagation();
-    desk.paste(shown.peek().session, event.clipboardData?.getData('text/plain') ?? '');
+    terminals.paste(shown.peek().session, event.clipboardData?.getData('text/plain') ?? '');
     terminal.scrollToBottom();
   };
   terminal.element?.addEventListener('paste', onPaste, { capture: true });
@@ -140,7 +140,7 @@ export function mountXterm(element: HTMLElement, options: XtermOptions): XtermSc
       session,
       generation: generation.value,
       columns: terminal.cols,
-      line: desk.shownLine(session),
+      line: terminals.shownLine(session),
     });
   });
   const onResize = () => {
@@ -149,7 +149,7 @@ export function mountXterm(element: HTMLElement, options: XtermOptions): XtermSc
     terminal.options.fontSize = Number.parseFloat(getComputedStyle(element).fontSize);
     fit.fit();
     options.onResize({ columns: terminal.cols, rows: terminal.rows });
-    painter.forget();
+    painter.invalidate();
     painter.repaint(terminal.cols);
   };
   const watcher = new ResizeObserver(onResize);
@@ -166,7 +166,7 @@ export function mountXterm(element: HTMLElement, options: XtermOptions): XtermSc
     focus: () => terminal.focus(),
     dispose() {
       isDisposed = true;
-      dropText();
+      stopMirroring();
       stopPainting();
       watcher.disconnect();
       terminal.dispose();

@@ -7,7 +7,7 @@ import type { Texts } from '../../../i18n/texts.ts';
 import { Chart } from '../../ui/chart/Chart.tsx';
 import { Lane } from '../../ui/chart/Lanes.tsx';
 import { clockText } from '../scene/clock-text.ts';
-import { lanesOf, type Stretch, ticksOf } from './lanes.ts';
+import { lanesOf, type TimeRange, ticksOf } from './lanes.ts';
 import type { StoryView } from './story-view.ts';
 import type { TimelineText } from './texts.ts';
 
@@ -18,12 +18,12 @@ const BAR = 22;
 interface Props {
   readonly text: Texts<TimelineText>;
   readonly story: StoryView;
-  readonly stretch: Stretch;
+  readonly range: TimeRange;
   /** The moment that the scene shows; drawn as a line. */
   readonly shownMs?: number;
 }
 
-export function Lanes({ text, story, stretch: { fromMs, toMs }, shownMs }: Props) {
+export function Lanes({ text, story, range: { fromMs, toMs }, shownMs }: Props) {
   const { originMs, startMs, steps, outages } = story;
   const words = outages.map(({ label, span }) => `${label}: ${span}`).join('; ');
   const lanes = lanesOf(story, text);

@@ -6,7 +6,7 @@ import { useIsShown } from '../../ui/frame/useIsShown.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { useShownTime } from '../scene/shown-time.ts';
 import { Lanes } from './Lanes.tsx';
-import { stretchOf } from './lanes.ts';
+import { timeRangeOf } from './lanes.ts';
 import { Outages } from './Outages.tsx';
 import { Steps } from './Steps.tsx';
 import type { StoryView } from './story-view.ts';
@@ -37,7 +37,7 @@ export function StoryDetails({ lang, scene, story }: Props) {
         startMs={story.originMs}
         rewind={{ label: (time) => text('rewind', { time }), to: (atMs) => scene.rewindTo(atMs) }}
       />
-      {hasFault && <Lanes text={text} story={story} stretch={stretchOf(story)} shownMs={shownMs} />}
+      {hasFault && <Lanes text={text} story={story} range={timeRangeOf(story)} shownMs={shownMs} />}
       {hasFault && <WhatIf lang={lang} text={text} story={story} comparison={comparison} />}
     </div>
   );

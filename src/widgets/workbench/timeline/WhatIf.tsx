@@ -1,9 +1,9 @@
 /** The what-if comparison: an alternative run, drawn below the current one at the same scale. */
 import { useEffect, useRef } from 'preact/hooks';
-import type { Change } from '../../../course/run/what-if.ts';
+import type { WhatIfChange } from '../../../course/run/what-if.ts';
 import type { Lang, Texts } from '../../../i18n/texts.ts';
 import { Lanes } from './Lanes.tsx';
-import { sameLength, stretchOf } from './lanes.ts';
+import { alignTimeRange, timeRangeOf } from './lanes.ts';
 import { Outages } from './Outages.tsx';
 import { Steps } from './Steps.tsx';
 import type { StoryView } from './story-view.ts';
@@ -22,9 +22,9 @@ const QUESTIONS = {
   'with-device': 'ifDevice',
   'shut-down': 'ifShutDown',
   later: 'ifLater',
-} as const satisfies Record<Change['kind'], TimelineText>;
+} as const satisfies Record<WhatIfChange['kind'], TimelineText>;
 
-function questionOf(text: Texts<TimelineText>, change: Change): string {
+function questionOf(text: Texts<TimelineText>, change: WhatIfChange): string {
   return text(QUESTIONS[change.kind], 'host' in change ? { host: change.host } : {});
 }
 
@@ -43,7 +43,7 @@ function OtherRun({ lang, text, story, comparison, other }: Props & { readonly o
           <Lanes
             text={text}
             story={other.story}
-            stretch={sameLength(stretchOf(other.story), stretchOf(story))}
+            range={alignTimeRange(timeRangeOf(other.story), timeRangeOf(story))}
           />
           <Outages lang={lang} text={text} story={other.story} />
           <details>

@@ -7,27 +7,27 @@ import type { ShownOutage, StoryView } from './story-view.ts';
 import type { TimelineText } from './texts.ts';
 
 /** The range of virtual time that a chart shows. */
-export interface Stretch {
+export interface TimeRange {
   readonly fromMs: number;
   readonly toMs: number;
 }
 
 /** The margin before the fault, as a share of the story's length, so that the earlier state is visible. */
-const BEFORE = 0.06;
+const MARGIN = 0.06;
 const SHORTEST_MS = 10_000;
 
 /** The range from shortly before the fault until its last consequence, or until now while a guest is down. */
-export function stretchOf({ startMs, nowMs, steps, outages }: StoryView): Stretch {
+export function timeRangeOf({ startMs, nowMs, steps, outages }: StoryView): TimeRange {
   const ends = [...steps.map(({ atMs }) => atMs), ...outages.map(({ untilAtMs = nowMs }) => untilAtMs)];
   const lengthMs = Math.max(SHORTEST_MS, Math.max(...ends) - startMs);
-  return { fromMs: startMs - lengthMs * BEFORE, toMs: startMs + lengthMs * (1 + BEFORE) };
+  return { fromMs: startMs - lengthMs * MARGIN, toMs: startMs + lengthMs * (1 + MARGIN) };
 }
 
 /** Extends a range to the longest of several, so that stacked charts share a scale and their faults line up. */
-export function sameLength(stretch: Stretch, ...others: readonly Stretch[]): Stretch {
-  const lengthMs = Math.max(...[stretch, ...others].map(({ fromMs, toMs }) => toMs - fromMs));
-  const faultMs = stretch.fromMs + ((stretch.toMs - stretch.fromMs) * BEFORE) / (1 + 2 * BEFORE);
-  const before = (lengthMs * BEFORE) / (1 + 2 * BEFORE);
+export function alignTimeRange(range: TimeRange, ...others: readonly TimeRange[]): TimeRange {
+  const lengthMs = Math.max(...[range, ...others].map(({ fromMs, toMs }) => toMs - fromMs));
+  const faultMs = range.fromMs + ((range.toMs - range.fromMs) * MARGIN) / (1 + 2 * MARGIN);
+  const before = (lengthMs * MARGIN) / (1 + 2 * MARGIN);
   return { fromMs: faultMs - before, toMs: faultMs - before + lengthMs };
 }
 

@@ -3,11 +3,11 @@ import { succeededLine, typedLine } from '../../../shell/typed-line.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { type Operation, operationsOf } from '../../../simulator/story/operations.ts';
 import { poolOperationsOf } from '../../../simulator/story/pool-operations.ts';
-import type { Reader } from '../../../simulator/story/telling.ts';
+import type { StoryFormatOptions } from '../../../simulator/story/telling.ts';
 import type { ShownStep } from './shown-step.ts';
 import { timelineTexts } from './texts.ts';
 
-function shownOperation(operation: Operation, { lang, guest }: Reader): ShownStep {
+function shownOperation(operation: Operation, { lang, guest }: StoryFormatOptions): ShownStep {
   const { seq, atMs, kind, host, other = '', error, isMinor = false } = operation;
   const about = operation.isGuest ? operation.about.map(guest) : operation.about;
   const name = about.join(', ') || '–';
@@ -24,7 +24,7 @@ export function runEvents(
   world: Readonly<ShellWorld>,
   steps: readonly ShownStep[],
   startMs: number,
-  reader: Reader,
+  reader: StoryFormatOptions,
 ): readonly ShownStep[] {
   const operations = [
     ...operationsOf(world, succeededLine).filter(({ atMs }) => atMs >= startMs),

@@ -1,6 +1,6 @@
 /** One event in a fault's chain of consequences, described in the reader's language. */
-import type { Step } from '../../../simulator/story/step.ts';
-import { type Reader, stepText, waitText } from '../../../simulator/story/telling.ts';
+import type { StoryStep } from '../../../simulator/story/step.ts';
+import { type StoryFormatOptions, stepText, waitText } from '../../../simulator/story/telling.ts';
 import type { PhaseStart } from './phases.ts';
 
 export interface ShownStep extends PhaseStart {
@@ -10,7 +10,7 @@ export interface ShownStep extends PhaseStart {
   readonly detail?: string;
 }
 
-export function shownStep(step: Step, reader: Reader): ShownStep {
+export function shownStep(step: StoryStep, reader: StoryFormatOptions): ShownStep {
   const { seq, atMs, what, waitedFor } = step;
   const isGuest = what.kind.startsWith('guest-') || what.kind === 'no-place';
   return {

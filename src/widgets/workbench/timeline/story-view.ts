@@ -10,9 +10,9 @@ import { lostRecords } from '../../../simulator/guests/heartbeat.ts';
 import { type NodeSpan, nodeSpans } from '../../../simulator/story/node-spans.ts';
 import { guestLabel, type Outage, outagesOf } from '../../../simulator/story/outages.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
-import type { Step, StepKind } from '../../../simulator/story/step.ts';
+import type { StepKind, StoryStep } from '../../../simulator/story/step.ts';
 import { divideRun, type Story, storiesOf } from '../../../simulator/story/stories.ts';
-import type { Reader } from '../../../simulator/story/telling.ts';
+import type { StoryFormatOptions } from '../../../simulator/story/telling.ts';
 import { clockText } from '../scene/clock-text.ts';
 import { type Phase, phasesOf } from './phases.ts';
 import { runEvents } from './run-events.ts';
@@ -110,7 +110,7 @@ const HEALTHY_STEPS: ReadonlySet<StepKind> = new Set([
 ] satisfies StepKind[]);
 
 /** Rewords "reachable again" for a guest that comes up before any fault. */
-function healthyStep(step: Step, reader: Reader): ShownStep {
+function healthyStep(step: StoryStep, reader: StoryFormatOptions): ShownStep {
   const shown = shownStep(step, reader);
   if (shown.kind !== 'guest-answers') return shown;
   return { ...shown, text: timelineTexts(reader.lang)('event.guest-up', { name: shown.about.join(', ') }) };
@@ -119,15 +119,15 @@ function healthyStep(step: Step, reader: Reader): ShownStep {
 /** Undefined while nothing has happened. */
 export function storyView(world: Readonly<ShellWorld>, lang: Lang, originMs = 0): StoryView | undefined {
   const clock = (atMs: number) => `${atMs < originMs ? '−' : '+'}${clockText(Math.abs(atMs - originMs))}`;
-  const reader: Reader = { lang, clock, guest: (vmid) => guestLabel(world, vmid) };
+  const reader: StoryFormatOptions = { lang, clock, guest: (vmid) => guestLabel(world, vmid) };
   const run = divideRun(world, typedLine);
   const stories = runStories(world, run.stories);
   const shown = ({ faults, steps }: Story) => [...faults, ...steps].map((step) => shownStep(step, reader));
-  const told = stories.flatMap(shown);
+  const faultSteps = stories.flatMap(shown);
   const healthy = run.prelude
-    .filter(({ seq, what }) => HEALTHY_STEPS.has(what.kind) && !told.some(({ key }) => key === seq))
+    .filter(({ seq, what }) => HEALTHY_STEPS.has(what.kind) && !faultSteps.some(({ key }) => key === seq))
     .map((step) => healthyStep(step, reader));
-  const all = runEvents(world, [...healthy, ...told], originMs, reader);
+  const all = runEvents(world, [...healthy, ...faultSteps], originMs, reader);
   const latest = all.findLast(({ isMinor }) => !isMinor) ?? all.at(-1);
   if (!latest) return undefined;
   const story = lastIncident(world, stories);

@@ -5,17 +5,17 @@
 import type { Task } from '../../../course/base/task.ts';
 import { replayRun } from '../../../course/run/replay.ts';
 import type { SavedRun } from '../../../course/run/saved-run.ts';
-import { type Change, changeRun, hasPowerCut, LATER_MS } from '../../../course/run/what-if.ts';
+import { changeRun, hasPowerCut, LATER_MS, type WhatIfChange } from '../../../course/run/what-if.ts';
 import { toStart } from '../../../course/start/start.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import type { Simulation } from '../../../simulator/kernel/simulation.ts';
 import { qnetdView } from '../../../simulator/quorum/views.ts';
-import { download } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/download.ts';
 import { buildCluster } from '../scene/cluster-scene.ts';
 import { TaskRunner } from '../scene/task-runner.ts';
 
 /** The change applied to the twin; undefined for an unchanged copy kept for comparison. */
-export type Difference = Change | undefined;
+export type Difference = WhatIfChange | undefined;
 
 export class Twin {
   readonly difference: Difference;
@@ -55,13 +55,13 @@ function* replayTwin(run: SavedRun, difference: Difference): Task<Twin> {
 /** Replays the run with the difference, in slices. */
 export async function createTwin(run: SavedRun, faultMs: number, difference: Difference): Promise<Twin> {
   // A twin can take another path than the scene, and `worldAt` cannot wait for a download.
-  await download(() => import('../../../shell/programs/index.ts'));
+  await importWithRetry(() => import('../../../shell/programs/index.ts'));
   const task = replayTwin(difference ? changeRun(run, faultMs, difference) : run, difference);
   return new Promise((resolve, reject) => new TaskRunner().run(task, resolve).catch(reject));
 }
 
 /** The what-if changes that are relevant to this run. */
-export function changesFor(world: ShellWorld, run: SavedRun, faultMs: number): readonly Change[] {
+export function changesFor(world: ShellWorld, run: SavedRun, faultMs: number): readonly WhatIfChange[] {
   const witness = Object.keys(world.hardware.hosts).find((host) => qnetdView(world, host)?.clusters.length);
   const lost = Object.keys(world.pmxcfs.hosts).find((host) => hasPowerCut(run, faultMs, host));
   // A setup written for two votes need not succeed with three.

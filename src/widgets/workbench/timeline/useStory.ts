@@ -2,13 +2,13 @@
 import { useRef } from 'preact/hooks';
 import type { Lang } from '../../../i18n/texts.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
-import { useTelling } from '../scene/useTelling.ts';
+import { useThrottledView } from '../scene/useTelling.ts';
 import type { StoryView } from './story-view.ts';
 
 /** After a rewind, the story still covers the whole run. */
 export function useStory(scene: ClusterScene, lang: Lang, isShown: boolean): StoryView | undefined {
   const whole = useRef<{ readonly lang: Lang; readonly story: StoryView | undefined }>();
-  return useTelling(
+  return useThrottledView(
     scene,
     () => import('./story-view.ts'),
     ({ storyView }, world) => {
@@ -16,6 +16,6 @@ export function useStory(scene: ClusterScene, lang: Lang, isShown: boolean): Sto
       if (!isKept) whole.current = { lang, story: storyView(world, lang, scene.startMs.peek()) };
       return whole.current?.story;
     },
-    { about: [lang, scene.runs.value], isShown },
+    { dependencies: [lang, scene.runs.value], isShown },
   );
 }

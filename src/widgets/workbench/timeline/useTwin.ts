@@ -1,11 +1,11 @@
 /** Manages the what-if run (the twin) shown beside a scene: creating it, keeping it in step and switching to it. */
 
 import { useState } from 'preact/hooks';
-import type { Change } from '../../../course/run/what-if.ts';
+import type { WhatIfChange } from '../../../course/run/what-if.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { download } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/download.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
-import { useTelling } from '../scene/useTelling.ts';
+import { useThrottledView } from '../scene/useTelling.ts';
 import type { StoryView } from './story-view.ts';
 import type { Twin } from './twin.ts';
 
@@ -17,10 +17,10 @@ export interface TwinView {
 
 export interface Comparison {
   /** The what-if changes on offer. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly WhatIfChange[];
   readonly other: TwinView | undefined;
   /** Creates a twin with this change, or an unchanged copy of the current run. */
-  readonly compare: (change?: Change) => void;
+  readonly compare: (change?: WhatIfChange) => void;
   /** Swaps the runs: the scene continues with the twin's, and the current one becomes the twin. */
   readonly swap: () => void;
   readonly close: () => void;
@@ -29,32 +29,32 @@ export interface Comparison {
 export function useTwin(scene: ClusterScene, lang: Lang, faultMs: number, isShown: boolean): Comparison {
   const [twin, setTwin] = useState<Twin | undefined>(undefined);
   const changes =
-    useTelling(
+    useThrottledView(
       scene,
       () => import('./twin.ts'),
       ({ changesFor }, world) => (scene.run ? changesFor(world, scene.run, faultMs) : []),
-      { about: [faultMs], isShown },
+      { dependencies: [faultMs], isShown },
     ) ?? [];
-  const other = useTelling(
+  const other = useThrottledView(
     scene,
     () => import('./story-view.ts'),
     ({ storyView }) =>
       twin && { twin, story: storyView(twin.worldAt(scene.endMs.peek()), lang, scene.startMs.peek()) },
-    { about: [lang, twin], followsTime: twin !== undefined, isShown },
+    { dependencies: [lang, twin], followsTime: twin !== undefined, isShown },
   );
-  const keep = async (change?: Change) => {
+  const createComparison = async (change?: WhatIfChange) => {
     const { run } = scene;
     if (!run) return;
-    const { createTwin } = await download(() => import('./twin.ts'));
+    const { createTwin } = await importWithRetry(() => import('./twin.ts'));
     setTwin(await createTwin(run, faultMs, change));
   };
   return {
     changes,
     other: twin && other?.twin === twin ? other : undefined,
-    compare: (change) => void keep(change),
+    compare: (change) => void createComparison(change),
     swap: () => {
       const chosen = twin?.run;
-      void keep().then(() => chosen && scene.play(chosen));
+      void createComparison().then(() => chosen && scene.play(chosen));
     },
     close: () => setTwin(undefined),
   };

@@ -3,8 +3,8 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { type TreeView, withTab } from '../../../course/web-interface/browser.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
-import { firstPart } from '../../ui/frame/kept-part.ts';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { initialPart } from '../../ui/frame/kept-part.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { BrowserTabs } from '../BrowserTabs.tsx';
 import { browserOf } from '../browser.ts';
@@ -39,7 +39,7 @@ function ClusterView({ lang, scene: name, scenario, hosts, title, view, children
   }, [scene, nodes.join()]);
   useEffect(() => {
     // If the URL holds a run, the terminal opens it.
-    if (firstPart(name).kind === 'absent') void scene.wake();
+    if (initialPart(name).kind === 'absent') void scene.wake();
   }, [scene, name]);
   const heading = `${name}-cluster-view-title`;
   return (
@@ -59,4 +59,4 @@ function ClusterView({ lang, scene: name, scenario, hosts, title, view, children
   );
 }
 
-export default guarded(ClusterView);
+export default withErrorBoundary(ClusterView);

@@ -2,11 +2,11 @@
 import type { IconNode, LucideIcon } from 'lucide-preact';
 import { h, type VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { remembering } from '../../../simulator/kernel/remembering.ts';
+import { memoize } from '../../../simulator/kernel/remembering.ts';
 import type { Mark } from './marks.ts';
 
 /** The icon's elements, with all paths joined into one. A Lucide component only passes its data on. */
-export const elementsOf = remembering((shape: LucideIcon): IconNode => {
+export const elementsOf = memoize((shape: LucideIcon): IconNode => {
   const { node } = (shape({}) as VNode<{ icon: { node: IconNode } }>).props.icon;
   // A path may begin with a relative move, which counts from the origin.
   const d = node.map(([tag, attributes]) => (tag === 'path' ? `M0 0${attributes.d}` : '')).join('');

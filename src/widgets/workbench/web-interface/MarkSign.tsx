@@ -23,7 +23,7 @@ interface Props {
   readonly isNamed?: boolean;
 }
 
-export function MarkSign({ mark, isNamed = false }: Props) {
+export function MarkIcon({ mark, isNamed = false }: Props) {
   const { text } = useControls();
   return (
     <>

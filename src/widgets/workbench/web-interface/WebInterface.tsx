@@ -4,14 +4,14 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { type Gesture, type TreeView, tabOf, withTab } from '../../../course/web-interface/browser.ts';
 import { makeGesture } from '../../../course/web-interface/make-gesture.ts';
-import { isAnswering } from '../../../course/web-interface/press.ts';
+import { isWebInterfaceUp } from '../../../course/web-interface/press.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { latestRequest, requestError } from '../../../shell/requests.ts';
 import { useIsShown } from '../../ui/frame/useIsShown.ts';
 import { browserOf } from '../browser.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
-import { deskOf } from '../terminal/desk.ts';
-import { clickStageOf } from './click-stage.ts';
+import { terminalControllerOf } from '../terminal/desk.ts';
+import { clickTargetOf } from './click-stage.ts';
 import { ControlsContext } from './controls.ts';
 import { CommandBar } from './frame/CommandBar.tsx';
 import { NotResponding } from './frame/NotResponding.tsx';
@@ -19,7 +19,7 @@ import { Tooltip } from './frame/Tooltip.tsx';
 import { useFocusFallback } from './frame/useFocusFallback.ts';
 import { Windows } from './frame/Windows.tsx';
 import { Workspace } from './frame/Workspace.tsx';
-import { existingPart, pictureOf } from './picture.ts';
+import { interfaceModelOf, withoutStaleReferences } from './picture.ts';
 import { clusterViewTexts } from './texts.ts';
 import { useWorldChanges } from './useWorldChanges.ts';
 import { watchRequests } from './watch-requests.ts';
@@ -45,15 +45,19 @@ export default function WebInterface({ lang, scene, host, shell, onTab, outputFr
   const { world } = scene;
   const stored = tabOf(state.value, host);
   const picture = useMemo(
-    () => (world && isAnswering(world, host) ? pictureOf({ world, host, text }, stored.view) : undefined),
+    () =>
+      world && isWebInterfaceUp(world, host)
+        ? interfaceModelOf({ world, host, text }, stored.view)
+        : undefined,
     [world, host, text, stored.view, changes],
   );
-  const tab = useMemo(() => (picture ? existingPart(picture, stored) : stored), [picture, stored]);
+  const tab = useMemo(() => (picture ? withoutStaleReferences(picture, stored) : stored), [picture, stored]);
   const shown = useRef({ stored, tab });
   shown.current = { stored, tab };
   const marked = marker.value?.control;
   const takesFocus = !isScripted.value;
-  const takeOver = (): void => deskOf(scene, Object.keys(scene.world?.os ?? {})).onHands?.();
+  const takeOver = (): void =>
+    terminalControllerOf(scene, Object.keys(scene.world?.os ?? {})).onUserInput?.();
   // A click beside a dialog does nothing in the interface, but it must stop a script.
   const onPointerUp = ({ target }: PointerEvent): void => {
     if (target instanceof Element && target.matches('.pve-mask')) takeOver();
@@ -67,7 +71,7 @@ export default function WebInterface({ lang, scene, host, shell, onTab, outputFr
       const seen = before.tabs[host] === shown.current.stored ? shown.current.tab : {};
       batch(() => {
         state.value = { ...withTab(before, host, seen), front: host };
-        makeGesture(clickStageOf(scene, lang), gesture);
+        makeGesture(clickTargetOf(scene, lang), gesture);
         if (onTab) state.value = { ...state.peek(), front: before.front };
       });
     };

@@ -1,11 +1,11 @@
-import type { ClickStage } from '../../../course/web-interface/make-gesture.ts';
+import type { ClickTarget } from '../../../course/web-interface/make-gesture.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { browserOf } from '../browser.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { clusterViewTexts } from './texts.ts';
 
 /** Adapts a scene and its browser state for `makeGesture` and `runClicks`. */
-export function clickStageOf(scene: ClusterScene, lang: Lang): ClickStage {
+export function clickTargetOf(scene: ClusterScene, lang: Lang): ClickTarget {
   const { state } = browserOf(scene);
   return {
     text: clusterViewTexts(lang),

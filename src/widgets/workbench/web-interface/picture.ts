@@ -21,7 +21,7 @@ import { isGuest, labelOf, type TreeItem } from './tree/item.ts';
 import { treeOf, viewsOf } from './tree/views.ts';
 
 /** The part of the view model that does not depend on the selection. */
-export interface Picture extends Viewer {
+export interface InterfaceModel extends Viewer {
   readonly resources: readonly ResourceRow[];
   readonly version: string;
   readonly views: readonly TreeView[];
@@ -42,7 +42,7 @@ export interface Panel {
   readonly parts: readonly Part[];
 }
 
-export function pictureOf(viewer: Viewer, wanted: TreeView | undefined): Picture {
+export function interfaceModelOf(viewer: Viewer, wanted: TreeView | undefined): InterfaceModel {
   const { world, host, text } = viewer;
   const resources = clusterResources(world, host);
   const cluster = clusterStatus(world, host).find((row) => row.type === 'cluster');
@@ -57,7 +57,7 @@ export function pictureOf(viewer: Viewer, wanted: TreeView | undefined): Picture
  * Removes references to resources and tasks that no longer exist. The selection falls back to a storage's node, or
  * else to the datacenter.
  */
-export function existingPart({ world, resources, items }: Picture, tab: NodeTab): NodeTab {
+export function withoutStaleReferences({ world, resources, items }: InterfaceModel, tab: NodeTab): NodeTab {
   const exists = (resource: string) =>
     resources.some(({ id }) => id === resource) || items.some(({ id }) => id === resource);
   const fallback = [`node/${tab.resource.split('/')[1]}`].find(exists) ?? DATACENTER;
@@ -113,13 +113,13 @@ function titleButtons(context: Context, resource: string, hasShell: boolean): Bu
 }
 
 /** Builds the panel of the selected resource. A folder's page lists only the resources in that folder. */
-export function panelOf(picture: Picture, { resource, pages }: NodeTab, hasShell: boolean): Panel {
+export function panelOf(model: InterfaceModel, { resource, pages }: NodeTab, hasShell: boolean): Panel {
   const kind = kindOf(resource);
-  const folder = kind === 'folder' ? picture.items.find(({ id }) => id === resource) : undefined;
+  const folder = kind === 'folder' ? model.items.find(({ id }) => id === resource) : undefined;
   const resources = folder
-    ? picture.items.flatMap(({ row, parent }) => (row && parent === resource ? [row] : []))
-    : picture.resources;
-  const context = contextOf(picture, { resource }, resources);
+    ? model.items.flatMap(({ row, parent }) => (row && parent === resource ? [row] : []))
+    : model.resources;
+  const context = contextOf(model, { resource }, resources);
   const partsOf = (id: PageId) => AREAS.map((area) => area.pages[kind]?.[id]).find(Boolean);
   const menu = MENUS[kind]
     .filter((entry) => isInMenu(context, entry))
@@ -145,9 +145,9 @@ export function headerButtons(context: Context): Button[] {
 }
 
 /** The groups of a tree entry's context menu. */
-export function contextMenuOf(picture: Picture, resource: string, hasShell: boolean): Button[][] {
+export function contextMenuOf(model: InterfaceModel, resource: string, hasShell: boolean): Button[][] {
   const kind = kindOf(resource);
-  const context = contextOf(picture, { resource }, picture.resources);
+  const context = contextOf(model, { resource }, model.resources);
   const groups = AREAS.flatMap(({ contextMenus }) => contextMenus?.[kind]?.(context) ?? []);
   const buttons = groups.map((tools) => tools.map((tool) => buttonOf(tool, context)));
   return [...buttons, kind === 'node' ? [shellButton(context, hasShell)] : []].filter(({ length }) => length);

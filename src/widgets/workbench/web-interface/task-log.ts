@@ -3,12 +3,12 @@ import type { Viewer } from '../../../course/web-interface/action.ts';
 import { proxyFailure } from '../../../shell/api/proxy.ts';
 import { clusterTasks, type TaskRow, tasksOfNode } from '../../../shell/api/tasks.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
-import { secondsAt } from '../../../simulator/os/wall-clock.ts';
+import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
 import { runningPmxcfs } from '../../../simulator/pmxcfs/cluster-link.ts';
 import { parseUpid, taskLogPath } from '../../../simulator/tasks/upid.ts';
 import { factsTable, type Part, type Table, type Value } from './panel.ts';
 import { taskDescription } from './task-description.ts';
-import { momentText } from './viewer.ts';
+import { timestampText } from './viewer.ts';
 
 const SEVERITIES = ['panic', 'alert', 'critical', 'error', 'warning', 'notice', 'info', 'debug'];
 /** The number of rows that the real interface requests. */
@@ -36,8 +36,8 @@ export function taskTable(viewer: Viewer, title: string, tasks: readonly TaskRow
       id: task.upid,
       upid: task.upid,
       cells: [
-        momentText(viewer, task.starttime),
-        task.endtime === undefined ? '' : momentText(viewer, task.endtime),
+        timestampText(viewer, task.starttime),
+        task.endtime === undefined ? '' : timestampText(viewer, task.endtime),
         task.node,
         task.user,
         taskDescription(viewer, task),
@@ -66,7 +66,7 @@ export function clusterLogTable(viewer: Viewer): Table {
     rows: entries.toReversed().map(({ uid, loggedAtMs, node, tag, pid, user, priority, message }) => ({
       id: `${node}:${loggedAtMs}:${uid}`,
       cells: [
-        momentText(viewer, secondsAt(world, loggedAtMs)),
+        timestampText(viewer, epochSecondsOf(world, loggedAtMs)),
         ...[node, tag, String(pid), user, SEVERITIES[priority] ?? '', message],
       ],
     })),
@@ -102,7 +102,7 @@ export function taskView(viewer: Viewer, upid: string): TaskView | undefined {
     endtime === undefined
       ? []
       : [
-          [text('endTime'), momentText(viewer, endtime)],
+          [text('endTime'), timestampText(viewer, endtime)],
           [text('duration'), `${endtime - starttime}s`],
         ];
   const facts = factsTable(text('status'), [
@@ -111,7 +111,7 @@ export function taskView(viewer: Viewer, upid: string): TaskView | undefined {
     [text('userName'), task.user],
     [text('node'), task.node],
     [text('task.pid'), String(task.pid)],
-    [text('startTime'), momentText(viewer, starttime)],
+    [text('startTime'), timestampText(viewer, starttime)],
     ...ending,
     [text('task.upid'), upid],
   ]);

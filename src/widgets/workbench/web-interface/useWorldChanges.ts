@@ -7,7 +7,7 @@ import { pageDownloads } from './panels/on-demand.ts';
 /** How long a repaint waits: after a request has begun or ended, after an event, and while only time passes. */
 const WAIT_MS = { request: 30, event: 250, time: 1000 } as const;
 /** Where a repaint is slow, the next one waits this many times as long, up to a limit, to leave time for clicks. */
-const REST = { factor: 20, mostMs: 2000 } as const;
+const BACKOFF = { factor: 20, mostMs: 2000 } as const;
 
 /**
  * Rerenders shortly after the World changes, and at once after a rewind or undo. Returns a counter to use as a memo
@@ -19,10 +19,10 @@ export function useWorldChanges(scene: ClusterScene, isShown: boolean): number {
     if (!isShown) return undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;
     let dueMs = Number.POSITIVE_INFINITY;
-    let restMs = 0;
+    let backoffMs = 0;
     let version = scene.version.peek();
     const renderWithin = (leastMs: number) => () => {
-      const waitMs = Math.max(leastMs, restMs);
+      const waitMs = Math.max(leastMs, backoffMs);
       if (performance.now() + waitMs >= dueMs) return;
       dueMs = performance.now() + waitMs;
       clearTimeout(timer);
@@ -32,7 +32,7 @@ export function useWorldChanges(scene: ClusterScene, isShown: boolean): number {
         setCount((before) => before + 1);
         // Preact has rendered before this runs.
         queueMicrotask(() => {
-          restMs = Math.min(REST.mostMs, REST.factor * (performance.now() - beganMs));
+          backoffMs = Math.min(BACKOFF.mostMs, BACKOFF.factor * (performance.now() - beganMs));
         });
       }, waitMs);
     };
@@ -48,7 +48,7 @@ export function useWorldChanges(scene: ClusterScene, isShown: boolean): number {
       }),
       // Show a click's result right after the click's own paint.
       requests.subscribe(() => {
-        restMs = 0;
+        backoffMs = 0;
         renderWithin(WAIT_MS.request)();
       }),
     ];

@@ -7,7 +7,7 @@ import type { Cell, Value } from './panel.ts';
 import type { ClusterViewTexts } from './texts.ts';
 
 /** The placeholder for a missing value. */
-export const NOTHING = '-';
+export const NO_VALUE = '-';
 
 interface Load {
   readonly cpu?: number;
@@ -17,12 +17,12 @@ interface Load {
 
 /** `1.27% of 4 CPU(s)`. */
 export function cpuText({ cpu, maxcpu }: Load, text: ClusterViewTexts): string {
-  if (cpu === undefined || maxcpu === undefined) return NOTHING;
+  if (cpu === undefined || maxcpu === undefined) return NO_VALUE;
   return text('ofCpus', { share: fractionText(cpu), count: maxcpu });
 }
 
 /** `3.11 GiB of 15.62 GiB`. */
-export function ofText(used: number, total: number, text: ClusterViewTexts): string {
+export function usedOfTotalText(used: number, total: number, text: ClusterViewTexts): string {
   return text('of', { used: bytesText(used), total: bytesText(total) });
 }
 
@@ -32,13 +32,13 @@ export function shareText(
   total: number | undefined,
   text: ClusterViewTexts,
 ): string {
-  if (used === undefined || !total) return NOTHING;
-  return `${fractionText(used / total)} (${ofText(used, total, text)})`;
+  if (used === undefined || !total) return NO_VALUE;
+  return `${fractionText(used / total)} (${usedOfTotalText(used, total, text)})`;
 }
 
 /** `1.3%` with its bar. */
 export function shareCell(used: number | undefined, total: number | undefined): Cell {
-  if (used === undefined || !total) return NOTHING;
+  if (used === undefined || !total) return NO_VALUE;
   return { text: `${((100 * used) / total).toFixed(1)}%`, share: used / total };
 }
 
@@ -46,7 +46,7 @@ const DAY_S = 86_400;
 
 /** `00:20:11`, `3 days 04:12:05`. */
 export function uptimeText({ uptime }: Load, text: ClusterViewTexts): string {
-  if (!uptime) return NOTHING;
+  if (!uptime) return NO_VALUE;
   const days = Math.floor(uptime / DAY_S);
   const clock = clockDuration((uptime % DAY_S) * 1000);
   if (days === 0) return clock;
@@ -54,6 +54,6 @@ export function uptimeText({ uptime }: Load, text: ClusterViewTexts): string {
 }
 
 /** A "Yes" or "No" cell with its icon. */
-export function yesCell(isSo: boolean, text: ClusterViewTexts): Value {
-  return { text: text(isSo ? 'yes' : 'no'), mark: isSo ? 'available' : 'offline' };
+export function yesNoCell(isYes: boolean, text: ClusterViewTexts): Value {
+  return { text: text(isYes ? 'yes' : 'no'), mark: isYes ? 'available' : 'offline' };
 }

@@ -1,7 +1,7 @@
 import { effect, untracked } from '@preact/signals';
 import { withTab } from '../../../course/web-interface/browser.ts';
 import type { LabelText } from '../../../course/web-interface/labels.ts';
-import { withAnswers } from '../../../course/web-interface/press.ts';
+import { withResponses } from '../../../course/web-interface/press.ts';
 import { findRequest } from '../../../shell/requests.ts';
 import { browserOf } from '../browser.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
@@ -28,6 +28,6 @@ export function watchRequests(scene: ClusterScene, text: LabelText): void {
         browser = withTab(browser, host, { sent: undefined });
     }
     seen = now;
-    state.value = untracked(() => withAnswers(browser, world, text));
+    state.value = untracked(() => withResponses(browser, world, text));
   });
 }

@@ -28,9 +28,9 @@ export const HOUR = 3_600_000;
  * Each study session is a list of `[section, id, value]`, an hour after the previous one. A value may be a function
  * of the time.
  */
-export function recordOf(...sittings) {
+export function recordOf(...sessions) {
   let record = EMPTY_RECORD;
-  for (const [index, entries] of sittings.entries()) {
+  for (const [index, entries] of sessions.entries()) {
     const nowMs = (index + 1) * HOUR;
     for (const [section, id, value] of entries)
       record = withEntry(record, section, id, typeof value === 'function' ? value(nowMs) : value, nowMs);
@@ -64,14 +64,14 @@ export const placed = (result) => [['placement', 'result', result]];
 export const PASS = ['grades', '1', { finishedAt: HOUR, percent: 90, isPassed: true }];
 
 /** The learner's skill levels after these sessions, by module number. */
-export function assess(...sittings: unknown[][]): ModuleLevel[] {
-  const evidence = evidenceOf(recordOf(...sittings), course);
+export function assess(...sessions: unknown[][]): ModuleLevel[] {
+  const evidence = evidenceOf(recordOf(...sessions), course);
   return course.modules.map((module) => moduleLevel(module, evidence));
 }
 
 export const MODULES = placementModules(COURSE, PLACEMENT_QUESTIONS, bank);
 export const moduleOf = (lesson: string) => MODULES.find(({ lessons }) => lessons.includes(lesson))?.id;
-export const knowing = (question: LocalQuestion) => rightAnswer(question, 'en');
+export const answerCorrectly = (question: LocalQuestion) => rightAnswer(question, 'en');
 
 export function takePlacement(answer, seed = 1) {
   let round = startRound(drawPlacement(bank, MODULES, seed), seed);
@@ -81,4 +81,6 @@ export function takePlacement(answer, seed = 1) {
 
 /** The placement result of a learner who knows these modules and answers "don't know" to all other questions. */
 export const placedIn = (...known: string[]) =>
-  takePlacement((question) => (known.includes(moduleOf(question.lesson)) ? knowing(question) : DONT_KNOW));
+  takePlacement((question) =>
+    known.includes(moduleOf(question.lesson)) ? answerCorrectly(question) : DONT_KNOW,
+  );

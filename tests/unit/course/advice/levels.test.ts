@@ -58,7 +58,7 @@ it('credits an exam taken without any lessons, and lists the missed lessons as g
 });
 
 describe('a level', () => {
-  const levelOf = (...sittings) => assess(...sittings)[7].level;
+  const levelOf = (...sessions) => assess(...sessions)[7].level;
   const ids = idsIn('L7.4', 'L7.1');
   const [early, late] = [ids.slice(0, 5), ids.slice(5, 10)];
 
@@ -119,13 +119,13 @@ describe('a level', () => {
 
 it('keeps the placement score when one of its questions is missed later', () => {
   const result = placedIn('M1');
-  const sittings = [placed(result), quiz([idOfKey(result.right[0])], false)];
+  const sessions = [placed(result), quiz([idOfKey(result.right[0])], false)];
   const [basis] = basisOf(
     'en',
     course,
-    recordOf(...sittings),
+    recordOf(...sessions),
     course.modules[1],
-    assess(...sittings)[1].evidence,
+    assess(...sessions)[1].evidence,
   );
   expect(basis).toBe('Placement test: 4 of 4 correct');
 });

@@ -6,9 +6,9 @@ import { EMPTY_RECORD } from '../../../../src/course/record/record.ts';
 import { summarize, withSummary } from '../../../../src/course/record/summary.ts';
 import { linkAfterActivity, nextLink } from '../../../../src/widgets/study/progress/next-link.ts';
 import {
+  answerCorrectly,
   course,
   drill,
-  knowing,
   LABS,
   LESSONS,
   lab,
@@ -53,7 +53,7 @@ const LEARNERS: [expected: string, when: string, sittings: unknown[][]][] = [
   ['placement', 'while the test is running', [BEGUN, TESTING]],
   ['L0.2', 'when the test was abandoned', [TESTING, read('L0.1')]],
   ['L1.1', 'when later modules can be skipped', [BEGUN, placed(placedIn('M0', 'M2', 'M3'))]],
-  ['L9.1', 'after a perfect placement test', [placed(takePlacement(knowing))]],
+  ['L9.1', 'after a perfect placement test', [placed(takePlacement(answerCorrectly))]],
   ['exam', 'while a part is open', [[['exams', '1', { clock: {} }]]]],
   ['exam', 'after a failed practical part', [failed(90)]],
   ['L0.2', 'after a failed written part', [read('L0.1'), failed(20)]],
@@ -63,10 +63,10 @@ const LEARNERS: [expected: string, when: string, sittings: unknown[][]][] = [
 ];
 
 describe('the next step', () => {
-  it.each(LEARNERS)('is %s %s, whichever lesson is opened in between', (expected, _, sittings) => {
-    expect(nextStep(recordOf(...sittings), path).id).toBe(expected);
+  it.each(LEARNERS)('is %s %s, whichever lesson is opened in between', (expected, _, sessions) => {
+    expect(nextStep(recordOf(...sessions), path).id).toBe(expected);
     for (const lesson of LESSONS)
-      expect(nextStep(recordOf(...sittings, open(lesson)), path).id).toBe(expected);
+      expect(nextStep(recordOf(...sessions, open(lesson)), path).id).toBe(expected);
   });
 
   it('is never a lesson beyond the first unread one', () => {
@@ -86,12 +86,12 @@ describe('the next step', () => {
 
 describe('the button', () => {
   it('leads through every lesson and quiz, and agrees with the landing page all the way', () => {
-    const sittings: unknown[][] = [FIRST_HOUR];
+    const sessions: unknown[][] = [FIRST_HOUR];
     for (const { kind, id, slug } of path.steps) {
-      expect(nextLink('en', recordOf(...sittings), path).href).toBe(`/en/${slug}/`);
-      const atEnd = nextLink('en', recordOf(...sittings), path, slug);
-      sittings.push(kind === 'quiz' ? [score(id, 8)] : read(id));
-      expect(atEnd.href).toBe(nextLink('en', recordOf(...sittings), path).href);
+      expect(nextLink('en', recordOf(...sessions), path).href).toBe(`/en/${slug}/`);
+      const atEnd = nextLink('en', recordOf(...sessions), path, slug);
+      sessions.push(kind === 'quiz' ? [score(id, 8)] : read(id));
+      expect(atEnd.href).toBe(nextLink('en', recordOf(...sessions), path).href);
     }
   });
 

@@ -16,8 +16,8 @@ import { COURSE, LESSONS } from '../../../../src/site/course/course-map.ts';
 import { localBank } from '../../../../src/site/quizzes/bank.ts';
 import { placementModules } from '../../../../src/site/quizzes/placement.ts';
 import {
+  answerCorrectly,
   bank,
-  knowing,
   MODULES,
   moduleOf,
   placedIn,
@@ -71,7 +71,7 @@ describe('the placement result', () => {
   it('never skips a lesson that was missed or not asked about', () => {
     for (const seed of seeds(50)) {
       const { right, unknown, skipped } = takePlacement(
-        (question) => (textSeed(`${question.id} ${seed}`) % 5 ? knowing(question) : DONT_KNOW),
+        (question) => (textSeed(`${question.id} ${seed}`) % 5 ? answerCorrectly(question) : DONT_KNOW),
         seed,
       );
       expect(skipped.length).toBeGreaterThan(0);
@@ -82,7 +82,7 @@ describe('the placement result', () => {
 
   it('skips only what a shorter test, begun in an earlier version, asked about', () => {
     const keys = drawPlacement(bank, MODULES, 1).filter((key) => /L4\.[124]/.test(questions.get(key).lesson));
-    const given = Object.fromEntries(keys.map((key) => [key, knowing(questions.get(key))]));
+    const given = Object.fromEntries(keys.map((key) => [key, answerCorrectly(questions.get(key))]));
     const round = { ...startRound(keys, 1), at: keys.length, given };
     const result = gradePlacement(round, questions, MODULES, 1);
     expect(result.skipped).toEqual(['L4.1', 'L4.2', 'L4.4']);
@@ -94,14 +94,14 @@ describe('the placement result', () => {
     const result = takePlacement((question) =>
       question.options && count++ < 6
         ? choose(question.options.findIndex(({ right }) => !right))
-        : knowing(question),
+        : answerCorrectly(question),
     );
     expect(isGuessed(result)).toBe(false);
     expect(result.skipped).toEqual(expect.arrayContaining(lessonsOf('M7')));
   });
 
   it('does not affect the data reported to an LMS', () => {
-    const record = recordOf([['placement', 'result', takePlacement(knowing)]]);
+    const record = recordOf([['placement', 'result', takePlacement(answerCorrectly)]]);
     expect(
       completion(
         record,

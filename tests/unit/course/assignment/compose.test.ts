@@ -8,7 +8,7 @@ import {
 import { resolveChoice } from '../../../../src/course/assignment/choice.ts';
 import {
   EMPTY_DRAFT,
-  freezeDraft,
+  finalizeDraft,
   parseDraft,
   withMovedTask,
   withTask,
@@ -44,7 +44,7 @@ describe('a choice', () => {
     expect(labs.some(({ start }) => !start)).toBe(true);
     for (const { id, title, start } of labs) {
       const task = await resolve({ kind: 'lab', lab: id });
-      const { tasks } = freezeDraft(draftOf({ ...task, title }), 1);
+      const { tasks } = finalizeDraft(draftOf({ ...task, title }), 1);
       expect(tasks?.[0].lab).toBe(id);
       expect(tasks[0].start).toEqual(start);
     }
@@ -124,7 +124,7 @@ describe('a draft', () => {
   it('is frozen in the chosen order, with an id that the file keeps', () => {
     const draft = draftOf(lesson(1), lesson(2), lesson(3));
     expect(withMovedTask(draft, 0, -1)).toBe(draft);
-    const frozen = freezeDraft(withMovedTask(draft, 2, 1), 1000);
+    const frozen = finalizeDraft(withMovedTask(draft, 2, 1), 1000);
     expect(frozen.tasks.map(({ id, lesson }) => `${id} ${lesson}`)).toEqual([
       't1 L1.1',
       't2 L1.3',
@@ -135,7 +135,7 @@ describe('a draft', () => {
 
   it('is not frozen if its file would have too many bytes', () => {
     const exercise = (letter: string) => ({ kind: 'exercise', title: letter, file: letter.repeat(600_000) });
-    expect(freezeDraft(draftOf(exercise('ä'), exercise('ö')), 1)).toMatchObject({ problem: 'too-large' });
+    expect(finalizeDraft(draftOf(exercise('ä'), exercise('ö')), 1)).toMatchObject({ problem: 'too-large' });
   });
 
   it('is stored without a title, and damage is recognized', () => {

@@ -1,7 +1,7 @@
 import Papa from 'papaparse';
 import { expect, it } from 'vitest';
 import { writeCsv } from '../../../../src/course/assignment/csv.ts';
-import { receive } from '../../../../src/course/assignment/received.ts';
+import { toReceivedHandIn } from '../../../../src/course/assignment/received.ts';
 import { rowsOf } from '../../../../src/course/assignment/table.ts';
 import { resultsCsv } from '../../../../src/widgets/activities/results/results-csv.ts';
 import { ASSIGNMENT, gradesOf, handInOf, resultOf } from './class-results.ts';
@@ -34,7 +34,10 @@ it.each(['Anne-Marie', 'PC 2', 'May', "O'Neil", 'a";"=1', 'a,b\r\nc'])('leaves %
 });
 
 it('exports a row for each hand-in, with a column for each count', () => {
-  const rows = rowsOf([receive('a.json', handInOf('=Ada')), receive('b.json', handInOf('Ben'))], 'en');
+  const rows = rowsOf(
+    [toReceivedHandIn('a.json', handInOf('=Ada')), toReceivedHandIn('b.json', handInOf('Ben'))],
+    'en',
+  );
   const graded = gradesOf(
     resultOf('t1', 'reported'),
     resultOf('t2', 'not-passed', '+-', { help: { hints: 2 }, harms: [{ id: 'a', text: 'Data was lost.' }] }),
@@ -66,7 +69,7 @@ it('exports a row for each hand-in, with a column for each count', () => {
 it('ends each note with one punctuation mark', () => {
   const harms = ['VM 100 was down', 'Data was lost.', 'Never do that!'].map((text) => ({ id: text, text }));
   const graded = gradesOf(resultOf('t2', 'not-passed', '+-', { harms, isCauseRight: false }));
-  const rows = rowsOf([receive('a.json', handInOf('Ada'))], 'en');
+  const rows = rowsOf([toReceivedHandIn('a.json', handInOf('Ada'))], 'en');
   expect(resultsCsv('en', ASSIGNMENT.tasks, rows, () => graded)).toContain(
     '"VM 100 was down. Data was lost. Never do that! A wrong cause was named."',
   );

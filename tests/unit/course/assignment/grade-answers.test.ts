@@ -12,7 +12,7 @@ const questionsOf = (module: string, count: number) =>
     .slice(0, count)
     .map(({ variants }) => variants[0]);
 const taskOf = (kind: string, questions) => ({ kind, seed: 1, questions: questions.map(({ id }) => id) });
-const knowing = (questions) => ({
+const correctWork = (questions) => ({
   answers: Object.fromEntries(questions.map((one) => [one.id, { answer: rightAnswer(one, 'en') }])),
 });
 
@@ -21,8 +21,8 @@ describe('a quiz', () => {
   const quiz = taskOf('quiz', questions);
 
   it('is passed from 70 %, and an unanswered question earns nothing', async () => {
-    const wrong = { answers: { ...knowing(questions.slice(0, 6)).answers, [questions[6].id]: WRONG } };
-    const results = await grade(quiz, knowing(questions.slice(0, 7)), wrong, {});
+    const wrong = { answers: { ...correctWork(questions.slice(0, 6)).answers, [questions[6].id]: WRONG } };
+    const results = await grade(quiz, correctWork(questions.slice(0, 7)), wrong, {});
     expect(statuses(results)).toEqual(['passed', 'not-passed', 'not-begun']);
     expect(results[1].items.slice(5, 8)).toEqual([
       { id: questions[5].id, text: questions[5].question, isMet: true },
@@ -51,10 +51,13 @@ describe('a quiz', () => {
 
   it('skips unknown questions and adds a note', async () => {
     const unknown = ['M4-Q999', 'M99-Q1', '../other'];
-    const [some] = await grade({ ...quiz, questions: [...quiz.questions, ...unknown] }, knowing(questions));
+    const [some] = await grade(
+      { ...quiz, questions: [...quiz.questions, ...unknown] },
+      correctWork(questions),
+    );
     expect(some).toMatchObject({ status: 'passed', note: { reason: 'unknown-questions', count: 3 } });
     expect(some.items).toHaveLength(10);
-    const [all] = await grade({ ...quiz, questions: unknown }, knowing(questions));
+    const [all] = await grade({ ...quiz, questions: unknown }, correctWork(questions));
     expect(all).toMatchObject({ status: 'cannot-tell', note: { reason: 'unknown-task' } });
   });
 });
@@ -64,14 +67,14 @@ it('fails an exam draw that misses a core block', async () => {
   const outsideCore = questions.filter(
     ({ id }) => !BLOCKS.some((block) => block.isCore && isInBlock(block, id)),
   );
-  const results = await grade(taskOf('exam', questions), knowing(questions), knowing(outsideCore));
+  const results = await grade(taskOf('exam', questions), correctWork(questions), correctWork(outsideCore));
   expect(statuses(results)).toEqual(['passed', 'not-passed']);
 });
 
 it.each(allLabs.filter(({ start }) => !start))(
   'passes the paper lab $id only with all its answers',
   async (lab) => {
-    const { answers } = knowing(
+    const { answers } = correctWork(
       lab.steps.flatMap(({ id, questions }) =>
         questions.map((one) => ({ ...one.ask(), id: `${id}/${one.id}` })),
       ),

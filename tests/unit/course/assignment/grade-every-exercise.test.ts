@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { openClickLab } from '../../labs/click-learner.ts';
 import { clusterLabs, openLab } from '../../labs/learner.ts';
-import { cut, grade, labTask, openDrill, play, recorder, statuses, tickets } from './grading.ts';
+import { grade, labTask, openDrill, play, recorder, statuses, tickets, truncateJournal } from './grading.ts';
 
 const isFinished = ({ guide, view }) => view().stepIndex === guide.lab.steps.length;
 
@@ -33,7 +33,9 @@ describe.each(clusterLabs)('$id', (lab) => {
     const learner = await openLab(lab);
     await expectAgreement(learner, learner.solve);
     const { journal } = recorder(learner).work();
-    expect(statuses(await grade(labTask(lab), { journal: cut(journal, 0) }))).toEqual(['not-passed']);
+    expect(statuses(await grade(labTask(lab), { journal: truncateJournal(journal, 0) }))).toEqual([
+      'not-passed',
+    ]);
   });
 });
 
@@ -63,7 +65,7 @@ it.each(tickets.flatMap(({ drills }) => drills))(
     );
     const { entries } = solution.journal;
     const logins = start.cluster.hosts.length;
-    const half = { journal: cut(solution.journal, logins + ((entries.length - logins) >> 1)) };
+    const half = { journal: truncateJournal(solution.journal, logins + ((entries.length - logins) >> 1)) };
     const [solved, ...others] = await grade(
       task,
       solution,

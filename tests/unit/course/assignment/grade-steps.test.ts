@@ -3,21 +3,37 @@ import { stepBaseline } from '../../../../src/course/judge/step-baseline.ts';
 import { loadSimulation } from '../../../../src/course/start/simulation.ts';
 import { loadExercise } from '../../../../src/site/exercises/index.ts';
 import { openLab } from '../../labs/learner.ts';
-import { cut, grade, gradeClass, itemStates, labTask, play, recorder, statuses } from './grading.ts';
-import { back, OFF, ON, off, own, START_VM } from './own-exercise.ts';
+import {
+  grade,
+  gradeClass,
+  itemStates,
+  labTask,
+  play,
+  recorder,
+  statuses,
+  truncateJournal,
+} from './grading.ts';
+import {
+  customExercise,
+  POWER_OFF_SCRIPT,
+  POWER_ON_SCRIPT,
+  powerOffStep,
+  recoverStep,
+  START_VM,
+} from './own-exercise.ts';
 
 const DAY_MS = 86_400_000;
 
-const outage = own([off, back]);
+const outage = customExercise([powerOffStep, recoverStep]);
 
 describe('steps', () => {
   it('count in order, even if a goal held only for an instant', async () => {
     const results = await grade(
       outage.task,
-      await play(outage.start, OFF, ON, START_VM),
-      await play(outage.start, OFF, ON),
+      await play(outage.start, POWER_OFF_SCRIPT, POWER_ON_SCRIPT, START_VM),
+      await play(outage.start, POWER_OFF_SCRIPT, POWER_ON_SCRIPT),
       await play(outage.start, START_VM),
-      await play(outage.start, START_VM, OFF),
+      await play(outage.start, START_VM, POWER_OFF_SCRIPT),
     );
     expect(statuses(results)).toEqual(['passed', 'not-passed', 'not-passed', 'not-passed']);
     expect(itemStates(results[1])).toEqual({ 'off/down': 'met', 'back/up': 'met', 'back/vm': 'missed' });
@@ -29,26 +45,38 @@ describe('steps', () => {
   });
 
   it('stay finished, whatever follows', async () => {
-    const work = await play(outage.start, OFF, ON, START_VM, '@ fault power-off PMX1');
+    const work = await play(
+      outage.start,
+      POWER_OFF_SCRIPT,
+      POWER_ON_SCRIPT,
+      START_VM,
+      '@ fault power-off PMX1',
+    );
     work.journal.endMs += 90 * DAY_MS;
     expect(await grade(outage.task, work)).toMatchObject([{ status: 'passed', note: undefined }]);
   });
 
   it('detect a goal that holds only in the middle of a long wait', async () => {
-    const { task, start } = own([{ ...off, goals: [{ id: 'gone', not: { quorate: 'PMX1' } }] }]);
+    const { task, start } = customExercise([
+      { ...powerOffStep, goals: [{ id: 'gone', not: { quorate: 'PMX1' } }] },
+    ]);
     const work = await play(start, '@ advance 1h\nPMX2# reboot\n@ advance 1h');
     expect(statuses(await grade(task, work))).toEqual(['passed']);
   });
 
   it('detect a goal that is reached early in an endless wait', async () => {
-    const { task, start } = own([{ ...off, goals: [{ id: 'gone', not: { quorate: 'PMX1' } }] }]);
-    const { journal } = await play(start, OFF);
+    const { task, start } = customExercise([
+      { ...powerOffStep, goals: [{ id: 'gone', not: { quorate: 'PMX1' } }] },
+    ]);
+    const { journal } = await play(start, POWER_OFF_SCRIPT);
     expect(statuses(await grade(task, { journal: { ...journal, endMs: 8e15 } }))).toEqual(['passed']);
   });
 
   it('do not count while a guard is broken', async () => {
-    const { task, start } = own([{ ...off, guards: [{ id: 'alive', 'host-up': 'PMX1' }] }]);
-    const [result] = await grade(task, await play(start, '@ fault power-off PMX1', OFF));
+    const { task, start } = customExercise([
+      { ...powerOffStep, guards: [{ id: 'alive', 'host-up': 'PMX1' }] },
+    ]);
+    const [result] = await grade(task, await play(start, '@ fault power-off PMX1', POWER_OFF_SCRIPT));
     expect([result.status, itemStates(result)]).toEqual(['not-passed', { 'off/down': 'met' }]);
     expect(result.warnings).toEqual([{ id: 'alive', text: 'Not like that.' }]);
   });
@@ -69,7 +97,10 @@ describe('steps', () => {
       marks: { back: { position: 0, atMs: 0 }, _end: { position: 999, atMs: 1 } },
       ...{ isRead: true, status: 'passed', items: [] },
     };
-    const works = [await play(outage.start, OFF, ON, START_VM), await play(outage.start, OFF)];
+    const works = [
+      await play(outage.start, POWER_OFF_SCRIPT, POWER_ON_SCRIPT, START_VM),
+      await play(outage.start, POWER_OFF_SCRIPT),
+    ];
     const edited = await grade(outage.task, ...works.map((work) => ({ ...work, ...claims })));
     expect(edited).toEqual(await grade(outage.task, ...works));
     expect(statuses(edited)).toEqual(['passed', 'not-passed']);
@@ -85,10 +116,10 @@ describe('the setup of a step', () => {
     goals: [{ id: 'runs', 'service-runs': corosync }],
   };
 
-  it.each([[[off, repair]], [[repair]]])(
+  it.each([[[powerOffStep, repair]], [[repair]]])(
     'must be in the journal, and be over before goals count',
     async (steps) => {
-      const { task, exercise } = own(steps);
+      const { task, exercise } = customExercise(steps);
       const learner = await openLab(exercise);
       const { work } = recorder(learner);
       if (steps.length > 1) learner.solve();
@@ -113,8 +144,8 @@ describe('the setup of a step', () => {
 
 describe('a question', () => {
   const options = { yes: { quorate: 'PMX1' }, no: { not: { quorate: 'PMX1' } } };
-  const up = { ...back, goals: back.goals.slice(0, 1) };
-  const { task, start } = own([{ ...off, questions: [{ id: 'quorum', options }] }, up]);
+  const up = { ...recoverStep, goals: recoverStep.goals.slice(0, 1) };
+  const { task, start } = customExercise([{ ...powerOffStep, questions: [{ id: 'quorum', options }] }, up]);
   const answered = (option: number, atMs?: number, position = 4) => ({
     answers: {
       'off/quorum': { answer: { kind: 'choice', chosen: [option] }, at: atMs && { position, atMs } },
@@ -122,7 +153,7 @@ describe('a question', () => {
   });
 
   it('is graded against the cluster at the moment of its answer', async () => {
-    const work = await play(start, OFF, '@ advance 1m', ON);
+    const work = await play(start, POWER_OFF_SCRIPT, '@ advance 1m', POWER_ON_SCRIPT);
     const given = [answered(0, 7), answered(1, 7), answered(0, 50_001), answered(1, 50_001), {}];
     const results = await grade(task, ...given.map((answer) => ({ ...work, ...answer })));
     expect(statuses(results)).toEqual(['passed', 'not-passed', 'not-passed', 'passed', 'not-passed']);
@@ -130,7 +161,7 @@ describe('a question', () => {
   });
 
   it('is checked at any moment of its step if the time of its answer is missing from the journal', async () => {
-    const work = await play(start, OFF, '@ advance 1m', ON);
+    const work = await play(start, POWER_OFF_SCRIPT, '@ advance 1m', POWER_ON_SCRIPT);
     const results = await grade(task, { ...work, ...answered(1) }, { ...work, ...answered(1, 9, 40) });
     expect(statuses(results)).toEqual(['passed', 'passed']);
   });
@@ -142,20 +173,20 @@ describe('a question', () => {
 });
 
 describe('a journal', async () => {
-  const { journal } = await play(outage.start, OFF, '@ advance 1m', ON, START_VM);
+  const { journal } = await play(outage.start, POWER_OFF_SCRIPT, '@ advance 1m', POWER_ON_SCRIPT, START_VM);
   // The power-on is entry 4, after three logins and the power cut.
   const withPowerOn = (change: object) => ({
     journal: { ...journal, entries: journal.entries.with(4, { ...journal.entries[4], ...change }) },
   });
 
   it('passes nothing if it is empty or missing', async () => {
-    const results = await grade(outage.task, { journal: cut(journal, 0) }, {});
+    const results = await grade(outage.task, { journal: truncateJournal(journal, 0) }, {});
     expect(statuses(results)).toEqual(['not-passed', 'not-begun']);
     expect(results.flatMap(({ items }) => items).map(({ isMet }) => isMet)).toEqual(Array(6).fill(false));
   });
 
   it.each([
-    [cut(journal, 4), undefined],
+    [truncateJournal(journal, 4), undefined],
     [
       { ...journal, endMs: 1000 },
       { reason: 'bad-input', position: 4 },
@@ -197,7 +228,7 @@ describe('a journal', async () => {
     ['while true; do :; done', 1],
   ])('cannot be judged if `%s` is followed by %d days', async (text, days) => {
     const entries = [
-      ...cut(journal, 4).entries,
+      ...truncateJournal(journal, 4).entries,
       { atMs: 0, input: { kind: 'shell.line', session: 'PMX1', text } },
     ];
     const [result] = await grade(outage.task, { journal: { entries, endMs: days * DAY_MS } });
@@ -232,7 +263,7 @@ describe('a built-in lab', () => {
 describe('a custom drill', () => {
   const setup = 'PMX1# qm create 100\nPMX1# qm start 100\nPMX2# systemctl stop corosync\n@ advance 1m';
   const drill = (solution: string, kind = 'drill') =>
-    own([{ id: 'fix', solution, goals: [{ id: 'quorum', quorate: 'PMX1' }] }], {
+    customExercise([{ id: 'fix', solution, goals: [{ id: 'quorum', quorate: 'PMX1' }] }], {
       kind,
       start: { cluster: 'pair', setup },
     });

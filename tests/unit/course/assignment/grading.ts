@@ -83,7 +83,7 @@ export async function play(start: Start, ...scripts: readonly (string | readonly
 }
 
 /** Truncates a journal after its first `count` entries. */
-export function cut({ entries }: Journal, count: number): Journal {
+export function truncateJournal({ entries }: Journal, count: number): Journal {
   return { entries: entries.slice(0, count), endMs: entries[count - 1]?.atMs ?? 0 };
 }
 

@@ -6,12 +6,12 @@ import {
   EMPTY_INBOX,
   HAND_INS_MAX,
   handInsFor,
-  shownId,
+  shownAssignmentId,
   withFile,
   withFixedChoice,
   withoutHandIn,
 } from '../../../../src/course/assignment/inbox.ts';
-import { readDropped, receive, workOf } from '../../../../src/course/assignment/received.ts';
+import { readDroppedFile, toReceivedHandIn, workOf } from '../../../../src/course/assignment/received.ts';
 import { readFile } from '../../../../src/widgets/activities/results/read-files.ts';
 import { ASSIGNMENT, handInOf, resultOf } from './class-results.ts';
 
@@ -26,16 +26,16 @@ const MANY_WRONG_FIELDS = { kind: 'choice', chosen: Array(1_000_000).fill('') };
 const drop = (files: Record<string, string>, before = EMPTY_INBOX) =>
   withFixedChoice(
     Object.entries(files).reduce(
-      (some, [name, text]) => withFile(some, name, readDropped(name, text)),
+      (some, [name, text]) => withFile(some, name, readDroppedFile(name, text)),
       before,
     ),
   );
-const shownNames = (inbox) => handInsFor(inbox, shownId(inbox)).map(({ name }) => name);
+const shownNames = (inbox) => handInsFor(inbox, shownAssignmentId(inbox)).map(({ name }) => name);
 
 describe('dropped files', () => {
   it('show hand-ins only once their assignment has been added', () => {
     const waiting = drop({ ada });
-    expect(shownId(waiting)).toBeUndefined();
+    expect(shownAssignmentId(waiting)).toBeUndefined();
     expect(shownNames(drop({ assignment }, waiting))).toEqual(['Ada']);
     expect(shownNames(drop({ assignment, ada }))).toEqual(['Ada']);
   });
@@ -99,7 +99,7 @@ describe('dropped files', () => {
       ben: writeHandIn(handInOf('Ben', {}, OTHER)),
       cem: writeHandIn(handInOf('Cem', {}, OTHER)),
     };
-    expect(shownId(drop(others, drop({ assignment, ada })))).toBe(ID);
+    expect(shownAssignmentId(drop(others, drop({ assignment, ada })))).toBe(ID);
     expect(shownNames(drop({ assignment, ada, ...others }))).toEqual(['Ben', 'Cem']);
   });
 
@@ -113,7 +113,7 @@ describe('dropped files', () => {
 
 describe('the gradebook', () => {
   const work = { t1: { isRead: true }, t2: { cause: 'ü' } };
-  const received = receive('a.json', handInOf('Ada', { work }));
+  const received = toReceivedHandIn('a.json', handInOf('Ada', { work }));
 
   it('continues with the work that has no result yet', () => {
     const book = new Gradebook();
@@ -137,7 +137,10 @@ describe('the gradebook', () => {
   it('limits a batch by the journals to replay', () => {
     const journal = { entries: [{ atMs: 0, input: { kind: 'shell.open' } }], endMs: 0 };
     const tasks = Array.from({ length: 5 }, (_, index) => [`t${index}`, { journal }]);
-    const busy = receive('busy.json', { ...received, work: { ...Object.fromEntries(tasks), read: {} } });
+    const busy = toReceivedHandIn('busy.json', {
+      ...received,
+      work: { ...Object.fromEntries(tasks), read: {} },
+    });
     expect(nextBatch(Array(30).fill(busy))).toHaveLength(5);
   });
 });

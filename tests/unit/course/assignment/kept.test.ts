@@ -3,12 +3,12 @@ import { assignmentId } from '../../../../src/course/assignment/assignment.ts';
 import { collectHandIn } from '../../../../src/course/assignment/collect.ts';
 import { readHandIn, writeHandIn } from '../../../../src/course/assignment/hand-in.ts';
 import {
-  keptAssignment,
+  savedAssignment,
   withAssignment,
   withoutAssignment,
   workKey,
 } from '../../../../src/course/assignment/kept.ts';
-import { keptIds } from '../../../../src/course/assignment/kept-ids.ts';
+import { savedAssignmentIds } from '../../../../src/course/assignment/kept-ids.ts';
 import { progressOf } from '../../../../src/course/assignment/task-progress.ts';
 import { runAsync } from '../../../../src/course/base/task.ts';
 import { seenQuestions } from '../../../../src/course/exam/seen.ts';
@@ -70,9 +70,9 @@ const progress = (record) => assignment.tasks.map((task) => progressOf(record, I
 describe('a saved assignment', () => {
   it('is read back, and opening it again changes nothing', () => {
     const record = withEntries(...WORK);
-    expect(keptAssignment(record, ID)).toEqual(assignment);
+    expect(savedAssignment(record, ID)).toEqual(assignment);
     expect(withAssignment(record, assignment, 9)).toBe(record);
-    expect(keptIds(record)).toEqual([ID, assignmentId(other)]);
+    expect(savedAssignmentIds(record)).toEqual([ID, assignmentId(other)]);
   });
 
   it('is removed with its work and nothing else', () => {
@@ -104,7 +104,7 @@ describe('a saved assignment', () => {
     const { record: imported } = readRecordFile(new TextEncoder().encode(formatRecord(record)));
     expect(importChanges(EMPTY_RECORD, imported).kinds.map(({ kind }) => kind)).toEqual(['runs']);
     const merged = withImported(EMPTY_RECORD, imported);
-    expect(keptAssignment(merged, ID)).toEqual(assignment);
+    expect(savedAssignment(merged, ID)).toEqual(assignment);
     expect(progress(merged)).toEqual(progress(record));
   });
 });

@@ -1,8 +1,8 @@
 /** Builds custom exercise files for a two-node cluster, and provides sample steps. */
 import { expect } from 'vitest';
-import { bindPassed, readPassedExercise } from '../../../../src/course/maker/shared-file.ts';
+import { bindStandalone, readStandaloneExercise } from '../../../../src/course/maker/shared-file.ts';
 
-export function own(steps: readonly object[], fields: object = {}) {
+export function customExercise(steps: readonly object[], fields: object = {}) {
   const textsOf = ({ id, questions = [], guards = [] }) => ({
     ...{ title: id, task: 'Do it.' },
     warnings: Object.fromEntries(guards.map((guard) => [guard.id, 'Not like that.'])),
@@ -15,18 +15,22 @@ export function own(steps: readonly object[], fields: object = {}) {
     texts: { en: { title: 'Own', steps: Object.fromEntries(steps.map((step) => [step.id, textsOf(step)])) } },
     ...fields,
   });
-  const read = readPassedExercise(file);
+  const read = readStandaloneExercise(file);
   expect(read).toEqual({ file: expect.anything() });
-  const exercise = bindPassed(read.file, 'en', {});
+  const exercise = bindStandalone(read.file, 'en', {});
   return { task: { kind: 'exercise', file }, exercise, start: exercise.start };
 }
 
-export const OFF = '@ fault power-off PMX2';
-export const ON = '@ fault power-on PMX2\n@ advance 3m';
-export const off = { id: 'off', solution: OFF, goals: [{ id: 'down', 'powered-off': 'PMX2' }] };
-export const back = {
+export const POWER_OFF_SCRIPT = '@ fault power-off PMX2';
+export const POWER_ON_SCRIPT = '@ fault power-on PMX2\n@ advance 3m';
+export const powerOffStep = {
+  id: 'off',
+  solution: POWER_OFF_SCRIPT,
+  goals: [{ id: 'down', 'powered-off': 'PMX2' }],
+};
+export const recoverStep = {
   id: 'back',
-  solution: ON,
+  solution: POWER_ON_SCRIPT,
   goals: [
     { id: 'up', 'host-up': 'PMX2' },
     { id: 'vm', 'guest-runs': { guest: 100 } },

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { plainText } from '../../../../src/course/assignment/plain-text.ts';
-import { receive } from '../../../../src/course/assignment/received.ts';
+import { toReceivedHandIn } from '../../../../src/course/assignment/received.ts';
 import {
   gradedJournal,
   missedItems,
@@ -15,7 +15,7 @@ const { tasks } = ASSIGNMENT;
 describe('the rows', () => {
   const rows = (...names: string[]) =>
     rowsOf(
-      names.map((name, handedInAt) => receive('a.json', handInOf(name, { handedInAt }))),
+      names.map((name, handedInAt) => toReceivedHandIn('a.json', handInOf(name, { handedInAt }))),
       'de',
     ).map(({ received, hasNamesake }) => `${received.name}${hasNamesake ? '!' : ''}`);
 

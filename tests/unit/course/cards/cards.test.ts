@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { missedKeyOf, parseLearned } from '../../../../src/course/cards/saved-cards.ts';
+import { missedKeyOf, parseCardHistory } from '../../../../src/course/cards/saved-cards.ts';
 import {
+  type CardHistory,
   daysBetween,
   GRADES,
   type Grade,
-  type Learned,
   midnight,
   withGrade,
 } from '../../../../src/course/cards/schedule.ts';
-import { type Memory, NEW_A_DAY, today } from '../../../../src/course/cards/today.ts';
+import { type CardSchedule, dailyCards, NEW_CARDS_PER_DAY } from '../../../../src/course/cards/today.ts';
 
 const NOON = new Date(2026, 11, 24, 12).getTime();
 const MINUTE = 60_000;
@@ -20,9 +20,9 @@ const grades = fc.constantFrom(...GRADES);
 /** Grades, each with the time since the previous one. A negative time is a clock that was set back. */
 const answers = fc.array(fc.tuple(grades, fc.integer({ min: -2 * DAY, max: 90 * DAY })), { minLength: 1 });
 
-function learn(steps: readonly (readonly [Grade, number])[]): { learned: Learned; nowMs: number } {
+function learn(steps: readonly (readonly [Grade, number])[]): { learned: CardHistory; nowMs: number } {
   let nowMs = NOON;
-  let learned: Learned | undefined;
+  let learned: CardHistory | undefined;
   for (const [grade, afterMs] of steps) {
     nowMs += afterMs;
     learned = withGrade(learned, grade, nowMs);
@@ -31,10 +31,10 @@ function learn(steps: readonly (readonly [Grade, number])[]): { learned: Learned
 }
 
 /** Answers the day's cards until none are left. Returns the new state and the number of answers. */
-function finish(memory: Memory, grade: Grade, nowMs: number): { memory: Memory; steps: number } {
+function finish(memory: CardSchedule, grade: Grade, nowMs: number): { memory: CardSchedule; steps: number } {
   let now = memory;
   for (let steps = 0; steps < 200; steps++) {
-    const [id] = today(DECK, now, nowMs).queue;
+    const [id] = dailyCards(DECK, now, nowMs).queue;
     if (id === undefined) return { memory: now, steps };
     now = { ...now, [id]: withGrade(now[id], grade, nowMs) };
   }
@@ -55,7 +55,7 @@ describe('the schedule of a card', () => {
         const { learned, nowMs } = learn(steps);
         const dues = GRADES.map((grade) => withGrade(learned, grade, nowMs).due);
         expect(dues).toEqual(dues.toSorted((a, b) => a - b));
-        expect(parseLearned(JSON.parse(JSON.stringify(learned)))).toEqual(learned);
+        expect(parseCardHistory(JSON.parse(JSON.stringify(learned)))).toEqual(learned);
       }),
     );
   });
@@ -74,32 +74,32 @@ describe('the schedule of a card', () => {
 
 describe('the cards of a day', () => {
   it('are at most ten new ones, in the order of the course; more when asked for', () => {
-    expect(today(DECK, {}, NOON)).toEqual({ queue: DECK.slice(0, 10), unseen: 15, next: undefined });
+    expect(dailyCards(DECK, {}, NOON)).toEqual({ queue: DECK.slice(0, 10), unseen: 15, next: undefined });
     const { memory, steps } = finish({}, 3, NOON);
-    expect(steps).toBe(NEW_A_DAY);
-    expect(today(DECK, memory, NOON, 2 * NEW_A_DAY).queue).toEqual(DECK.slice(10, 20));
+    expect(steps).toBe(NEW_CARDS_PER_DAY);
+    expect(dailyCards(DECK, memory, NOON, 2 * NEW_CARDS_PER_DAY).queue).toEqual(DECK.slice(10, 20));
   });
 
   it('put a failed card last, and first again once it is due', () => {
     const memory = { 'term/0': withGrade(undefined, 1, NOON) };
-    expect(today(DECK, memory, NOON).queue.at(-1)).toBe('term/0');
-    expect(today(DECK, memory, NOON + 11 * MINUTE).queue[0]).toBe('term/0');
+    expect(dailyCards(DECK, memory, NOON).queue.at(-1)).toBe('term/0');
+    expect(dailyCards(DECK, memory, NOON + 11 * MINUTE).queue[0]).toBe('term/0');
   });
 
   it('correctly predict the next day with due cards', () => {
     fc.assert(
       fc.property(fc.array(fc.constantFrom<Grade>(2, 3, 4), { minLength: 1, maxLength: 6 }), (known) => {
-        let memory: Memory = {};
+        let memory: CardSchedule = {};
         let nowMs = NOON;
         for (const grade of known) {
           memory = finish(memory, grade, nowMs).memory;
-          const { next } = today(DECK, memory, nowMs);
+          const { next } = dailyCards(DECK, memory, nowMs);
           const days = next?.days ?? 0;
           expect(days).toBeGreaterThanOrEqual(1);
           for (let day = 1; day < days; day++)
-            expect(today(DECK, memory, midnight(nowMs, day)).queue).toEqual([]);
+            expect(dailyCards(DECK, memory, midnight(nowMs, day)).queue).toEqual([]);
           nowMs = midnight(nowMs, days) + 8 * 60 * MINUTE;
-          expect(today(DECK, memory, nowMs).queue).toHaveLength(next?.count ?? 0);
+          expect(dailyCards(DECK, memory, nowMs).queue).toHaveLength(next?.count ?? 0);
         }
       }),
       { numRuns: 30 },
@@ -110,13 +110,13 @@ describe('the cards of a day', () => {
 describe('a stored card', () => {
   it.each([undefined, 'x', { due: NOON }, { ...withGrade(undefined, 3, NOON), stability: -1 }])(
     'is treated as new if its history is unreadable (%j)',
-    (stored) => expect(parseLearned(stored)).toBeUndefined(),
+    (stored) => expect(parseCardHistory(stored)).toBeUndefined(),
   );
 
   it('of a missed question is due at once and does not count towards the day’s new cards', () => {
     const card = { due: NOON, key: 'M4-Q2@2~3' };
     expect(missedKeyOf(card)).toBe(card.key);
-    const { queue } = today([...DECK, 'question/M4-Q2'], { 'question/M4-Q2': card }, NOON);
-    expect(queue).toEqual(['question/M4-Q2', ...DECK.slice(0, NEW_A_DAY)]);
+    const { queue } = dailyCards([...DECK, 'question/M4-Q2'], { 'question/M4-Q2': card }, NOON);
+    expect(queue).toEqual(['question/M4-Q2', ...DECK.slice(0, NEW_CARDS_PER_DAY)]);
   });
 });

@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { clickedInstructions, viewAfter } from '../../../../src/course/demo/clicked-step.ts';
 import type { Instruction } from '../../../../src/course/demo/instruction.ts';
-import { DemoPlayer, LOOK_MS } from '../../../../src/course/demo/player.ts';
+import { DemoPlayer, POLL_MS } from '../../../../src/course/demo/player.ts';
 import { measurePowerCut } from '../../../../src/course/exercise/facts/power-cut.ts';
-import { simulationStage } from '../../../../src/course/script/stage.ts';
+import { simulationTarget } from '../../../../src/course/script/stage.ts';
 import { type Browser, NEW_BROWSER, tabOf } from '../../../../src/course/web-interface/browser.ts';
 import { kindOf } from '../../../../src/course/web-interface/menus.ts';
 import { maskPasswords } from '../../../../src/presenter/sync/mirror-browser.ts';
@@ -27,7 +27,7 @@ function open() {
       return simulation.world;
     },
   };
-  const player = new DemoPlayer(steps, simulationStage(simulation));
+  const player = new DemoPlayer(steps, simulationTarget(simulation));
   const click = (step) => clickedInstructions(step, stage);
   return { simulation, stage, player, click };
 }
@@ -48,7 +48,7 @@ function play() {
   for (let { step } = player; step && player.state.kind === 'playing'; step = player.step) {
     const instruction = player.next();
     frames.push({ step: step.id, instruction, browser: stage.browser });
-    if (instruction.kind === 'wait') simulation.apply({ kind: 'advance', ms: LOOK_MS });
+    if (instruction.kind === 'wait') simulation.apply({ kind: 'advance', ms: POLL_MS });
     if (instruction.kind === 'step-done') results[step.id] = placeOf(viewAfter(step, stage.world).browser);
   }
   player.next();

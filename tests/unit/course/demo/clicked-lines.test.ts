@@ -2,24 +2,28 @@ import { expect, it, vi } from 'vitest';
 import { clickedInstructions, viewAfter } from '../../../../src/course/demo/clicked-step.ts';
 import { DemoPlayer } from '../../../../src/course/demo/player.ts';
 import { typedCommands } from '../../../../src/course/demo/typed-commands.ts';
-import { simulationStage } from '../../../../src/course/script/stage.ts';
+import { simulationTarget } from '../../../../src/course/script/stage.ts';
 import { contextOf } from '../../../../src/course/web-interface/action.ts';
 import { type Browser, NEW_BROWSER, tabOf } from '../../../../src/course/web-interface/browser.ts';
-import type { ClickStage } from '../../../../src/course/web-interface/make-gesture.ts';
+import type { ClickTarget } from '../../../../src/course/web-interface/make-gesture.ts';
 import { latestRequest } from '../../../../src/shell/requests.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 import { loadExercise } from '../../../../src/site/exercises/index.ts';
 import { openSessions } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
 import { screenOf } from '../../../../src/widgets/workbench/terminal/screen.ts';
 import { rowText } from '../../../../src/widgets/workbench/web-interface/highlight.ts';
-import { panelOf, pictureOf, windowOf } from '../../../../src/widgets/workbench/web-interface/picture.ts';
+import {
+  interfaceModelOf,
+  panelOf,
+  windowOf,
+} from '../../../../src/widgets/workbench/web-interface/picture.ts';
 import { taskView } from '../../../../src/widgets/workbench/web-interface/task-log.ts';
 import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';
 
 /** The rows and log lines of the topmost window, or else of the page. */
-function linesInFront({ world, text }: ClickStage, browser: Browser, host: string): readonly string[] {
+function linesInFront({ world, text }: ClickTarget, browser: Browser, host: string): readonly string[] {
   const tab = tabOf(browser, host);
-  const picture = pictureOf({ world, host, text }, undefined);
+  const picture = interfaceModelOf({ world, host, text }, undefined);
   const task = tab.task === undefined ? undefined : taskView(picture, tab.task);
   const window = tab.dialog && windowOf(tab.dialog.action, contextOf(picture, tab.dialog, picture.resources));
   const parts = task ? [task.output] : (window ?? panelOf(picture, tab, true)).parts;
@@ -33,7 +37,7 @@ it.each(['de', 'en'] as const)('every clicked step ends on a few marked lines (%
   const { steps } = await loadExercise('live-demo', lang);
   const simulation = startSimulation('empty-pair');
   openSessions(simulation, lang);
-  const stage: ClickStage = {
+  const stage: ClickTarget = {
     browser: NEW_BROWSER,
     text: clusterViewTexts(lang),
     apply: (input) => simulation.apply(input),
@@ -41,7 +45,7 @@ it.each(['de', 'en'] as const)('every clicked step ends on a few marked lines (%
       return simulation.world;
     },
   };
-  const player = new DemoPlayer(steps, simulationStage(simulation));
+  const player = new DemoPlayer(steps, simulationTarget(simulation));
   player.clickedForm = (step) => clickedInstructions(step, stage);
   for (const step of steps) {
     const from = stage.world.output.length;

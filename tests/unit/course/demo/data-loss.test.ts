@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { DemoPlayer } from '../../../../src/course/demo/player.ts';
 import { measurePowerCut } from '../../../../src/course/exercise/facts/power-cut.ts';
 import { longestIntervalMs } from '../../../../src/course/exercise/facts/replication-interval.ts';
-import { simulationStage } from '../../../../src/course/script/stage.ts';
+import { simulationTarget } from '../../../../src/course/script/stage.ts';
 import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
 import { loadExercise } from '../../../../src/site/exercises/index.ts';
@@ -50,7 +50,7 @@ it('the bet has a worst case only where there is replication', () => {
 it('the demo’s picture tracks the unreplicated data of VM 100, which matches the loss at the power cut', async () => {
   const { start, steps } = await loadExercise('live-demo');
   const simulation = simulationOf(start);
-  const player = new DemoPlayer(steps, simulationStage(simulation));
+  const player = new DemoPlayer(steps, simulationTarget(simulation));
   const labels = new Set<string | undefined>();
   let atCut: unknown;
   player.play();

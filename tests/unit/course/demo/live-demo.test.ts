@@ -4,7 +4,7 @@ import type { Instruction } from '../../../../src/course/demo/instruction.ts';
 import { DemoPlayer } from '../../../../src/course/demo/player.ts';
 import { typedCommands } from '../../../../src/course/demo/typed-commands.ts';
 import { measurePowerCut } from '../../../../src/course/exercise/facts/power-cut.ts';
-import { simulationStage } from '../../../../src/course/script/stage.ts';
+import { simulationTarget } from '../../../../src/course/script/stage.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 import { downtimes } from '../../../../src/simulator/guests/heartbeat.ts';
 import { spanText } from '../../../../src/simulator/story/span-text.ts';
@@ -24,7 +24,7 @@ const SCREEN = { rows: 9, columns: 88 };
 function play(seed: number, lang: 'de' | 'en') {
   const simulation = startSimulation('empty-pair', seed);
   openSessions(simulation, lang);
-  const player = new DemoPlayer(liveDemo.steps, simulationStage(simulation));
+  const player = new DemoPlayer(liveDemo.steps, simulationTarget(simulation));
   const instructions: Instruction[] = [];
   player.play();
   while (player.state.kind === 'playing') {

@@ -3,7 +3,7 @@ import type { Instruction } from '../../../../src/course/demo/instruction.ts';
 import { DemoPlayer } from '../../../../src/course/demo/player.ts';
 import { hasDeviceVote, memberCount } from '../../../../src/course/exercise/facts/cluster.ts';
 import { parseSolution } from '../../../../src/course/script/script.ts';
-import { simulationStage } from '../../../../src/course/script/stage.ts';
+import { simulationTarget } from '../../../../src/course/script/stage.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 import { loadExercise } from '../../../../src/site/exercises/index.ts';
 
@@ -14,7 +14,7 @@ const LAST = opening.length;
 
 function setUp(seed = 1) {
   const simulation = startSimulation('empty-pair', seed);
-  const player = new DemoPlayer(opening, simulationStage(simulation));
+  const player = new DemoPlayer(opening, simulationTarget(simulation));
   const type = (host: string, ...lines: readonly string[]) => {
     simulation.apply({ kind: 'shell.open', session: host, host });
     for (const text of lines) {
@@ -208,7 +208,7 @@ describe('a failing step', () => {
     const [first] = liveDemo.steps;
     if (!first) throw new Error('no steps');
     const step = { ...first, solution: parseSolution('zeuge# apt install corosync-qnetd') };
-    const player = new DemoPlayer([step], simulationStage(simulation));
+    const player = new DemoPlayer([step], simulationTarget(simulation));
     expect(player.completeStep()).toMatchObject({ kind: 'question', session: 'zeuge' });
   });
 
@@ -217,7 +217,7 @@ describe('a failing step', () => {
     const [first] = liveDemo.steps;
     if (!first) throw new Error('no steps');
     const step = { ...first, solution: parseSolution('PMX1# ping 10.10.10.12'), timeoutMs: 5_000 };
-    const player = new DemoPlayer([step], simulationStage(simulation));
+    const player = new DemoPlayer([step], simulationTarget(simulation));
     expect(player.completeStep()).toEqual({
       kind: 'timeout',
       session: 'PMX1',

@@ -5,7 +5,7 @@ import { highlightPattern, markableLines } from '../../../../src/course/demo/hig
 import { DemoPlayer } from '../../../../src/course/demo/player.ts';
 import { recordSteps } from '../../../../src/course/demo/record-steps.ts';
 import { commandOf, playableSteps } from '../../../../src/course/demo/recording.ts';
-import { simulationStage } from '../../../../src/course/script/stage.ts';
+import { simulationTarget } from '../../../../src/course/script/stage.ts';
 import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
 import { changedText } from '../../../../src/presenter/own/changed-text.ts';
@@ -34,7 +34,7 @@ function record(...inputs) {
 
 function play(steps) {
   const simulation = fresh();
-  const player = new DemoPlayer(playableSteps(steps), simulationStage(simulation));
+  const player = new DemoPlayer(playableSteps(steps), simulationTarget(simulation));
   expect(player.jump(steps.length)).toBeUndefined();
   const { world } = simulation;
   return { player, simulation, world, screen: world.output.map(({ text }) => text).join('') };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { simulationStage } from '../../../../src/course/script/stage.ts';
-import { tidySession } from '../../../../src/course/script/tidy.ts';
+import { simulationTarget } from '../../../../src/course/script/stage.ts';
+import { resetSession } from '../../../../src/course/script/tidy.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 
 describe('a terminal that the user left busy', () => {
@@ -17,7 +17,7 @@ describe('a terminal that the user left busy', () => {
     simulation.apply({ kind: 'shell.open', session: 'PMX1', host: 'PMX1' });
     simulation.apply({ kind: 'shell.line', session: 'PMX1', text: line });
     simulation.apply({ kind: 'shell.type', session: 'PMX1', data: typed });
-    expect(tidySession(simulationStage(simulation), 'PMX1')).toBe(true);
+    expect(resetSession(simulationTarget(simulation), 'PMX1')).toBe(true);
     expect(simulation.world.shell.sessions.PMX1).toMatchObject({ mode: 'prompt', cwd: '/root' });
     expect(simulation.world.os.PMX1?.files['/root/note']).toBeUndefined();
   });

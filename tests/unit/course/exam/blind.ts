@@ -1,9 +1,9 @@
 /** Blind strategies: generic fixes that a candidate could try on an incident without diagnosing it. */
 import type { Incident } from '../../../../src/course/drill/incident.ts';
 import { doJob, type HardwarePart, JOB_MS, type Job } from '../../../../src/course/drill/remote-hands.ts';
-import { begin } from '../../labs/drills/play.ts';
+import { beginIncident } from '../../labs/drills/play.ts';
 
-type Run = ReturnType<typeof begin>;
+type Run = ReturnType<typeof beginIncident>;
 
 function reseat(incident: Incident, { simulation }: Run): void {
   for (const [host, { nics, disks }] of Object.entries(simulation.world.hardware.hosts)) {
@@ -35,7 +35,7 @@ export const BLIND_STRATEGIES = {
 
 /** The debrief after the strategy and ten minutes of waiting. */
 export function playBlindly(incident: Incident, moves: readonly (typeof reseat)[]) {
-  const run = begin(incident);
+  const run = beginIncident(incident);
   for (const move of moves) move(incident, run);
   run.play('@ advance 10m');
   return run.debrief();

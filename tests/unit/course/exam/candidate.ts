@@ -6,7 +6,7 @@ import { assignmentOf, isPracticalPassed, practicalStart, TASKS } from '../../..
 import { failoversOf } from '../../../../src/course/exercise/facts/failovers.ts';
 import { runAtOnce } from '../../../../src/course/script/run.ts';
 import { parseSolution, type ScriptLine } from '../../../../src/course/script/script.ts';
-import { simulationStage } from '../../../../src/course/script/stage.ts';
+import { simulationTarget } from '../../../../src/course/script/stage.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
 import { CLIENT_LOG } from '../../../../src/shell/client-log-place.ts';
 import { solutionsBefore, tasksOf } from './solution.ts';
@@ -33,7 +33,7 @@ function figuresIn(log: string, failedNode: string) {
 
 export function candidate(seed: number) {
   const assignment = assignmentOf(seed);
-  const stage = simulationStage(simulationOf(practicalStart(seed)));
+  const stage = simulationTarget(simulationOf(practicalStart(seed)));
   const wait = (seconds: number) => stage.apply({ kind: 'advance', ms: Math.round(seconds * 1000) });
   const tasks = tasksOf(seed);
   const play = (lines: readonly ScriptLine[]) =>

@@ -10,7 +10,13 @@ import {
   withAttempt,
 } from '../../../../src/course/exam/attempt.ts';
 import { BLOCKS, isInBlock, scoreWritten } from '../../../../src/course/exam/blueprint.ts';
-import { extended, remainingMs, resumed, startClock, ticked } from '../../../../src/course/exam/clock.ts';
+import {
+  extendClock,
+  remainingMs,
+  resumeClock,
+  startClock,
+  tickClock,
+} from '../../../../src/course/exam/clock.ts';
 import { drawExam } from '../../../../src/course/exam/draw.ts';
 import { seenQuestions } from '../../../../src/course/exam/seen.ts';
 import { TASKS } from '../../../../src/course/exam/tasks.ts';
@@ -30,7 +36,7 @@ const QUESTIONS = { de: byKey(BANKS.de), en: byKey(BANKS.en) };
 const EXAMS = Array.from({ length: 1000 }, (_, seed) => drawExam(BANKS.en, seed));
 const entryOf = (key: string) => BANKS.en.find(({ id }) => id === idOfKey(key));
 
-function sit(lang: 'de' | 'en', seed: number, answerTo) {
+function takeExam(lang: 'de' | 'en', seed: number, answerTo) {
   const keys = EXAMS[seed];
   const answers = Object.fromEntries(keys.map((key) => [key, answerTo(QUESTIONS[lang].get(key), seed)]));
   return submitWritten({ ...startAttempt(keys, seed, 1), answers }, QUESTIONS[lang], 2);
@@ -133,7 +139,9 @@ describe.each(['de', 'en'] as const)('a blind strategy in %s', (lang) => {
       return { kind: 'choice', chosen: choose(question, seed) };
     };
     expect(
-      EXAMS.flatMap((_keys, seed) => (gradeOf(sit(lang, seed, answerTo))?.isPassed === false ? [] : [seed])),
+      EXAMS.flatMap((_keys, seed) =>
+        gradeOf(takeExam(lang, seed, answerTo))?.isPassed === false ? [] : [seed],
+      ),
     ).toEqual([]);
   });
 });
@@ -169,7 +177,7 @@ describe('an attempt', () => {
     met: TASKS.slice(0, count),
     isRight: { downtimeS: true, lostS },
   });
-  const written = sit('de', 3, (question) => rightAnswer(question, 'de'));
+  const written = takeExam('de', 3, (question) => rightAnswer(question, 'de'));
 
   it('of version 1 is passed only with both parts, and its practical part can be repeated', () => {
     expect(gradeOf(written)).toBeUndefined();
@@ -192,10 +200,10 @@ describe('an attempt', () => {
 });
 
 it('counts time only while the exam is open, and can be extended', () => {
-  const clock = ticked(startClock(60, 0), 60_000);
-  expect(remainingMs(ticked(clock, 60_000))).toBe(59 * 60_000);
-  expect(remainingMs(ticked(resumed(clock, 80_000), 81_000))).toBe(59 * 60_000 - 1000);
-  expect(remainingMs(ticked(clock, 86_400_000))).toBe(59 * 60_000);
-  expect(remainingMs(ticked(clock, 0))).toBe(59 * 60_000);
-  expect(remainingMs(extended(clock))).toBe(74 * 60_000);
+  const clock = tickClock(startClock(60, 0), 60_000);
+  expect(remainingMs(tickClock(clock, 60_000))).toBe(59 * 60_000);
+  expect(remainingMs(tickClock(resumeClock(clock, 80_000), 81_000))).toBe(59 * 60_000 - 1000);
+  expect(remainingMs(tickClock(clock, 86_400_000))).toBe(59 * 60_000);
+  expect(remainingMs(tickClock(clock, 0))).toBe(59 * 60_000);
+  expect(remainingMs(extendClock(clock))).toBe(74 * 60_000);
 });

@@ -11,7 +11,7 @@ import { NO_PROGRESS, readProgress, writeProgress } from '../../../../src/course
 import { sentenceOf } from '../../../../src/course/exercise/sentence.ts';
 import { runAtOnce } from '../../../../src/course/script/run.ts';
 import { parseSolution } from '../../../../src/course/script/script.ts';
-import { simulationStage } from '../../../../src/course/script/stage.ts';
+import { simulationTarget } from '../../../../src/course/script/stage.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
 import { CATALOG, loadExercise } from '../../../../src/site/exercises/index.ts';
 import releasedSteps from '../../../released/lab-steps.json' with { type: 'json' };
@@ -126,10 +126,10 @@ describe('an attempt', () => {
   function stateAfter(before, script) {
     const simulation = simulationOf(exercise.start);
     play(simulation, before);
-    const attempt = new Attempt(exercise, simulationStage(simulation));
+    const attempt = new Attempt(exercise, simulationTarget(simulation));
     attempt.begin();
     play(simulation, `${script}\n@ advance 30s`);
-    return attempt.look();
+    return attempt.evaluate();
   }
 
   it('takes a missing text from another language', () => {

@@ -1,7 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { readYaml } from '../../../../src/course/exercise/read.ts';
-import { readPassedExercise } from '../../../../src/course/maker/shared-file.ts';
-import { rewriteId, rewriteWords, type StepWords, wordsOf } from '../../../../src/course/maker/write-file.ts';
+import { readStandaloneExercise } from '../../../../src/course/maker/shared-file.ts';
+import {
+  formTextsOf,
+  rewriteId,
+  rewriteTexts,
+  type StepFormTexts,
+} from '../../../../src/course/maker/write-file.ts';
 import { CATALOG } from '../../../../src/site/exercises/index.ts';
 import { docExample } from '../../support/doc-examples.ts';
 
@@ -12,7 +17,7 @@ const SETUP = 'setup: |';
 const lineOf = (part: string) => EXAMPLE.slice(0, EXAMPLE.indexOf(part)).split('\n').length;
 
 function fileOf(source: string) {
-  const read = readPassedExercise(source);
+  const read = readStandaloneExercise(source);
   if ('problem' in read) throw new Error(JSON.stringify(read));
   return read.file;
 }
@@ -63,7 +68,7 @@ it.each([
   '!important task',
   '> Start it.',
 ])('advises quotes for the task %s', (task) => {
-  expect(readPassedExercise(EXAMPLE.replace(TASK, `task: ${task}`))).toMatchObject({
+  expect(readStandaloneExercise(EXAMPLE.replace(TASK, `task: ${task}`))).toMatchObject({
     line: lineOf(TASK),
     message: expect.stringContaining('Put a text in quotes'),
   });
@@ -77,12 +82,12 @@ describe('editing the texts', () => {
     .replace(TASK, 'task: Report in #ops.')
     .replace(DONE, HINTS);
 
-  function edit(source: string, step: number, changes: Partial<StepWords>) {
+  function edit(source: string, step: number, changes: Partial<StepFormTexts>) {
     const file = fileOf(source);
-    const { title, steps } = wordsOf(file, 'en');
+    const { title, steps } = formTextsOf(file, 'en');
     const words = { title, steps: steps.map((one, at) => (at === step ? { ...one, ...changes } : one)) };
-    const edited = rewriteWords(source, file, 'en', words);
-    expect(wordsOf(fileOf(edited), 'en')).toEqual(words);
+    const edited = rewriteTexts(source, file, 'en', words);
+    expect(formTextsOf(fileOf(edited), 'en')).toEqual(words);
     return edited;
   }
 

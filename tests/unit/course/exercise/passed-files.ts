@@ -1,5 +1,5 @@
 /** Small sample exercise files, as a trainer would share them. */
-export const PASSED_DRILL = `format: quorate-exercise
+export const SHARED_DRILL = `format: quorate-exercise
 version: 1
 id: dark-node
 kind: drill
@@ -25,7 +25,7 @@ texts:
         hints: [Count the votes.]
 `;
 
-export const PASSED_PAPER = `format: quorate-exercise
+export const SHARED_PAPER_LAB = `format: quorate-exercise
 version: 1
 id: count-votes
 kind: lab

@@ -2,8 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { runAsync, runSync } from '../../../../src/course/base/task.ts';
 import { otherJobs } from '../../../../src/course/drill/other-jobs.ts';
-import { bindPassed, passedIncident, readPassedExercise } from '../../../../src/course/maker/shared-file.ts';
-import { faultWords } from '../../../../src/course/script/directives.ts';
+import {
+  bindStandalone,
+  readStandaloneExercise,
+  standaloneIncident,
+} from '../../../../src/course/maker/shared-file.ts';
+import { formatFault } from '../../../../src/course/script/directives.ts';
 import { specOf } from '../../../../src/shell/on-demand.ts';
 import { readExercise } from '../../../../src/site/exercises/files.ts';
 import { foreignTexts } from '../../../../src/widgets/activities/shared-exercise/foreign-texts.ts';
@@ -11,29 +15,29 @@ import { exerciseProblemText } from '../../../../src/widgets/activities/shared-e
 import { trySetup } from '../../../../src/widgets/activities/shared-exercise/try-setup.ts';
 import { checkSentences } from '../../../../src/widgets/ui/text/check-sentences.ts';
 import { buildCluster } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
-import { PASSED_DRILL, PASSED_PAPER } from './passed-files.ts';
+import { SHARED_DRILL, SHARED_PAPER_LAB } from './passed-files.ts';
 
-const JSON_TEXT = JSON.stringify(parse(PASSED_DRILL), undefined, '\t');
-const changed = (from: string, to: string) => PASSED_DRILL.replace(from, to);
+const JSON_TEXT = JSON.stringify(parse(SHARED_DRILL), undefined, '\t');
+const changed = (from: string, to: string) => SHARED_DRILL.replace(from, to);
 const bound = (text: string, lang = 'en') =>
-  bindPassed(readPassedExercise(text).file, lang, checkSentences(lang));
+  bindStandalone(readStandaloneExercise(text).file, lang, checkSentences(lang));
 
 describe('reading a shared exercise', () => {
   it('gives the same for YAML and JSON', () => {
-    expect(readPassedExercise(PASSED_DRILL).file.id).toBe('dark-node');
-    expect(readPassedExercise(JSON_TEXT)).toEqual(readPassedExercise(PASSED_DRILL));
+    expect(readStandaloneExercise(SHARED_DRILL).file.id).toBe('dark-node');
+    expect(readStandaloneExercise(JSON_TEXT)).toEqual(readStandaloneExercise(SHARED_DRILL));
   });
 
   it.each(['\r\n', '\r', '\r\r\n'])('reads the line ending %j', (ending) => {
-    expect(readPassedExercise(PASSED_DRILL.replaceAll('\n', ending))).toEqual(
-      readPassedExercise(PASSED_DRILL),
+    expect(readStandaloneExercise(SHARED_DRILL.replaceAll('\n', ending))).toEqual(
+      readStandaloneExercise(SHARED_DRILL),
     );
   });
 
   it.each([
-    ['endless line breaks', `${PASSED_DRILL}${'\r'.repeat(900_000)}#`, { cause: 'syntax' }],
+    ['endless line breaks', `${SHARED_DRILL}${'\r'.repeat(900_000)}#`, { cause: 'syntax' }],
     ['an empty file', ' \n', { problem: 'empty' }],
-    ['a large file', `${PASSED_DRILL}#${'x'.repeat(1e6)}`, { problem: 'too-large' }],
+    ['a large file', `${SHARED_DRILL}#${'x'.repeat(1e6)}`, { problem: 'too-large' }],
     ['other YAML', 'services:\n  web: {}', { problem: 'foreign' }],
     ['a page', '<html>: [', { problem: 'foreign' }],
     ['a deck', '{"format":"quorate-deck","version":2}', { problem: 'other-kind', found: 'deck' }],
@@ -61,22 +65,22 @@ describe('reading a shared exercise', () => {
     ['code', changed('quorate: PMX1', 'own: mine'), { cause: 'rule' }],
     ['a wrong script', changed('@ advance 30s', 'wait a little'), { cause: 'script', line: 9 }],
   ])('names the cause for %s', (_, text, problem) => {
-    const read = readPassedExercise(text);
+    const read = readStandaloneExercise(text);
     expect(read).toMatchObject(problem);
     expect(exerciseProblemText('de', read)).toMatch(/^(Die|Das|Diese?) [^{}]+$|Details \(englisch\)/);
   });
 
   it('plays the same case of a ticket in every language', () => {
-    const { file } = readPassedExercise(JSON.stringify(readExercise('labs/drills/reboot').file));
-    const [de, en] = ['de', 'en'].map((lang) => passedIncident(file, lang, checkSentences(lang)));
+    const { file } = readStandaloneExercise(JSON.stringify(readExercise('labs/drills/reboot').file));
+    const [de, en] = ['de', 'en'].map((lang) => standaloneIncident(file, lang, checkSentences(lang)));
     expect(de.start).toEqual(en.start);
     expect(de.cause.id).toBe(en.cause.id);
-    expect(bindPassed(file, 'en', {}).start).toEqual(en.start);
+    expect(bindStandalone(file, 'en', {}).start).toEqual(en.start);
   });
 
   it('identifies texts that fall back to another language', () => {
-    const { file } = readPassedExercise(PASSED_PAPER);
-    expect(bound(PASSED_PAPER, 'de')).toMatchObject({
+    const { file } = readStandaloneExercise(SHARED_PAPER_LAB);
+    expect(bound(SHARED_PAPER_LAB, 'de')).toMatchObject({
       title: 'Stimmen zählen',
       steps: [{ title: 'Find the majority' }],
     });
@@ -107,7 +111,7 @@ describe('the setup of a shared exercise', { timeout: 60_000 }, () => {
 
 describe('the additional hardware jobs that a drill offers', () => {
   const jobsFor = (fault: string) =>
-    otherJobs(bound(changed('power-on PMX2', fault)), specOf('pair')).map(faultWords);
+    otherJobs(bound(changed('power-on PMX2', fault)), specOf('pair')).map(formatFault);
 
   it('are the same for every common repair, so they do not reveal the solution', () => {
     for (const fault of ['heal', 'switch-on lan', 'reset PMX2', 'latency corosync0 0']) {

@@ -6,16 +6,16 @@ import { readHandIn, writeHandIn } from '../../../../src/course/assignment/hand-
 import { hasFailed } from '../../../../src/course/assignment/task-progress.ts';
 import { runAsync } from '../../../../src/course/base/task.ts';
 import { fill } from '../../../../src/course/exercise/sentence.ts';
-import { bindPassed, readPassedExercise } from '../../../../src/course/maker/shared-file.ts';
+import { bindStandalone, readStandaloneExercise } from '../../../../src/course/maker/shared-file.ts';
 import { runAtOnce } from '../../../../src/course/script/run.ts';
 import { TicketWork } from '../../../../src/widgets/activities/drill/ticket-work.ts';
 import { ticketStore } from '../../../../src/widgets/activities/shared-exercise/kept-attempt.ts';
-import { ownVerdict } from '../../../../src/widgets/activities/shared-exercise/own-verdict.ts';
+import { gradeOwnWork } from '../../../../src/widgets/activities/shared-exercise/own-verdict.ts';
 import { checkSentences } from '../../../../src/widgets/ui/text/check-sentences.ts';
 import { openScene } from '../../../../src/widgets/workbench/scene/page-scenes.ts';
 import { quickSave } from '../../../../src/widgets/workbench/scene/quick-save.ts';
-import { stageOf } from '../../../../src/widgets/workbench/scene/scene-stage.ts';
-import { browser } from '../../widgets/activities/shared-exercise/task-page.ts';
+import { scriptTargetOf } from '../../../../src/widgets/workbench/scene/scene-stage.ts';
+import { fakeBrowser } from '../../widgets/activities/shared-exercise/task-page.ts';
 import { grade, openDrill, tickets } from '../assignment/grading.ts';
 
 const LINES = [
@@ -75,11 +75,11 @@ it('page and grader agree on tickets', { timeout: 300_000 }, async () => {
   const drill = fc.constantFrom(...tickets.flatMap(({ drills }) => drills));
   const property = fc.asyncProperty(drill, moves, async (id, played) => {
     const { task, incident } = await openDrill(id);
-    const { store, attempt, work } = browser();
+    const { store, attempt, work } = fakeBrowser();
     const scene = openScene('drill', { scenario: incident.start, lang: 'en' });
     const ticket = new TicketWork(task.case, incident, scene, ticketStore(attempt));
     await scene.wake();
-    const solve = () => runAtOnce(incident.step.solution, stageOf(scene), incident.step);
+    const solve = () => runAtOnce(incident.step.solution, scriptTargetOf(scene), incident.step);
     for (const move of played) make(move, scene, incident.names, solve);
     ticket.close();
     ticket.write({ run: quickSave(scene), ...ticket.fields() });
@@ -106,11 +106,11 @@ it.each(['maintenance', 'two-warnings'])(
   { timeout: 300_000 },
   async (name) => {
     const file = readFileSync(`tests/released/trainer-17908dc5/exercise-${name}.yaml`, 'utf8');
-    const lab = bindPassed(readPassedExercise(file).file, 'en', checkSentences('en'));
+    const lab = bindStandalone(readStandaloneExercise(file).file, 'en', checkSentences('en'));
     const names = { a: 'PMX1', b: 'PMX2', vm: 100, pool: 'tank', disk1: 'sda', disk2: 'sdb' };
     const seen = new Set();
     const property = fc.asyncProperty(moves, async (played) => {
-      const { visit, work } = browser();
+      const { visit, work } = fakeBrowser();
       const page = await visit(lab);
       page.guide.showHint();
       for (const move of played)
@@ -120,7 +120,7 @@ it.each(['maintenance', 'two-warnings'])(
       seen.add(graded.result);
       expect(graded.note).toBeUndefined();
       if (page.steps.finished) {
-        expect(graded).toEqual(await runAsync(ownVerdict(lab, lab.start, page.steps.finished)));
+        expect(graded).toEqual(await runAsync(gradeOwnWork(lab, lab.start, page.steps.finished)));
         return;
       }
       const { stepIndex, goals, warnings } = page.view();

@@ -1,7 +1,7 @@
 /** Harmful and harmless routes to the same goal, on several clusters. */
 import { describe, expect, it } from 'vitest';
 import { grade, itemStates, openDrill, play } from '../assignment/grading.ts';
-import { own } from '../assignment/own-exercise.ts';
+import { customExercise } from '../assignment/own-exercise.ts';
 
 const FINISH = 'PMX1# echo done > /root/done';
 const DONE = { id: 'done', 'file-contains': { host: 'PMX1', path: '/root/done', text: 'done' } };
@@ -24,7 +24,9 @@ const BLANK =
 const START = 'PMX1# qm start 100\n@ advance 2m';
 
 function exercise(start, solution = '', goals = []) {
-  const made = own([{ id: 'work', solution: `${solution}\n${FINISH}`, goals: [DONE, ...goals] }], { start });
+  const made = customExercise([{ id: 'work', solution: `${solution}\n${FINISH}`, goals: [DONE, ...goals] }], {
+    start,
+  });
   return async (...scripts) => (await grade(made.task, await play(made.start, ...scripts)))[0];
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { bindPassed, readPassedExercise } from '../../../../src/course/maker/shared-file.ts';
-import { freeId, rewriteId, rewriteWords, wordsOf } from '../../../../src/course/maker/write-file.ts';
+import { bindStandalone, readStandaloneExercise } from '../../../../src/course/maker/shared-file.ts';
+import { formTextsOf, freeId, rewriteId, rewriteTexts } from '../../../../src/course/maker/write-file.ts';
 import { SCENARIOS } from './scenarios.ts';
 import { check, fileOf, record } from './trainer.ts';
 
@@ -22,23 +22,23 @@ describe('the texts of a recorded exercise', () => {
   ])('keep %s as it is', async (text) => {
     const source = fileOf(recorded, { words: wordsWith(text) });
     expect(await check(source)).toEqual({ problems: [] });
-    const { title, steps } = bindPassed(readPassedExercise(source).file, 'de', {});
+    const { title, steps } = bindStandalone(readStandaloneExercise(source).file, 'de', {});
     expect([title, steps[0].title, steps[0].task, ...steps[0].hints]).toEqual([text, text, text, text]);
   });
 
   it('give the only step the new title as well', () => {
     const source = fileOf(recorded);
-    const { file } = readPassedExercise(source);
-    const renamed = rewriteWords(source, file, 'en', { ...wordsOf(file, 'en'), title: 'New' });
-    expect(readPassedExercise(renamed).file.texts.en.steps['step-1'].title).toBe('New');
+    const { file } = readStandaloneExercise(source);
+    const renamed = rewriteTexts(source, file, 'en', { ...formTextsOf(file, 'en'), title: 'New' });
+    expect(readStandaloneExercise(renamed).file.texts.en.steps['step-1'].title).toBe('New');
   });
 
   it('are edited in their original language, without other changes to the file', () => {
     const source = fileOf(recorded);
-    const { file } = readPassedExercise(source);
+    const { file } = readStandaloneExercise(source);
     const words = { title: 'New', steps: [{ title: 'One', task: 'First\n\n  second', hints: 'a\nb' }] };
-    const changed = readPassedExercise(rewriteId(rewriteWords(source, file, 'de', words), 'copy')).file;
-    expect(wordsOf(changed, 'en')).toEqual(words);
+    const changed = readStandaloneExercise(rewriteId(rewriteTexts(source, file, 'de', words), 'copy')).file;
+    expect(formTextsOf(changed, 'en')).toEqual(words);
     expect(Object.keys(changed.texts)).toEqual(['en']);
     expect(changed).toEqual({ ...file, id: 'copy', texts: changed.texts });
   });

@@ -5,7 +5,7 @@ import type { Answer } from '../../../../src/course/quiz/grade.ts';
 import { byKey } from '../../../../src/course/quiz/local-bank.ts';
 import type { LocalQuestion } from '../../../../src/course/quiz/local-question.ts';
 import {
-  presentId,
+  currentQuestionId,
   type Round,
   scoreOf,
   startRound,
@@ -42,7 +42,7 @@ function answerTo(question: LocalQuestion, isRight: boolean): Answer {
 }
 
 function present(round: Round): LocalQuestion {
-  const question = bank.get(presentId(round) ?? '');
+  const question = bank.get(currentQuestionId(round) ?? '');
   if (!question) throw new Error('the pass is over');
   return question;
 }
@@ -50,7 +50,7 @@ function present(round: Round): LocalQuestion {
 /** Answers the whole pass; `isRight` decides for each question. */
 function play(start: Round, isRight: (id: string) => boolean): Round {
   let round = start;
-  while (presentId(round) !== undefined) {
+  while (currentQuestionId(round) !== undefined) {
     const question = present(round);
     round = withNext(withAnswer(round, question, answerTo(question, isRight(question.id))));
   }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { journalLines, reportText } from '../../../../src/course/run/difference-report.ts';
 import type { SavedRun } from '../../../../src/course/run/saved-run.ts';
-import { faultWords, parseDirective } from '../../../../src/course/script/directives.ts';
+import { formatFault, parseDirective } from '../../../../src/course/script/directives.ts';
 import type { Fault } from '../../../../src/simulator/hardware/types.ts';
 
 const FAULTS: readonly Fault[] = [
@@ -15,7 +15,7 @@ const FAULTS: readonly Fault[] = [
 describe('a report of a difference', () => {
   it('formats faults in script syntax', () => {
     for (const fault of FAULTS)
-      expect(parseDirective(`fault ${faultWords(fault)}`)).toEqual({ kind: 'fault', fault });
+      expect(parseDirective(`fault ${formatFault(fault)}`)).toEqual({ kind: 'fault', fault });
   });
 
   const run: SavedRun = {

@@ -5,13 +5,13 @@ import { checkEntries } from '../../../../src/course/run/replay.ts';
 import { decodeRun, encodeRun } from '../../../../src/course/run/saved-run.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 import { fragmentTo } from '../../../../src/widgets/ui/frame/fragment.ts';
-import { courseRun, ownRun } from './long-runs.ts';
+import { courseRun, explorationRun } from './long-runs.ts';
 
 const PAGE = 'https://cluster-course.example.org/en/sandbox/';
 
 describe.each([
   ['everything was typed that the live demo and the labs show', courseRun],
-  ['somebody looks around, with names and slips of their own', ownRun],
+  ['somebody looks around, with names and slips of their own', explorationRun],
 ])('a run with 200 inputs, when %s', (_, make) => {
   test('makes a link of at most 2,000 characters that replays to the same World', async () => {
     const { scenario, entries } = await make();

@@ -30,7 +30,7 @@ function solutionInputs({ solution }: Step): readonly Input[] {
 }
 
 /** Spaces the inputs between a second and a minute apart, in ticks of the page's clock. */
-function inTime(inputs: readonly Input[]): readonly JournalEntry[] {
+function withTimestamps(inputs: readonly Input[]): readonly JournalEntry[] {
   let atMs = 0;
   return inputs.slice(0, INPUTS).map((input, at) => {
     atMs += 1_000 + ((Math.imul(at + 1, 0x9e3779b1) >>> 0) % 1_180) * TICK_MS;
@@ -44,11 +44,11 @@ export async function courseRun(): Promise<LongRun> {
   const onPairs = labs.filter(({ start }) => start && !String(start.cluster).startsWith('trio'));
   const demo = (await loadExercise('live-demo')).steps.flatMap(solutionInputs);
   const inputs = [...demo, ...onPairs.flatMap(({ steps }) => steps.flatMap(solutionInputs)), ...demo];
-  return { scenario: 'pair-qdevice', entries: inTime([...logins, ...inputs]) };
+  return { scenario: 'pair-qdevice', entries: withTimestamps([...logins, ...inputs]) };
 }
 
 /** A user's free exploration of two nodes, with custom names and typos. */
-export function ownRun(): LongRun {
+export function explorationRun(): LongRun {
   const rounds = Array.from({ length: INPUTS }, (_, round): Input[] => {
     const vmid = 200 + round;
     const [host, other] = round % 3 === 0 ? ['PMX2', 'PMX1'] : ['PMX1', 'PMX2'];
@@ -65,5 +65,5 @@ export function ownRun(): LongRun {
       typed(host, `zfs create tank/kunde${round}; zfs list`),
     ];
   });
-  return { scenario: 'pair-qdevice', entries: inTime([...logins, ...rounds.flat()]) };
+  return { scenario: 'pair-qdevice', entries: withTimestamps([...logins, ...rounds.flat()]) };
 }

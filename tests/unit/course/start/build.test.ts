@@ -11,7 +11,7 @@ import { presets } from '../../../../src/simulator/scenarios/presets.ts';
 import { storiesOf } from '../../../../src/simulator/story/stories.ts';
 import { loadSetup } from '../../../../src/site/exercises/index.ts';
 import { sessionStart } from '../../../../src/site/sessions/session-start.ts';
-import { ownNames, SEVEN_NODES } from './own-names.ts';
+import { customCluster, SEVEN_NODES } from './own-names.ts';
 
 const withSetup = (...setup: SetupEntry[]) => simulationOf({ cluster: 'pair', setup });
 
@@ -20,7 +20,7 @@ describe('the schema', () => {
     expect(parseStart({ cluster })).toEqual({ ok: true, start: { cluster } });
   });
 
-  const spec = ownNames(1);
+  const spec = customCluster(1);
   const [host] = spec.hosts;
   it.each([
     [{ cluster: 'pair', release: '6.4' }, 'release: expected one of 9.1, 8.4, 7.3'],
@@ -114,10 +114,10 @@ describe('a cluster with custom names', { timeout: 30_000 }, () => {
   });
 
   it('runs in the architecture comparison and in the simulated years', () => {
-    const run = runTimeline('dual-node', faultPresets.F5, ownNames(3));
+    const run = runTimeline('dual-node', faultPresets.F5, customCluster(3));
     expect(run?.world.guests.answering['100']?.map(({ host }) => host)).toEqual(['hv-muc-a', 'hv-muc-b']);
     const rates = { mttfHours: 100, repairHours: 1, commonShare: 0.1, unnoticedHours: 0 };
-    const failed = drawFailures('dual-node', rates, 2000, 1, ownNames(2)).flatMap(({ hosts }) => hosts);
+    const failed = drawFailures('dual-node', rates, 2000, 1, customCluster(2)).flatMap(({ hosts }) => hosts);
     expect(new Set(failed)).toEqual(new Set(['hv-muc-a', 'hv-muc-b']));
   });
 });

@@ -2,7 +2,7 @@ import type { Start } from '../../../../src/course/start/start.ts';
 import type { ClusterSpec } from '../../../../src/simulator/scenario.ts';
 
 /** A cluster that shares no host, network, interface or disk name with the course's lab. */
-export function ownNames(count: number): ClusterSpec {
+export function customCluster(count: number): ClusterSpec {
   const hosts = [...'abcdefg'].slice(0, count).map((letter, at) => ({
     name: `hv-muc-${letter}`,
     role: 'pve' as const,
@@ -34,7 +34,7 @@ export function ownNames(count: number): ClusterSpec {
 }
 
 export const SEVEN_NODES: Start = {
-  cluster: ownNames(7),
+  cluster: customCluster(7),
   workload: {
     pools: [{ name: 'fast', vdevs: 'mirror sdx sdy', storage: 'guests', hosts: ['hv-muc-c', 'hv-muc-a'] }],
     guests: [

@@ -25,8 +25,8 @@ import {
 } from '../../../../src/course/web-interface/action.ts';
 import { NEW_BROWSER, tabOf } from '../../../../src/course/web-interface/browser.ts';
 import { type Field, isEditable, type Values } from '../../../../src/course/web-interface/form.ts';
-import type { ClickStage } from '../../../../src/course/web-interface/make-gesture.ts';
-import { clickPath, type Move } from '../../../../src/course/web-interface/path.ts';
+import type { ClickTarget } from '../../../../src/course/web-interface/make-gesture.ts';
+import { type ClickPathMove, clickPath } from '../../../../src/course/web-interface/path.ts';
 import { runClicks } from '../../../../src/course/web-interface/run.ts';
 import { latestRequest, requestError } from '../../../../src/shell/requests.ts';
 import { shellDefinition } from '../../../../src/shell/simulation.ts';
@@ -35,7 +35,7 @@ import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interfac
 
 export async function openClicker(start: Start, setup = '', lang: 'de' | 'en' = 'en') {
   const simulation = await runAsync(buildStart(start, { define: shellDefinition, loadSetup }));
-  const stage: ClickStage = {
+  const stage: ClickTarget = {
     browser: NEW_BROWSER,
     text: clusterViewTexts(lang),
     apply: (input) => simulation.apply(input),
@@ -49,7 +49,7 @@ export async function openClicker(start: Start, setup = '', lang: 'de' | 'en' = 
   const type = (script: string) => fail(runAtOnce(parseSetup(scriptEntries(script)), stage));
   type(setup);
 
-  function play(moves: readonly Move[], options?: RunOptions): void {
+  function play(moves: readonly ClickPathMove[], options?: RunOptions): void {
     const run = runClicks(moves, stage, options);
     let next = run.next();
     for (; !next.done; next = run.next())

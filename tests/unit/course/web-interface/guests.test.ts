@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { fillForm, isEnabled } from '../../../../src/course/web-interface/action.ts';
 import { findAction } from '../../../../src/course/web-interface/actions/index.ts';
-import { guestText, locateGuest } from '../../../../src/simulator/guests/config.ts';
+import { guestConfigFile, locateGuest } from '../../../../src/simulator/guests/config.ts';
 import { runningGuest } from '../../../../src/simulator/guests/lifecycle.ts';
 import { GUESTS_AREA } from '../../../../src/widgets/workbench/web-interface/panels/guests/index.ts';
 import { type Clicker, expectRoundTrip, openClicker } from './clicker.ts';
@@ -18,7 +18,7 @@ const RUNNING = `${GUESTS}\nPMX1# qm start 100; pct start 101\n@ advance 1m`;
 const VM = { resource: 'qemu/100' };
 
 const open = (setup: string) => openClicker({ cluster: 'pair' }, setup);
-const file = ({ stage }: Clicker) => guestText(stage.world, 'PMX1', 'qemu', '100');
+const file = ({ stage }: Clicker) => guestConfigFile(stage.world, 'PMX1', 'qemu', '100');
 const dialog = (clicker: Clicker, id: string, entered = {}) =>
   fillForm(findAction(id), clicker.context(VM), entered);
 const rows = (clicker: Clicker, page: string) => GUESTS_AREA.pages.qemu[page](clicker.context(VM))[0].rows;
@@ -88,7 +88,7 @@ PMX1# pvesm add zfspool other --pool tank --nodes PMX2`);
     expect(isValid).toBe(false);
     expect(form.notes[0].text).toMatch(/\(vmdata\) not available on selected target/);
     clicker.clickThrough('PMX1# qm start 100; qm migrate 100 PMX2 --online --targetstorage other');
-    expect(guestText(clicker.stage.world, 'PMX2', 'qemu', '100').config.scsi0).toMatch(/^other:/);
+    expect(guestConfigFile(clicker.stage.world, 'PMX2', 'qemu', '100').config.scsi0).toMatch(/^other:/);
   });
 
   test('refuses a target that is offline', async () => {

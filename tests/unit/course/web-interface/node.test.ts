@@ -8,7 +8,7 @@ import {
   stopService,
 } from '../../../../src/course/web-interface/actions/node/services.ts';
 import { clickPath } from '../../../../src/course/web-interface/path.ts';
-import { isAnswering } from '../../../../src/course/web-interface/press.ts';
+import { isWebInterfaceUp } from '../../../../src/course/web-interface/press.ts';
 import { tasksOfNode } from '../../../../src/shell/api/tasks.ts';
 import { isUnitActive } from '../../../../src/simulator/os/units.ts';
 import { NODE_AREA } from '../../../../src/widgets/workbench/web-interface/panels/node/index.ts';
@@ -24,7 +24,7 @@ const NODE = { resource: 'node/PMX2' };
 describe('a node by clicking', () => {
   test('Reboot and Shutdown act on the selected node, not on that of the tab', async () => {
     const clicker = await openClicker(PAIR);
-    const answering = () => ['PMX1', 'PMX2'].filter((host) => isAnswering(clicker.stage.world, host));
+    const answering = () => ['PMX1', 'PMX2'].filter((host) => isWebInterfaceUp(clicker.stage.world, host));
     clicker.click({ host: 'PMX1', ...NODE, action: rebootNode.id });
     clicker.type('@ advance 20s');
     expect(answering()).toEqual(['PMX1']);

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { CEPH_AREA } from '../../../../src/widgets/workbench/web-interface/panels/ceph/index.ts';
 import { STORAGE_AREA } from '../../../../src/widgets/workbench/web-interface/panels/storage/index.ts';
 import { poolWindow } from '../../../../src/widgets/workbench/web-interface/panels/storage/pool-detail.ts';
-import { panelOf, pictureOf } from '../../../../src/widgets/workbench/web-interface/picture.ts';
+import { interfaceModelOf, panelOf } from '../../../../src/widgets/workbench/web-interface/picture.ts';
 import { openClicker } from './clicker.ts';
 
 const NODE = { resource: 'node/PMX1' };
@@ -61,7 +61,7 @@ describe('disk and storage pages', () => {
     );
     const pages = STORAGE_AREA.pages.storage;
     const tab = { resource: 'storage/PMX1/tank', pages: {} };
-    const { menu } = panelOf(pictureOf(here, 'server'), tab, false);
+    const { menu } = panelOf(interfaceModelOf(here, 'server'), tab, false);
     expect(menu.map(({ id }) => id)).toEqual(['summary', 'vm-disks', 'ct-volumes', 'permissions']);
     expect(lines(pages['vm-disks'](here)[0])).toEqual(['vm-100-disk-0|raw|4.00 GiB']);
     expect(pages['vm-disks'](there)).toMatchObject([{ kind: 'message', mark: 'error' }]);

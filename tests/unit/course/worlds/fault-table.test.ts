@@ -33,12 +33,12 @@ const failover = { other: FAILOVER_S.other + BOOT_S, master: FAILOVER_S.master +
 const LOCK_S = 120;
 const ROUND_S = 10;
 const RESTARTED_S = NODE_BOOT_S + LOCK_S + BOOT_S;
-const UNSEEN: Expected = [0, 0];
+const NO_IMPACT: Expected = [0, 0];
 const RESTORED: Expected = [RESTORE_S + BOOT_S, 34 * 60];
 
 const table: Readonly<Record<FaultPreset, readonly [single: Expected, dual: Expected, ceph: Expected]>> = {
-  F1: [UNSEEN, UNSEEN, UNSEEN],
-  F2: [UNSEEN, UNSEEN, UNSEEN],
+  F1: [NO_IMPACT, NO_IMPACT, NO_IMPACT],
+  F2: [NO_IMPACT, NO_IMPACT, NO_IMPACT],
   F3: [
     [REPAIRED_S, 0],
     [failover.other, INTERVAL_S / 2],
@@ -49,13 +49,13 @@ const table: Readonly<Record<FaultPreset, readonly [single: Expected, dual: Expe
     [failover.master, INTERVAL_S / 2],
     [failover.master, 0],
   ],
-  F5: [null, UNSEEN, UNSEEN],
+  F5: [null, NO_IMPACT, NO_IMPACT],
   F6: [
     [REPAIR_S, 0],
     [failover.other, INTERVAL_S / 2],
     [failover.other, 0],
   ],
-  F7: [[RESTART_S + BOOT_S, 0], UNSEEN, UNSEEN],
+  F7: [[RESTART_S + BOOT_S, 0], NO_IMPACT, NO_IMPACT],
   F8: [
     [REPAIRED_S, 0],
     [failover.other, 3 * HOUR_S],

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { drawFailures, episodesOf, type Failure } from '../../../../src/course/worlds/random-faults.ts';
+import { drawFailures, episodesOf, type HostOutage } from '../../../../src/course/worlds/random-faults.ts';
 import { startWorld } from '../../../../src/course/worlds/start.ts';
 import { playEpisode, simulateYears } from '../../../../src/course/worlds/years.ts';
 
@@ -26,7 +26,9 @@ describe('randomly drawn failures', () => {
     fc.assert(
       fc.property(fc.array(lengths, { maxLength: 30 }), (drawn) => {
         const failures = drawn
-          .map((one): Failure => ({ hosts: ['PMX1'], fromHours: one.from, untilHours: one.from + one.for }))
+          .map(
+            (one): HostOutage => ({ hosts: ['PMX1'], fromHours: one.from, untilHours: one.from + one.for }),
+          )
           .sort((a, b) => a.fromHours - b.fromHours);
         const episodes = episodesOf(failures);
         expect(episodes.flat()).toEqual(failures);
@@ -61,7 +63,7 @@ describe('an episode', () => {
    * True if the second node fails before the first is back, and returns after it, so that their cluster files have
    * diverged. The copy with more changes wins, so the result depends on how long each node ran alone.
    */
-  const areFilesRivals = (drawn: readonly Drawn[]) => {
+  const haveFilesDiverged = (drawn: readonly Drawn[]) => {
     const nodes = drawn.filter((one) => one.host !== 'zeuge').sort((a, b) => a.from - b.from);
     const [first, second] = nodes.map((one) => ({ from: one.from, until: one.from + one.for }));
     return (
@@ -71,7 +73,7 @@ describe('an episode', () => {
 
   const failures = fc
     .uniqueArray(failure, { selector: (one) => one.host, minLength: 1, maxLength: 3 })
-    .filter((drawn) => !areFilesRivals(drawn));
+    .filter((drawn) => !haveFilesDiverged(drawn));
 
   const waiting = { settleMs: 4 * 3_600_000, wholeMs: 1_200_000 };
 
@@ -80,7 +82,7 @@ describe('an episode', () => {
       fc.property(failures, (drawn) => {
         const episode = drawn
           .map(
-            (one): Failure => ({
+            (one): HostOutage => ({
               hosts: [one.host],
               fromHours: one.from / 60,
               untilHours: (one.from + one.for) / 60,

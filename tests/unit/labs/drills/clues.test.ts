@@ -1,12 +1,12 @@
 /** A clue is credited only for a command that was typed on its host and printed it. */
 import { expect, it } from 'vitest';
 import { fill } from '../../../../src/course/exercise/sentence.ts';
-import { begin, incidentFor } from './play.ts';
+import { beginIncident, incidentFor } from './play.ts';
 
 /** Plays `script` and returns the command matched to the drill's second clue and whether the clue counts as found. */
 function secondClue(id: string, script: string) {
   const incident = incidentFor(id);
-  const run = begin(incident);
+  const run = beginIncident(incident);
   const output = run.play(script);
   const { typed, isFound, shows = '' } = run.debrief().clues[1] ?? {};
   return { typed, isFound, wasOnScreen: output.includes(shows), script: fill(script, incident.names) };
@@ -36,7 +36,7 @@ it.each([
 });
 
 it('accepts an abbreviated subcommand', () => {
-  const run = begin(incidentFor('red-node-2'));
+  const run = beginIncident(incidentFor('red-node-2'));
   run.play('{c}# ip a');
   expect(run.debrief().clues[0]).toMatchObject({ typed: 'ip a', isFound: true });
 });
@@ -52,7 +52,7 @@ it('does not credit a command with the output of the next one', () => {
 it('credits a clicked command on the host that ran it', () => {
   const incident = incidentFor('space-2');
   const click = (host: string) => {
-    const run = begin(incident);
+    const run = beginIncident(incident);
     run.simulation.apply({ kind: 'shell.request', host, line: 'zfs get refreservation' });
     run.simulation.apply({ kind: 'advance', ms: 5000 });
     return run.debrief().clues[1];

@@ -6,21 +6,25 @@ import { type Command, commandsOf } from '../../../../src/course/script/script.t
 import { type Click, contextOf } from '../../../../src/course/web-interface/action.ts';
 import { NEW_BROWSER, tabOf } from '../../../../src/course/web-interface/browser.ts';
 import { kindOf } from '../../../../src/course/web-interface/menus.ts';
-import { isAnswering } from '../../../../src/course/web-interface/press.ts';
+import { isWebInterfaceUp } from '../../../../src/course/web-interface/press.ts';
 import { isReady } from '../../../../src/course/web-interface/run.ts';
 import { loadTickets } from '../../../../src/site/exercises/tickets.ts';
 import { clickDirections, movesFor } from '../../../../src/widgets/activities/drill/click-directions.ts';
 import { hintsWith, typedDirections } from '../../../../src/widgets/activities/drill/directions.ts';
-import { panelOf, pictureOf, windowOf } from '../../../../src/widgets/workbench/web-interface/picture.ts';
+import {
+  interfaceModelOf,
+  panelOf,
+  windowOf,
+} from '../../../../src/widgets/workbench/web-interface/picture.ts';
 import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';
-import { caseOf, incidentFor, LOADED, TICKETS } from './play.ts';
+import { caseOf, incidentFor, LOADED_TICKETS, TICKETS } from './play.ts';
 
-const LOADED_IN = { de: await loadTickets('de'), en: LOADED };
+const LOADED_IN = { de: await loadTickets('de'), en: LOADED_TICKETS };
 const DRILLS = TICKETS.flatMap(({ drills }) => drills);
 
 function panelAt(viewer, { host, resource, page }: Click) {
   const tab = { ...tabOf(NEW_BROWSER, host), resource, pages: { [kindOf(resource)]: page } };
-  return panelOf(pictureOf({ ...viewer, host }, undefined), tab, true);
+  return panelOf(interfaceModelOf({ ...viewer, host }, undefined), tab, true);
 }
 
 describe.each(['de', 'en'] as const)('in %s', (lang) => {
@@ -46,7 +50,7 @@ describe.each(['de', 'en'] as const)('in %s', (lang) => {
     ];
     hintsWith(incident, (command) => String(commands.push(command)));
     for (const move of commands.flatMap((command) => movesFor(command, world)))
-      if (move.kind === 'click' && move.click.page && isAnswering(world, move.click.host))
+      if (move.kind === 'click' && move.click.page && isWebInterfaceUp(world, move.click.host))
         expect(panelAt({ world, text: clusterViewTexts(lang) }, move.click).page).toBe(move.click.page);
   });
 });
@@ -65,7 +69,7 @@ it.each(DRILLS)('%s: the button of each clue is enabled, and its page shows the 
   const world = ticketBaseline(incident).start;
   for (const { command, shows, inShell } of incident.clues) {
     const move = movesFor(command, world, inShell).at(-1);
-    if (move?.kind !== 'click' || !isAnswering(world, command.host)) continue;
+    if (move?.kind !== 'click' || !isWebInterfaceUp(world, command.host)) continue;
     const { click } = move;
     const viewer = { world, host: click.host, text: clusterViewTexts('en') };
     expect(isReady(viewer, move), command.text).toBe(true);

@@ -8,11 +8,11 @@ import { LESSONS } from '../../../../src/site/course/course-map.ts';
 import { CATALOG } from '../../../../src/site/exercises/index.ts';
 import { collectTickets, loadTickets } from '../../../../src/site/exercises/tickets.ts';
 import releasedStarts from '../../../released/drill-starts.json' with { type: 'json' };
-import { begin, incidentFor, LOADED, TICKETS } from './play.ts';
+import { beginIncident, incidentFor, LOADED_TICKETS, TICKETS } from './play.ts';
 
 const byLanguage = await Promise.all(LANGUAGES.map(loadTickets));
 
-describe.each(LOADED)('$path', ({ path, summary, compiled }) => {
+describe.each(LOADED_TICKETS)('$path', ({ path, summary, compiled }) => {
   it('passes exercise check', async () => {
     expect(await checkExercise(path)).toEqual([]);
   }, 180_000);
@@ -41,7 +41,7 @@ describe.each(LOADED)('$path', ({ path, summary, compiled }) => {
 
   it.each(summary.drills)('keeps the setup of %s out of history, undo and explain', (id) => {
     const incident = incidentFor(id);
-    const run = begin(incident);
+    const run = beginIncident(incident);
     expect(run.simulation.undo()).toBe(false);
     const node = incident.deadNode ? '{b}' : '{a}';
     expect(run.play(`${node}# history`).trim()).toMatch(/^1\s+history$/);
@@ -53,7 +53,7 @@ describe.each(LOADED)('$path', ({ path, summary, compiled }) => {
 });
 
 it.each(Object.entries(releasedStarts))('%s has the Start that stored attempts carry', (id, fingerprint) => {
-  const ticket = LOADED.find(({ summary }) => summary.drills.includes(id));
+  const ticket = LOADED_TICKETS.find(({ summary }) => summary.drills.includes(id));
   const starts = [1000, 3226, 5555, 7799].map(
     (seed) => ticket && incidentOf(ticket, ticket.summary.drills.indexOf(id), seed).start,
   );

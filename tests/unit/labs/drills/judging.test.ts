@@ -4,10 +4,10 @@ import { caseNumberOf, parseCase } from '../../../../src/course/drill/case-numbe
 import { doJob } from '../../../../src/course/drill/remote-hands.ts';
 import { namesOf } from '../../../../src/course/exercise/ticket-names.ts';
 import type { ScriptLine } from '../../../../src/course/script/script.ts';
-import { begin, incidentFor, TICKETS } from './play.ts';
+import { beginIncident, incidentFor, TICKETS } from './play.ts';
 
 function after(id: string, ...scripts: (string | readonly ScriptLine[])[]) {
-  const run = begin(incidentFor(id));
+  const run = beginIncident(incidentFor(id));
   const output = [...scripts, '@ advance 3m'].map(run.play).join('');
   const debrief = run.debrief();
   return { ...debrief, harms: debrief.harms.map(({ id }) => id), output };
@@ -81,7 +81,7 @@ it('lets the technician switch on a node, unless it is dead', () => {
   ] as const) {
     const incident = incidentFor(id);
     const part = { kind: 'power', host: incident.names[role], name: '' } as const;
-    const result = doJob(incident, begin(incident).simulation.world, part, 'power-on');
+    const result = doJob(incident, beginIncident(incident).simulation.world, part, 'power-on');
     expect(result.report).toBe(report);
     expect(result.fault !== undefined).toBe(report === 'switched-on');
   }
@@ -135,7 +135,7 @@ it.each([
 
 it('leaves only the HA goal unmet when the VM is removed from HA', () => {
   const incident = incidentFor('reboot-2');
-  const { play, simulation } = begin(incident);
+  const { play, simulation } = beginIncident(incident);
   play('@ fault plug {a} eno3\n{a}# ha-manager remove vm:{vm}\n@ advance 2m');
   const open = incident.step.goals.filter(({ isMet }) => !isMet(simulation.world));
   expect(open.map(({ text }) => text)).toEqual([expect.stringContaining('HA')]);

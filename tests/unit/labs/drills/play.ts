@@ -8,8 +8,8 @@ import { parseSolution, type ScriptLine } from '../../../../src/course/script/sc
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
 import { loadTickets } from '../../../../src/site/exercises/tickets.ts';
 
-export const LOADED = await loadTickets('en');
-export const TICKETS = LOADED.map(({ summary }) => summary);
+export const LOADED_TICKETS = await loadTickets('en');
+export const TICKETS = LOADED_TICKETS.map(({ summary }) => summary);
 
 export function caseOf(drillId: string, variant = 1) {
   const found = parseCase(TICKETS, String(caseNumberOf(TICKETS, drillId, variant)));
@@ -19,13 +19,13 @@ export function caseOf(drillId: string, variant = 1) {
 
 export function incidentFor(drillId: string, variant = 1): Incident {
   const { ticket, cause, seed } = caseOf(drillId, variant);
-  const loaded = LOADED.find(({ summary }) => summary === ticket);
+  const loaded = LOADED_TICKETS.find(({ summary }) => summary === ticket);
   if (!loaded) throw new Error(`${drillId} has no ticket.`);
   return incidentOf(loaded, cause, seed);
 }
 
 /** A fresh run of the incident. `play` returns what the script printed. */
-export function begin(incident: Incident) {
+export function beginIncident(incident: Incident) {
   const simulation = simulationOf(incident.start);
   const view = { session: incident.names.a };
   const play = (script: string | readonly ScriptLine[]) =>

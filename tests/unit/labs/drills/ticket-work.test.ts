@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseCase } from '../../../../src/course/drill/case-number.ts';
 import { helpVerdict } from '../../../../src/course/record/help.ts';
-import { drawCase, openCase } from '../../../../src/widgets/activities/drill/cases.ts';
+import { drawCase, unfinishedCase } from '../../../../src/widgets/activities/drill/cases.ts';
 import { courseTicketStore, TicketWork } from '../../../../src/widgets/activities/drill/ticket-work.ts';
 import { RecordStore } from '../../../../src/widgets/ui/record/store.ts';
 import { openScene } from '../../../../src/widgets/workbench/scene/page-scenes.ts';
@@ -72,7 +72,7 @@ describe('the work on a ticket', { timeout: 60_000 }, () => {
     expect(second.store.get('drills', ID)).toBeUndefined();
 
     const third = await visit();
-    expect(openCase(third.store.record, ticket)?.number).toBe(number);
+    expect(unfinishedCase(third.store.record, ticket)?.number).toBe(number);
     expect(third.work.closing.value?.isAsking).toBe(true);
     third.work.answer('quota');
     third.work.answer('reservation');
@@ -88,7 +88,7 @@ describe('the work on a ticket', { timeout: 60_000 }, () => {
       ...{ isAsking: false, answer: 'quota', help: { hints: 1, solutions: 0 } },
       debrief: { isRestored: true, harms: [] },
     });
-    expect(openCase(fourth.store.record, ticket)).toBeUndefined();
+    expect(unfinishedCase(fourth.store.record, ticket)).toBeUndefined();
     expect(parseCase(TICKETS, String(drawCase(fourth.store.record, [ticket])))?.drillId).toBe('space-1');
 
     await fourth.work.restart();

@@ -1,21 +1,21 @@
 /** Generates slips: variants of a step's solution with exactly one mistake, both typed and clicked. */
 
 import type { Step, World } from '../../../../src/course/exercise/exercise.ts';
-import { faultWords, parseFault } from '../../../../src/course/script/directives.ts';
+import { formatFault, parseFault } from '../../../../src/course/script/directives.ts';
 import { type Command, commandsOf, type ScriptLine } from '../../../../src/course/script/script.ts';
 import { COPIED, contextOf, fillForm } from '../../../../src/course/web-interface/action.ts';
 import { findAction } from '../../../../src/course/web-interface/actions/index.ts';
 import { type Field, isEditable, itemsOf } from '../../../../src/course/web-interface/form.ts';
-import type { ClickStage } from '../../../../src/course/web-interface/make-gesture.ts';
-import type { Move } from '../../../../src/course/web-interface/path.ts';
+import type { ClickTarget } from '../../../../src/course/web-interface/make-gesture.ts';
+import type { ClickPathMove } from '../../../../src/course/web-interface/path.ts';
 import { isReady } from '../../../../src/course/web-interface/run.ts';
 import { stepPath } from '../../../../src/widgets/activities/lab/click/step-path.ts';
-import { copyOf, play, typed } from './play.ts';
+import { play, stageWithWorldCopy, typedMoves } from './play.ts';
 
 export interface Slip {
   readonly kind: 'option' | 'command' | 'node' | 'field';
   readonly name: string;
-  readonly moves: readonly Move[];
+  readonly moves: readonly ClickPathMove[];
 }
 
 type Variant = readonly [Slip['kind'], ScriptLine | undefined];
@@ -50,12 +50,12 @@ function* variantsOf(line: ScriptLine, nodes: readonly string[]): Generator<Vari
   if (line.kind === 'command' || line.kind === 'fault') yield ['command', undefined];
   if (line.kind === 'command') yield* commandVariants(line, nodes);
   if (line.kind !== 'fault' || line.fault.kind === 'partition') return;
-  for (const words of withOtherNode(faultWords(line.fault), nodes))
+  for (const words of withOtherNode(formatFault(line.fault), nodes))
     yield ['node', { ...line, fault: parseFault(words) }];
 }
 
 function nameOf(line: ScriptLine): string {
-  if (line.kind === 'fault') return faultWords(line.fault);
+  if (line.kind === 'fault') return formatFault(line.fault);
   return line.kind === 'command' ? `${line.host}# ${line.text}` : line.kind;
 }
 
@@ -64,21 +64,21 @@ function* typedSlips({ solution }: Step, world: World): Generator<Slip> {
   for (const host of commandsOf(solution).length > 1 ? nodes : []) {
     const moved = solution.map((line) => (line.kind === 'command' ? { ...line, host } : line));
     if (commandsOf(solution).some((line) => line.host !== host))
-      yield { kind: 'node', name: `everything on ${host}`, moves: typed(moved) };
+      yield { kind: 'node', name: `everything on ${host}`, moves: typedMoves(moved) };
   }
   for (const [index, line] of solution.slice(0, -1).entries())
     if (line.kind === 'command')
       yield {
         kind: 'command',
         name: `stopping before ${nameOf(line)}`,
-        moves: typed(solution.slice(0, index)),
+        moves: typedMoves(solution.slice(0, index)),
       };
   for (const [index, line] of solution.entries())
     for (const [kind, other] of variantsOf(line, nodes))
       yield {
         kind,
         name: other ? nameOf(other) : `without ${nameOf(line)}`,
-        moves: typed(other ? solution.with(index, other) : solution.toSpliced(index, 1)),
+        moves: typedMoves(other ? solution.with(index, other) : solution.toSpliced(index, 1)),
       };
 }
 
@@ -103,7 +103,10 @@ function otherValues(field: Field, value: string): string[] {
   ].map((list) => list.join());
 }
 
-function* dialogVariants(move: Move & { kind: 'click' }, stage: ClickStage): Generator<[string, Move]> {
+function* dialogVariants(
+  move: ClickPathMove & { kind: 'click' },
+  stage: ClickTarget,
+): Generator<[string, ClickPathMove]> {
   const { click } = move;
   const action = findAction(click.action ?? '');
   if (!action) return;
@@ -130,11 +133,13 @@ function* dialogVariants(move: Move & { kind: 'click' }, stage: ClickStage): Gen
 
 function* clickedSlips(step: Step, world: World): Generator<Slip> {
   const moves = stepPath(step, world);
-  const stage = copyOf(world);
+  const stage = stageWithWorldCopy(world);
   let played = 0;
   for (const [index, move] of moves.entries()) {
     if (move.kind !== 'click' || move.click.action === undefined) continue;
-    const ready = typed([{ kind: 'until', conditions: [{ text: '', isMet: () => isReady(stage, move) }] }]);
+    const ready = typedMoves([
+      { kind: 'until', conditions: [{ text: '', isMet: () => isReady(stage, move) }] },
+    ]);
     play([...moves.slice(played, index), ...ready], stage, step.timeoutMs);
     played = index;
     for (const [name, other] of dialogVariants(move, stage))

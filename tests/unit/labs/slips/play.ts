@@ -3,8 +3,8 @@
 import type { Step, World } from '../../../../src/course/exercise/exercise.ts';
 import type { ScriptLine } from '../../../../src/course/script/script.ts';
 import { NEW_BROWSER } from '../../../../src/course/web-interface/browser.ts';
-import type { ClickStage } from '../../../../src/course/web-interface/make-gesture.ts';
-import type { Move } from '../../../../src/course/web-interface/path.ts';
+import type { ClickTarget } from '../../../../src/course/web-interface/make-gesture.ts';
+import type { ClickPathMove } from '../../../../src/course/web-interface/path.ts';
 import { runClicks } from '../../../../src/course/web-interface/run.ts';
 import { definitionOf } from '../../../../src/shell/simulation.ts';
 import { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
@@ -14,7 +14,7 @@ const POLL_MS = 1000;
 /** A lab's clock runs on for this long after the goals are reached. */
 const SETTLE_MS = 5000;
 
-export function copyOf(world: World): ClickStage {
+export function stageWithWorldCopy(world: World): ClickTarget {
   const simulation = new Simulation(definitionOf(world), { keepsCheckpoints: false });
   return {
     browser: NEW_BROWSER,
@@ -26,10 +26,16 @@ export function copyOf(world: World): ClickStage {
   };
 }
 
-export const typed = (lines: readonly ScriptLine[]): Move[] => lines.map((line) => ({ kind: 'line', line }));
+export const typedMoves = (lines: readonly ScriptLine[]): ClickPathMove[] =>
+  lines.map((line) => ({ kind: 'line', line }));
 
 /** Plays the moves, stopping at the first that cannot be made. `watch` is called between inputs. */
-export function play(moves: readonly Move[], stage: ClickStage, timeoutMs: number, watch?: () => void): void {
+export function play(
+  moves: readonly ClickPathMove[],
+  stage: ClickTarget,
+  timeoutMs: number,
+  watch?: () => void,
+): void {
   for (const pause of runClicks(moves, stage, { timeoutMs })) {
     watch?.();
     if (pause.kind === 'wait') stage.apply({ kind: 'advance', ms: Math.min(pause.maxMs, POLL_MS) });
@@ -37,10 +43,10 @@ export function play(moves: readonly Move[], stage: ClickStage, timeoutMs: numbe
 }
 
 /** As in the guide, a step is passed once its goals and guards have held at any moment. */
-export function passes(
+export function passesStep(
   { goals, guards, solution, timeoutMs }: Step,
-  moves: readonly Move[],
-  stage: ClickStage,
+  moves: readonly ClickPathMove[],
+  stage: ClickTarget,
 ): boolean {
   const conditions = [...goals, ...guards];
   let isPassed = false;

@@ -6,12 +6,12 @@ import { describe, expect, it } from 'vitest';
 import type { Exercise, Step, World } from '../../../../src/course/exercise/exercise.ts';
 import { playSetup } from '../../../../src/course/exercise/play.ts';
 import { loadSimulation } from '../../../../src/course/start/simulation.ts';
-import type { ClickStage } from '../../../../src/course/web-interface/make-gesture.ts';
+import type { ClickTarget } from '../../../../src/course/web-interface/make-gesture.ts';
 import { loadExercise, loadSetup } from '../../../../src/site/exercises/index.ts';
 import { stepPath } from '../../../../src/widgets/activities/lab/click/step-path.ts';
 import { clusterLabs } from '../learner.ts';
 import { type Slip, slipsOf } from './generate.ts';
-import { copyOf, passes, typed } from './play.ts';
+import { passesStep, stageWithWorldCopy, typedMoves } from './play.ts';
 
 function canAnswer({ questions }: Step, world: World): boolean {
   return questions.every(({ ask }) => {
@@ -22,11 +22,11 @@ function canAnswer({ questions }: Step, world: World): boolean {
 }
 
 /** Plays the step's solution: by clicking if the slip was made in a dialog, otherwise by typing. */
-function solves(step: Step, stage: ClickStage, { kind }: Slip): boolean {
-  return passes(step, kind === 'field' ? stepPath(step, stage.world) : typed(step.solution), stage);
+function solves(step: Step, stage: ClickTarget, { kind }: Slip): boolean {
+  return passesStep(step, kind === 'field' ? stepPath(step, stage.world) : typedMoves(step.solution), stage);
 }
 
-function firstBlocked(steps: readonly Step[], stage: ClickStage, slip: Slip): Step | undefined {
+function firstBlocked(steps: readonly Step[], stage: ClickTarget, slip: Slip): Step | undefined {
   return steps.find((step) => {
     playSetup(step, stage);
     return !solves(step, stage, slip) || !canAnswer(step, stage.world);
@@ -34,20 +34,23 @@ function firstBlocked(steps: readonly Step[], stage: ClickStage, slip: Slip): St
 }
 
 async function findTraps({ start, steps }: Exercise): Promise<string[]> {
-  const right = copyOf((await loadSimulation(start, loadSetup)).world);
+  const right = stageWithWorldCopy((await loadSimulation(start, loadSetup)).world);
   const traps: string[] = [];
   for (const [index, step] of steps.slice(0, -1).entries()) {
     playSetup(step, right);
     for (const slip of slipsOf(step, right.world)) {
-      const stage = copyOf(right.world);
+      const stage = stageWithWorldCopy(right.world);
       // A learner whose slip does not pass often tries again without a reset.
       const isPassed =
-        (passes(step, slip.moves, stage) || solves(step, stage, slip)) && canAnswer(step, stage.world);
+        (passesStep(step, slip.moves, stage) || solves(step, stage, slip)) && canAnswer(step, stage.world);
       const blocked = isPassed && firstBlocked(steps.slice(index + 1), stage, slip);
       if (blocked) traps.push(`${step.id}: ${slip.name} blocks ${blocked.id}`);
     }
-    expect(passes(step, stepPath(step, right.world), copyOf(right.world)), `${step.id}, clicked`).toBe(true);
-    expect(passes(step, typed(step.solution), right), step.id).toBe(true);
+    expect(
+      passesStep(step, stepPath(step, right.world), stageWithWorldCopy(right.world)),
+      `${step.id}, clicked`,
+    ).toBe(true);
+    expect(passesStep(step, typedMoves(step.solution), right), step.id).toBe(true);
   }
   return traps;
 }

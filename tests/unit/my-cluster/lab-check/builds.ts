@@ -5,7 +5,7 @@ import { playStep } from '../../../../src/course/exercise/play.ts';
 import { runAtOnce } from '../../../../src/course/script/run.ts';
 import { parseSolution } from '../../../../src/course/script/script.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import { enliven, typeLine } from '../../../../src/course/worlds/start.ts';
+import { createShellEngine, typeLine } from '../../../../src/course/worlds/start.ts';
 import { COLLECT_COMMAND } from '../../../../src/my-cluster/collect-command.ts';
 import { COURSE_NAMES, valuesOf } from '../../../../src/my-cluster/lab-check/names.ts';
 import type { ShellWorld } from '../../../../src/shell/types.ts';
@@ -34,7 +34,7 @@ export function build(last: string | undefined, script = ''): ShellWorld {
 }
 
 export function collect(world: ShellWorld, node = 'PMX1'): string {
-  const engine = enliven(cloneWorld(world, ['events', 'output']));
+  const engine = createShellEngine(cloneWorld(world, ['events', 'output']));
   typeLine(engine, node, COLLECT_COMMAND);
   engine.runUntil(world.kernel.nowMs + 60_000);
   return engine.world.output

@@ -23,7 +23,7 @@ function judge(text: string) {
 }
 
 /** Grades the output, and fails if any verdict differs from the goal's real state in `world`. */
-function judgeTruly(world: ShellWorld, text = collect(world)) {
+function judgeAndVerify(world: ShellWorld, text = collect(world)) {
   const result = judge(text);
   const { steps } = bindExercise(exercise, {}, valuesOf(result.names));
   const reached = steps.flatMap(({ id, goals }) =>
@@ -46,14 +46,14 @@ it('has rules only for checks that exist', () => {
 
 describe('the solution', () => {
   it.each(STEP_IDS.slice(0, -1))('meets exactly the goals up to the step “%s”', (last) => {
-    const { met, unmet, unseen, byHand } = judgeTruly(build(last));
+    const { met, unmet, unseen, byHand } = judgeAndVerify(build(last));
     const isDone = (key: string) => STEP_IDS.indexOf(key.split('/')[0]) <= STEP_IDS.indexOf(last);
     expect([unseen, byHand]).toEqual([[], NEVER_SEEN]);
     expect([met.filter((key) => !isDone(key)), unmet.filter(isDone)]).toEqual([[], []]);
   });
 
   it('meets no goal on a standalone node', () => {
-    const { met, unmet, goals } = judgeTruly(build(undefined));
+    const { met, unmet, goals } = judgeAndVerify(build(undefined));
     expect(met).toEqual([]);
     expect(unmet).toContain('cluster/members');
     expect(goals['pools/healthy-second'].blind).toEqual([{ kind: 'stranger', node: 'PMX2' }]);
@@ -61,7 +61,7 @@ describe('the solution', () => {
 
   it('leaves the guest unjudged while a node is off', () => {
     const world = build('failover');
-    const { met, unmet, goals } = judgeTruly(world, collect(world, 'PMX2'));
+    const { met, unmet, goals } = judgeAndVerify(world, collect(world, 'PMX2'));
     expect(unmet).toEqual(['cluster/members', 'cluster/connected']);
     expect(met).toContain('qdevice/vote');
     expect(goals['ha/started'].blind).toEqual([{ kind: 'failure' }]);
@@ -69,7 +69,7 @@ describe('the solution', () => {
 
   it('is met after the failover, which the learner must confirm by hand', () => {
     const world = build('failover', '@ fault power-on PMX1\n@ advance 12m');
-    const { unmet, unseen, byHand, goals, names } = judgeTruly(world);
+    const { unmet, unseen, byHand, goals, names } = judgeAndVerify(world);
     expect([unmet, unseen, byHand]).toEqual([[], [], NEVER_SEEN]);
     expect(names).toMatchObject({ home: 'PMX2', target: 'PMX1' });
     expect(goals['failover/recovered'].evidence).toEqual(['journalctl -u pve-ha-crm']);
@@ -104,18 +104,18 @@ describe('a wrong build', () => {
     ['ha', 'PMX1# ha-manager set vm:100 --state ignored\n@ advance 1m', 'ha/started', '--state started'],
     ['ha', 'PMX1# ha-manager set vm:100 --state stopped\n@ advance 3m', 'ha/started', '--state started'],
   ])('after “%s” and “%s” misses %s, with advice', (last, script, key, advice) => {
-    const { goals, unseen } = judgeTruly(build(last, script));
+    const { goals, unseen } = judgeAndVerify(build(last, script));
     expect(goals[key]).toMatchObject({ verdict: 'unmet', advice: [expect.stringContaining(advice)] });
     expect(unseen).toEqual([]);
   });
 
   it('misses the connected links while a corosync cable is unplugged', () => {
-    const { unmet } = judgeTruly(build('ha', '@ fault unplug PMX2 eno3\n@ advance 1m'));
+    const { unmet } = judgeAndVerify(build('ha', '@ fault unplug PMX2 eno3\n@ advance 1m'));
     expect(unmet).toEqual(['cluster/connected']);
   });
 
   it('keeps its replication goal when the guest is stopped', () => {
-    const { unmet } = judgeTruly(build('replication', 'PMX1# qm stop 100'));
+    const { unmet } = judgeAndVerify(build('replication', 'PMX1# qm stop 100'));
     expect(unmet).toEqual(['guest/started', 'ha/started']);
   });
 
@@ -124,7 +124,7 @@ describe('a wrong build', () => {
       'guest',
       "PMX1# systemctl stop pvescheduler\nPMX1# pvesr create-local-job 100-0 PMX2 --schedule '*/5'",
     );
-    expect(judgeTruly(world).unmet).toContain('replication/replicates');
+    expect(judgeAndVerify(world).unmet).toContain('replication/replicates');
   });
 });
 
@@ -145,7 +145,7 @@ PMX2# ha-manager add ct:4711
 
   it('meet the same goals', () => {
     const world = build('qdevice', OWN);
-    expect(judgeTruly(world).unmet).toEqual([]);
+    expect(judgeAndVerify(world).unmet).toEqual([]);
     const { unmet, unseen, tasks } = judge(renamed(collect(world)));
     expect([unmet, unseen]).toEqual([[], []]);
     expect(JSON.stringify(tasks)).not.toMatch(/PMX|tank|vmdata|\{\w+\}/);
@@ -191,7 +191,7 @@ describe('incomplete output', () => {
     [/^root@\S+ grep -H/, 'guest/disk', { command: 'qm config 100' }],
   ])('without %s cannot show %s, and says what is missing', (prompt, key, blind) => {
     const world = build('ha');
-    const { goals, unmet } = judgeTruly(world, without(collect(world), prompt));
+    const { goals, unmet } = judgeAndVerify(world, without(collect(world), prompt));
     expect(goals[key]).toMatchObject({ verdict: 'unseen', blind: [blind] });
     expect(unmet).toEqual([]);
   });
@@ -210,7 +210,7 @@ describe('incomplete output', () => {
       const kept = fc.array(fc.nat(2), { minLength: sections.length, maxLength: sections.length });
       for (const draw of fc.sample(kept, { seed: 5, numRuns: 15 })) {
         const text = sections.filter((_, at) => draw[at] > 0).join('');
-        if (importCluster(text).ok) judgeTruly(world, text);
+        if (importCluster(text).ok) judgeAndVerify(world, text);
       }
     },
     60_000,

@@ -4,19 +4,19 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ensureSession } from '../../../../src/course/script/directives.ts';
 import { kindOf } from '../../../../src/course/web-interface/menus.ts';
-import { isAnswering } from '../../../../src/course/web-interface/press.ts';
+import { isWebInterfaceUp } from '../../../../src/course/web-interface/press.ts';
 import { shellDefinition } from '../../../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../../../src/shell/types.ts';
 import { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
 import { clusterView } from '../../../../src/widgets/workbench/picture/model/cluster.ts';
-import { panelOf, pictureOf } from '../../../../src/widgets/workbench/web-interface/picture.ts';
+import { interfaceModelOf, panelOf } from '../../../../src/widgets/workbench/web-interface/picture.ts';
 import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';
 import { play, REPLICATED_VM } from './play.ts';
 import { CREATE_CONTAINER, pveCommands } from './pve-commands.ts';
 
 const SEED = Number(process.env.DAMAGE_SEED ?? 1);
 const ROUNDS = Number(process.env.DAMAGE_ROUNDS ?? 6);
-const PATIENCE_MS = 10_000;
+const TIMEOUT_MS = 10_000;
 
 const healthy = play(
   'pair-qdevice',
@@ -36,7 +36,7 @@ const files = [
   ),
 ].flatMap(([path, { kind }]) => (kind === 'file' && !path.startsWith('/var/lib/vz/') ? [path] : []));
 
-const WAYS = [
+const FILE_DAMAGES = [
   'rm FILE',
   ': > FILE',
   'echo "{ broken: [" > FILE',
@@ -52,7 +52,7 @@ const MASKING = ['pve-cluster', 'corosync', 'networking', 'watchdog-mux'];
 
 const damages = fc
   .tuple(
-    ...files.map((path) => fc.constantFrom(...WAYS.map((way) => way.replaceAll('FILE', path)))),
+    ...files.map((path) => fc.constantFrom(...FILE_DAMAGES.map((way) => way.replaceAll('FILE', path)))),
     ...Object.keys(os.PMX1?.units ?? {})
       .filter((unit) => !MASKING.includes(unit))
       .map((unit) => fc.constant(`systemctl stop ${unit}`)),
@@ -75,8 +75,8 @@ function copyOf({ world }: Simulation<ShellWorld>): Simulation<ShellWorld> {
 /** Computes the cluster picture and every page of the web interface. */
 function renderViews({ world }: Simulation<ShellWorld>): void {
   clusterView(world, 'en');
-  if (!isAnswering(world, 'PMX2')) return;
-  const picture = pictureOf({ world, host: 'PMX2', text: clusterViewTexts('en') }, 'server');
+  if (!isWebInterfaceUp(world, 'PMX2')) return;
+  const picture = interfaceModelOf({ world, host: 'PMX2', text: clusterViewTexts('en') }, 'server');
   const open = (resource: string, page?: string) =>
     panelOf(picture, { resource, pages: { [kindOf(resource)]: page } }, false);
   for (const { id } of picture.items) for (const page of open(id).menu) open(id, page.id);
@@ -95,7 +95,7 @@ test.each(rounds.map((lines, round) => ({ lines, round })))('round $round', ({ l
   let run = copyOf(damaged);
   for (const text of pveCommands) {
     const from = run.world.events.length;
-    const untilMs = run.nowMs + PATIENCE_MS;
+    const untilMs = run.nowMs + TIMEOUT_MS;
     run.apply({ kind: 'shell.line', session: 'PMX1', text });
     while (isBusy(run) && run.nowMs < untilMs) run.advanceToNextTimer(untilMs - run.nowMs);
     const events = run.world.events.slice(from);

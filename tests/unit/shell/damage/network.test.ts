@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { answeredSpans } from '../../../../src/simulator/guests/client-reach.ts';
-import { panelOf, pictureOf } from '../../../../src/widgets/workbench/web-interface/picture.ts';
+import { interfaceModelOf, panelOf } from '../../../../src/widgets/workbench/web-interface/picture.ts';
 import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';
 import { JOIN, play, REPLICATED_VM } from './play.ts';
 
@@ -99,7 +99,7 @@ test.each([
   ['ifdown vmbr0', 'No route to host (595)'],
 ])('after %s on a node, the web interface of another shows %s', (command, text) => {
   const { world } = play('pair', `PMX2# ${command}`);
-  const picture = pictureOf({ world, host: 'PMX1', text: clusterViewTexts('en') }, 'server');
+  const picture = interfaceModelOf({ world, host: 'PMX1', text: clusterViewTexts('en') }, 'server');
   const { parts } = panelOf(picture, { resource: 'node/PMX2', pages: {} }, false);
   expect(JSON.stringify(parts)).toContain(text);
 });

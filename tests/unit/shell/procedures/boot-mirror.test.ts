@@ -12,10 +12,10 @@ const STEPS = {
 function afterRepair(lines: readonly string[]): Console {
   const on = new Console('pair-zfs-root');
   on.fault({ kind: 'pull-disk', host: 'PMX1', disk: 'sdb' });
-  on.pass(10_000);
+  on.advance(10_000);
   expect(on.run('PMX1', 'zpool list -Ho health rpool').text).toBe('DEGRADED\n');
   for (const line of lines) expect(on.run('PMX1', line), line).toMatchObject({ exitCode: 0 });
-  on.pass(60_000);
+  on.advance(60_000);
   return on;
 }
 
@@ -23,7 +23,7 @@ function powerCycle(on: Console, change?: 'pull-disk' | 'plug-disk'): void {
   on.fault({ kind: 'power-off', host: 'PMX1' });
   if (change) on.fault({ kind: change, host: 'PMX1', disk: 'sda' });
   on.fault({ kind: 'power-on', host: 'PMX1' });
-  on.pass(180_000);
+  on.advance(180_000);
   if (on.world.os.PMX1?.boot === 'up') on.open('PMX1');
 }
 

@@ -1,14 +1,14 @@
 /** Test helper for running commands, including interactive ones, on the hosts of a cluster. */
 import { programs } from '../../../../src/shell/programs/index.ts';
-import { emptyShellState, shellRoom } from '../../../../src/shell/session/room.ts';
+import { emptyShellState, shellSubsystem } from '../../../../src/shell/session/room.ts';
 import type { ShellWorld } from '../../../../src/shell/types.ts';
-import { clusterRooms } from '../../../../src/simulator/cluster.ts';
+import { clusterSubsystems } from '../../../../src/simulator/cluster.ts';
 import type { Fault } from '../../../../src/simulator/hardware/types.ts';
 import { createEngine } from '../../../../src/simulator/kernel/engine.ts';
 import { type ClusterSpec, createWorld } from '../../../../src/simulator/scenario.ts';
 import { type PresetName, presets } from '../../../../src/simulator/scenarios/presets.ts';
 
-export interface Typed {
+export interface CommandResult {
   /** Standard output, standard error and prompts, without the echo of typed input. */
   readonly text: string;
   readonly stdout: string;
@@ -18,25 +18,25 @@ export interface Typed {
   readonly tookMs: number;
 }
 
-const PATIENCE_MS = 300_000;
+const TIMEOUT_MS = 300_000;
 
 /** Starts a scenario. `type` logs in to a host and runs the first line; further lines answer its prompts. */
 export function terminalOf(scenario: PresetName | ClusterSpec) {
   const spec = typeof scenario === 'string' ? presets[scenario] : scenario;
   const world: ShellWorld = Object.assign(createWorld(spec, 1), emptyShellState());
   const engine = createEngine<ShellWorld>(world, [
-    ...clusterRooms.map((make) => make()),
-    shellRoom(programs),
+    ...clusterSubsystems.map((make) => make()),
+    shellSubsystem(programs),
   ]);
 
-  function type(host: string, ...lines: readonly string[]): Typed {
+  function type(host: string, ...lines: readonly string[]): CommandResult {
     engine.apply({ kind: 'shell.open', session: host, host });
     const from = world.output.length;
     const startMs = world.kernel.nowMs;
     const session = world.shell.sessions[host];
     for (const text of lines) {
       engine.apply({ kind: 'shell.line', session: host, text });
-      while (session?.mode === 'busy' && engine.step(startMs + PATIENCE_MS));
+      while (session?.mode === 'busy' && engine.step(startMs + TIMEOUT_MS));
     }
     const chunks = world.output.slice(from);
     const of = (...streams: readonly string[]) =>

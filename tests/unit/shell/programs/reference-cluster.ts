@@ -9,7 +9,7 @@ const START_EPOCH_MS = Date.UTC(2022, 10, 22, 9, 15, 31);
 const WITNESS = '192.168.1.20';
 const QDEVICE_PACKAGE = '3.0.3-2';
 
-interface Wishes {
+interface ReferenceClusterOptions {
   readonly nodes: 2 | 3;
   readonly release?: PveRelease;
   /** True for standalone nodes that have not formed a cluster yet. */
@@ -30,7 +30,7 @@ function configOf(nodes: number): CorosyncConfig {
   };
 }
 
-function specOf({ nodes, release = '9.1', isApart = false }: Wishes): ClusterSpec {
+function specOf({ nodes, release = '9.1', isApart = false }: ReferenceClusterOptions): ClusterSpec {
   const node = (at: number): HostSpec => ({
     name: `pve${at + 1}`,
     role: 'pve',
@@ -54,8 +54,8 @@ function specOf({ nodes, release = '9.1', isApart = false }: Wishes): ClusterSpe
 }
 
 /** The reference's cluster with a terminal on each host. */
-export function referenceCluster(wishes: Wishes) {
-  const cluster = terminalOf(specOf(wishes));
+export function referenceCluster(options: ReferenceClusterOptions) {
+  const cluster = terminalOf(specOf(options));
   return {
     ...cluster,
     /** Runs a command line and returns its output without the final prompt. */
@@ -64,7 +64,7 @@ export function referenceCluster(wishes: Wishes) {
 }
 
 /** Masks the values that differ between runs: timestamps, process ids and fingerprints. */
-export function timeless(text: string): string {
+export function maskVolatileValues(text: string): string {
   return text
     .replace(/[A-Z][a-z]{2} [A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d \d{4}/g, 'DATE')
     .replace(/config-\d+\.sql/g, 'config-TIME.sql')

@@ -2,21 +2,23 @@
 import { describe, expect, it } from 'vitest';
 import { Console } from './system/console.ts';
 
-const TWELVE = 'debian-12-standard_12.12-1_amd64.tar.zst';
+const DEBIAN_12_TEMPLATE = 'debian-12-standard_12.12-1_amd64.tar.zst';
 
 describe('pveam', () => {
   it('downloads a template from which a container can be created', () => {
     const lab = new Console('pair');
-    const said = (line: string) => lab.run('PMX1', line).text;
-    expect(said('pveam update; pveam available --section system')).toContain(`system          ${TWELVE}\n`);
-    expect(said(`pveam download local ${TWELVE}`)).toMatch(
+    const outputOf = (line: string) => lab.run('PMX1', line).text;
+    expect(outputOf('pveam update; pveam available --section system')).toContain(
+      `system          ${DEBIAN_12_TEMPLATE}\n`,
+    );
+    expect(outputOf(`pveam download local ${DEBIAN_12_TEMPLATE}`)).toMatch(
       /\n 98304K \.{8} \.{8} \.{8} \. {7}100% {2}90M=1\.3s\n[\s\S]*OK, checksum verified\n/,
     );
-    expect(said(`pveam download local ${TWELVE}`)).toContain('no need to download\n');
-    said(`pct create 101 local:vztmpl/${TWELVE} --start 1; sleep 4`);
-    expect(said('pct exec 101 -- cat /etc/debian_version')).toMatch(/^12\./);
-    said(`pveam remove local:vztmpl/${TWELVE}`);
-    expect(said('pveam list local')).not.toContain('debian-12');
+    expect(outputOf(`pveam download local ${DEBIAN_12_TEMPLATE}`)).toContain('no need to download\n');
+    outputOf(`pct create 101 local:vztmpl/${DEBIAN_12_TEMPLATE} --start 1; sleep 4`);
+    expect(outputOf('pct exec 101 -- cat /etc/debian_version')).toMatch(/^12\./);
+    outputOf(`pveam remove local:vztmpl/${DEBIAN_12_TEMPLATE}`);
+    expect(outputOf('pveam list local')).not.toContain('debian-12');
   });
 
   it('needs internet access', () => {
@@ -26,7 +28,7 @@ describe('pveam', () => {
       text: 'update failed - see /var/log/pveam.log for details\n',
       exitCode: 255,
     });
-    expect(lab.run('PMX1', `pveam download local ${TWELVE}`).exitCode).toBe(255);
+    expect(lab.run('PMX1', `pveam download local ${DEBIAN_12_TEMPLATE}`).exitCode).toBe(255);
     expect(lab.run('PMX1', 'ls /var/lib/vz/template/cache').text).not.toContain('debian-12');
   });
 });
@@ -34,15 +36,15 @@ describe('pveam', () => {
 describe('a NIC on a missing bridge', () => {
   it('prevents a VM from starting, and cannot be hot-plugged', () => {
     const lab = new Console('trio-ceph');
-    const said = (line: string) => lab.run('PMX1', line).text;
-    expect(said('qm set 100 --net0 virtio,bridge=vmbr9')).toContain(
+    const outputOf = (line: string) => lab.run('PMX1', line).text;
+    expect(outputOf('qm set 100 --net0 virtio,bridge=vmbr9')).toContain(
       "net0: hotplug problem - bridge 'vmbr9' does not exist\n",
     );
-    expect(said('qm create 105 --net0 virtio,bridge=vmbr9; qm start 105')).toBe(
+    expect(outputOf('qm create 105 --net0 virtio,bridge=vmbr9; qm start 105')).toBe(
       "bridge 'vmbr9' does not exist\nstart failed: QEMU exited with code 1\n",
     );
-    said("printf 'auto vmbr9\\niface vmbr9 inet manual\\n' >> /etc/network/interfaces");
-    expect(said('qm start 105; sleep 3; qm status 105')).toBe('status: running\n');
+    outputOf("printf 'auto vmbr9\\niface vmbr9 inet manual\\n' >> /etc/network/interfaces");
+    expect(outputOf('qm start 105; sleep 3; qm status 105')).toBe('status: running\n');
   });
 });
 

@@ -14,11 +14,11 @@ function poolOf(layout: string) {
   };
   const disk = (kind: 'pull-disk' | 'plug-disk', name: string) => {
     terminal.fault({ kind, host: 'PMX1', disk: name });
-    terminal.pass(30_000);
+    terminal.advance(30_000);
   };
   const reset = () => {
     terminal.fault({ kind: 'reset', host: 'PMX1' });
-    terminal.pass(120_000);
+    terminal.advance(120_000);
     terminal.open('PMX1');
   };
   ok(`zpool create tank ${layout} && echo kept > /tank/file && zpool sync`);

@@ -51,22 +51,22 @@ describe('a declared tool', () => {
 
   it('accepts options with one or two dashes, abbreviated, and with a space or an equals sign', () => {
     const wanted = type('PMX1', 'pvecm help create --verbose').stdout;
-    for (const words of ['create -verbose', 'create -verb', '--verbose=1 create', '--verbose yes create']) {
-      expect(type('PMX1', `pvecm help ${words}`).stdout).toBe(wanted);
+    for (const args of ['create -verbose', 'create -verb', '--verbose=1 create', '--verbose yes create']) {
+      expect(type('PMX1', `pvecm help ${args}`).stdout).toBe(wanted);
     }
   });
 
   it('says what is wrong with an option', () => {
     const usage = 'pvecm create <clustername> [OPTIONS]\n';
-    const complaint = (words: string) => type('PMX1', `pvecm create a ${words}`).stderr;
-    expect(complaint('--votes')).toBe(
+    const errorOf = (args: string) => type('PMX1', `pvecm create a ${args}`).stderr;
+    expect(errorOf('--votes')).toBe(
       `Option votes requires an argument\n400 unable to parse option\n${usage}`,
     );
-    expect(complaint('--link0 10.10.10.11,priority=999')).toContain('link0: invalid format - format error\n');
-    expect(complaint('--link8 10.10.10.11')).toContain('Unknown option: link8\n');
-    expect(complaint('--votes -1')).toContain('votes: value must have a minimum value of 1\n');
-    for (const words of ['--force maybe', '--force=maybe']) {
-      expect(type('PMX1', `pvecm updatecerts ${words}`).stderr).toBe(
+    expect(errorOf('--link0 10.10.10.11,priority=999')).toContain('link0: invalid format - format error\n');
+    expect(errorOf('--link8 10.10.10.11')).toContain('Unknown option: link8\n');
+    expect(errorOf('--votes -1')).toContain('votes: value must have a minimum value of 1\n');
+    for (const args of ['--force maybe', '--force=maybe']) {
+      expect(type('PMX1', `pvecm updatecerts ${args}`).stderr).toBe(
         '400 unable to parse boolean option\npvecm updatecerts [OPTIONS]\n',
       );
     }

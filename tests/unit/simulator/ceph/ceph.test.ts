@@ -3,7 +3,7 @@ import { RECOVERY_OBJECTS_PER_SECOND } from '../../../../src/simulator/ceph/copi
 import { copyCounts, ioState } from '../../../../src/simulator/ceph/groups.ts';
 import { placementGroups } from '../../../../src/simulator/ceph/placement.ts';
 import type { CephCluster } from '../../../../src/simulator/ceph/types.ts';
-import { clusterRooms } from '../../../../src/simulator/cluster.ts';
+import { clusterSubsystems } from '../../../../src/simulator/cluster.ts';
 import type { Fault } from '../../../../src/simulator/hardware/types.ts';
 import { createEngine } from '../../../../src/simulator/kernel/engine.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
@@ -15,7 +15,7 @@ function cephLab() {
   const world = createWorld(presets['trio-ceph'], 1);
   const engine = createEngine(
     world,
-    clusterRooms.map((make) => make()),
+    clusterSubsystems.map((make) => make()),
   );
   const [ceph] = Object.values(world.ceph);
   if (ceph === undefined) throw new Error('no Ceph');

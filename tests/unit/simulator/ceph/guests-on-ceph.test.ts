@@ -22,18 +22,18 @@ describe('a VM on an RBD storage', () => {
   it('hangs until a failed node is marked down, then continues with two copies', () => {
     const terminal = new Console('trio-ceph');
     power(terminal, 'off', 'PMX3');
-    terminal.pass(MINUTE_MS);
+    terminal.advance(MINUTE_MS);
     expect(gaps(terminal.world, '100')).toEqual([26]);
   });
 
   it('is not interrupted by a failed disk or a clean node shutdown', () => {
     const terminal = new Console('trio-ceph');
     terminal.fault({ kind: 'pull-disk', host: 'PMX2', disk: 'nvme0n1' });
-    terminal.pass(MINUTE_MS);
+    terminal.advance(MINUTE_MS);
     terminal.fault({ kind: 'plug-disk', host: 'PMX2', disk: 'nvme0n1' });
-    terminal.pass(20 * MINUTE_MS);
+    terminal.advance(20 * MINUTE_MS);
     terminal.run('PMX3', 'poweroff');
-    terminal.pass(MINUTE_MS);
+    terminal.advance(MINUTE_MS);
     expect(terminal.world.hardware.hosts.PMX3?.power).toBe('off');
     expect(gaps(terminal.world, '100')).toEqual([]);
   });
@@ -49,17 +49,17 @@ describe('a VM on an RBD storage', () => {
     const terminal = new Console('trio-ceph');
     terminal.run('PMX2', 'mv /etc/pve/nodes/PMX1/qemu-server/100.conf /etc/pve/qemu-server/');
     power(terminal, 'off', 'PMX2', 'PMX3');
-    terminal.pass(MINUTE_MS);
+    terminal.advance(MINUTE_MS);
     expect(terminal.world.guests.running.PMX1?.['100']).toMatchObject({ isHanging: true });
   });
 
   it('hangs while two of three nodes are down, then continues without data loss', () => {
     const terminal = new Console('trio-ceph');
     power(terminal, 'off', 'PMX2', 'PMX3');
-    terminal.pass(30 * MINUTE_MS);
+    terminal.advance(30 * MINUTE_MS);
     expect(terminal.world.guests.running.PMX1?.['100']).toMatchObject({ phase: 'up', isHanging: true });
     power(terminal, 'on', 'PMX2');
-    terminal.pass(5 * MINUTE_MS);
+    terminal.advance(5 * MINUTE_MS);
     const { running, lostData } = terminal.world.guests;
     expect(running.PMX1?.['100']).not.toHaveProperty('isHanging');
     expect(lostData).toEqual({});
@@ -72,7 +72,7 @@ describe('a VM on an RBD storage', () => {
   it('fails over without losing acknowledged writes', () => {
     const terminal = new Console('talk-screenshot');
     power(terminal, 'off', 'PMX1');
-    terminal.pass(5 * MINUTE_MS);
+    terminal.advance(5 * MINUTE_MS);
     const { guests } = terminal.world;
     const nodes = Object.keys(guests.running).filter((host) => guests.running[host]?.['100']);
     expect(nodes).toHaveLength(1);
@@ -88,18 +88,18 @@ describe('a VM on an RBD storage', () => {
     expect(text).not.toMatch(/mirror|local disk/);
     expect(terminal.run('PMX2', 'qm config 100').text).toContain('scsi0: vm_nvme:vm-100-disk-0,size=32G');
     expect(terminal.world.guests.running.PMX2?.['100']?.phase).toBe('up');
-    terminal.pass(MINUTE_MS);
+    terminal.advance(MINUTE_MS);
     expect([gaps(terminal.world, '100'), terminal.world.guests.lostData]).toEqual([[0], {}]);
   });
 
   it('pauses its boot while its disk does not respond', () => {
     const terminal = new Console('trio-ceph');
     terminal.run('PMX1', 'qm reset 100');
-    terminal.pass(10 * SECOND_MS);
+    terminal.advance(10 * SECOND_MS);
     power(terminal, 'off', 'PMX3');
-    terminal.pass(51 * SECOND_MS);
+    terminal.advance(51 * SECOND_MS);
     expect(terminal.world.guests.running.PMX1?.['100']?.phase).toBe('booting');
-    terminal.pass(10 * SECOND_MS);
+    terminal.advance(10 * SECOND_MS);
     expect(terminal.world.guests.running.PMX1?.['100']?.phase).toBe('up');
   });
 
@@ -107,9 +107,9 @@ describe('a VM on an RBD storage', () => {
     const terminal = new Console('trio-ceph');
     terminal.run('PMX2', 'qm create 102 --name web2 --scsi0 vm_nvme:32 --ostype l26');
     terminal.run('PMX2', 'qm start 102');
-    terminal.pass(MINUTE_MS);
+    terminal.advance(MINUTE_MS);
     terminal.fault({ kind: 'unplug', host: 'PMX1', nic: 'eno3' });
-    terminal.pass(MINUTE_MS);
+    terminal.advance(MINUTE_MS);
     expect([gaps(terminal.world, '100'), gaps(terminal.world, '102')]).toEqual([[60], [26]]);
   });
 });

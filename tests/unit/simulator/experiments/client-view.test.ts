@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { clientView, downtimeMs, missingRecords } from '../../../../src/simulator/experiments/client-view.ts';
 import { emptyGuestsState } from '../../../../src/simulator/guests/room.ts';
-import type { Answering, LostData } from '../../../../src/simulator/guests/types.ts';
+import type { LostData, UptimePeriod } from '../../../../src/simulator/guests/types.ts';
 import type { SimEvent } from '../../../../src/simulator/kernel/types.ts';
 
 const S = 1000;
 const during = { sinceMs: 0, untilMs: 100 * S };
 
-function seen(answering: Answering[], lostData: LostData[] = [], events: SimEvent[] = []) {
+function viewOf(answering: UptimePeriod[], lostData: LostData[] = [], events: SimEvent[] = []) {
   const guests = {
     ...emptyGuestsState(),
     clientNetwork: 'lan',
@@ -29,7 +29,7 @@ function cable(
 
 describe('a client in the LAN', () => {
   it('sees an outage while the guest is down or its host is unplugged from the LAN', () => {
-    const away = seen(
+    const away = viewOf(
       [
         { host: 'PMX1', sinceMs: -S, untilAtMs: 40 * S },
         { host: 'PMX2', sinceMs: 50 * S },
@@ -46,12 +46,12 @@ describe('a client in the LAN', () => {
   });
 
   it('is unaffected by an unplugged cable of another network', () => {
-    const { outages } = seen([{ host: 'PMX1', sinceMs: 0 }], [], [cable(1, 10, 'unplugged', 'corosync0')]);
+    const { outages } = viewOf([{ host: 'PMX1', sinceMs: 0 }], [], [cable(1, 10, 'unplugged', 'corosync0')]);
     expect(outages).toEqual([]);
   });
 
   it('does not notice a pause that falls between two of its writes', () => {
-    const moved = seen([
+    const moved = viewOf([
       { host: 'PMX1', sinceMs: 0, untilAtMs: 20_100 },
       { host: 'PMX2', sinceMs: 20_120 },
     ]);
@@ -59,7 +59,7 @@ describe('a client in the LAN', () => {
   });
 
   it('counts only acknowledged writes as lost, not the time in which the guest was unreachable', () => {
-    const client = seen(
+    const client = viewOf(
       [{ host: 'PMX1', sinceMs: 0, untilAtMs: 80 * S }],
       [{ foundAtMs: 90 * S, fromMs: 30 * S, untilMs: 80 * S }],
       [cable(1, 50, 'unplugged')],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { GuestConfig, GuestText } from '../../../../src/simulator/guests/config-text.ts';
+import type { GuestConfig, GuestConfigFile } from '../../../../src/simulator/guests/config-text.ts';
 import { attachedDisks } from '../../../../src/simulator/guests/disks.ts';
 import { applyPending, withPending } from '../../../../src/simulator/guests/vm-changes.ts';
 import { drawInt } from '../../../../src/simulator/kernel/random.ts';
@@ -36,8 +36,8 @@ function drawChanges(seed: number): readonly Change[] {
   });
 }
 
-function play(changes: readonly Change[], isRunning: boolean): GuestText {
-  const start: GuestText = { config: START, snapshots: {} };
+function play(changes: readonly Change[], isRunning: boolean): GuestConfigFile {
+  const start: GuestConfigFile = { config: START, snapshots: {} };
   const last = changes.reduce(
     (text, { settings, gone }) =>
       applyPending(withPending(text, VMID, { settings, gone, freesVolumes: false }), VMID, isRunning).text,
@@ -50,7 +50,7 @@ function play(changes: readonly Change[], isRunning: boolean): GuestText {
  * Splits a config into its settings and the sorted unused volumes, whose `unusedN` keys depend on the order of
  * changes.
  */
-function sorted({ config }: GuestText) {
+function comparableConfig({ config }: GuestConfigFile) {
   const isUnused = ([key]: readonly [string, string]) => key.startsWith('unused');
   const entries = Object.entries(config);
   return {
@@ -66,7 +66,9 @@ describe('changes of a VM', () => {
   it('give the same config whether made while it is stopped, or while it runs and then restarted', () => {
     for (let seed = 1; seed <= 500; seed++) {
       const changes = drawChanges(seed);
-      expect(sorted(play(changes, true)), `seed ${seed}`).toEqual(sorted(play(changes, false)));
+      expect(comparableConfig(play(changes, true)), `seed ${seed}`).toEqual(
+        comparableConfig(play(changes, false)),
+      );
     }
   });
 
@@ -76,7 +78,7 @@ describe('changes of a VM', () => {
       const named = changes.flatMap(({ settings }) => attachedDisks(settings)).map(({ volume }) => volume);
       const text = play(changes, seed % 2 === 0);
       const attached = attachedDisks(text.config).map(({ volume }) => volume);
-      const { unused } = sorted(text);
+      const { unused } = comparableConfig(text);
       expect(new Set([...attached, ...unused]), `seed ${seed}`).toEqual(
         new Set(['tank:vm-100-disk-0', ...named]),
       );

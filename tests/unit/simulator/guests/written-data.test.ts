@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { begin, power, startPair, type, wait } from '../guests-on-zfs.ts';
+import { power, startCommand, startPair, type, wait } from '../guests-on-zfs.ts';
 
 const COPY =
   'zfs snapshot tank/vm-100-disk-0@a && zfs send tank/vm-100-disk-0@a | ssh PMX2 zfs recv tank/vm-100-disk-0';
@@ -22,7 +22,7 @@ describe('a VM that writes to its disk', () => {
   ])('loses no data when it restarts on its own node after a power cut %s', (_, last) => {
     const simulation = startPair();
     type(simulation, 'PMX1', 'zpool sync');
-    begin(simulation, 'PMX1', last);
+    startCommand(simulation, 'PMX1', last);
     power(simulation, 'PMX1', 'off');
     power(simulation, 'PMX1', 'on');
     wait(simulation, 5);

@@ -1,6 +1,10 @@
 /** Tests faults of power, cables, switches and paths: their effect on connectivity, and their validation. */
 import { describe, expect, test } from 'vitest';
-import { faultSchema, RefusedFault, whyRefused } from '../../../../src/simulator/hardware/faults.ts';
+import {
+  faultSchema,
+  RefusedFault,
+  validateHardwareFault,
+} from '../../../../src/simulator/hardware/faults.ts';
 import {
   canReach,
   canReachAddress,
@@ -11,15 +15,15 @@ import type { Fault } from '../../../../src/simulator/hardware/types.ts';
 import { faultRefusal, injectFault } from '../../../../src/simulator/os/faults.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
 import { presets } from '../../../../src/simulator/scenarios/presets.ts';
-import { type Actor, createActor } from '../../../../tools/conformance/actor.ts';
+import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/actor.ts';
 
 const NET = 'corosync0';
 
-function lab(): Actor {
-  return createActor(createWorld(presets.trio, 1));
+function lab(): WorldDriver {
+  return createWorldDriver(createWorld(presets.trio, 1));
 }
 
-function inject(actor: Actor, ...faults: Fault[]): void {
+function inject(actor: WorldDriver, ...faults: Fault[]): void {
   for (const fault of faults) actor.act((ctx) => injectFault(ctx, fault));
 }
 
@@ -89,7 +93,7 @@ describe('a partition', () => {
 });
 
 describe('a fault', () => {
-  const nowhere: [string, Fault, string][] = [
+  const unknownTargets: [string, Fault, string][] = [
     ['host', { kind: 'power-off', host: 'PMX9' }, "There is no host 'PMX9'."],
     [
       'network card',
@@ -102,13 +106,16 @@ describe('a fault', () => {
     ['member', { kind: 'partition', groups: [['PMX1'], ['PMX9']] }, "There is no host 'PMX9'."],
     ['unit', { kind: 'kill-unit', host: 'PMX1', unit: 'nginx' }, "Host 'PMX1' has no unit 'nginx'."],
   ];
-  test.each(nowhere)('that names an unknown %s is refused and changes nothing', (_, fault, sentence) => {
-    const actor = lab();
-    const before = structuredClone(actor.world);
-    expect(faultRefusal(actor.world, fault)).toBe(sentence);
-    expect(() => inject(actor, fault)).toThrow(new RefusedFault(sentence));
-    expect(actor.world).toEqual(before);
-  });
+  test.each(unknownTargets)(
+    'that names an unknown %s is refused and changes nothing',
+    (_, fault, sentence) => {
+      const actor = lab();
+      const before = structuredClone(actor.world);
+      expect(faultRefusal(actor.world, fault)).toBe(sentence);
+      expect(() => inject(actor, fault)).toThrow(new RefusedFault(sentence));
+      expect(actor.world).toEqual(before);
+    },
+  );
 
   test('that changes nothing emits no event', () => {
     const actor = lab();
@@ -128,6 +135,6 @@ describe('a fault', () => {
     const actor = lab();
     inject(actor, { kind: 'latency', network: NET, ms: 12 });
     expect(actor.world.hardware.latencyMs).toEqual({ [NET]: 12 });
-    expect(whyRefused(actor.world, { kind: 'heal' })).toBeUndefined();
+    expect(validateHardwareFault(actor.world, { kind: 'heal' })).toBeUndefined();
   });
 });

@@ -4,9 +4,9 @@ import type { Fault, HardwareState } from '../../../../src/simulator/hardware/ty
 import { faultRefusal, injectFault } from '../../../../src/simulator/os/faults.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
 import { presets } from '../../../../src/simulator/scenarios/presets.ts';
-import { type Actor, createActor } from '../../../../tools/conformance/actor.ts';
+import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/actor.ts';
 
-function inject(actor: Actor, ...faults: Fault[]): void {
+function inject(actor: WorldDriver, ...faults: Fault[]): void {
   for (const fault of faults) actor.act((ctx) => injectFault(ctx, fault));
 }
 
@@ -20,7 +20,7 @@ const RETURNS: Fault = { kind: 'feed-on', feed: 'ups' };
 
 describe('a power feed that fails', () => {
   test('powers off all nodes and switches, but not the witness in another server room', () => {
-    const actor = createActor(createWorld(presets['pair-qdevice'], 1));
+    const actor = createWorldDriver(createWorld(presets['pair-qdevice'], 1));
     const before = running(actor.world.hardware);
     inject(actor, FAILS);
     expect(running(actor.world.hardware)).toEqual(['zeuge']);
@@ -30,13 +30,13 @@ describe('a power feed that fails', () => {
   });
 
   test('brings back only what was running when it failed', () => {
-    const actor = createActor(createWorld(presets.trio, 1));
+    const actor = createWorldDriver(createWorld(presets.trio, 1));
     inject(actor, { kind: 'power-off', host: 'PMX2' }, { kind: 'switch-off', switch: 'lan' }, FAILS, RETURNS);
     expect(running(actor.world.hardware)).toEqual(['PMX1', 'PMX3', 'corosync0', 'corosync1']);
   });
 
   test('prevents its hosts and switches from being powered on', () => {
-    const actor = createActor(createWorld(presets.trio, 1));
+    const actor = createWorldDriver(createWorld(presets.trio, 1));
     inject(actor, FAILS);
     expect(faultRefusal(actor.world, { kind: 'power-on', host: 'PMX1' })).toBe(
       "Host 'PMX1' gets no power: its feed 'ups' is off.",
@@ -48,7 +48,7 @@ describe('a power feed that fails', () => {
   });
 
   test('is recorded as the cause of each power-off event', () => {
-    const actor = createActor(createWorld(presets.trio, 1));
+    const actor = createWorldDriver(createWorld(presets.trio, 1));
     inject(actor, FAILS);
     const { events } = actor.world;
     const feed = events.findLast(({ type }) => type === 'hardware.feed');

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import { drawInt, drawInts } from '../../../../src/simulator/kernel/random.ts';
-import { remembering } from '../../../../src/simulator/kernel/remembering.ts';
+import { memoize } from '../../../../src/simulator/kernel/remembering.ts';
 
 test('a memoised function caches recent texts and evicts older ones', () => {
   const read: string[] = [];
-  const length = remembering((text) => {
+  const length = memoize((text) => {
     read.push(text);
     return { length: text.length };
   }, 2);
   const asked = ['a', 'bb', 'a', 'ccc', 'bb', 'dddd', 'eeeee', 'a'];
   expect(asked.map((text) => length(text).length)).toEqual([1, 2, 1, 3, 2, 4, 5, 1]);
   expect(read).toEqual(['a', 'bb', 'ccc', 'dddd', 'eeeee', 'a']);
-  length.know('ffffff', { length: 6 });
+  length.prime('ffffff', { length: 6 });
   expect(length('ffffff')).toEqual({ length: 6 });
   expect(read).toHaveLength(6);
 });

@@ -4,8 +4,8 @@
  */
 import * as z from 'zod/mini';
 import { emptyKernelWorld } from '../../../../src/simulator/kernel/engine.ts';
-import { cloneWorld, type Definition } from '../../../../src/simulator/kernel/simulation.ts';
-import type { KernelWorld, Room } from '../../../../src/simulator/kernel/types.ts';
+import { cloneWorld, type SimulationDefinition } from '../../../../src/simulator/kernel/simulation.ts';
+import type { KernelWorld, Subsystem } from '../../../../src/simulator/kernel/types.ts';
 
 declare module '../../../../src/simulator/kernel/types.ts' {
   interface TimerMap {
@@ -27,7 +27,7 @@ export interface ToyWorld extends KernelWorld {
   running: Record<string, number>;
 }
 
-const room: Room<ToyWorld> = {
+const subsystem: Subsystem<ToyWorld> = {
   name: 'toy',
   timers: {
     'toy.tick': (ctx, { name, left }) => {
@@ -75,8 +75,8 @@ const room: Room<ToyWorld> = {
   },
 };
 
-export const toyDefinition: Definition<ToyWorld> = {
+export const toyDefinition: SimulationDefinition<ToyWorld> = {
   start: () => ({ ...emptyKernelWorld(7, 0), counters: {}, running: {} }),
-  rooms: [() => room],
+  subsystems: [() => subsystem],
   clone: (world) => cloneWorld(world, ['events']),
 };

@@ -3,11 +3,11 @@ import type { ShellWorld } from '../../../../src/shell/types.ts';
 import { downtimes } from '../../../../src/simulator/guests/heartbeat.ts';
 import type { Fault } from '../../../../src/simulator/hardware/types.ts';
 import type { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
-import { begin, power, startPair, type, wait } from '../guests-on-zfs.ts';
+import { power, startCommand, startPair, type, wait } from '../guests-on-zfs.ts';
 
 /** Runs `qm migrate 100`, waits for it to end, and returns its log lines without timestamps. */
-function migrate(simulation: Simulation<ShellWorld>, host: string, words: string): readonly string[] {
-  type(simulation, host, `qm migrate 100 ${words} > /tmp/log 2>&1; echo "exit $?" >> /tmp/log`);
+function migrate(simulation: Simulation<ShellWorld>, host: string, args: string): readonly string[] {
+  type(simulation, host, `qm migrate 100 ${args} > /tmp/log 2>&1; echo "exit $?" >> /tmp/log`);
   wait(simulation, 4);
   return type(simulation, host, 'cat /tmp/log')
     .split('\n')
@@ -15,14 +15,14 @@ function migrate(simulation: Simulation<ShellWorld>, host: string, words: string
 }
 
 /** Returns the heartbeat timestamps, in seconds, on this host's copy of the VM's disk. */
-function notes(simulation: Simulation<ShellWorld>, host: string): readonly number[] {
+function heartbeats(simulation: Simulation<ShellWorld>, host: string): readonly number[] {
   const disk = '/dev/zvol/tank/vm-100-disk-0';
   const text = type(simulation, host, `dd if=${disk} bs=1M count=1 2>/dev/null`);
   return (text.match(/^\d+$/gm) ?? []).map(Number);
 }
 
 function expectNoGap(simulation: Simulation<ShellWorld>, host: string): void {
-  const seconds = notes(simulation, host);
+  const seconds = heartbeats(simulation, host);
   expect(seconds.length).toBeGreaterThan(60);
   expect(seconds.every((second, index) => index === 0 || second === (seconds[index - 1] ?? 0) + 1)).toBe(
     true,
@@ -84,7 +84,7 @@ describe('a live migration', () => {
   it('loses no writes when the target learns of the moved config late', () => {
     const simulation = startPair();
     const inject = (fault: Fault) => simulation.apply({ kind: 'hardware.fault', fault });
-    begin(simulation, 'PMX1', `qm migrate 100 PMX2 ${LIVE} > /tmp/log 2>&1`);
+    startCommand(simulation, 'PMX1', `qm migrate 100 PMX2 ${LIVE} > /tmp/log 2>&1`);
     // By now the disk has been copied and the memory is being transferred.
     wait(simulation, 1.985);
     inject({ kind: 'partition', groups: [['PMX1', 'zeuge'], ['PMX2']] });
@@ -126,9 +126,9 @@ describe('a live migration', () => {
     expect(log.slice(-3)).toEqual(['migration problems', 'exit 255', '']);
     expect(type(simulation, 'PMX1', 'qm list')).toContain('running');
     expect(type(simulation, 'PMX2', VOLUMES)).toBe('');
-    const written = notes(simulation, 'PMX1').length;
+    const written = heartbeats(simulation, 'PMX1').length;
     wait(simulation, 1);
-    expect(notes(simulation, 'PMX1').length).toBeGreaterThanOrEqual(written + 60);
+    expect(heartbeats(simulation, 'PMX1').length).toBeGreaterThanOrEqual(written + 60);
   });
 });
 

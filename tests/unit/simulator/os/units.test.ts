@@ -16,17 +16,17 @@ import {
 } from '../../../../src/simulator/os/units.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
 import { type PresetName, presets } from '../../../../src/simulator/scenarios/presets.ts';
-import { type Actor, createActor } from '../../../../tools/conformance/actor.ts';
+import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/actor.ts';
 
-function lab(name: PresetName = 'pair'): Actor {
-  return createActor(createWorld(presets[name], 1));
+function lab(name: PresetName = 'pair'): WorldDriver {
+  return createWorldDriver(createWorld(presets[name], 1));
 }
 
-function wait(actor: Actor, ms: number): void {
+function wait(actor: WorldDriver, ms: number): void {
   actor.runUntil(actor.world.kernel.nowMs + ms);
 }
 
-function typesSince(actor: Actor, host: string, from: number): string[] {
+function typesSince(actor: WorldDriver, host: string, from: number): string[] {
   return actor.world.events.slice(from).flatMap((event) => (event.host === host ? [event.type] : []));
 }
 

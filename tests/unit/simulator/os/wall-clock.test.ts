@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { breakDown, DEFAULT_TIMEZONE, stampText } from '../../../../src/simulator/os/wall-clock.ts';
+import { DEFAULT_TIMEZONE, systemdTimestamp, toWallTime } from '../../../../src/simulator/os/wall-clock.ts';
 
 describe('the computed default time zone', () => {
   it('agrees with the time zone database around every daylight saving transition', () => {
@@ -11,12 +11,14 @@ describe('the computed default time zone', () => {
       ),
     );
     // Paris has the same rules, but is looked up in the database.
-    expect(moments.map((ms) => breakDown(ms, DEFAULT_TIMEZONE))).toEqual(
-      moments.map((ms) => breakDown(ms, 'Europe/Paris')),
+    expect(moments.map((ms) => toWallTime(ms, DEFAULT_TIMEZONE))).toEqual(
+      moments.map((ms) => toWallTime(ms, 'Europe/Paris')),
     );
   });
 
   it('leaves earlier years to the database', () => {
-    expect(stampText(breakDown(Date.UTC(1995, 9, 10), DEFAULT_TIMEZONE))).toBe('Tue 1995-10-10 01:00:00 CET');
+    expect(systemdTimestamp(toWallTime(Date.UTC(1995, 9, 10), DEFAULT_TIMEZONE))).toBe(
+      'Tue 1995-10-10 01:00:00 CET',
+    );
   });
 });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { writeClusterLog } from '../../../../src/simulator/pmxcfs/cluster-log.ts';
-import { type Lab, labOf } from './lab.ts';
+import { createPmxcfsLab, type PmxcfsLab } from './lab.ts';
 
 interface Line {
   readonly uid: number;
@@ -12,18 +12,18 @@ interface Line {
 }
 
 /** Returns the entries of a host's `.clusterlog`, newest first. */
-function logOf(lab: Lab, host: string): Line[] {
+function logOf(lab: PmxcfsLab, host: string): Line[] {
   const { data }: { data: Line[] } = JSON.parse(lab.read(host, '/etc/pve/.clusterlog') ?? '');
   return data;
 }
 
-function say(lab: Lab, host: string, message: string): void {
+function writeLog(lab: PmxcfsLab, host: string, message: string): void {
   lab.act((ctx) =>
     writeClusterLog(ctx, host, { tag: 'test', priority: 5, pid: 4711, user: 'root@pam', message }),
   );
 }
 
-function isolate(lab: Lab, host: string, kind: 'unplug' | 'plug'): void {
+function isolate(lab: PmxcfsLab, host: string, kind: 'unplug' | 'plug'): void {
   for (const nic of ['eno2', 'eno3']) lab.fault({ kind, host, nic });
 }
 
@@ -38,14 +38,14 @@ function digest(name: string): bigint {
 
 describe('.clusterlog', () => {
   it('sends an entry to all members at once, with its node', () => {
-    const lab = labOf('trio');
-    say(lab, 'PMX2', 'hello');
+    const lab = createPmxcfsLab('trio');
+    writeLog(lab, 'PMX2', 'hello');
     const lines = ['PMX1', 'PMX2', 'PMX3'].map((host) => logOf(lab, host)[0]);
     for (const line of lines) expect(line).toMatchObject({ node: 'PMX2', msg: 'hello', pri: 5, uid: 4 });
   });
 
   it('has the start entry of every node, identically on all', () => {
-    const lab = labOf('trio');
+    const lab = createPmxcfsLab('trio');
     const starts = logOf(lab, 'PMX1');
     expect(starts.flatMap((line) => (line.uid === 1 ? [line.node] : [])).sort()).toEqual([
       'PMX1',
@@ -56,12 +56,12 @@ describe('.clusterlog', () => {
   });
 
   it('is merged in both directions when an isolated node rejoins', () => {
-    const lab = labOf('trio');
+    const lab = createPmxcfsLab('trio');
     isolate(lab, 'PMX3', 'unplug');
     lab.wait(15_000);
-    say(lab, 'PMX3', 'alone');
+    writeLog(lab, 'PMX3', 'alone');
     lab.wait(1000);
-    say(lab, 'PMX1', 'majority');
+    writeLog(lab, 'PMX1', 'majority');
     expect(logOf(lab, 'PMX3').map((line) => line.msg)).not.toContain('majority');
     expect(logOf(lab, 'PMX2').map((line) => line.msg)).not.toContain('alone');
     isolate(lab, 'PMX3', 'plug');
@@ -72,19 +72,19 @@ describe('.clusterlog', () => {
   });
 
   it('has each entry once after any merge, ordered by time, node and uid', () => {
-    const said = fc.array(
+    const randomEntries = fc.array(
       fc.record({ host: fc.constantFrom('PMX1', 'PMX2', 'PMX3'), afterMs: fc.nat(1500) }),
       { maxLength: 12 },
     );
     fc.assert(
-      fc.property(said, (lines) => {
-        const lab = labOf('trio');
+      fc.property(randomEntries, (lines) => {
+        const lab = createPmxcfsLab('trio');
         const fromBoot = logOf(lab, 'PMX1').length;
         isolate(lab, 'PMX3', 'unplug');
         lab.wait(15_000);
         lines.forEach(({ host, afterMs }, index) => {
           lab.wait(afterMs);
-          say(lab, host, `line ${index}`);
+          writeLog(lab, host, `line ${index}`);
         });
         isolate(lab, 'PMX3', 'plug');
         lab.wait(30_000);
@@ -101,8 +101,8 @@ describe('.clusterlog', () => {
   });
 
   it('restarts with pmxcfs, and gets the earlier entries from the other nodes', () => {
-    const lab = labOf('trio');
-    say(lab, 'PMX1', 'before');
+    const lab = createPmxcfsLab('trio');
+    writeLog(lab, 'PMX1', 'before');
     lab.fault({ kind: 'kill-unit', host: 'PMX2', unit: 'pve-cluster' });
     lab.wait(10_000);
     const lines = logOf(lab, 'PMX2');

@@ -2,22 +2,22 @@ import { describe, expect, it } from 'vitest';
 import { LOCAL_COROSYNC_CONF } from '../../../../src/simulator/pmxcfs/corosync-conf.ts';
 import { clusterFileSystem } from '../../../../src/simulator/pmxcfs/filesystem.ts';
 import { corosyncConfig, quorumView } from '../../../../src/simulator/quorum/views.ts';
-import { type Lab, labOf } from './lab.ts';
+import { createPmxcfsLab, type PmxcfsLab } from './lab.ts';
 
 const CONF = '/etc/pve/corosync.conf';
 
-function edit(lab: Lab, version: number): void {
+function edit(lab: PmxcfsLab, version: number): void {
   const text = (lab.read('PMX1', CONF) ?? '').replace(/config_version: \d+/, `config_version: ${version}`);
   lab.write('PMX1', `${CONF}.new`, text);
   lab.ask((ctx) => clusterFileSystem.rename(ctx, 'PMX1', `${CONF}.new`, CONF));
 }
 
-const localVersion = (lab: Lab, host: string) =>
+const localVersion = (lab: PmxcfsLab, host: string) =>
   /config_version: (\d+)/.exec(lab.world.os[host]?.files[LOCAL_COROSYNC_CONF]?.content ?? '')?.[1];
 
 describe('corosync.conf in /etc/pve', () => {
   it('is written on every node at once and read by corosync a second later', () => {
-    const lab = labOf('trio');
+    const lab = createPmxcfsLab('trio');
     edit(lab, 9);
     expect(['PMX1', 'PMX2', 'PMX3'].map((host) => localVersion(lab, host))).toEqual(['9', '9', '9']);
     lab.wait(900);
@@ -28,7 +28,7 @@ describe('corosync.conf in /etc/pve', () => {
   });
 
   it('with a lower version stays in /etc/pve and is not applied', () => {
-    const lab = labOf('trio');
+    const lab = createPmxcfsLab('trio');
     edit(lab, 1);
     lab.wait(3000);
     expect(localVersion(lab, 'PMX1')).toBe('3');
@@ -40,7 +40,7 @@ describe('corosync.conf in /etc/pve', () => {
   });
 
   it('does not reach a node that was off: its corosync ends because the others have a newer version', () => {
-    const lab = labOf('trio');
+    const lab = createPmxcfsLab('trio');
     lab.fault({ kind: 'power-off', host: 'PMX3' });
     lab.wait(20_000);
     edit(lab, 5);

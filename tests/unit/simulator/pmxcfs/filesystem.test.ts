@@ -1,23 +1,23 @@
 import { describe, expect, it } from 'vitest';
 import { startUnit, stopUnit } from '../../../../src/simulator/os/units.ts';
 import { clusterFileSystem } from '../../../../src/simulator/pmxcfs/filesystem.ts';
-import { type Lab, labOf } from './lab.ts';
+import { createPmxcfsLab, type PmxcfsLab } from './lab.ts';
 
 const MEBIBYTE = 1024 * 1024;
 
-function modeOf(lab: Lab, path: string): string | undefined {
+function modeOf(lab: PmxcfsLab, path: string): string | undefined {
   const status = lab.ask((ctx) => clusterFileSystem.stat(ctx, 'PMX1', path, false));
   return status.ok ? status.value.mode.toString(8) : status.errno;
 }
 
-function loseQuorum(lab: Lab): void {
+function loseQuorum(lab: PmxcfsLab): void {
   lab.fault({ kind: 'power-off', host: 'PMX2' });
   lab.wait(15_000);
 }
 
 describe('/etc/pve', () => {
   it('shows by its modes whether it can be written', () => {
-    const lab = labOf('pair');
+    const lab = createPmxcfsLab('pair');
     const paths = ['', '/nodes', '/corosync.conf', '/local', '/priv', '/.members', '/.debug'];
     const modes = () => paths.map((path) => modeOf(lab, `/etc/pve${path}`));
     expect(modes()).toEqual(['755', '755', '640', '755', '700', '440', '640']);
@@ -26,7 +26,7 @@ describe('/etc/pve', () => {
   });
 
   it('refuses everything but reading without quorum', () => {
-    const lab = labOf('pair');
+    const lab = createPmxcfsLab('pair');
     lab.write('PMX1', '/etc/pve/f', 'x');
     loseQuorum(lab);
     const refused = { ok: false, errno: 'EACCES' };
@@ -45,13 +45,13 @@ describe('/etc/pve', () => {
   });
 
   it('is writable on a standalone node', () => {
-    const lab = labOf('empty-pair');
+    const lab = createPmxcfsLab('empty-pair');
     expect(lab.write('PMX1', '/etc/pve/f', 'x').ok).toBe(true);
     expect(lab.read('PMX2', '/etc/pve/f')).toBeUndefined();
   });
 
   it('rejects other modes, symbolic links and files above 1 MiB', () => {
-    const lab = labOf('pair');
+    const lab = createPmxcfsLab('pair');
     lab.write('PMX1', '/etc/pve/f', 'x');
     const chmod = (path: string, mode: number) =>
       lab.ask((ctx) => clusterFileSystem.chmod(ctx, 'PMX1', path, mode));
@@ -67,7 +67,7 @@ describe('/etc/pve', () => {
   });
 
   it('keeps VMIDs unique across nodes and guest types', () => {
-    const lab = labOf('pair');
+    const lab = createPmxcfsLab('pair');
     expect(lab.write('PMX1', '/etc/pve/nodes/PMX1/qemu-server/100.conf', 'a').ok).toBe(true);
     const exists = { ok: false, errno: 'EEXIST' };
     expect(lab.write('PMX2', '/etc/pve/nodes/PMX2/qemu-server/100.conf', 'b')).toEqual(exists);
@@ -86,14 +86,14 @@ describe('/etc/pve', () => {
   });
 
   it.each(['constructor', '__proto__', 'toString'])('accepts a file called %s', (name) => {
-    const lab = labOf('pair');
+    const lab = createPmxcfsLab('pair');
     expect(lab.read('PMX1', `/etc/pve/${name}`)).toBeUndefined();
     expect(lab.write('PMX1', `/etc/pve/${name}`, 'x').ok).toBe(true);
     expect(lab.read('PMX2', `/etc/pve/${name}`)).toBe('x');
   });
 
   it('is gone while pve-cluster is stopped, and back with its content', () => {
-    const lab = labOf('pair');
+    const lab = createPmxcfsLab('pair');
     lab.write('PMX1', '/etc/pve/f', 'x');
     lab.act((ctx) => stopUnit(ctx, 'PMX1', 'pve-cluster'));
     expect(lab.read('PMX1', '/etc/pve/f')).toBeUndefined();
@@ -107,7 +107,7 @@ describe('/etc/pve', () => {
   });
 
   it('lists the members in .members and the guests in .vmlist', () => {
-    const lab = labOf('pair');
+    const lab = createPmxcfsLab('pair');
     lab.write('PMX1', '/etc/pve/nodes/PMX1/qemu-server/100.conf', 'a\n');
     expect(lab.read('PMX2', '/etc/pve/.vmlist')).toContain(
       '"100": { "node": "PMX1", "type": "qemu", "version": 2 }',

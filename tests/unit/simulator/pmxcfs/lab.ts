@@ -7,9 +7,9 @@ import type { FileResult } from '../../../../src/simulator/os/types.ts';
 import { clusterFileSystem } from '../../../../src/simulator/pmxcfs/filesystem.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
 import { type PresetName, presets } from '../../../../src/simulator/scenarios/presets.ts';
-import { type Actor, createActor } from '../../../../tools/conformance/actor.ts';
+import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/actor.ts';
 
-export interface Lab extends Actor {
+export interface PmxcfsLab extends WorldDriver {
   /** Runs a function in the simulation's context and returns its result. */
   readonly ask: <T>(question: (ctx: Context<World>) => T) => T;
   readonly fault: (fault: Fault) => void;
@@ -18,8 +18,8 @@ export interface Lab extends Actor {
   readonly read: (host: string, path: string) => string | undefined;
 }
 
-export function labOf(preset: PresetName, seed = 1): Lab {
-  const actor = createActor(createWorld(presets[preset], seed));
+export function createPmxcfsLab(preset: PresetName, seed = 1): PmxcfsLab {
+  const actor = createWorldDriver(createWorld(presets[preset], seed));
   function ask<T>(question: (ctx: Context<World>) => T): T {
     const answers: { readonly value: T }[] = [];
     actor.act((ctx) => answers.push({ value: question(ctx) }));

@@ -6,11 +6,11 @@ import {
   releaseLock,
   renewLock,
 } from '../../../../src/simulator/pmxcfs/locks.ts';
-import { labOf } from './lab.ts';
+import { createPmxcfsLab } from './lab.ts';
 
 describe('a lock below /etc/pve/priv/lock', () => {
   it('is held by one node in the whole cluster until it is released', () => {
-    const lab = labOf('pair');
+    const lab = createPmxcfsLab('pair');
     expect(lab.ask((ctx) => acquireLock(ctx, 'PMX1', 'x'))).toBeTypeOf('object');
     expect(lab.ask((ctx) => acquireLock(ctx, 'PMX2', 'x'))).toBe('busy');
     lab.act((ctx) => releaseLock(ctx, 'PMX1', 'x'));
@@ -18,14 +18,14 @@ describe('a lock below /etc/pve/priv/lock', () => {
   });
 
   it('has not expired after exactly 120 s', () => {
-    const lab = labOf('pair');
+    const lab = createPmxcfsLab('pair');
     lab.act((ctx) => acquireLock(ctx, 'PMX1', 'x'));
     lab.wait(LOCK_LIFETIME_MS);
     expect(lab.ask((ctx) => acquireLockWithRetry(ctx, 'PMX2', 'x'))).toBe('busy');
   });
 
   it('is removed by the first attempt after 121 s and taken by the second', () => {
-    const lab = labOf('pair');
+    const lab = createPmxcfsLab('pair');
     const takenAtMs = lab.ask((ctx) => ctx.nowMs);
     lab.act((ctx) => acquireLock(ctx, 'PMX1', 'x'));
     lab.wait(LOCK_LIFETIME_MS + 1000);
@@ -35,7 +35,7 @@ describe('a lock below /etc/pve/priv/lock', () => {
   });
 
   it('is renewed only by the node that has it', () => {
-    const lab = labOf('pair');
+    const lab = createPmxcfsLab('pair');
     lab.act((ctx) => acquireLock(ctx, 'PMX1', 'x'));
     expect(lab.ask((ctx) => renewLock(ctx, 'PMX2', 'x'))).toBe(false);
     lab.wait(LOCK_LIFETIME_MS - 1);
@@ -45,7 +45,7 @@ describe('a lock below /etc/pve/priv/lock', () => {
   });
 
   it('does not expire for a node that has just booted with old files', () => {
-    const lab = labOf('pair-qdevice');
+    const lab = createPmxcfsLab('pair-qdevice');
     lab.act((ctx) => acquireLock(ctx, 'PMX2', 'x'));
     lab.fault({ kind: 'power-off', host: 'PMX1' });
     lab.fault({ kind: 'power-off', host: 'PMX2' });
@@ -58,7 +58,7 @@ describe('a lock below /etc/pve/priv/lock', () => {
   });
 
   it('cannot be taken without quorum', () => {
-    const lab = labOf('pair');
+    const lab = createPmxcfsLab('pair');
     lab.fault({ kind: 'power-off', host: 'PMX2' });
     lab.wait(15_000);
     expect(lab.ask((ctx) => acquireLock(ctx, 'PMX1', 'x'))).toBe('no-quorum');

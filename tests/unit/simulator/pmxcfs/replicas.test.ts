@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { groupOf, isWritable } from '../../../../src/simulator/pmxcfs/cluster-link.ts';
+import { isWritable, processGroupOf } from '../../../../src/simulator/pmxcfs/cluster-link.ts';
 import { clusterFileSystem } from '../../../../src/simulator/pmxcfs/filesystem.ts';
 import { guestsOf } from '../../../../src/simulator/pmxcfs/guests.ts';
 import { quorumView } from '../../../../src/simulator/quorum/views.ts';
-import { type Lab, labOf } from './lab.ts';
+import { createPmxcfsLab, type PmxcfsLab } from './lab.ts';
 
 const HOSTS = ['PMX1', 'PMX2', 'PMX3'] as const;
 const NETWORKS = ['corosync0', 'corosync1'] as const;
@@ -25,7 +25,10 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   fc.record({ kind: fc.constant('wait' as const), ms: fc.constantFrom(5, 800, 3000, 9000, 20000) }),
 );
 
-function change(lab: Lab, { kind, host, path, text }: Extract<Step, { path: string }> & { text?: string }) {
+function change(
+  lab: PmxcfsLab,
+  { kind, host, path, text }: Extract<Step, { path: string }> & { text?: string },
+) {
   return lab.ask((ctx) => {
     const isAllowed = isWritable(ctx.world, host) && quorumView(ctx.world, host)?.isQuorate === true;
     const before = JSON.stringify(ctx.world.pmxcfs.hosts);
@@ -40,7 +43,7 @@ function change(lab: Lab, { kind, host, path, text }: Extract<Step, { path: stri
   });
 }
 
-function carryOut(lab: Lab, step: Step): void {
+function execute(lab: PmxcfsLab, step: Step): void {
   switch (step.kind) {
     case 'isolate':
     case 'reconnect':
@@ -67,11 +70,11 @@ function carryOut(lab: Lab, step: Step): void {
   }
 }
 
-function expectEqualReplicas(lab: Lab): void {
+function expectEqualReplicas(lab: PmxcfsLab): void {
   for (const name of HOSTS) {
     const own = lab.world.pmxcfs.hosts[name];
     if (own?.process === undefined || !own.process.isConnected) continue;
-    for (const other of groupOf(lab.world, name)) {
+    for (const other of processGroupOf(lab.world, name)) {
       expect(lab.world.pmxcfs.hosts[other]?.database.entries).toEqual(own.database.entries);
     }
     const ids = guestsOf(own.database).map((guest) => guest.vmid);
@@ -86,8 +89,8 @@ describe('replicas of /etc/pve', () => {
         fc.array(step, { minLength: 1, maxLength: 25 }),
         fc.integer({ min: 1, max: 5 }),
         (steps, seed) => {
-          const lab = labOf('trio', seed);
-          for (const one of steps) carryOut(lab, one);
+          const lab = createPmxcfsLab('trio', seed);
+          for (const one of steps) execute(lab, one);
           lab.wait(60_000);
           expectEqualReplicas(lab);
         },
@@ -97,7 +100,7 @@ describe('replicas of /etc/pve', () => {
   });
 
   it('replicate writes again after a network split has healed', () => {
-    const lab = labOf('pair');
+    const lab = createPmxcfsLab('pair');
     for (const network of NETWORKS) {
       lab.fault({ kind: 'switch-off', switch: network });
     }

@@ -1,28 +1,28 @@
 import { describe, expect, it } from 'vitest';
 import { stopUnit } from '../../../../src/simulator/os/units.ts';
 import { setExpectedVotes } from '../../../../src/simulator/quorum/operations.ts';
-import { type Lab, labOf } from './lab.ts';
+import { createPmxcfsLab, type PmxcfsLab } from './lab.ts';
 
-function cut(lab: Lab): void {
+function cut(lab: PmxcfsLab): void {
   for (const name of ['corosync0', 'corosync1']) lab.fault({ kind: 'switch-off', switch: name });
   lab.wait(15_000);
 }
 
-function mend(lab: Lab): void {
+function heal(lab: PmxcfsLab): void {
   for (const name of ['corosync0', 'corosync1']) lab.fault({ kind: 'switch-on', switch: name });
   lab.wait(15_000);
 }
 
-function splitBrain(): Lab {
-  const lab = labOf('pair');
+function splitBrain(): PmxcfsLab {
+  const lab = createPmxcfsLab('pair');
   cut(lab);
   for (const host of ['PMX1', 'PMX2']) expect(lab.ask((ctx) => setExpectedVotes(ctx, host, 1)).ok).toBe(true);
   lab.wait(1000);
   return lab;
 }
 
-function outcome(lab: Lab): (string | undefined)[] {
-  mend(lab);
+function outcome(lab: PmxcfsLab): (string | undefined)[] {
+  heal(lab);
   return ['PMX1', 'PMX2'].map((host) => lab.read(host, '/etc/pve/conflict'));
 }
 
@@ -58,7 +58,7 @@ describe('after a split in which both sides wrote', () => {
     const lab = splitBrain();
     lab.write('PMX1', '/etc/pve/conflict', 'one');
     lab.write('PMX1', '/etc/pve/only-one', 'x');
-    mend(lab);
+    heal(lab);
     const logged = lab.world.events.flatMap((event) =>
       event.type === 'pmxcfs.logged' && 'entry' in event.data ? [event.data.entry] : [],
     );
@@ -72,7 +72,7 @@ describe('after a split in which both sides wrote', () => {
 
 describe('a write while the token is lost', () => {
   it('fails with EPERM on both sides', () => {
-    const lab = labOf('pair');
+    const lab = createPmxcfsLab('pair');
     for (const name of ['corosync0', 'corosync1']) lab.fault({ kind: 'switch-off', switch: name });
     lab.wait(1000);
     expect(lab.write('PMX1', '/etc/pve/during', 'x')).toEqual({ ok: false, errno: 'EPERM' });
@@ -82,7 +82,7 @@ describe('a write while the token is lost', () => {
 
 describe('a node that loses its power', () => {
   it('is online for the others until corosync has formed a membership without it', () => {
-    const lab = labOf('trio');
+    const lab = createPmxcfsLab('trio');
     lab.fault({ kind: 'power-off', host: 'PMX3' });
     lab.wait(2000);
     expect(lab.read('PMX1', '/etc/pve/.members')).toContain('"PMX3": { "id": 3, "online": 1');
@@ -91,7 +91,7 @@ describe('a node that loses its power', () => {
   });
 
   it('is offline at once when only its pmxcfs ends', () => {
-    const lab = labOf('trio');
+    const lab = createPmxcfsLab('trio');
     lab.act((ctx) => stopUnit(ctx, 'PMX3', 'pve-cluster'));
     lab.wait(100);
     expect(lab.read('PMX1', '/etc/pve/.members')).toContain('"PMX3": { "id": 3, "online": 0');

@@ -4,7 +4,7 @@ import { injectFault } from '../../../../src/simulator/os/faults.ts';
 import type { CorosyncConfig, QuorumView } from '../../../../src/simulator/quorum/types.ts';
 import { quorumView } from '../../../../src/simulator/quorum/views.ts';
 import { type ClusterSpec, createWorld, type HostSpec } from '../../../../src/simulator/scenario.ts';
-import { type Actor, createActor } from '../../../../tools/conformance/actor.ts';
+import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/actor.ts';
 
 export interface ClusterOptions {
   readonly votes?: readonly number[];
@@ -78,20 +78,20 @@ export function clusterSpec(nodes: number, options: ClusterOptions = {}): Cluste
   };
 }
 
-export function startCluster(nodes: number, options: ClusterOptions = {}): Actor {
-  return createActor(createWorld(clusterSpec(nodes, options), options.seed ?? 1));
+export function startCluster(nodes: number, options: ClusterOptions = {}): WorldDriver {
+  return createWorldDriver(createWorld(clusterSpec(nodes, options), options.seed ?? 1));
 }
 
-export function inject(actor: Actor, fault: Fault): void {
+export function inject(actor: WorldDriver, fault: Fault): void {
   actor.act((ctx) => injectFault(ctx, fault));
 }
 
-export function wait(actor: Actor, ms: number): void {
+export function wait(actor: WorldDriver, ms: number): void {
   actor.runUntil(actor.world.kernel.nowMs + ms);
 }
 
 /** Returns a node's quorum status. Throws if its corosync does not answer. */
-export function viewOf(actor: Actor, nodeId: number): QuorumView {
+export function viewOf(actor: WorldDriver, nodeId: number): QuorumView {
   const view = quorumView(actor.world, nodeName(nodeId));
   if (!view) throw new Error(`corosync on ${nodeName(nodeId)} does not answer`);
   return view;

@@ -1,7 +1,7 @@
 /** The same seed and inputs always give the same World, also after rewinding and replaying. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { clusterRooms, type World } from '../../../../src/simulator/cluster.ts';
+import { clusterSubsystems, type World } from '../../../../src/simulator/cluster.ts';
 import type { Fault } from '../../../../src/simulator/hardware/types.ts';
 import { cloneWorld, Simulation } from '../../../../src/simulator/kernel/simulation.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
@@ -23,7 +23,7 @@ const fault: fc.Arbitrary<Fault> = fc.oneof(
 function run(seed: number, from?: World): Simulation<World> {
   return new Simulation<World>({
     start: () => from ?? createWorld(presets['pair-qdevice'], seed),
-    rooms: clusterRooms,
+    subsystems: clusterSubsystems,
     clone: (world) => cloneWorld(world, ['events']),
   });
 }

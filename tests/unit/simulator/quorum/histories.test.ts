@@ -8,9 +8,9 @@ import { killUnit, startUnit, stopUnit } from '../../../../src/simulator/os/unit
 import { setExpectedVotes } from '../../../../src/simulator/quorum/operations.ts';
 import type { CorosyncConfig } from '../../../../src/simulator/quorum/types.ts';
 import { type ClusterSpec, createWorld } from '../../../../src/simulator/scenario.ts';
-import { type Actor, createActor } from '../../../../tools/conformance/actor.ts';
+import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/actor.ts';
 import { clusterSpec, inject, memberIds, nodeName, viewOf, wait } from './cluster.ts';
-import { type ModelOptions, PlainModel } from './plain-model.ts';
+import { type ModelOptions, ReferenceModel } from './plain-model.ts';
 
 type Step =
   | { readonly do: 'start' | 'stop' | 'kill'; readonly node: number }
@@ -39,7 +39,7 @@ const SETTLED_MS = 40_000;
 
 const idle = new Map<string, ReturnType<typeof createWorld>>();
 
-function idleCluster(options: ModelOptions): Actor {
+function idleCluster(options: ModelOptions): WorldDriver {
   const key = JSON.stringify(options);
   const config: Partial<CorosyncConfig> = {
     ...(options.waitForAll ? { waitForAll: true } : {}),
@@ -49,14 +49,14 @@ function idleCluster(options: ModelOptions): Actor {
   const spec: ClusterSpec = clusterSpec(options.nodes, { isIdle: true, config });
   const world = idle.get(key) ?? createWorld(spec, 7);
   idle.set(key, world);
-  return createActor(structuredClone(world));
+  return createWorldDriver(structuredClone(world));
 }
 
 /**
  * True if there are two quorate memberships, or members of one disagree on the expected votes. The result of a merge
  * then depends on message order, which the reference model does not cover.
  */
-function isAtOdds(model: PlainModel): boolean {
+function isAmbiguous(model: ReferenceModel): boolean {
   const running = [...model.nodes.values()].filter((node) => node.isRunning);
   const quorate = running.filter((node) => node.isQuorate);
   const opinions = new Set(running.map((node) => `${node.members.join()} ${node.expected}`));
@@ -66,7 +66,7 @@ function isAtOdds(model: PlainModel): boolean {
   );
 }
 
-function carryOut(actor: Actor, model: PlainModel, move: Step): void {
+function carryOut(actor: WorldDriver, model: ReferenceModel, move: Step): void {
   const { nodes } = model.options;
   if (move.do === 'heal' || move.do === 'split') {
     const side = (id: number) => (move.do === 'split' ? (move.mask >> (id - 1)) & 1 : 0);
@@ -91,11 +91,11 @@ function carryOut(actor: Actor, model: PlainModel, move: Step): void {
     actor.act((ctx) => {
       isAccepted = setExpectedVotes(ctx, host, move.votes).ok;
     });
-    expect(isAccepted, `expected ${move.votes} on ${host}`).toBe(model.expect(node, move.votes));
+    expect(isAccepted, `expected ${move.votes} on ${host}`).toBe(model.setExpectedVotes(node, move.votes));
   }
 }
 
-function compare(actor: Actor, model: PlainModel, label: string): void {
+function compare(actor: WorldDriver, model: ReferenceModel, label: string): void {
   for (const [nodeId, node] of model.nodes) {
     if (!node.isRunning) continue;
     const view = viewOf(actor, nodeId);
@@ -113,10 +113,10 @@ function checkHistories(options: ModelOptions, numRuns: number): void {
   fc.assert(
     fc.property(fc.array(step, { minLength: 3, maxLength: 14 }), (history) => {
       const actor = idleCluster(options);
-      const model = new PlainModel(options);
+      const model = new ReferenceModel(options);
       for (const [index, move] of history.entries()) {
         carryOut(actor, model, move);
-        if (isAtOdds(model)) return;
+        if (isAmbiguous(model)) return;
         wait(actor, SETTLED_MS);
         compare(actor, model, `after step ${index} (${JSON.stringify(move)})`);
       }

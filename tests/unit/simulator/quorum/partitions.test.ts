@@ -4,7 +4,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Fault } from '../../../../src/simulator/hardware/types.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
-import { createActor } from '../../../../tools/conformance/actor.ts';
+import { createWorldDriver } from '../../../../tools/conformance/actor.ts';
 import { type ClusterOptions, clusterSpec, inject, memberIds, nodeName, viewOf, wait } from './cluster.ts';
 
 /** Returns every partition of {1..n}: each node joins an earlier group or starts a new one. */
@@ -27,7 +27,7 @@ function isQuorateAlone(group: readonly number[], n: number): boolean {
  * Returns the group that gets the QDevice vote with ffsplit: the one with at least half of the nodes, or of two
  * halves the one with node 1.
  */
-function halfWithVote(groups: readonly number[][], n: number): readonly number[] {
+function ffsplitWinner(groups: readonly number[][], n: number): readonly number[] {
   const large = groups.find((group) => 2 * group.length > n);
   if (large) return large;
   const halves = groups.filter((group) => 2 * group.length === n);
@@ -38,7 +38,7 @@ function halfWithVote(groups: readonly number[][], n: number): readonly number[]
  * Returns the group that gets the QDevice vote with lms: the largest, or on a tie the group with node 1, whatever its
  * size.
  */
-function lastMenWithVote(groups: readonly number[][]): readonly number[] {
+function lmsWinner(groups: readonly number[][]): readonly number[] {
   const size = Math.max(...groups.map((group) => group.length));
   const largest = groups.filter((group) => group.length === size);
   const [only] = largest;
@@ -60,7 +60,7 @@ function expectedOf(
 ): Expected {
   if (device === undefined) return { isQuorate: isQuorateAlone(group, n), total: group.length, expected: n };
   const votes = device === 'ffsplit' ? 1 : n - 1;
-  const winner = device === 'ffsplit' ? halfWithVote(groups, n) : lastMenWithVote(groups);
+  const winner = device === 'ffsplit' ? ffsplitWinner(groups, n) : lmsWinner(groups);
   const total = group.length + (winner.join() === group.join() ? votes : 0);
   const expected = n + votes;
   return { isQuorate: total >= Math.floor(expected / 2) + 1, total, expected };
@@ -72,7 +72,7 @@ function checkAll(n: number, device?: ClusterOptions['device']): number {
   const whole = createWorld(clusterSpec(n, { device }), n);
   let checked = 0;
   for (const groups of partitionsOf(n)) {
-    const actor = createActor(structuredClone(whole));
+    const actor = createWorldDriver(structuredClone(whole));
     // Every group can reach qnetd.
     const sides = groups.map((group) => [...group.map(nodeName), 'w']);
     inject(actor, { kind: 'partition', groups: sides } satisfies Fault);

@@ -21,7 +21,7 @@ interface ModelNode {
   highest: number;
 }
 
-export class PlainModel {
+export class ReferenceModel {
   readonly options: ModelOptions;
   readonly nodes = new Map<number, ModelNode>();
 
@@ -47,7 +47,7 @@ export class PlainModel {
   }
 
   /** Running nodes of one side. */
-  together(side: number): number[] {
+  runningNodesOn(side: number): number[] {
     return [...this.nodes].flatMap(([id, node]) => (node.isRunning && node.side === side ? [id] : []));
   }
 
@@ -73,7 +73,7 @@ export class PlainModel {
   }
 
   /** Sets the expected votes. Returns whether corosync would accept the value. */
-  expect(nodeId: number, votes: number): boolean {
+  setExpectedVotes(nodeId: number, votes: number): boolean {
     const own = this.node(nodeId);
     const total = own.members.length;
     const needed = this.needed(votes, total);
@@ -82,7 +82,7 @@ export class PlainModel {
       const node = this.node(id);
       node.expected = Math.max(votes, total);
       node.highest = node.expected;
-      this.judge(id);
+      this.updateQuorum(id);
     }
     return true;
   }
@@ -94,7 +94,7 @@ export class PlainModel {
 
   private settle(): void {
     for (const side of new Set([...this.nodes.values()].map((node) => node.side))) {
-      const group = this.together(side);
+      const group = this.runningNodesOn(side);
       if (group.some((id) => this.node(id).members.join() !== group.join())) this.form(group);
     }
   }
@@ -115,7 +115,7 @@ export class PlainModel {
     }
     for (const id of group) {
       this.node(id).members = group;
-      this.judge(id);
+      this.updateQuorum(id);
     }
     if (!this.options.lastManStanding || !hasLeaver) return;
     for (const id of group) {
@@ -123,11 +123,11 @@ export class PlainModel {
       if (!node.isQuorate) continue;
       node.expected = group.length;
       node.highest = group.length;
-      this.judge(id);
+      this.updateQuorum(id);
     }
   }
 
-  private judge(nodeId: number): void {
+  private updateQuorum(nodeId: number): void {
     const node = this.node(nodeId);
     const total = node.members.length;
     if (node.isWaiting) {

@@ -14,10 +14,10 @@ import {
   quorumView,
 } from '../../../../src/simulator/quorum/views.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
-import type { Actor } from '../../../../tools/conformance/actor.ts';
+import type { WorldDriver } from '../../../../tools/conformance/actor.ts';
 import { clusterConfig, clusterSpec, inject, memberIds, startCluster, viewOf, wait } from './cluster.ts';
 
-function writeConfig(actor: Actor, host: string, text: string): void {
+function writeConfig(actor: WorldDriver, host: string, text: string): void {
   const files = actor.world.os[host]?.files ?? {};
   const before = files[CONFIG_PATH];
   if (!before) throw new Error(`no configuration on ${host}`);

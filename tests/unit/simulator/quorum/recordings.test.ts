@@ -1,7 +1,7 @@
 /** Compares the simulator with recordings of corosync 3.1.7: votes, quorum, flags and members of every node. */
 import { describe, expect, test } from 'vitest';
 import { loadRecordings } from '../../../../tools/conformance/load.ts';
-import { carryOut, createQuorumLab, observe } from '../../../../tools/conformance/quorum-lab.ts';
+import { createQuorumLab, executeStep, observeQuorum } from '../../../../tools/conformance/quorum-lab.ts';
 import type { ObservedNode, QuorumRecording } from '../../../../tools/conformance/recording.ts';
 
 const recordings = loadRecordings('tests/recordings/quorum').flatMap((entry) =>
@@ -9,7 +9,7 @@ const recordings = loadRecordings('tests/recordings/quorum').flatMap((entry) =>
 );
 
 /** This recording is skipped: its memberships never settle, so the recorded views are arbitrary. */
-const RESTLESS = 'l3-crossed-links';
+const UNSTABLE_RECORDING = 'l3-crossed-links';
 
 /** Removes the ring ids, because the number of memberships formed at startup differs from run to run. */
 function withoutRing(nodes: Record<string, Partial<ObservedNode>>) {
@@ -22,10 +22,10 @@ function replay(recording: QuorumRecording, seed: number) {
   const lab = createQuorumLab(recording, seed);
   return recording.steps.flatMap((step) => {
     if (step.cmd !== undefined && step.event === 0) return [];
-    carryOut(lab, step);
+    executeStep(lab, step);
     if (step.action !== 'observed' || step.observed === undefined) return [];
     const at = `event ${step.event}`;
-    return [{ at, recorded: withoutRing(step.observed), shown: withoutRing(observe(lab)) }];
+    return [{ at, recorded: withoutRing(step.observed), shown: withoutRing(observeQuorum(lab)) }];
   });
 }
 
@@ -34,7 +34,7 @@ describe('recorded clusters', () => {
     expect(recordings.length).toBeGreaterThanOrEqual(50);
   });
 
-  for (const recording of recordings.filter(({ name }) => name !== RESTLESS)) {
+  for (const recording of recordings.filter(({ name }) => name !== UNSTABLE_RECORDING)) {
     test(`${recording.name}: ${recording.title}`, () => {
       for (const seed of [1, 2, 3]) {
         for (const { at, recorded, shown } of replay(recording, seed)) {

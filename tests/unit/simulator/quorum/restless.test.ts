@@ -2,14 +2,14 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Ring } from '../../../../src/simulator/quorum/state.ts';
-import type { Actor } from '../../../../tools/conformance/actor.ts';
+import type { WorldDriver } from '../../../../tools/conformance/actor.ts';
 import { inject, memberIds, nodeName, startCluster, viewOf, wait } from './cluster.ts';
 
 const CONSENSUS_MS = 3750;
 
 type Pair = readonly [number, number];
 
-function cut(actor: Actor, pairs: readonly Pair[]): void {
+function cut(actor: WorldDriver, pairs: readonly Pair[]): void {
   for (const [a, b] of pairs) {
     inject(actor, { kind: 'cut-path', from: nodeName(a), to: nodeName(b), network: 'net' });
     inject(actor, { kind: 'cut-path', from: nodeName(b), to: nodeName(a), network: 'net' });
@@ -22,7 +22,7 @@ interface Formed {
 }
 
 /** Returns the memberships that a node has formed since `fromMs`. */
-function formedOn(actor: Actor, nodeId: number, fromMs: number): Formed[] {
+function formedOn(actor: WorldDriver, nodeId: number, fromMs: number): Formed[] {
   return actor.world.events.flatMap(({ type, host, atMs, data }) =>
     type === 'quorum.membership' && host === nodeName(nodeId) && atMs >= fromMs && 'ring' in data
       ? [{ atMs, ring: data.ring }]
@@ -30,7 +30,7 @@ function formedOn(actor: Actor, nodeId: number, fromMs: number): Formed[] {
   );
 }
 
-function quorumTimers(actor: Actor): string[] {
+function quorumTimers(actor: WorldDriver): string[] {
   return actor.world.kernel.timers.map(({ kind }) => kind).filter((kind) => kind.startsWith('quorum.'));
 }
 

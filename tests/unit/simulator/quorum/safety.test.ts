@@ -9,7 +9,7 @@ import { faultRefusal } from '../../../../src/simulator/os/faults.ts';
 import { startUnit } from '../../../../src/simulator/os/units.ts';
 import { quorumView } from '../../../../src/simulator/quorum/views.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
-import { type Actor, createActor } from '../../../../tools/conformance/actor.ts';
+import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/actor.ts';
 import { type ClusterOptions, clusterSpec, inject, viewOf, wait } from './cluster.ts';
 
 const SETTLED_MS = 90_000;
@@ -53,7 +53,7 @@ function quorateRings(world: Parameters<typeof quorumView>[0]): string[] {
 }
 
 /** Repairs all faults and starts the services that have stopped. */
-function repair(actor: Actor): void {
+function repair(actor: WorldDriver): void {
   inject(actor, { kind: 'heal' });
   for (const host of Object.keys(actor.world.hardware.hosts)) {
     inject(actor, { kind: 'plug', host, nic: 'eno1' });
@@ -73,7 +73,7 @@ function checkSafety(nodes: number, options: ClusterOptions): void {
   const history = fc.array(fc.tuple(faultIn(nodes), fc.nat(15_000)), { minLength: 1, maxLength: 8 });
   fc.assert(
     fc.property(history, (moves) => {
-      const actor = createActor(structuredClone(whole));
+      const actor = createWorldDriver(structuredClone(whole));
       for (const [fault, ms] of moves) {
         if (faultRefusal(actor.world, fault) !== undefined) continue;
         if (fault.kind === 'partition' && !isTransitive(fault.groups)) continue;

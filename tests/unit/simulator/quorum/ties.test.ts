@@ -1,7 +1,7 @@
 /** auto_tie_breaker and uneven votes in every split into two. */
 import { describe, expect, test } from 'vitest';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
-import { createActor } from '../../../../tools/conformance/actor.ts';
+import { createWorldDriver } from '../../../../tools/conformance/actor.ts';
 import { type ClusterOptions, clusterSpec, inject, nodeName, viewOf, wait } from './cluster.ts';
 
 const SETTLED_MS = 20_000;
@@ -14,7 +14,7 @@ function quorateBySplit(n: number, options: ClusterOptions): Map<string, number[
   for (let mask = 0; mask < 2 ** (n - 1); mask++) {
     const left = ids.filter((id) => ((mask >> (id - 1)) & 1) === 0);
     const right = ids.filter((id) => !left.includes(id));
-    const actor = createActor(structuredClone(whole));
+    const actor = createWorldDriver(structuredClone(whole));
     inject(actor, { kind: 'partition', groups: [left.map(nodeName), right.map(nodeName)] });
     wait(actor, SETTLED_MS);
     result.set(

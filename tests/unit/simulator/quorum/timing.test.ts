@@ -3,17 +3,17 @@ import { describe, expect, test } from 'vitest';
 import type { EventType } from '../../../../src/simulator/kernel/types.ts';
 import { killUnit, startUnit, stopUnit } from '../../../../src/simulator/os/units.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
-import { type Actor, createActor } from '../../../../tools/conformance/actor.ts';
+import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/actor.ts';
 import { type ClusterOptions, clusterSpec, inject, viewOf, wait } from './cluster.ts';
 
 const SEEDS = Array.from({ length: 40 }, (_, index) => index + 1);
 
-function cluster(nodes: number, options: ClusterOptions, seed: number): Actor {
-  return createActor(createWorld(clusterSpec(nodes, options), seed));
+function cluster(nodes: number, options: ClusterOptions, seed: number): WorldDriver {
+  return createWorldDriver(createWorld(clusterSpec(nodes, options), seed));
 }
 
 /** Returns the seconds until `host` emits an event of this type, or undefined if it does not within a minute. */
-function secondsUntil(actor: Actor, type: EventType, host = 'n1'): number | undefined {
+function secondsUntil(actor: WorldDriver, type: EventType, host = 'n1'): number | undefined {
   const fromMs = actor.world.kernel.nowMs;
   const seen = actor.world.events.length;
   wait(actor, 60_000);
@@ -21,7 +21,7 @@ function secondsUntil(actor: Actor, type: EventType, host = 'n1'): number | unde
   return event && (event.atMs - fromMs) / 1000;
 }
 
-function measure(nodes: number, options: ClusterOptions, act: (actor: Actor) => void, type: EventType) {
+function measure(nodes: number, options: ClusterOptions, act: (actor: WorldDriver) => void, type: EventType) {
   return SEEDS.map((seed) => {
     const actor = cluster(nodes, options, seed);
     const fromMs = actor.world.kernel.nowMs;
@@ -62,22 +62,22 @@ describe('a new membership', () => {
     const config = { tokenCoefficientMs };
     const last = `n${nodes}`;
     test(`of ${nodes} nodes (coefficient ${tokenCoefficientMs ?? 650}) after kill -9`, () => {
-      const kill = (actor: Actor) => actor.act((ctx) => killUnit(ctx, last, 'corosync'));
+      const kill = (actor: WorldDriver) => actor.act((ctx) => killUnit(ctx, last, 'corosync'));
       expectWithin(measure(nodes, { config }, kill, 'quorum.membership'), least, most);
     });
     test(`of ${nodes} nodes (coefficient ${tokenCoefficientMs ?? 650}) after a cut`, () => {
-      const cut = (actor: Actor) => inject(actor, { kind: 'unplug', host: last, nic: 'eno1' });
+      const cut = (actor: WorldDriver) => inject(actor, { kind: 'unplug', host: last, nic: 'eno1' });
       expectWithin(measure(nodes, { config }, cut, 'quorum.membership'), least, most);
     });
   }
 
   test('forms at once when a node leaves cleanly', () => {
-    const stop = (actor: Actor) => actor.act((ctx) => stopUnit(ctx, 'n2', 'corosync'));
+    const stop = (actor: WorldDriver) => actor.act((ctx) => stopUnit(ctx, 'n2', 'corosync'));
     for (const seconds of measure(2, {}, stop, 'quorum.lost')) expect(seconds).toBeLessThanOrEqual(0.09);
   });
 
   test('forms 2 to 6 seconds after a cable is plugged back in', () => {
-    const back = (actor: Actor) => {
+    const back = (actor: WorldDriver) => {
       inject(actor, { kind: 'unplug', host: 'n2', nic: 'eno1' });
       wait(actor, 20_000);
       inject(actor, { kind: 'plug', host: 'n2', nic: 'eno1' });
@@ -127,9 +127,9 @@ describe('the quorum device', () => {
   const device = { device: 'ffsplit' } as const;
 
   test('loses its vote at once when qnetd ends, 11 to 15.5 s after its cable is pulled', () => {
-    const stop = (actor: Actor) => actor.act((ctx) => stopUnit(ctx, 'w', 'corosync-qnetd'));
+    const stop = (actor: WorldDriver) => actor.act((ctx) => stopUnit(ctx, 'w', 'corosync-qnetd'));
     for (const seconds of measure(2, device, stop, 'quorum.device-vote')) expect(seconds).toBeLessThan(0.05);
-    const unplug = (actor: Actor) => inject(actor, { kind: 'unplug', host: 'w', nic: 'eno1' });
+    const unplug = (actor: WorldDriver) => inject(actor, { kind: 'unplug', host: 'w', nic: 'eno1' });
     expectWithin(measure(2, device, unplug, 'quorum.device-vote'), 11, 15.5);
   });
 

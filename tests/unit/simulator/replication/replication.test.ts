@@ -78,8 +78,8 @@ describe('a replication job', () => {
     wait(simulation, 12);
     expect(type(simulation, 'PMX2', 'pvesr list')).toContain('local/PMX1');
     expect(stateOn(simulation, 'PMX2')?.fail_count).toBe(0);
-    const notes = 'dd if=/dev/zvol/tank/vm-100-disk-0 bs=1M count=1 2>/dev/null | head -1';
-    expect(type(simulation, 'PMX1', notes)).toMatch(/^\d+$/m);
+    const readHeartbeats = 'dd if=/dev/zvol/tank/vm-100-disk-0 bs=1M count=1 2>/dev/null | head -1';
+    expect(type(simulation, 'PMX1', readHeartbeats)).toMatch(/^\d+$/m);
     expect(
       runOf(simulation.world, 'PMX2', '100-0')?.lines.some(({ text }) => text.startsWith('incremental')),
     ).toBe(true);

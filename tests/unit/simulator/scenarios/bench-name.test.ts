@@ -1,43 +1,46 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  type Bench,
-  benchLimits,
-  benchName,
-  isBenchOf,
-  readBench,
+  isZfsSandboxOf,
+  readZfsSandbox,
   splitName,
-  writeBench,
+  writeZfsSandbox,
+  type ZfsSandbox,
+  zfsSandboxLimits,
+  zfsSandboxName,
 } from '../../../../src/simulator/scenarios/bench-name.ts';
 import { OPENZFS_VERSIONS } from '../../../../src/simulator/zfs/features.ts';
 
 const bytes = fc.oneof(
   fc.constantFrom(0, 4_000_787_030_016),
-  fc.integer({ min: benchLimits.minimum, max: benchLimits.maximum }),
+  fc.integer({ min: zfsSandboxLimits.minimum, max: zfsSandboxLimits.maximum }),
 );
-const benches: fc.Arbitrary<Bench> = fc.record({
+const benches: fc.Arbitrary<ZfsSandbox> = fc.record({
   version: fc.constantFrom(...OPENZFS_VERSIONS),
-  disks: fc.array(bytes, { maxLength: benchLimits.disks }),
+  disks: fc.array(bytes, { maxLength: zfsSandboxLimits.disks }),
 });
 
 describe('the encoded name of a ZFS sandbox', () => {
   it('round-trips every sandbox', () => {
     fc.assert(
       fc.property(benches, (bench) => {
-        expect(readBench(writeBench(bench))).toEqual({ ok: true, bench });
-        expect(splitName(benchName('pair', bench))).toEqual({ lab: 'pair', bench: writeBench(bench) });
-        expect(isBenchOf('pair', benchName('pair', bench))).toBe(true);
-        expect(isBenchOf('trio', benchName('pair', bench))).toBe(false);
+        expect(readZfsSandbox(writeZfsSandbox(bench))).toEqual({ ok: true, bench });
+        expect(splitName(zfsSandboxName('pair', bench))).toEqual({
+          lab: 'pair',
+          bench: writeZfsSandbox(bench),
+        });
+        expect(isZfsSandboxOf('pair', zfsSandboxName('pair', bench))).toBe(true);
+        expect(isZfsSandboxOf('trio', zfsSandboxName('pair', bench))).toBe(false);
       }),
     );
   });
 
   it('keeps an empty slot, so that the following disks keep their names', () => {
-    const bench: Bench = {
+    const bench: ZfsSandbox = {
       version: '2.4',
       disks: [4_000_787_030_016, 4_000_787_030_016, 0, 960_197_124_096],
     };
-    expect(writeBench(bench)).toBe('2.4~2*4000787030016~1*0~1*960197124096');
+    expect(writeZfsSandbox(bench)).toBe('2.4~2*4000787030016~1*0~1*960197124096');
   });
 
   it.each([
@@ -52,14 +55,14 @@ describe('the encoded name of a ZFS sandbox', () => {
     ['2.4~1*hdd4', 'disks'],
     ['2.4~4000787030016', 'disks'],
   ])('refuses %j because of its %s', (text, problem) => {
-    expect(readBench(text)).toEqual({ ok: false, problem });
+    expect(readZfsSandbox(text)).toEqual({ ok: false, problem });
   });
 
   it('is parsed from any text without throwing', () => {
     fc.assert(
       fc.property(fc.string(), (text) => {
-        const read = readBench(text);
-        if (read.ok) expect(readBench(writeBench(read.bench))).toEqual(read);
+        const read = readZfsSandbox(text);
+        if (read.ok) expect(readZfsSandbox(writeZfsSandbox(read.bench))).toEqual(read);
       }),
     );
   });

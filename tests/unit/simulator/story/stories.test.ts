@@ -6,7 +6,7 @@ import type { Fault } from '../../../../src/simulator/hardware/types.ts';
 import type { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
 import { type PresetName, presets } from '../../../../src/simulator/scenarios/presets.ts';
 import { outagesOf } from '../../../../src/simulator/story/outages.ts';
-import type { Step, StepKind } from '../../../../src/simulator/story/step.ts';
+import type { StepKind, StoryStep } from '../../../../src/simulator/story/step.ts';
 import { type Story, storiesOf, storyOfGuest } from '../../../../src/simulator/story/stories.ts';
 
 /** A cluster with guest 100, an HA resource, running on `node`. */
@@ -20,7 +20,11 @@ function cluster(preset: PresetName, node: string): Simulation<ShellWorld> {
   return simulation;
 }
 
-function breakIt(simulation: Simulation<ShellWorld>, seconds: number, ...faults: readonly Fault[]): Story {
+function injectAndWait(
+  simulation: Simulation<ShellWorld>,
+  seconds: number,
+  ...faults: readonly Fault[]
+): Story {
   for (const fault of faults) simulation.apply({ kind: 'hardware.fault', fault });
   return wait(simulation, seconds);
 }
@@ -48,7 +52,7 @@ const off = (host: string): Fault => ({ kind: 'power-off', host });
 const unplug = (host: string, nic: string): Fault => ({ kind: 'unplug', host, nic });
 const kinds = ({ steps }: Story): StepKind[] => steps.map(({ what }) => what.kind);
 
-function find({ faults, steps }: Story, kind: StepKind, about?: string): Step {
+function find({ faults, steps }: Story, kind: StepKind, about?: string): StoryStep {
   const step = [...faults, ...steps].find(
     ({ what, about: names }) => what.kind === kind && (about === undefined || names.includes(about)),
   );
@@ -57,7 +61,7 @@ function find({ faults, steps }: Story, kind: StepKind, about?: string): Step {
 }
 
 /** Returns the kind of this step, followed by the kinds of its causes. */
-function chain(step: Step): StepKind[] {
+function chain(step: StoryStep): StepKind[] {
   return [step.what.kind, ...(step.because ? chain(step.because) : [])];
 }
 
@@ -73,7 +77,7 @@ const FAILOVER: readonly StepKind[] = [
 describe('the story of a node that loses its power', () => {
   it('leads from the fault to the guest that answers again, and names each wait', () => {
     const simulation = cluster('trio', 'PMX3');
-    const story = breakIt(simulation, 200, off('PMX3'));
+    const story = injectAndWait(simulation, 200, off('PMX3'));
     expect(chain(find(story, 'guest-answers'))).toEqual([
       ...FAILOVER,
       'quorum-kept',
@@ -95,7 +99,7 @@ describe('the story of a node that loses its power', () => {
 
   it('needs a new CRM master first when the node was the master', () => {
     const simulation = cluster('trio', 'PMX2');
-    const early = breakIt(simulation, 50, off('PMX2'));
+    const early = injectAndWait(simulation, 50, off('PMX2'));
     expect(outagesOf(simulation.world, early)[0]?.obstacle).toMatchObject({ kind: 'manager-lock' });
     const story = wait(simulation, 250);
     const steps = chain(find(story, 'guest-answers'));
@@ -107,7 +111,7 @@ describe('the story of a node that loses its power', () => {
 
 it('reports an outage while the client network is unplugged, although HA does not react', () => {
   const simulation = cluster('trio', 'PMX3');
-  const story = breakIt(simulation, 60, unplug('PMX3', 'eno1'));
+  const story = injectAndWait(simulation, 60, unplug('PMX3', 'eno1'));
   expect(outagesOf(simulation.world, story)).toMatchObject([
     { vmid: '100', sinceMs: 5000, obstacle: { kind: 'unreached', node: 'PMX3' } },
   ]);
@@ -129,7 +133,7 @@ it('reports no wait for an LRM round when the guest is started manually', () => 
 describe('the story of an isolated node that keeps running', () => {
   it('gives the last watchdog update, why the updates stopped, and the reset before the guest moves', () => {
     const simulation = cluster('trio', 'PMX3');
-    const story = breakIt(simulation, 200, unplug('PMX3', 'eno2'), unplug('PMX3', 'eno3'));
+    const story = injectAndWait(simulation, 200, unplug('PMX3', 'eno2'), unplug('PMX3', 'eno3'));
     expect(story.faults.map(({ what }) => what.kind)).toEqual(['cable-out', 'cable-out']);
     const reset = find(story, 'watchdog-reset');
     expect(chain(reset).slice(0, 4)).toEqual([
@@ -148,7 +152,7 @@ describe('the story of an isolated node that keeps running', () => {
 describe('the story of a service that is killed', () => {
   it('leads from a dead corosync through the lost lock to a reset, and then to the wait for that lock', () => {
     const simulation = cluster('pair-qdevice', 'PMX2');
-    const story = breakIt(simulation, 200, { kind: 'kill-unit', host: 'PMX2', unit: 'corosync' });
+    const story = injectAndWait(simulation, 200, { kind: 'kill-unit', host: 'PMX2', unit: 'corosync' });
     expect(chain(find(story, 'guest-lost', '100'))).toEqual([
       'guest-lost',
       'watchdog-reset',
@@ -167,7 +171,7 @@ describe('the story of a service that is killed', () => {
     ['watchdog-mux', 'watchdog-mux'],
   ])('reports no timeout when %s itself has died', (unit, client) => {
     const simulation = cluster('pair-qdevice', 'PMX1');
-    const story = breakIt(simulation, 30, { kind: 'kill-unit', host: 'PMX1', unit });
+    const story = injectAndWait(simulation, 30, { kind: 'kill-unit', host: 'PMX1', unit });
     expect(find(story, 'watchdog-orphaned').what).toMatchObject({ client });
     expect(chain(find(story, 'watchdog-reset'))).toEqual([
       'watchdog-reset',
@@ -190,7 +194,7 @@ describe('the story of a clean node shutdown', () => {
 describe('the story of two nodes without a third vote', () => {
   it('ends without a recovery, and the survivor resets itself when it had an active HA resource', () => {
     const simulation = cluster('pair', 'PMX1');
-    const story = breakIt(simulation, 200, off('PMX2'));
+    const story = injectAndWait(simulation, 200, off('PMX2'));
     expect(find(story, 'quorum-lost', 'PMX1').what).toMatchObject({ votes: 1, quorum: 2 });
     expect(chain(find(story, 'guest-lost')).slice(0, 3)).toEqual([
       'guest-lost',
@@ -210,14 +214,14 @@ describe('the story of two nodes without a third vote', () => {
   });
 
   it('has no reset of an idle survivor', () => {
-    const story = breakIt(cluster('pair', 'PMX2'), 200, off('PMX2'));
+    const story = injectAndWait(cluster('pair', 'PMX2'), 200, off('PMX2'));
     expect(kinds(story)).toEqual(['guest-lost', 'token-lost', 'left-out', 'quorum-lost']);
   });
 });
 
 describe('the story of two nodes and a QDevice', () => {
   it('says that the survivor had to wait for the third vote', () => {
-    const story = breakIt(cluster('pair-qdevice', 'PMX2'), 30, off('PMX2'));
+    const story = injectAndWait(cluster('pair-qdevice', 'PMX2'), 30, off('PMX2'));
     const kept = find(story, 'quorum-kept');
     expect(kept.what).toMatchObject({ votes: 2, quorum: 2 });
     expect(kept.waitedFor).toEqual({ what: 'device-vote', ms: kept.atMs - (kept.because?.atMs ?? 0) });
@@ -228,11 +232,11 @@ describe('the story of two nodes and a QDevice', () => {
 describe('the story of a cluster that loses its QDevice, and then a node', () => {
   it('has no outage at first, and lists the lost QDevice as a precursor of the second fault', () => {
     const simulation = cluster('pair-qdevice', 'PMX2');
-    const first = breakIt(simulation, 30, off('zeuge'));
+    const first = injectAndWait(simulation, 30, off('zeuge'));
     expect(new Set(kinds(first))).toEqual(new Set(['device-vote-lost']));
     expect(first.steps[0]?.what).toMatchObject({ votes: 2, quorum: 2 });
     expect(outagesOf(simulation.world, first)).toEqual([]);
-    const second = breakIt(simulation, 30, off('PMX2'));
+    const second = injectAndWait(simulation, 30, off('PMX2'));
     expect(second.before.map(({ about }) => about)).toEqual([['zeuge']]);
     expect(kinds(second)).toContain('quorum-lost');
   });
@@ -241,7 +245,7 @@ describe('the story of a cluster that loses its QDevice, and then a node', () =>
 describe('the story of a fault that changes nothing', () => {
   it('says that the other link carries on', () => {
     const simulation = cluster('trio', 'PMX3');
-    const story = breakIt(simulation, 60, unplug('PMX3', 'eno2'));
+    const story = injectAndWait(simulation, 60, unplug('PMX3', 'eno2'));
     expect(story.steps.map(({ what }) => what)).toEqual([{ kind: 'link-down', linkNumber: 0, bestLink: 1 }]);
     expect(outagesOf(simulation.world, story)).toEqual([]);
   });
@@ -250,7 +254,7 @@ describe('the story of a fault that changes nothing', () => {
 describe('the story of a guest stopped by hand', () => {
   it('begins with the typed command, and omits unrelated faults', () => {
     const simulation = cluster('trio', 'PMX3');
-    breakIt(simulation, 10, unplug('PMX3', 'eno2'));
+    injectAndWait(simulation, 10, unplug('PMX3', 'eno2'));
     const story = type(simulation, 'PMX3', 'qm stop 100', 60);
     expect(chain(find(story, 'guest-stopped'))).toEqual(['guest-stopped', 'typed']);
     expect(story.before).toEqual([]);
@@ -265,11 +269,11 @@ describe('the story of disks that fail in a pool', () => {
     simulation.apply({ kind: 'shell.open', session: 'PMX1', host: 'PMX1' });
     simulation.apply({ kind: 'shell.line', session: 'PMX1', text: 'zpool create tank mirror sda sdb' });
     simulation.apply({ kind: 'advance', ms: 10_000 });
-    const first = breakIt(simulation, 10, pull('sda'));
+    const first = injectAndWait(simulation, 10, pull('sda'));
     expect(first.steps.map(({ what }) => what)).toEqual([
       { kind: 'device-state', pool: 'tank', state: 'removed' },
     ]);
-    const second = breakIt(simulation, 10, pull('sdb'));
+    const second = injectAndWait(simulation, 10, pull('sdb'));
     expect(kinds(second)).toEqual(['pool-suspended']);
     expect(second.before.map(({ about }) => about)).toEqual([['sda']]);
     simulation.apply({ kind: 'hardware.fault', fault: { kind: 'plug-disk', host: 'PMX1', disk: 'sdb' } });
@@ -289,7 +293,7 @@ describe('all stories', () => {
   });
 
   it("can be filtered to the steps that led to one guest's outage", () => {
-    const story = breakIt(cluster('trio', 'PMX3'), 200, off('PMX3'));
+    const story = injectAndWait(cluster('trio', 'PMX3'), 200, off('PMX3'));
     const own = storyOfGuest(story, '100');
     expect(own?.steps.every((step) => chain(step).at(-1) === 'power-cut')).toBe(true);
     expect(storyOfGuest(story, '101')).toBeUndefined();
@@ -299,7 +303,7 @@ describe('all stories', () => {
 describe('the obstacle of a guest whose node is off', () => {
   it('is an expired lock between the two attempts to take it', () => {
     const simulation = cluster('trio', 'PMX2');
-    breakIt(simulation, 100, off('PMX2'));
+    injectAndWait(simulation, 100, off('PMX2'));
     const obstacles = Array.from(
       { length: 30 },
       () => outagesOf(simulation.world, wait(simulation, 1))[0]?.obstacle,
@@ -310,7 +314,7 @@ describe('the obstacle of a guest whose node is off', () => {
 
   it('is the status file when that is damaged', () => {
     const simulation = cluster('trio', 'PMX2');
-    const story = breakIt(simulation, 30, off('PMX2'));
+    const story = injectAndWait(simulation, 30, off('PMX2'));
     type(simulation, 'PMX1', 'echo garbage > /etc/pve/ha/manager_status', 30);
     expect(outagesOf(simulation.world, story)[0]?.obstacle).toEqual({ kind: 'status-unreadable' });
   });

@@ -1,9 +1,14 @@
 /** The stories (causal explanations) of a storm, an hour of random faults, must be consistent. */
 import { describe, expect, it } from 'vitest';
 import { guestLabel, outagesOf } from '../../../../src/simulator/story/outages.ts';
-import type { Step } from '../../../../src/simulator/story/step.ts';
+import type { StoryStep } from '../../../../src/simulator/story/step.ts';
 import { storiesOf } from '../../../../src/simulator/story/stories.ts';
-import { obstacleText, type Reader, stepText, waitText } from '../../../../src/simulator/story/telling.ts';
+import {
+  obstacleText,
+  type StoryFormatOptions,
+  stepText,
+  waitText,
+} from '../../../../src/simulator/story/telling.ts';
 import { makeStorm, playStorm } from '../../../../tools/storm/storm.ts';
 
 /** A sentence that starts with a letter or a path, ends with a full stop, and has no missing value. */
@@ -16,15 +21,19 @@ describe.each([3, 12, 27])('the stories of storm %i', (seed) => {
 
   it('have no step before its cause, and no wait longer than the elapsed time', () => {
     expect(steps.length).toBeGreaterThan(10);
-    const isLate = ({ because, atMs }: Step) => because !== undefined && because.atMs > atMs;
+    const isLate = ({ because, atMs }: StoryStep) => because !== undefined && because.atMs > atMs;
     expect(steps.filter(isLate)).toEqual([]);
-    const isTooLong = ({ because, atMs, waitedFor }: Step) =>
+    const isTooLong = ({ because, atMs, waitedFor }: StoryStep) =>
       waitedFor !== undefined && (waitedFor.sinceMs ?? because?.atMs ?? atMs) + waitedFor.ms > atMs;
     expect(steps.filter(isTooLong)).toEqual([]);
   });
 
   it.each(['de', 'en'] as const)('are rendered as complete sentences (%s)', (lang) => {
-    const reader: Reader = { lang, clock: (atMs) => `${atMs}`, guest: (vmid) => guestLabel(world, vmid) };
+    const reader: StoryFormatOptions = {
+      lang,
+      clock: (atMs) => `${atMs}`,
+      guest: (vmid) => guestLabel(world, vmid),
+    };
     const waits = steps.flatMap(({ waitedFor }) => (waitedFor ? [waitText(waitedFor, reader)] : []));
     const outages = stories.flatMap((story) => outagesOf(world, story));
     const obstacles = outages.flatMap(({ obstacle }) => (obstacle ? [obstacleText(obstacle, reader)] : []));

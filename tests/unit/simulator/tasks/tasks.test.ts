@@ -3,15 +3,15 @@ import { describe, expect, it } from 'vitest';
 import { journalOf } from '../../../../src/simulator/journal.ts';
 import { endTask, logTask, startTask, tasksOf } from '../../../../src/simulator/tasks/tasks.ts';
 import { formatUpid, parseUpid, taskLogPath } from '../../../../src/simulator/tasks/upid.ts';
-import { type Lab, labOf } from '../pmxcfs/lab.ts';
+import { createPmxcfsLab, type PmxcfsLab } from '../pmxcfs/lab.ts';
 
 const SPEC = { type: 'qmstart', id: '100' };
 
-function fileOf(lab: Lab, path: string, host = 'PMX1'): string | undefined {
+function fileOf(lab: PmxcfsLab, path: string, host = 'PMX1'): string | undefined {
   return lab.world.os[host]?.files[path]?.content;
 }
 
-function journal(lab: Lab, host = 'PMX1'): string[] {
+function journal(lab: PmxcfsLab, host = 'PMX1'): string[] {
   return journalOf(lab.world, host).map(({ identifier, text }) => `${identifier}: ${text}`);
 }
 
@@ -49,13 +49,13 @@ describe("a task's UPID", () => {
 });
 
 /** Returns the line of the `startall` task, which every boot creates, from a task list file. */
-function bootLine(lab: ReturnType<typeof labOf>, list: string): string {
+function bootLine(lab: ReturnType<typeof createPmxcfsLab>, list: string): string {
   return `${fileOf(lab, `/var/log/pve/tasks/${list}`)?.match(/^.*:startall:.*$/m)}\n`;
 }
 
 describe('a task', () => {
   it('is listed while it runs and after it ended, with its log in a file', () => {
-    const lab = labOf('pair');
+    const lab = createPmxcfsLab('pair');
     const upid = lab.ask((ctx) => startTask(ctx, 'PMX1', SPEC));
     expect(fileOf(lab, '/var/log/pve/tasks/active')).toBe(`${upid} 0\n${bootLine(lab, 'active')}`);
     expect(tasksOf(lab.world, 'PMX1')).toMatchObject([
@@ -78,7 +78,7 @@ describe('a task', () => {
   });
 
   it('logs its start and end to the journal and the cluster log', () => {
-    const lab = labOf('pair');
+    const lab = createPmxcfsLab('pair');
     const upid = lab.ask((ctx) => startTask(ctx, 'PMX1', SPEC));
     lab.act((ctx) => endTask(ctx, 'PMX1', upid, 'no such\ndisk\n'));
     expect(journal(lab).slice(-4)).toEqual([
@@ -92,7 +92,7 @@ describe('a task', () => {
   });
 
   it('has no status after a power loss until the next boot detects it', () => {
-    const lab = labOf('pair');
+    const lab = createPmxcfsLab('pair');
     const upid = lab.ask((ctx) => startTask(ctx, 'PMX1', SPEC));
     lab.act((ctx) => logTask(ctx, 'PMX1', upid, 'half way'));
     const silent = lab.ask((ctx) => startTask(ctx, 'PMX1', { type: 'vzdump', id: '' }));
@@ -108,7 +108,7 @@ describe('a task', () => {
   });
 
   it('stays listed after many later tasks, while the active file holds only 25', () => {
-    const lab = labOf('pair');
+    const lab = createPmxcfsLab('pair');
     const running = lab.ask((ctx) => startTask(ctx, 'PMX1', { type: 'qmigrate', id: '101' }));
     for (let number = 0; number < 40; number++) {
       const upid = lab.ask((ctx) => startTask(ctx, 'PMX1', { type: 'qmstart', id: `${200 + number}` }));

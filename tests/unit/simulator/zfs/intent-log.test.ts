@@ -13,7 +13,7 @@ function linesAfterCrash(seconds: number): Record<'standard' | 'always', number>
   node.run('PMX1', `for i in $(seq ${seconds}); do ${note}; sleep 1; done`);
   node.fault({ kind: 'power-off', host: 'PMX1' });
   node.fault({ kind: 'power-on', host: 'PMX1' });
-  node.pass(90_000);
+  node.advance(90_000);
   node.open('PMX1');
   const count = (name: string) => Number(node.run('PMX1', `cat /tank/${name}/log | wc -l`).text);
   return { standard: count('standard'), always: count('always') };

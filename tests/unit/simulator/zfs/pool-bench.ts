@@ -6,7 +6,7 @@ import type { StoredObject } from '../../../../src/simulator/zfs/blocks/types.ts
 import type { Dataset } from '../../../../src/simulator/zfs/dataset-types.ts';
 import { NO_ERRORS } from '../../../../src/simulator/zfs/error-log.ts';
 import type { ZfsContext } from '../../../../src/simulator/zfs/pool-state.ts';
-import { emptyZfsHost, zfsRoom } from '../../../../src/simulator/zfs/room.ts';
+import { emptyZfsHost, zfsSubsystem } from '../../../../src/simulator/zfs/room.ts';
 import { changeContent, changeContentNow, syncPool } from '../../../../src/simulator/zfs/txg.ts';
 import type { Pool, ZfsWorld } from '../../../../src/simulator/zfs/types.ts';
 import { changeLeaves } from '../../../../src/simulator/zfs/vdev/tree.ts';
@@ -39,10 +39,10 @@ export function leaf(guid: string): LeafVdev {
   };
 }
 
-export type Shape = 'disk' | 'mirror2' | 'mirror3' | 'raidz1' | 'raidz2' | 'raidz3';
+export type VdevShapeName = 'disk' | 'mirror2' | 'mirror3' | 'raidz1' | 'raidz2' | 'raidz3';
 
 /** For each vdev shape, its number of disks and the number of failures that it is guaranteed to survive. */
-export const SHAPES: Record<Shape, { readonly disks: number; readonly tolerated: number }> = {
+export const SHAPES: Record<VdevShapeName, { readonly disks: number; readonly tolerated: number }> = {
   disk: { disks: 1, tolerated: 0 },
   mirror2: { disks: 2, tolerated: 1 },
   mirror3: { disks: 3, tolerated: 2 },
@@ -51,7 +51,7 @@ export const SHAPES: Record<Shape, { readonly disks: number; readonly tolerated:
   raidz3: { disks: 7, tolerated: 3 },
 };
 
-function vdevOf(shape: Shape, id: number): GroupVdev | LeafVdev {
+function vdevOf(shape: VdevShapeName, id: number): GroupVdev | LeafVdev {
   const leaves = Array.from({ length: SHAPES[shape].disks }, (_, i) => leaf(`v${id}d${i}`));
   const [first] = leaves;
   if (shape === 'disk' && first) return first;
@@ -59,7 +59,7 @@ function vdevOf(shape: Shape, id: number): GroupVdev | LeafVdev {
   return { type: 'raidz', guid: `v${id}`, children: leaves, parity: SHAPES[shape].tolerated };
 }
 
-function topLevel(shape: Shape, id: number): TopLevel {
+function topLevel(shape: VdevShapeName, id: number): TopLevel {
   const metaslabs = 18 * (shape.startsWith('raidz') ? SHAPES[shape].disks : 1);
   return {
     id,
@@ -106,12 +106,12 @@ export function file(id: number, sizeBytes: number): StoredObject {
   };
 }
 
-export class PoolBench {
+export class PoolFixture {
   readonly world: ZfsWorld;
   readonly #engine;
   #ctx: ZfsContext | undefined;
 
-  constructor(shapes: readonly Shape[]) {
+  constructor(shapes: readonly VdevShapeName[]) {
     this.world = {
       ...emptyKernelWorld(1, 0),
       hardware: {
@@ -129,7 +129,7 @@ export class PoolBench {
     this.#engine = createEngine(this.world, [spy]);
     this.world.kernel.timers.push({ id: 0, atMs: 0, kind: 'zfs.sync', payload: { host: HOST, pool: '' } });
     this.#engine.runUntil(0);
-    this.#engine = createEngine(this.world, [zfsRoom()]);
+    this.#engine = createEngine(this.world, [zfsSubsystem()]);
     this.world.zfs[HOST] = { ...emptyZfsHost('2.4', 'cab01e01'), pools: { '1': newPool(shapes) } };
     syncPool(this.ctx, this.pool);
   }
@@ -193,7 +193,7 @@ export class PoolBench {
   }
 }
 
-function newPool(shapes: readonly Shape[]): Pool {
+function newPool(shapes: readonly VdevShapeName[]): Pool {
   return {
     guid: '1',
     name: 'tank',

@@ -8,37 +8,37 @@ import type { Pool } from '../../../../src/simulator/zfs/types.ts';
 import { placedVdevs } from '../../../../src/simulator/zfs/vdev/find.ts';
 import { isTopLevel, liveTopLevels, poolLeaves } from '../../../../src/simulator/zfs/vdev/tree.ts';
 
-function spaceFaults(pool: Pool): string[] {
-  const faults: string[] = [];
+function spaceViolations(pool: Pool): string[] {
+  const violations: string[] = [];
   const tops = liveTopLevels(pool).map((top) => topLevelSpace(pool, top));
   const whole = poolRawSpace(pool);
   if (whole.allocatedBytes + whole.freeBytes !== whole.sizeBytes)
-    faults.push('used and free are not the size');
+    violations.push('used and free are not the size');
   const allocated = tops.reduce((sum, { allocatedBytes }) => sum + allocatedBytes, 0);
-  if (allocated !== whole.allocatedBytes) faults.push('vdevs do not add up to the pool');
+  if (allocated !== whole.allocatedBytes) violations.push('vdevs do not add up to the pool');
   for (const { allocatedBytes, freeBytes, sizeBytes } of tops) {
-    if (allocatedBytes < 0 || freeBytes < 0) faults.push('a vdev has less than nothing');
-    if (allocatedBytes + freeBytes !== sizeBytes) faults.push('a vdev does not add up');
+    if (allocatedBytes < 0 || freeBytes < 0) violations.push('a vdev has less than nothing');
+    if (allocatedBytes + freeBytes !== sizeBytes) violations.push('a vdev does not add up');
   }
   const { used, available, usedByDataset, usedBySnapshots, usedByChildren, usedByRefreservation } =
     datasetSpace(pool, pool.name);
   const { usableBytes } = livePoolSpace(pool);
   if (used <= usableBytes && used + available !== usableBytes)
-    faults.push('used and available do not add up');
+    violations.push('used and available do not add up');
   if (usedByDataset + usedBySnapshots + usedByChildren + usedByRefreservation !== used)
-    faults.push('the parts of used do not add up');
-  return faults;
+    violations.push('the parts of used do not add up');
+  return violations;
 }
 
-interface Place {
+interface Extent {
   readonly run: BlockRun;
   readonly dva: Dva;
   readonly end: number;
 }
 
 /** Two block runs may overlap only where they refer to the same blocks. */
-function overlapFaults(pool: Pool): string[] {
-  const byVdev = new Map<number, Place[]>();
+function overlapViolations(pool: Pool): string[] {
+  const byVdev = new Map<number, Extent[]>();
   for (const run of allReachableRuns(pool))
     for (const dva of run.dvas) {
       const end = dva.offset + run.count * dva.allocatedBytes;
@@ -58,7 +58,7 @@ function overlapFaults(pool: Pool): string[] {
   });
 }
 
-function placeFaults(pool: Pool): string[] {
+function boundsViolations(pool: Pool): string[] {
   const tops = new Map(pool.topLevels.map((place) => [place.id, place]));
   return [...usedSpace(pool)].flatMap(([vdev, ranges]) => {
     const top = tops.get(vdev);
@@ -68,45 +68,46 @@ function placeFaults(pool: Pool): string[] {
   });
 }
 
-function timeFaults(pool: Pool): string[] {
-  const faults: string[] = [];
+function txgViolations(pool: Pool): string[] {
+  const violations: string[] = [];
   for (const run of allReachableRuns(pool))
-    if (run.birthTxg > pool.txg) faults.push('a block from the future');
+    if (run.birthTxg > pool.txg) violations.push('a block from the future');
   for (const [name, { snapshots }] of Object.entries(pool.content.datasets)) {
     const txgs = snapshots.map(({ createTxg }) => createTxg);
     if (txgs.some((txg, index) => txg < (txgs[index - 1] ?? 0)))
-      faults.push(`snapshots of ${name} in disorder`);
+      violations.push(`snapshots of ${name} in disorder`);
     if (new Set(snapshots.map(({ name: short }) => short)).size < snapshots.length)
-      faults.push(`two snapshots of ${name} with one name`);
+      violations.push(`two snapshots of ${name} with one name`);
   }
   for (const { missingTxgs } of poolLeaves(pool)) {
-    if (missingTxgs.some(({ from, to }) => from >= to)) faults.push('an empty stretch in a dirty time log');
-    if (missingTxgs.some(({ to }) => to > pool.txg + 1)) faults.push('a dirty time log beyond today');
+    if (missingTxgs.some(({ from, to }) => from >= to))
+      violations.push('an empty stretch in a dirty time log');
+    if (missingTxgs.some(({ to }) => to > pool.txg + 1)) violations.push('a dirty time log beyond today');
   }
-  return faults;
+  return violations;
 }
 
-function treeFaults(pool: Pool): string[] {
-  const faults: string[] = [];
+function treeViolations(pool: Pool): string[] {
+  const violations: string[] = [];
   const guids = [...placedVdevs(pool)].map(({ vdev }) => vdev.guid);
-  if (new Set(guids).size < guids.length) faults.push('two vdevs with one guid');
+  if (new Set(guids).size < guids.length) violations.push('two vdevs with one guid');
   for (const { vdev } of placedVdevs(pool)) {
-    if (vdev.type !== 'leaf' && vdev.children.length < 2) faults.push(`a ${vdev.type} of one`);
+    if (vdev.type !== 'leaf' && vdev.children.length < 2) violations.push(`a ${vdev.type} of one`);
   }
   const paths = poolLeaves(pool)
     .filter(({ isNotPresent }) => !isNotPresent)
     .map(({ path }) => path);
-  if (new Set(paths).size < paths.length) faults.push('one device in two places');
-  return faults;
+  if (new Set(paths).size < paths.length) violations.push('one device in two places');
+  return violations;
 }
 
 /** Returns all invariant violations of a pool, or an empty list if it is consistent. */
-export function poolFaults(pool: Pool): readonly string[] {
+export function poolViolations(pool: Pool): readonly string[] {
   return [
-    ...spaceFaults(pool),
-    ...overlapFaults(pool),
-    ...placeFaults(pool),
-    ...timeFaults(pool),
-    ...treeFaults(pool),
+    ...spaceViolations(pool),
+    ...overlapViolations(pool),
+    ...boundsViolations(pool),
+    ...txgViolations(pool),
+    ...treeViolations(pool),
   ];
 }

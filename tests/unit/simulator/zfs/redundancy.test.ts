@@ -3,24 +3,24 @@ import { describe, expect, it } from 'vitest';
 import { damageLeaf } from '../../../../src/simulator/zfs/blocks/damage.ts';
 import { allReachableRuns } from '../../../../src/simulator/zfs/blocks/owners.ts';
 import { readRuns } from '../../../../src/simulator/zfs/blocks/read-blocks.ts';
-import { lostBlocks, spreadOf } from '../../../../src/simulator/zfs/blocks/readable.ts';
+import { lostBlocks, stripeWidthOf } from '../../../../src/simulator/zfs/blocks/readable.ts';
 import { namesOfErrors } from '../../../../src/simulator/zfs/error-log.ts';
 import { beginScan, resilverIfNeeded, startScrub } from '../../../../src/simulator/zfs/scan.ts';
 import { lengthOf } from '../../../../src/simulator/zfs/space/ranges.ts';
 import { liveTopLevels, poolLeaves } from '../../../../src/simulator/zfs/vdev/tree.ts';
-import { HOST, PoolBench, SHAPES, type Shape } from './pool-bench.ts';
+import { HOST, PoolFixture, SHAPES, type VdevShapeName } from './pool-bench.ts';
 
 const MIB = 1024 * 1024;
-const shapes = fc.constantFrom<Shape>('disk', 'mirror2', 'mirror3', 'raidz1', 'raidz2', 'raidz3');
+const shapes = fc.constantFrom<VdevShapeName>('disk', 'mirror2', 'mirror3', 'raidz1', 'raidz2', 'raidz3');
 
-function lostInPool(bench: PoolBench): number {
+function lostInPool(bench: PoolFixture): number {
   return [...allReachableRuns(bench.pool)].reduce(
     (sum, run) => sum + lengthOf(lostBlocks(bench.pool, run)),
     0,
   );
 }
 
-function failDisks(bench: PoolBench, disks: readonly number[]): void {
+function failDisks(bench: PoolFixture, disks: readonly number[]): void {
   for (const disk of disks) bench.changeLeaf(`v0d${disk}`, (leaf) => ({ ...leaf, state: 'unavail' }));
 }
 
@@ -35,7 +35,7 @@ describe('synced data', () => {
         (shape, mib, failed, seed) => {
           const { disks, tolerated } = SHAPES[shape];
           const order = Array.from({ length: disks }, (_, i) => (i + seed) % disks);
-          const bench = new PoolBench([shape, 'mirror2']);
+          const bench = new PoolFixture([shape, 'mirror2']);
           bench.write('f', 2, mib * MIB);
           failDisks(bench, order.slice(0, Math.min(failed, disks)));
           const isSafe = Math.min(failed, disks) <= tolerated;
@@ -51,20 +51,26 @@ describe('synced data', () => {
 
   it('is complete again after a resilver, so that other disks may fail', () => {
     fc.assert(
-      fc.property(fc.constantFrom<Shape>('mirror2', 'raidz1', 'raidz2'), fc.nat(3), (shape, which) => {
-        const bench = new PoolBench([shape]);
-        const disk = which % SHAPES[shape].disks;
-        failDisks(bench, [disk]);
-        bench.write('f', 2, 10 * MIB);
-        bench.changeLeaf(`v0d${disk}`, (leaf) => ({ ...leaf, state: 'online' }));
-        expect(poolLeaves(bench.pool).find(({ guid }) => guid === `v0d${disk}`)?.missingTxgs).not.toEqual([]);
-        resilverIfNeeded(bench.ctx, HOST, bench.pool);
-        bench.advance(60_000);
-        expect(bench.pool.scan).toMatchObject({ function: 'resilver', state: 'finished', errors: 0 });
-        expect(bench.pool.scan?.repairedBytes).toBeGreaterThan(0);
-        failDisks(bench, [(disk + 1) % SHAPES[shape].disks]);
-        expect(lostInPool(bench)).toBe(0);
-      }),
+      fc.property(
+        fc.constantFrom<VdevShapeName>('mirror2', 'raidz1', 'raidz2'),
+        fc.nat(3),
+        (shape, which) => {
+          const bench = new PoolFixture([shape]);
+          const disk = which % SHAPES[shape].disks;
+          failDisks(bench, [disk]);
+          bench.write('f', 2, 10 * MIB);
+          bench.changeLeaf(`v0d${disk}`, (leaf) => ({ ...leaf, state: 'online' }));
+          expect(poolLeaves(bench.pool).find(({ guid }) => guid === `v0d${disk}`)?.missingTxgs).not.toEqual(
+            [],
+          );
+          resilverIfNeeded(bench.ctx, HOST, bench.pool);
+          bench.advance(60_000);
+          expect(bench.pool.scan).toMatchObject({ function: 'resilver', state: 'finished', errors: 0 });
+          expect(bench.pool.scan?.repairedBytes).toBeGreaterThan(0);
+          failDisks(bench, [(disk + 1) % SHAPES[shape].disks]);
+          expect(lostInPool(bench)).toBe(0);
+        },
+      ),
       { numRuns: 20 },
     );
   });
@@ -74,14 +80,14 @@ describe('a scrub', () => {
   it('finds every corrupt block, repairs it if redundancy allows, and otherwise names the file', () => {
     fc.assert(
       fc.property(shapes, fc.nat(50), fc.integer({ min: 1, max: 6 }), (shape, at, wrongDisks) => {
-        const bench = new PoolBench([shape]);
+        const bench = new PoolFixture([shape]);
         bench.write('f', 2, 8 * MIB);
         const top = liveTopLevels(bench.pool)[0];
         const run = Object.values(bench.pool.content.datasets.tank?.head.objects ?? {})[0]?.runs[0];
         const dva = run?.dvas[0];
         if (!top || !dva || !run) throw new Error('Nothing was written.');
         const block = at % run.count;
-        const start = Math.floor((dva.offset + block * dva.allocatedBytes) / spreadOf(top.vdev));
+        const start = Math.floor((dva.offset + block * dva.allocatedBytes) / stripeWidthOf(top.vdev));
         const wrong = Math.min(wrongDisks, SHAPES[shape].disks);
         for (let disk = 0; disk < wrong; disk++) {
           bench.changeLeaf(`v0d${disk}`, (leaf) => damageLeaf(leaf, [{ from: start, to: start + 512 }]));
@@ -103,7 +109,7 @@ describe('a scrub', () => {
   });
 
   it('gives way to a resilver and is refused while one runs', () => {
-    const bench = new PoolBench(['mirror2']);
+    const bench = new PoolFixture(['mirror2']);
     bench.write('f', 2, 2000 * MIB);
     startScrub(bench.ctx, HOST, bench.pool);
     expect(startScrub(bench.ctx, HOST, bench.pool)).toEqual({
@@ -120,7 +126,7 @@ describe('a scrub', () => {
 
 describe('an ordinary read', () => {
   it('repairs the corruption that it finds, and never returns corrupt data', () => {
-    const bench = new PoolBench(['mirror2']);
+    const bench = new PoolFixture(['mirror2']);
     bench.write('f', 2, 8 * MIB);
     const runs = bench.pool.content.datasets.tank?.head.objects.f?.runs ?? [];
     const dva = runs[0]?.dvas[0];

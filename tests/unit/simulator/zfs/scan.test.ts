@@ -2,28 +2,28 @@ import { expect, test } from 'vitest';
 import { changePass } from '../../../../src/simulator/zfs/pool/passes.ts';
 import { beginScan, pauseScrub } from '../../../../src/simulator/zfs/scan.ts';
 import { poolLeaves } from '../../../../src/simulator/zfs/vdev/tree.ts';
-import { HOST, PoolBench } from './pool-bench.ts';
+import { HOST, PoolFixture } from './pool-bench.ts';
 
-const NOTHING = { ok: false, refusal: { rule: 'scrub.not-running' } };
+const NOT_RUNNING = { ok: false, refusal: { rule: 'scrub.not-running' } };
 
 test('only a scrub can be paused, and only once', () => {
-  const bench = new PoolBench(['mirror2']);
+  const bench = new PoolFixture(['mirror2']);
   const { ctx, pool } = bench;
-  expect(pauseScrub(ctx, HOST, pool)).toEqual(NOTHING);
+  expect(pauseScrub(ctx, HOST, pool)).toEqual(NOT_RUNNING);
   beginScan(ctx, HOST, pool, 'resilver');
-  expect(pauseScrub(ctx, HOST, pool)).toEqual(NOTHING);
+  expect(pauseScrub(ctx, HOST, pool)).toEqual(NOT_RUNNING);
   beginScan(ctx, HOST, pool, 'scrub');
   expect(pauseScrub(ctx, HOST, pool)).toEqual({ ok: true });
   expect(pauseScrub(ctx, HOST, pool)).toEqual({ ok: false, refusal: { rule: 'scrub.paused' } });
 });
 
 test.each(['trim', 'initialize'] as const)('%s emits an event when it finishes', (what) => {
-  const bench = new PoolBench(['disk']);
+  const bench = new PoolFixture(['disk']);
   const [leaf] = poolLeaves(bench.pool);
   if (!leaf) throw new Error('no leaf');
   expect(changePass(bench.ctx, HOST, bench.pool, leaf.guid, what, 'start').ok).toBe(true);
   bench.advance(3_600_000);
   expect(poolLeaves(bench.pool)[0]?.[what]?.state).toBe('complete');
-  const told = bench.world.events.filter(({ type }) => type === 'zfs.pass-finished');
-  expect(told.map(({ data }) => data)).toEqual([{ pool: 'tank', device: leaf.path, what }]);
+  const finished = bench.world.events.filter(({ type }) => type === 'zfs.pass-finished');
+  expect(finished.map(({ data }) => data)).toEqual([{ pool: 'tank', device: leaf.path, what }]);
 });

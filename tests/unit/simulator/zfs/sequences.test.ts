@@ -20,12 +20,12 @@ import { cancelRemoval } from '../../../../src/simulator/zfs/pool/removal.ts';
 import { removeDevice } from '../../../../src/simulator/zfs/pool/remove.ts';
 import { startScrub } from '../../../../src/simulator/zfs/scan.ts';
 import { syncPool } from '../../../../src/simulator/zfs/txg.ts';
-import { Bench, HOST } from './pool/bench.ts';
-import { poolFaults } from './pool-faults.ts';
+import { HOST, ZfsTestHost } from './pool/bench.ts';
+import { poolViolations } from './pool-faults.ts';
 
 const SEQUENCES = 10_000;
 /** Number of sequences that reuse one test host, each with a new pool. */
-const PER_BENCH = 50;
+const SEQUENCES_PER_HOST = 50;
 
 /** Six disks of 10 GiB, two of another size. */
 const DISKS = ['sdu', 'sdv', 'sdw', 'sdx', 'sdy', 'sdz', 'sda', 'sdm'];
@@ -42,26 +42,26 @@ const ADDED = [
 const VDEVS = ['mirror-0', 'mirror-1', 'raidz1-0', ...DISKS];
 const MIB = 2 ** 20;
 
-type Made = Bench;
+type Fixture = ZfsTestHost;
 type Outcome = { readonly ok: boolean };
 /** One operation on the pool. `pick` chooses its operands. */
-type Step = (made: Made, pick: (from: readonly string[]) => string) => Outcome | undefined;
+type Step = (fixture: Fixture, pick: (from: readonly string[]) => string) => Outcome | undefined;
 
 const done: Outcome = { ok: true };
 
-function tankNames(made: Made): readonly string[] {
-  return Object.keys(made.pool.content.datasets);
+function tankNames(fixture: Fixture): readonly string[] {
+  return Object.keys(fixture.pool.content.datasets);
 }
 
-function snapshotNames(made: Made): readonly string[] {
-  return Object.entries(made.pool.content.datasets).flatMap(([name, { snapshots }]) =>
+function snapshotNames(fixture: Fixture): readonly string[] {
+  return Object.entries(fixture.pool.content.datasets).flatMap(([name, { snapshots }]) =>
     snapshots.map((snapshot) => `${name}@${snapshot.name}`),
   );
 }
 
-function write(made: Made, name: string, seed: number): Outcome {
-  return made.do((ctx) => {
-    mountDataset(ctx, HOST, made.pool, name);
+function write(fixture: Fixture, name: string, seed: number): Outcome {
+  return fixture.do((ctx) => {
+    mountDataset(ctx, HOST, fixture.pool, name);
     return zfsFileSystem.write(
       ctx,
       HOST,
@@ -73,70 +73,77 @@ function write(made: Made, name: string, seed: number): Outcome {
 }
 
 const STEPS: Readonly<Record<string, Step>> = {
-  add: (made, pick) => made.add(pick(ADDED)),
-  attach: (made, pick) => made.attach(pick(VDEVS), pick(DISKS)),
-  replace: (made, pick) => made.replace(pick(DISKS), pick(DISKS)),
-  detach: (made, pick) => made.do((ctx) => detachDevice(ctx, HOST, made.pool, pick(DISKS))),
-  remove: (made, pick) => made.do((ctx) => removeDevice(ctx, HOST, made.pool, pick(VDEVS))),
-  'remove -s': (made) => made.do((ctx) => cancelRemoval(ctx, HOST, made.pool)),
-  offline: (made, pick) => made.do((ctx) => takeOffline(ctx, HOST, made.pool, pick(DISKS), false)),
-  'offline -f': (made, pick) => made.do((ctx) => forceFault(ctx, HOST, made.pool, pick(DISKS))),
-  online: (made, pick) => made.do((ctx) => bringOnline(ctx, HOST, made.pool, pick(DISKS), false)),
-  clear: (made) => made.do((ctx) => clearErrors(ctx, HOST, made.pool)),
-  scrub: (made) => made.do((ctx) => startScrub(ctx, HOST, made.pool)),
-  checkpoint: (made) => made.do((ctx) => takeCheckpoint(ctx, made.pool)),
-  'checkpoint -d': (made) => made.do((ctx) => discardCheckpoint(ctx, made.pool)),
-  pull: (made, pick) => {
-    made.pull(pick(DISKS));
+  add: (fixture, pick) => fixture.add(pick(ADDED)),
+  attach: (fixture, pick) => fixture.attach(pick(VDEVS), pick(DISKS)),
+  replace: (fixture, pick) => fixture.replace(pick(DISKS), pick(DISKS)),
+  detach: (fixture, pick) => fixture.do((ctx) => detachDevice(ctx, HOST, fixture.pool, pick(DISKS))),
+  remove: (fixture, pick) => fixture.do((ctx) => removeDevice(ctx, HOST, fixture.pool, pick(VDEVS))),
+  'remove -s': (fixture) => fixture.do((ctx) => cancelRemoval(ctx, HOST, fixture.pool)),
+  offline: (fixture, pick) => fixture.do((ctx) => takeOffline(ctx, HOST, fixture.pool, pick(DISKS), false)),
+  'offline -f': (fixture, pick) => fixture.do((ctx) => forceFault(ctx, HOST, fixture.pool, pick(DISKS))),
+  online: (fixture, pick) => fixture.do((ctx) => bringOnline(ctx, HOST, fixture.pool, pick(DISKS), false)),
+  clear: (fixture) => fixture.do((ctx) => clearErrors(ctx, HOST, fixture.pool)),
+  scrub: (fixture) => fixture.do((ctx) => startScrub(ctx, HOST, fixture.pool)),
+  checkpoint: (fixture) => fixture.do((ctx) => takeCheckpoint(ctx, fixture.pool)),
+  'checkpoint -d': (fixture) => fixture.do((ctx) => discardCheckpoint(ctx, fixture.pool)),
+  pull: (fixture, pick) => {
+    fixture.pull(pick(DISKS));
     return undefined;
   },
-  plug: (made, pick) => {
-    made.plug(pick(DISKS));
+  plug: (fixture, pick) => {
+    fixture.plug(pick(DISKS));
     return undefined;
   },
-  wait: (made, pick) => {
-    made.wait(Number(pick(['100', '3000', '60000'])));
+  wait: (fixture, pick) => {
+    fixture.wait(Number(pick(['100', '3000', '60000'])));
     return undefined;
   },
-  sync: (made) => {
-    made.do((ctx) => syncPool(ctx, made.pool));
+  sync: (fixture) => {
+    fixture.do((ctx) => syncPool(ctx, fixture.pool));
     return undefined;
   },
-  write: (made, pick) => write(made, pick(tankNames(made)), Number(pick(['1', '4', '7', '8', '13']))),
-  create: (made, pick) =>
-    made.do((ctx) =>
-      createDataset(ctx, HOST, made.pool, {
-        name: `${pick(tankNames(made))}/${pick(['a', 'b'])}`,
+  write: (fixture, pick) =>
+    write(fixture, pick(tankNames(fixture)), Number(pick(['1', '4', '7', '8', '13']))),
+  create: (fixture, pick) =>
+    fixture.do((ctx) =>
+      createDataset(ctx, HOST, fixture.pool, {
+        name: `${pick(tankNames(fixture))}/${pick(['a', 'b'])}`,
         properties: {},
       }),
     ),
-  snapshot: (made, pick) =>
-    made.do((ctx) => takeSnapshots(ctx, HOST, made.pool, [`${pick(tankNames(made))}@${pick(['1', '2'])}`])),
-  clone: (made, pick) => {
-    const names = snapshotNames(made);
+  snapshot: (fixture, pick) =>
+    fixture.do((ctx) =>
+      takeSnapshots(ctx, HOST, fixture.pool, [`${pick(tankNames(fixture))}@${pick(['1', '2'])}`]),
+    ),
+  clone: (fixture, pick) => {
+    const names = snapshotNames(fixture);
     if (names.length === 0) return undefined;
-    return made.do((ctx) => cloneSnapshot(ctx, HOST, made.pool, pick(names), `tank/${pick(['c', 'd'])}`, {}));
+    return fixture.do((ctx) =>
+      cloneSnapshot(ctx, HOST, fixture.pool, pick(names), `tank/${pick(['c', 'd'])}`, {}),
+    );
   },
-  promote: (made, pick) => {
-    const names = tankNames(made).filter((name) => made.pool.content.datasets[name]?.origin !== undefined);
+  promote: (fixture, pick) => {
+    const names = tankNames(fixture).filter(
+      (name) => fixture.pool.content.datasets[name]?.origin !== undefined,
+    );
     if (names.length === 0) return undefined;
-    return made.do((ctx) => promoteClone(ctx, HOST, made.pool, pick(names)));
+    return fixture.do((ctx) => promoteClone(ctx, HOST, fixture.pool, pick(names)));
   },
-  rollback: (made, pick) => {
-    const names = snapshotNames(made);
+  rollback: (fixture, pick) => {
+    const names = snapshotNames(fixture);
     if (names.length === 0) return undefined;
-    return made.do((ctx) => rollBack(ctx, HOST, made.pool, pick(names), true));
+    return fixture.do((ctx) => rollBack(ctx, HOST, fixture.pool, pick(names), true));
   },
-  destroy: (made, pick) => {
-    const names = tankNames(made).filter((name) => name !== 'tank');
+  destroy: (fixture, pick) => {
+    const names = tankNames(fixture).filter((name) => name !== 'tank');
     if (names.length === 0) return undefined;
-    return made.do((ctx) => destroyDataset(ctx, HOST, made.pool, pick(names), 'clones'));
+    return fixture.do((ctx) => destroyDataset(ctx, HOST, fixture.pool, pick(names), 'clones'));
   },
-  'destroy @': (made, pick) => {
-    const names = snapshotNames(made);
+  'destroy @': (fixture, pick) => {
+    const names = snapshotNames(fixture);
     if (names.length === 0) return undefined;
-    return made.do((ctx) =>
-      destroySnapshots(ctx, HOST, made.pool, [pick(names)], { isDeferred: false, withClones: false }),
+    return fixture.do((ctx) =>
+      destroySnapshots(ctx, HOST, fixture.pool, [pick(names)], { isDeferred: false, withClones: false }),
     );
   },
 };
@@ -152,7 +159,7 @@ const sequence = fc.record({
 type Sequence = typeof sequence extends fc.Arbitrary<infer T> ? T : never;
 
 /** Returns the state of a pool that an administrator sees, without the current transaction group. */
-function image({ pool, tree }: Made): unknown {
+function visibleState({ pool, tree }: Fixture): unknown {
   const { properties, features, spares, caches, scan, removal, expansion, checkpoint, content } = pool;
   const datasets = Object.entries(content.datasets).map(([name, { properties: own, head, snapshots }]) => {
     const files = Object.entries(head.objects).map(([path, { content: text, mode }]) => [path, text, mode]);
@@ -165,31 +172,31 @@ function image({ pool, tree }: Made): unknown {
   });
 }
 
-function play(made: Made, { layout, steps }: Sequence): void {
-  made.forget();
-  for (const disk of DISKS) made.plug(disk);
-  made.wait(1000);
-  const created = made.create(layout);
+function play(fixture: Fixture, { layout, steps }: Sequence): void {
+  fixture.reset();
+  for (const disk of DISKS) fixture.plug(disk);
+  fixture.wait(1000);
+  const created = fixture.create(layout);
   if (!created.ok) throw new Error(`${layout}: ${created.refusal.rule}`);
   const told: string[] = [layout];
   for (const { name, picks } of steps) {
     let at = 0;
     const pick = (from: readonly string[]) => from[(picks[at++] ?? 0) % from.length] ?? '';
-    const before = image(made);
-    const outcome = STEPS[name]?.(made, pick) ?? done;
+    const before = visibleState(fixture);
+    const outcome = STEPS[name]?.(fixture, pick) ?? done;
     told.push(`${name}${outcome.ok ? '' : ' (refused)'}`);
-    if (!outcome.ok) expect(image(made), told.join(', ')).toEqual(before);
-    expect(poolFaults(made.pool), told.join(', ')).toEqual([]);
+    if (!outcome.ok) expect(visibleState(fixture), told.join(', ')).toEqual(before);
+    expect(poolViolations(fixture.pool), told.join(', ')).toEqual([]);
   }
 }
 
 it(`${SEQUENCES} sequences of commands lead to no impossible state`, { timeout: 300_000 }, () => {
-  let made = new Bench();
+  let fixture = new ZfsTestHost();
   let played = 0;
   fc.assert(
     fc.property(sequence, (one) => {
-      if (played++ % PER_BENCH === 0) made = new Bench();
-      play(made, one);
+      if (played++ % SEQUENCES_PER_HOST === 0) fixture = new ZfsTestHost();
+      play(fixture, one);
     }),
     { numRuns: SEQUENCES, seed: 20_221_128 },
   );

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { lessonComponents, lessonImports, withImports } from '../../../../src/site/build/lesson-imports.ts';
-import { PARTS } from '../../../../src/site/build/slides.ts';
+import { SLIDE_COMPONENTS } from '../../../../src/site/build/slides.ts';
 
 const known = new Map([
   ['Hook', '/c/Hook.astro'],
@@ -64,7 +64,7 @@ describe('imports for lessons', () => {
 
   it('know every component that the pages of 0.3.0 use', () => {
     const names = readFileSync('tests/released/lesson-components-17908dc5.txt', 'utf8').trim().split('\n');
-    const components = new Map([...lessonComponents(), ...PARTS]);
+    const components = new Map([...lessonComponents(), ...SLIDE_COMPONENTS]);
     expect(names.filter((name) => !components.has(name))).toEqual([]);
   });
 });

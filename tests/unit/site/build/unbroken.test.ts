@@ -1,8 +1,8 @@
 import { markdownToHtml } from 'satteri';
 import { describe, expect, it } from 'vitest';
-import { heldTogether, unbrokenPlugin } from '../../../../src/site/build/unbroken.ts';
+import { noWrapPlugin, withNoBreakSpaces } from '../../../../src/site/build/unbroken.ts';
 
-const html = async (text: string) => (await markdownToHtml(text, { hastPlugins: [unbrokenPlugin] })).html;
+const html = async (text: string) => (await markdownToHtml(text, { hastPlugins: [noWrapPlugin] })).html;
 
 describe('the no-wrap plugin', () => {
   it('keeps a short word of inline code on one line', async () => {
@@ -23,6 +23,6 @@ describe('the no-wrap plugin', () => {
     expect(await html('Seit Proxmox VE 9 und **OpenZFS 2.3** gilt Lektion 2.4.')).toContain(
       'Proxmox VE\u00a09 und <strong>OpenZFS\u00a02.3</strong> gilt Lektion\u00a02.4.',
     );
-    expect(heldTogether('drei Nodes und 3 Kopien')).toBe('drei Nodes und 3 Kopien');
+    expect(withNoBreakSpaces('drei Nodes und 3 Kopien')).toBe('drei Nodes und 3 Kopien');
   });
 });

@@ -2,7 +2,7 @@ import { z } from 'astro/zod';
 import { describe, expect, it } from 'vitest';
 import { lessonFields, lessonOf, requireWholeLesson } from '../../../../src/site/course/lesson-schema.ts';
 
-const whole = {
+const complete = {
   id: 'L2.1',
   module: 'M2',
   slide: 6,
@@ -19,14 +19,14 @@ const problems = (page: object) =>
 
 describe('the front matter of a lesson', () => {
   it('is accepted when complete, and not required on other pages', () => {
-    expect(problems(whole)).toEqual([]);
+    expect(problems(complete)).toEqual([]);
     expect(problems({})).toEqual([]);
     expect(lessonOf({ title: 'About' })).toBeUndefined();
-    expect(lessonOf(whole)?.id).toBe('L2.1');
+    expect(lessonOf(complete)?.id).toBe('L2.1');
   });
 
   it('names each field that is missing', () => {
-    const { summary: _, sources: __, ...partial } = whole;
+    const { summary: _, sources: __, ...partial } = complete;
     expect(problems(partial)).toEqual([
       'summary: The summary is missing',
       'sources: A lesson lists its sources',
@@ -43,7 +43,7 @@ describe('the front matter of a lesson', () => {
       { sources: [{ title: 'x', url: 'www' }] },
       'sources.0.url: The url of a source must be a full address with https://',
     ],
-  ])('says what is wrong with %j', (slip, message) => {
-    expect(problems({ ...whole, ...slip })).toContain(message);
+  ])('says what is wrong with %j', (invalid, message) => {
+    expect(problems({ ...complete, ...invalid })).toContain(message);
   });
 });

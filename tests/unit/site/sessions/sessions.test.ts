@@ -108,11 +108,12 @@ describe("the narration between a session's commands", () => {
   });
 
   it('has every sentence in both languages, with the same placeholders', () => {
-    const places = (text: string) => [...text.matchAll(/\{\w+\}/g)].map(([place]) => place).sort();
+    const placeholders = (text: string) =>
+      [...text.matchAll(/\{\w+\}/g)].map(([placeholder]) => placeholder).sort();
     expect(Object.keys(en)).toEqual(Object.keys(de));
     for (const [key, german] of Object.entries(de)) {
       const english = Object.entries(en).find(([one]) => one === key)?.[1] ?? '';
-      expect(places(english), key).toEqual(places(german));
+      expect(placeholders(english), key).toEqual(placeholders(german));
     }
   });
 

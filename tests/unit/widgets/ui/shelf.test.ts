@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { Shelf } from '../../../../src/widgets/ui/files/shelf.ts';
+import { DocumentStore } from '../../../../src/widgets/ui/files/shelf.ts';
 import { refusedEntries } from '../../../../src/widgets/ui/frame/unsaved.ts';
 
-const shelf = new Shelf('quorate.test');
+const store = new DocumentStore('quorate.test');
 const stored = new Map();
 
 beforeEach(() => {
@@ -22,18 +22,18 @@ afterEach(() => {
 
 describe('a document store', () => {
   it('keeps the order when a document is rewritten or another is removed', () => {
-    for (const id of ['a', 'b', 'c', 'a']) shelf.write(id, `text of ${id}`, 'file.json');
-    shelf.remove('b');
-    expect(shelf.ids().map((id) => shelf.read(id))).toEqual(['text of a', 'text of c']);
-    expect(shelf.read('b')).toBeUndefined();
+    for (const id of ['a', 'b', 'c', 'a']) store.write(id, `text of ${id}`, 'file.json');
+    store.remove('b');
+    expect(store.ids().map((id) => store.read(id))).toEqual(['text of a', 'text of c']);
+    expect(store.read('b')).toBeUndefined();
   });
 
   it('keeps a document that the browser refuses, and offers it for export', () => {
     localStorage.setItem = () => {
       throw new Error('full');
     };
-    expect(shelf.write('a', 'text', 'file.json')).toBe(false);
-    expect([shelf.ids(), shelf.read('a')]).toEqual([['a'], 'text']);
-    expect(refusedEntries.get(shelf.keyOf('a')).fileName).toBe('file.json');
+    expect(store.write('a', 'text', 'file.json')).toBe(false);
+    expect([store.ids(), store.read('a')]).toEqual([['a'], 'text']);
+    expect(refusedEntries.get(store.keyOf('a')).fileName).toBe('file.json');
   });
 });

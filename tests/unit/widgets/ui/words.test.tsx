@@ -1,6 +1,6 @@
 import { renderToString } from 'preact-render-to-string';
 import { expect, it } from 'vitest';
-import { Words } from '../../../../src/widgets/ui/text/Words.tsx';
+import { InlineMarkdown } from '../../../../src/widgets/ui/text/Words.tsx';
 
 it.each([
   ['Run `a * b * c` **now**, *once*', 'Run <code>a * b * c</code> <strong>now</strong>, <em>once</em>'],
@@ -9,5 +9,5 @@ it.each([
   ['[x](javascript:alert(1)) <b>y</b>', '[x](javascript:alert(1)) &lt;b>y&lt;/b>'],
   ['one\n\ntwo\n- three', 'one<br/>two<br/>- three'],
 ])('renders %j', (text, html) => {
-  expect(renderToString(<Words text={text} />)).toBe(html);
+  expect(renderToString(<InlineMarkdown text={text} />)).toBe(html);
 });

@@ -4,7 +4,7 @@
  */
 import { stateMark } from './marks.ts';
 import { cleanPill, cleanShape, SHAPES } from './shapes.ts';
-import { element, placed, rounded, type Sheet, type SheetOptions } from './sheet.ts';
+import { copyGeometry, element, type FlattenContext, type FlattenOptions, rounded } from './sheet.ts';
 import { centreLabel, cleanText } from './texts.ts';
 
 /** Elements that are removed. Markers are added back if an arrow references them. */
@@ -24,35 +24,35 @@ const DROPPED = [
 /** Padding for thick strokes and state icons, which extend beyond a shape's bounding box. */
 const MARGIN = 4;
 
-function cleanGroup(sheet: Sheet, from: Element): readonly Element[] {
-  const pill = cleanPill(sheet, from);
+function cleanGroup(context: FlattenContext, from: Element): readonly Element[] {
+  const pill = cleanPill(context, from);
   if (pill) return pill;
-  const children = [...from.children].flatMap((child) => clean(sheet, child));
-  const state = sheet.states.find((one) => from.matches(`.node.${one}`));
+  const children = [...from.children].flatMap((child) => clean(context, child));
+  const state = context.states.find((one) => from.matches(`.node.${one}`));
   const all = state ? [...children, ...stateMark(from, state)] : children;
   if (all.length === 0 || !from.hasAttribute('transform')) return all;
-  const made = placed(from);
+  const made = copyGeometry(from);
   made.append(...all);
   centreLabel(from, made);
   return [made];
 }
 
-function clean(sheet: Sheet, from: Element): readonly Element[] {
+function clean(context: FlattenContext, from: Element): readonly Element[] {
   const { tagName } = from;
   if (DROPPED.includes(tagName) || getComputedStyle(from).display === 'none') return [];
-  if (SHAPES.includes(tagName)) return cleanShape(sheet, from);
-  if (tagName === 'text') return cleanText(sheet, from);
-  if (tagName === 'g') return cleanGroup(sheet, from);
+  if (SHAPES.includes(tagName)) return cleanShape(context, from);
+  if (tagName === 'text') return cleanText(context, from);
+  if (tagName === 'g') return cleanGroup(context, from);
   throw new Error(`<${tagName}> has no place in a diagram; say it otherwise or draw a figure by hand`);
 }
 
-function definitions(sheet: Sheet, svg: SVGSVGElement): readonly Element[] {
-  const markers = [...sheet.pointers].map(([from, id]) => {
+function definitions(context: FlattenContext, svg: SVGSVGElement): readonly Element[] {
+  const markers = [...context.pointers].map(([from, id]) => {
     const original = svg.querySelector(`[id="${CSS.escape(from)}"]`);
     if (!original) throw new Error(`nothing has the id ${from}`);
-    const made = placed(original);
+    const made = copyGeometry(original);
     made.id = id;
-    made.append(...[...original.children].flatMap((child) => clean(sheet, child)));
+    made.append(...[...original.children].flatMap((child) => clean(context, child)));
     return made;
   });
   if (markers.length === 0) return [];
@@ -61,9 +61,9 @@ function definitions(sheet: Sheet, svg: SVGSVGElement): readonly Element[] {
   return [defs];
 }
 
-function words(sheet: Sheet, tag: 'title' | 'desc'): Element {
-  const made = element(tag, { id: `${sheet.prefix}-${tag}` });
-  made.textContent = sheet[tag];
+function accessibleText(context: FlattenContext, tag: 'title' | 'desc'): Element {
+  const made = element(tag, { id: `${context.prefix}-${tag}` });
+  made.textContent = context[tag];
   return made;
 }
 
@@ -81,14 +81,19 @@ function crop(root: SVGSVGElement, view: DOMRect): void {
 }
 
 /** The finished SVG as text. */
-export function flattenDrawing(svg: SVGSVGElement, options: SheetOptions): string {
-  const sheet: Sheet = { ...options, pointers: new Map() };
-  const body = [...svg.children].flatMap((child) => clean(sheet, child));
+export function flattenDrawing(svg: SVGSVGElement, options: FlattenOptions): string {
+  const context: FlattenContext = { ...options, pointers: new Map() };
+  const body = [...svg.children].flatMap((child) => clean(context, child));
   const root = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   root.setAttribute('viewBox', '');
   root.setAttribute('role', 'img');
-  root.setAttribute('aria-labelledby', `${sheet.prefix}-title ${sheet.prefix}-desc`);
-  root.append(words(sheet, 'title'), words(sheet, 'desc'), ...definitions(sheet, svg), ...body);
+  root.setAttribute('aria-labelledby', `${context.prefix}-title ${context.prefix}-desc`);
+  root.append(
+    accessibleText(context, 'title'),
+    accessibleText(context, 'desc'),
+    ...definitions(context, svg),
+    ...body,
+  );
   document.body.append(root);
   crop(root, DOMRect.fromRect(svg.viewBox.baseVal));
   return new XMLSerializer().serializeToString(root).replace(/>(?=<(?!tspan|\/))/g, '>\n');

@@ -1,7 +1,7 @@
 /** State icons on a node's border, which convey by shape what the colour shows. */
 import { element } from './sheet.ts';
 
-const SIGNS: Readonly<Record<string, string>> = {
+const ICON_PATHS: Readonly<Record<string, string>> = {
   healthy: 'M-4 0a4 4 0 1 0 8 0a4 4 0 1 0 -8 0z',
   degraded: 'M0 -4.5L4.6 3.5H-4.6z',
   failed: 'M-3.5 -3.5L3.5 3.5M3.5 -3.5L-3.5 3.5',
@@ -24,7 +24,7 @@ function corner(node: Element): readonly [number, number] {
 
 /** Creates a node's state icon. `accent` has none, because it is only a highlight. */
 export function stateMark(node: Element, state: string): readonly Element[] {
-  const sign = SIGNS[state];
+  const sign = ICON_PATHS[state];
   if (!sign) return [];
   const [x, y] = corner(node).map((length) => Math.round(length * 10) / 10);
   const made = element('g', { transform: `translate(${x}, ${y})` });

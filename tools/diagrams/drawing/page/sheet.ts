@@ -4,7 +4,7 @@
  */
 
 /** Options for `flattenDrawing`. They are plain data, because they are passed into the browser. */
-export interface SheetOptions {
+export interface FlattenOptions {
   /** The prefix of every id in the SVG. */
   readonly prefix: string;
   readonly title: string;
@@ -16,12 +16,12 @@ export interface SheetOptions {
   readonly frameWords: Readonly<Record<string, string>>;
 }
 
-export interface Sheet extends SheetOptions {
+export interface FlattenContext extends FlattenOptions {
   /** Maps each referenced id in Mermaid's SVG to its new id. */
   readonly pointers: Map<string, string>;
 }
 
-const PLACE =
+const GEOMETRY_ATTRIBUTE =
   /^(x|y|dx|dy|x1|x2|y1|y2|cx|cy|r|rx|ry|width|height|d|points|transform|viewBox|refX|refY|markerUnits|markerWidth|markerHeight|orient)$/;
 
 /** Creates an SVG element. */
@@ -37,10 +37,11 @@ export function rounded(value: string): string {
 }
 
 /** Copies an element with only its geometry attributes. */
-export function placed(from: Element, tag = from.tagName): Element {
+export function copyGeometry(from: Element, tag = from.tagName): Element {
   const made = element(tag);
   for (const { name, value } of from.attributes)
-    if (PLACE.test(name) && value !== '') made.setAttribute(name, rounded(value.replaceAll('px', '')));
+    if (GEOMETRY_ATTRIBUTE.test(name) && value !== '')
+      made.setAttribute(name, rounded(value.replaceAll('px', '')));
   return made;
 }
 
@@ -48,17 +49,17 @@ export function placed(from: Element, tag = from.tagName): Element {
  * Returns the CSS variable for an element's fill or stroke, or `none`.
  * @throws for a colour outside the theme, because it would not follow the site's theme
  */
-export function paint(sheet: Sheet, from: Element, property: 'fill' | 'stroke'): string {
+export function themeColorOf(context: FlattenContext, from: Element, property: 'fill' | 'stroke'): string {
   const value = getComputedStyle(from).getPropertyValue(property);
   if (value === 'none' || value === 'rgba(0, 0, 0, 0)') return 'none';
-  const token = sheet.paints[value];
+  const token = context.paints[value];
   if (token) return token;
   const where = `<${from.tagName} class="${from.getAttribute('class') ?? ''}">`;
   throw new Error(`${property} of ${where} is ${value}, which is no colour of the theme`);
 }
 
 /** Rewrites a computed `url(#…)` to the new id and registers the reference. Undefined for other values. */
-export function pointer({ pointers, prefix }: Sheet, value: string): string | undefined {
+export function remapReference({ pointers, prefix }: FlattenContext, value: string): string | undefined {
   const id = /url\("?#([^")]+)"?\)/.exec(value)?.[1];
   if (!id) return undefined;
   const known = pointers.get(id) ?? `${prefix}-${pointers.size + 1}`;

@@ -6,16 +6,16 @@ import { bytesText } from '../../../../simulator/os/amounts.ts';
 import type { Action, Click, Context } from '../../action.ts';
 import { commandLine, readArguments } from '../../command-line.ts';
 import type { Field, Note, Values } from '../../form.ts';
-import { labelled } from '../guests/selectors.ts';
+import { labelledOptions } from '../guests/selectors.ts';
 import { namedDisk } from '../storage/fields.ts';
-import { answeringCluster } from './state.ts';
+import { reachableCluster } from './state.ts';
 
 const CLASSES = { hdd: 'HDD', ssd: 'SSD', nvme: 'NVMe' };
 const FLAGS =
   'nobackfill nodeep-scrub nodown noin noout norebalance norecover noscrub notieragent noup pause';
 
 function selectedOsd(context: Context): Osd | undefined {
-  return answeringCluster(context)?.osds.find(({ id }) => `osd.${id}` === context.row);
+  return reachableCluster(context)?.osds.find(({ id }) => `osd.${id}` === context.row);
 }
 
 function osdClick(host: string, action: string, more: { row?: string; values?: Values }): Click {
@@ -31,7 +31,7 @@ export const createOsd: Action = {
   id: 'ceph.osd.create',
   label: 'ceph.createOsd',
   showsTask: true,
-  isEnabled: (context) => answeringCluster(context) !== undefined,
+  isEnabled: (context) => reachableCluster(context) !== undefined,
   form({ world, node, text }) {
     const unused = diskRows(world, node).filter(({ used }) => used === undefined);
     const other = (name: string, label: string, placeholder: string): Field => {
@@ -67,7 +67,7 @@ export const createOsd: Action = {
           label: text('ceph.deviceClass'),
           initial: '',
           placeholder: text('ceph.autoDetect'),
-          options: labelled(CLASSES),
+          options: labelledOptions(CLASSES),
           isAdvanced: true,
         },
         { ...other('wal_dev', 'WAL Disk', text('ceph.useOsdOrDb')), isAdvanced: true },
@@ -131,7 +131,7 @@ export const markOsdIn = membershipAction('in');
 
 function destroyWarnings(context: Context): Note[] {
   const { world, text } = context;
-  const cluster = answeringCluster(context);
+  const cluster = reachableCluster(context);
   const warnings = [
     ...(cluster?.isNoout ? [text('ceph.flagsLimitHealing')] : []),
     ...(cluster && copyCounts(world, cluster).degraded > 0 ? [text('ceph.objectsDegraded')] : []),
@@ -171,14 +171,14 @@ export const manageFlags: Action = {
   id: 'ceph.flags',
   label: 'ceph.manageFlags',
   showsTask: true,
-  isEnabled: (context) => answeringCluster(context) !== undefined,
+  isEnabled: (context) => reachableCluster(context) !== undefined,
   form: (context) => ({
     title: context.text('ceph.manageOsdFlags'),
     fields: FLAGS.split(' ').map((name, at) => ({
       kind: 'switch',
       name,
       label: name,
-      initial: name === 'noout' && answeringCluster(context)?.isNoout ? '1' : '0',
+      initial: name === 'noout' && reachableCluster(context)?.isNoout ? '1' : '0',
       isNotSimulated: name !== 'noout',
       ...(at > 5 ? { column: 'right' } : {}),
     })),

@@ -3,7 +3,7 @@ import type { PoolSettings } from '../../../../simulator/ceph/types.ts';
 import type { Action, Context } from '../../action.ts';
 import { type Arguments, commandLine, readArguments } from '../../command-line.ts';
 import { type Field, type Form, optionsFor, type Values } from '../../form.ts';
-import { answeringCluster } from './state.ts';
+import { reachableCluster } from './state.ts';
 
 const MODES = ['warn', 'on', 'off'];
 const SETTINGS = ['size', 'min_size', 'pg_autoscale_mode', 'pg_num'];
@@ -22,7 +22,7 @@ function nameProblem(name: string): string | undefined {
 }
 
 function selectedPool(context: Context) {
-  return answeringCluster(context)?.pools.find(({ name }) => name === context.row);
+  return reachableCluster(context)?.pools.find(({ name }) => name === context.row);
 }
 
 function poolForm(context: Context, values: Values, existing?: Omit<PoolSettings, 'application'>): Form {
@@ -94,7 +94,7 @@ export const createCephPool: Action = {
   id: 'ceph.pool.create',
   label: 'create',
   showsTask: true,
-  isEnabled: (context) => answeringCluster(context) !== undefined,
+  isEnabled: (context) => reachableCluster(context) !== undefined,
   form: (context, values) => poolForm(context, values),
   request({ node }, { name = '', size, min_size, pg_num, pg_autoscale_mode, add_storages }) {
     const options = { size, min_size, pg_num, pg_autoscale_mode, add_storages };

@@ -4,7 +4,7 @@ import type { ShellWorld } from '../../../../shell/types.ts';
 import type { Action } from '../../action.ts';
 import { commandLine, readArguments } from '../../command-line.ts';
 import { type Option, optionsFor } from '../../form.ts';
-import { answeringCluster, configuredCluster, isCephInstalled } from './state.ts';
+import { configuredCluster, isCephInstalled, reachableCluster } from './state.ts';
 
 const FIRST_MONITOR = 'pveceph mon create';
 
@@ -82,7 +82,7 @@ function createDaemon(kind: 'mon' | 'mgr', subject: string): Action {
     label: 'create',
     showsTask: true,
     isEnabled: (context) =>
-      answeringCluster(context) !== undefined || configuredCluster(context)?.monitors.length === 0,
+      reachableCluster(context) !== undefined || configuredCluster(context)?.monitors.length === 0,
     form: ({ text, node, resources }) => ({
       title: `${text('create')}: ${subject}`,
       fields: [

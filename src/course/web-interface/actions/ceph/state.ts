@@ -4,18 +4,18 @@ import { monitorsAnswer } from '../../../../simulator/ceph/reach.ts';
 import type { CephCluster } from '../../../../simulator/ceph/types.ts';
 import type { Context } from '../../action.ts';
 
-type Place = Pick<Context, 'world' | 'node'>;
+type NodeContext = Pick<Context, 'world' | 'node'>;
 
-export function isCephInstalled({ world, node }: Place): boolean {
+export function isCephInstalled({ world, node }: NodeContext): boolean {
   return world.os[node]?.packages['ceph-mon'] !== undefined;
 }
 
-export function configuredCluster(place: Place): CephCluster | undefined {
-  return isCephInstalled(place) ? cephClusterOf(place.world, place.node) : undefined;
+export function configuredCluster(context: NodeContext): CephCluster | undefined {
+  return isCephInstalled(context) ? cephClusterOf(context.world, context.node) : undefined;
 }
 
 /** Undefined while the node reaches no majority of the monitors. */
-export function answeringCluster(place: Place): CephCluster | undefined {
-  const cluster = configuredCluster(place);
-  return cluster && monitorsAnswer(place.world, cluster, place.node) ? cluster : undefined;
+export function reachableCluster(context: NodeContext): CephCluster | undefined {
+  const cluster = configuredCluster(context);
+  return cluster && monitorsAnswer(context.world, cluster, context.node) ? cluster : undefined;
 }

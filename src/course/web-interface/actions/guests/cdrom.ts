@@ -1,13 +1,13 @@
 /** The medium of a CD/DVD drive, in the VM wizard and on the Hardware page. */
-import { readDisk } from '../../../../simulator/guests/disks.ts';
+import { parseDiskEntry } from '../../../../simulator/guests/disks.ts';
 import { storageOf } from '../../../../simulator/storage/volume-id.ts';
 import type { Context } from '../../action.ts';
 import type { Field, Values } from '../../form.ts';
-import { choice, fileOptions, labelled, storageChoice } from './selectors.ts';
+import { choice, fileOptions, labelledOptions, storageChoice } from './selectors.ts';
 
 /** The values for `local:iso/debian.iso,media=cdrom`; undefined for a disk, a cloud-init drive or further options. */
 export function readCdrom(text: string): Values | undefined {
-  const { volume, isCdrom, options } = readDisk('', text);
+  const { volume, isCdrom, options } = parseDiskEntry('', text);
   if (!isCdrom || Object.keys(options).some((name) => name !== 'media' && name !== 'size')) return undefined;
   if (volume === 'none' || volume === 'cdrom') return { mediaType: volume };
   if (!volume.includes(':iso/')) return undefined;
@@ -26,7 +26,7 @@ export function cdromFields(context: Context, values: Values, before: Values = {
   const storages = storageChoice(context, 'cdstorage', 'iso');
   const firstStorage = before.cdstorage ?? storages.initial;
   const storage = values.cdstorage ?? firstStorage;
-  const options = labelled({
+  const options = labelledOptions({
     iso: text('useIso'),
     cdrom: text('usePhysicalDrive'),
     none: text('useNoMedia'),

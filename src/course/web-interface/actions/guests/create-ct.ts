@@ -8,10 +8,10 @@ import { ifSet, readGuestCommand } from './guest.ts';
 import {
   bridgeChoice,
   choice,
-  count,
   diskStorageChoice,
   fileOptions,
-  labelled,
+  labelledOptions,
+  numberField,
   onRight,
   storageChoice,
   toggle,
@@ -19,7 +19,7 @@ import {
 } from './selectors.ts';
 import {
   identityFields,
-  merged,
+  mergeValues,
   nameField,
   poolField,
   propertyText,
@@ -80,7 +80,7 @@ function matching(name: string, label: string, pattern: string, problem: string)
 
 function networkTab(context: Context, { ipv4mode }: Values): Field[] {
   const { text } = context;
-  const modes = labelled({ static: text('static'), dhcp: 'DHCP' });
+  const modes = labelledOptions({ static: text('static'), dhcp: 'DHCP' });
   const addresses = [
     matching(
       'ip',
@@ -142,22 +142,25 @@ export const createCt: Action = {
   form(context, values) {
     const { text } = context;
     const { nodename = context.node, vmid = '', ostemplate = '' } = values;
-    const there = { ...context, node: nodename };
+    const nodeContext = { ...context, node: nodename };
     const memory = [
-      count('memory', `${text('memory')} (MiB)`, '512', 16),
-      count('swap', `${text('swap')} (MiB)`, '512', 0),
+      numberField('memory', `${text('memory')} (MiB)`, '512', 16),
+      numberField('swap', `${text('swap')} (MiB)`, '512', 0),
     ];
     return wizardForm(
       context,
       text('lxcContainer'),
       [
         [text('general'), generalTab(context, values)],
-        [text('template'), templateTab(there, values)],
-        [text('page.disks'), [diskStorageChoice(there, 'rootdir', values.storage), sizeField(there, '8')]],
-        ['CPU', [count('cores', text('cores'), '1', 1, 8192)]],
+        [text('template'), templateTab(nodeContext, values)],
+        [
+          text('page.disks'),
+          [diskStorageChoice(nodeContext, 'rootdir', values.storage), sizeField(nodeContext, '8')],
+        ],
+        ['CPU', [numberField('cores', text('cores'), '1', 1, 8192)]],
         [text('memory'), memory],
-        [text('page.network'), networkTab(there, values)],
-        [text('page.dns'), dnsTab(there)],
+        [text('page.network'), networkTab(nodeContext, values)],
+        [text('page.dns'), dnsTab(nodeContext)],
       ],
       { ...settingsOf(values), nodename, vmid, ostemplate },
     );
@@ -175,7 +178,7 @@ export const createCt: Action = {
     if (given?.kind.type !== 'lxc') return undefined;
     const { features = '', rootfs = '', net0, password = EXAMPLE_PASSWORD, ...plain } = given.options;
     const [ostemplate = ''] = given.operands;
-    const values = merged(
+    const values = mergeValues(
       { vmid: given.vmid, password, confirmpw: password, tmplstorage: storageOf(ostemplate), ostemplate },
       plain,
       readProperties(features, plain.unprivileged === '0' ? [] : ['nesting']),

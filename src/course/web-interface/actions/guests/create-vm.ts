@@ -19,7 +19,7 @@ import {
   osTab,
   systemTab,
 } from './vm-tabs.ts';
-import { merged, propertyText, readNewDisk, readProperties, wizardForm } from './wizard.ts';
+import { mergeValues, propertyText, readNewDisk, readProperties, wizardForm } from './wizard.ts';
 
 /** Options that have a field of the same name. */
 const PLAIN = ['name', 'pool', 'scsihw', 'sockets', 'cores', 'memory'];
@@ -80,7 +80,7 @@ function readOs({ ostype, ide2, cdrom }: Values): Values | undefined {
   const medium = readCdrom(ide2 ?? `${cdrom ?? 'none'},media=cdrom`);
   if (ostype === undefined) return medium;
   const osbase = Object.keys(OS_TYPES).find((family) => OS_TYPES[family]?.[ostype] !== undefined);
-  return osbase === undefined ? undefined : merged(medium, { osbase, ostype });
+  return osbase === undefined ? undefined : mergeValues(medium, { osbase, ostype });
 }
 
 function readExtraDisk(name: string, text: string | undefined, rest: string, isPreset: boolean) {
@@ -95,7 +95,7 @@ function readSystem(options: Values): Values | undefined {
   const chosen = pick(options, Object.keys(OFFERED));
   if (Object.entries(chosen).some(([name, value]) => !OFFERED[name]?.includes(value))) return undefined;
   if (options.efidisk0 !== undefined && options.bios !== 'ovmf') return undefined;
-  return merged(
+  return mergeValues(
     isWindows11 ? { machine: 'pc', bios: 'seabios' } : {},
     chosen,
     readExtraDisk('efi', options.efidisk0, EFI_DISK, options.bios === 'ovmf'),
@@ -121,7 +121,7 @@ function readNetwork({ net0 }: Values): Values | undefined {
   if (net0 === undefined) return { nonetwork: '1' };
   const [model = '', ...rest] = net0.split(',');
   if (!CARD_MODELS.includes(model)) return undefined;
-  return merged({ model }, readProperties(rest.join(','), ['bridge', 'firewall']));
+  return mergeValues({ model }, readProperties(rest.join(','), ['bridge', 'firewall']));
 }
 
 export const createVm: Action = {
@@ -130,18 +130,18 @@ export const createVm: Action = {
   form(context, values) {
     const { text } = context;
     const { nodename = context.node, vmid = '' } = values;
-    const there = { ...context, node: nodename };
+    const nodeContext = { ...context, node: nodename };
     return wizardForm(
       context,
       text('virtualMachine'),
       [
         [text('general'), generalTab(context)],
-        [text('os'), osTab(there, values)],
-        [text('page.system'), systemTab(there, values)],
-        [text('page.disks'), disksTab(there, values)],
-        ['CPU', cpuTab(there, values)],
-        [text('memory'), memoryTab(there, values)],
-        [text('page.network'), networkTab(there, values)],
+        [text('os'), osTab(nodeContext, values)],
+        [text('page.system'), systemTab(nodeContext, values)],
+        [text('page.disks'), disksTab(nodeContext, values)],
+        ['CPU', cpuTab(nodeContext, values)],
+        [text('memory'), memoryTab(nodeContext, values)],
+        [text('page.network'), networkTab(nodeContext, values)],
       ],
       { ...settingsOf(values), nodename, vmid },
     );
@@ -159,7 +159,7 @@ export const createVm: Action = {
     if (given?.kind.type !== 'qemu') return undefined;
     const { vmid, options } = given;
     const parts = [readOs, readSystem, readDisks, readNetwork].map((read) => read(options));
-    const values = merged({ vmid }, pick(options, [...PLAIN, ...SWITCHES]), ...parts);
+    const values = mergeValues({ vmid }, pick(options, [...PLAIN, ...SWITCHES]), ...parts);
     return values && [{ host: command.host, resource: DATACENTER, action: 'guest.create-vm', values }];
   },
 };

@@ -1,8 +1,8 @@
 /** The selected guest, and the `qm` or `pct` commands about it. */
 import type { GuestResourceRow } from '../../../../shell/api/resources.ts';
 import type { Request } from '../../../../shell/types.ts';
-import { guestText } from '../../../../simulator/guests/config.ts';
-import type { GuestText } from '../../../../simulator/guests/config-text.ts';
+import { guestConfigFile } from '../../../../simulator/guests/config.ts';
+import type { GuestConfigFile } from '../../../../simulator/guests/config-text.ts';
 import { CT, type GuestKind, VM } from '../../../../simulator/guests/kinds.ts';
 import { resourcesOf } from '../../../../simulator/ha/live/resources.ts';
 import { type Context, isAtLeast, type Target } from '../../action.ts';
@@ -22,9 +22,9 @@ export function selectedId(context: Context): string {
 }
 
 /** The selected guest's configuration file; empty once the guest is gone. */
-export function selectedFile(context: Context): GuestText {
+export function selectedFile(context: Context): GuestConfigFile {
   const { world, host, node } = context;
-  const file = guestText(world, host, selectedKind(context).type, selectedId(context), node);
+  const file = guestConfigFile(world, host, selectedKind(context).type, selectedId(context), node);
   return file ?? { config: {}, snapshots: {} };
 }
 

@@ -6,7 +6,7 @@ import { compileRules } from '../../../../simulator/ha/rules/compile.ts';
 import { readRules } from '../../../../simulator/ha/rules/parse.ts';
 import { hostDevices } from '../../../../simulator/migration/blockers.ts';
 import { isCloudInitVolume, scanVolumes } from '../../../../simulator/migration/scan.ts';
-import type { Way } from '../../../../simulator/migration/types.ts';
+import type { MigrationMode } from '../../../../simulator/migration/types.ts';
 import { bytesText } from '../../../../simulator/os/amounts.ts';
 import { usableStorage } from '../../../../simulator/storage/config.ts';
 import { storageOf } from '../../../../simulator/storage/volume-id.ts';
@@ -32,7 +32,7 @@ export function hasOtherNodes({ resources }: Context): boolean {
   return resources.filter(({ type }) => type === 'node').length > 1;
 }
 
-function wayOf(context: Context): Way {
+function migrationModeOf(context: Context): MigrationMode {
   if (!isRunning(context)) return 'offline';
   return context.selected?.type === 'qemu' ? 'live' : 'restart';
 }
@@ -41,7 +41,7 @@ function wayOf(context: Context): Way {
 function localParts(context: Context, target: string) {
   const kind = selectedKind(context);
   if (kind.type !== 'qemu') return { disks: [], devices: [], hasCdrom: false };
-  const order = { vmid: selectedId(context), target, way: 'offline', withLocalDisks: true } as const;
+  const order = { vmid: selectedId(context), target, mode: 'offline', withLocalDisks: true } as const;
   const { volumes, problems } = scanVolumes(context.world, context.node, kind, order);
   const cdroms = problems.filter(({ rule }) => rule.includes('cdrom')).map(({ volume }) => volume);
   return {
@@ -108,9 +108,9 @@ function extraFields(context: Context, target: string): Field[] {
 }
 
 function optionsOf(context: Context, { target = '', targetstorage = '', force }: Values): Values {
-  const way = wayOf(context);
-  if (way === 'offline') return { force: ifSet(force) };
-  if (way === 'restart') return { restart: '1' };
+  const mode = migrationModeOf(context);
+  if (mode === 'offline') return { force: ifSet(force) };
+  if (mode === 'restart') return { restart: '1' };
   const hasDisks = localParts(context, target).disks.length > 0;
   return { online: '1', 'with-local-disks': hasDisks ? '1' : '', targetstorage };
 }
@@ -140,7 +140,7 @@ export const migrateGuest: Action = {
       title: `${text('migrate')} ${selectedKind(context).noun} ${selectedId(context)}`,
       fields: [
         { kind: 'fact', name: 'source', label: text('sourceNode'), initial: node },
-        { kind: 'fact', name: 'mode', label: text('mode'), initial: modes[wayOf(context)] },
+        { kind: 'fact', name: 'mode', label: text('mode'), initial: modes[migrationModeOf(context)] },
         ...onRight(targets, ...extraFields(context, target)),
       ],
       notes: isReachable ? preconditions(context, target, values.force === '1' && !isRunning(context)) : [],

@@ -12,7 +12,7 @@ export function choice(name: string, label: string, options: readonly Option[]):
   return { kind: 'choice', name, label, options, initial: options[0]?.value ?? '', isRequired: true };
 }
 
-export function labelled(labels: Readonly<Record<string, string>>): Option[] {
+export function labelledOptions(labels: Readonly<Record<string, string>>): Option[] {
   return Object.entries(labels).map(([value, label]) => ({ value, label }));
 }
 
@@ -20,7 +20,7 @@ export function toggle(name: string, label: string, isOn = false): Field {
   return { kind: 'switch', name, label, initial: isOn ? '1' : '0' };
 }
 
-export function count(
+export function numberField(
   name: string,
   label: string,
   initial: string,

@@ -10,7 +10,7 @@ import type { PageId } from '../../menus.ts';
 import { cdromFields, cdromText, readCdrom } from './cdrom.ts';
 import { deviceLabel, deviceName } from './devices.ts';
 import { guestRequest, ifSet, readGuestCommand, selectedFile, selectedKind } from './guest.ts';
-import { count, storageChoice, toggle, unsimulated } from './selectors.ts';
+import { numberField, storageChoice, toggle, unsimulated } from './selectors.ts';
 
 const DRIVES = ['ide0', 'ide1', 'ide2', 'ide3', 'sata0', 'sata1'];
 
@@ -40,10 +40,10 @@ function editor(context: Context, values: Values): [subject: string, ...fields: 
   if (option) return [text(option), toggle(row, text(option), value === '1')];
   if (row === 'memory') {
     const swapField = isVm ? [] : [shown('swap', `${text('swap')} (MiB)`, swap)];
-    return [text(row), count(row, `${text(row)} (MiB)`, memory, 16), ...swapField];
+    return [text(row), numberField(row, `${text(row)} (MiB)`, memory, 16), ...swapField];
   }
   if (row !== 'cores') return [text('cdDrive'), ...cdromFields(context, values, readCdrom(value))];
-  const field = count(row, text(row), cores, 1, isVm ? 256 : 8192);
+  const field = numberField(row, text(row), cores, 1, isVm ? 256 : 8192);
   return isVm ? [text('vmProcessors'), shown('sockets', text('sockets'), sockets), field] : ['CPU', field];
 }
 

@@ -15,7 +15,7 @@ import {
 } from './guest.ts';
 import { isDirectory, toggle } from './selectors.ts';
 
-function obstacles(context: Context): Note[] {
+function snapshotWarnings(context: Context): Note[] {
   return attachedDisks(selectedFile(context).config)
     .filter(({ volume }) => isDirectory(context, storageOf(volume)))
     .map(({ volume }) => ({ mark: 'warning', text: `${volume}: ${context.text('rawInDirectory')}` }));
@@ -44,7 +44,7 @@ export const takeSnapshot: Action = {
         ...(noun === 'VM' && isRunning(context) ? [memory] : []),
         { kind: 'lines', name: 'description', label: text('description'), initial: '' },
       ],
-      notes: obstacles(context),
+      notes: snapshotWarnings(context),
       submit: text('takeSnapshot'),
     };
   },
@@ -57,7 +57,7 @@ export const takeSnapshot: Action = {
   },
 };
 
-function onSnapshot(id: string, verb: string, question: (context: Context) => string) {
+function snapshotAction(id: string, verb: string, question: (context: Context) => string) {
   return {
     id,
     needsRow: true,
@@ -74,7 +74,7 @@ function onSnapshot(id: string, verb: string, question: (context: Context) => st
 
 export const rollBack: Action = {
   label: 'rollback',
-  ...onSnapshot('snapshot.rollback', 'rollback', (context) => {
+  ...snapshotAction('snapshot.rollback', 'rollback', (context) => {
     const { text, row } = context;
     return `${guestTitle(context)} - ${text('rollback')} '${row}'? ${text('stateWillBeLost')}`;
   }),
@@ -82,7 +82,7 @@ export const rollBack: Action = {
 
 export const removeSnapshot: Action = {
   label: 'remove',
-  ...onSnapshot('snapshot.remove', 'delsnapshot', ({ text, row = '' }) =>
+  ...snapshotAction('snapshot.remove', 'delsnapshot', ({ text, row = '' }) =>
     text('removeEntry', { entry: row }),
   ),
 };

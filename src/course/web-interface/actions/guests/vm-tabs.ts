@@ -6,9 +6,9 @@ import {
   advanced,
   bridgeChoice,
   choice,
-  count,
   diskStorageChoice,
-  labelled,
+  labelledOptions,
+  numberField,
   onRight,
   storageChoice,
   toggle,
@@ -66,7 +66,7 @@ export function generalTab(context: Context): Field[] {
 
 export function osTab(context: Context, values: Values): Field[] {
   const { text } = context;
-  const versions = labelled(OS_TYPES[values.osbase ?? 'Linux'] ?? {}).map(({ value, label }) => ({
+  const versions = labelledOptions(OS_TYPES[values.osbase ?? 'Linux'] ?? {}).map(({ value, label }) => ({
     value,
     label: isAtLeast(context, '8') ? label : (VERSIONS_BEFORE_8[value] ?? label),
   }));
@@ -89,8 +89,8 @@ export function systemTab(context: Context, values: Values): Field[] {
   const { text } = context;
   const isWindows11 = values.ostype === 'win11';
   const standard = text('default');
-  const machines = labelled({ pc: `${standard} (i440fx)`, q35: 'q35' });
-  const firmware = labelled({ seabios: `${standard} (SeaBIOS)`, ovmf: 'OVMF (UEFI)' });
+  const machines = labelledOptions({ pc: `${standard} (i440fx)`, q35: 'q35' });
+  const firmware = labelledOptions({ seabios: `${standard} (SeaBIOS)`, ovmf: 'OVMF (UEFI)' });
   const efi = extraDisk(context, values, toggle('efi', text('addEfiDisk'), true), text('efiStorage'));
   return [
     unsimulated('vga', text('graphicCard'), standard),
@@ -99,7 +99,7 @@ export function systemTab(context: Context, values: Values): Field[] {
     ...(values.bios === 'ovmf' ? efi : []),
     ...onRight(
       {
-        ...choice('scsihw', text('scsiController'), labelled(CONTROLLERS)),
+        ...choice('scsihw', text('scsiController'), labelledOptions(CONTROLLERS)),
         initial: isOldWindows(values.ostype) ? 'lsi' : 'virtio-scsi-single',
       },
       toggle('agent', text('qemuAgent')),
@@ -118,7 +118,7 @@ export function disksTab(context: Context, values: Values): Field[] {
   const hasThread = bus === 'virtio' || (bus === 'scsi' && scsihw === 'virtio-scsi-single');
   return [
     disk,
-    { ...choice('bus', text('busDevice'), labelled(BUSES)), initial: firstBus },
+    { ...choice('bus', text('busDevice'), labelledOptions(BUSES)), initial: firstBus },
     diskStorageChoice(context, 'images', values.storage),
     sizeField(context, '32'),
     unsimulated('format', text('format'), `${text('rawImage')} (raw)`),
@@ -139,8 +139,8 @@ export function cpuTab(context: Context, { sockets, cores }: Values): Field[] {
   const types = isAtLeast(context, '8') ? [...CPU_TYPES_SINCE_8, ...CPU_TYPES] : CPU_TYPES;
   const total = String(Number(sockets ?? 1) * Number(cores ?? 1) || '-');
   return [
-    count('sockets', text('sockets'), '1', 1, 4),
-    count('cores', text('cores'), '1', 1, 256),
+    numberField('sockets', text('sockets'), '1', 1, 4),
+    numberField('cores', text('cores'), '1', 1, 256),
     ...onRight(choice('cpu', text('type'), optionsFor(types)), {
       kind: 'fact',
       name: 'totalcores',
@@ -152,14 +152,14 @@ export function cpuTab(context: Context, { sockets, cores }: Values): Field[] {
 
 export function memoryTab({ text }: Context, { ostype }: Values): Field[] {
   return [
-    count('memory', `${text('memory')} (MiB)`, ostype === 'win11' ? '4096' : '2048', 16),
+    numberField('memory', `${text('memory')} (MiB)`, ostype === 'win11' ? '4096' : '2048', 16),
     ...advanced({ ...toggle('ballooning', text('ballooningDevice'), true), isNotSimulated: true }),
   ];
 }
 
 export function networkTab(context: Context, { ostype = 'l26', nonetwork }: Values): Field[] {
   const { text } = context;
-  const models = labelled({
+  const models = labelledOptions({
     e1000: 'Intel E1000',
     virtio: `VirtIO (${text('paravirtualized')})`,
     rtl8139: 'Realtek RTL8139',

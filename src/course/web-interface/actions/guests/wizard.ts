@@ -1,9 +1,9 @@
 /** Fields and helpers shared by the VM and container wizards. */
 import { nextFreeVmid } from '../../../../shell/api/guests.ts';
-import { readOptions } from '../../../../simulator/guests/disks.ts';
+import { parseDeviceOptions } from '../../../../simulator/guests/disks.ts';
 import type { Context } from '../../action.ts';
 import { type Field, type Form, optionsFor, type Values } from '../../form.ts';
-import { choice, count, nodeChoice, toggle } from './selectors.ts';
+import { choice, nodeChoice, numberField, toggle } from './selectors.ts';
 
 const DNS_LABEL = /^[a-z0-9](?:[a-z0-9-]*[a-z0-9])?$/i;
 
@@ -19,7 +19,7 @@ export function identityFields(context: Context, noun: 'VM' | 'CT'): Field[] {
   return [
     { ...nodeChoice(context, 'nodename', text('node')), initial: node },
     {
-      ...count('vmid', `${noun} ID`, String(nextFreeVmid(world, host)), 100, 999_999_999),
+      ...numberField('vmid', `${noun} ID`, String(nextFreeVmid(world, host)), 100, 999_999_999),
       validate: (id) => (isTaken(id) ? text(noun === 'VM' ? 'vmIdInUse' : 'ctIdInUse') : undefined),
     },
   ];
@@ -67,7 +67,7 @@ export function propertyText(
 
 /** The properties of `bridge=vmbr0,firewall=1`; undefined if one is not among `known`. */
 export function readProperties(text: string, known: readonly string[]): Values | undefined {
-  const properties = readOptions(text);
+  const properties = parseDeviceOptions(text);
   return Object.keys(properties).every((name) => known.includes(name)) ? properties : undefined;
 }
 
@@ -79,6 +79,6 @@ export function readNewDisk(text: string, known: readonly string[]): Values | un
 }
 
 /** All parts together, or undefined if one could not be read. */
-export function merged(...parts: readonly (Values | undefined)[]): Values | undefined {
+export function mergeValues(...parts: readonly (Values | undefined)[]): Values | undefined {
   return parts.includes(undefined) ? undefined : Object.assign({}, ...parts);
 }

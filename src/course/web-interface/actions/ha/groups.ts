@@ -7,7 +7,7 @@ import type { Field, Values } from '../../form.ts';
 import { DATACENTER } from '../../menus.ts';
 import { commentField, nodesField, switchOption, switchValue, withSwitchesOff } from './fields.ts';
 
-const PLACE = { resource: DATACENTER, page: 'ha-groups' } as const;
+const PAGE = { resource: DATACENTER, page: 'ha-groups' } as const;
 const SWITCHES = ['restricted', 'nofailback'];
 const GROUP_ID = /^[a-z][a-z0-9_.-]*[a-z0-9]$/i;
 
@@ -69,7 +69,7 @@ export const createGroup: Action = {
   recognize(command, world) {
     const given = readGroup(command, world, 'groupadd');
     const values = { group: given?.id ?? '', ...given?.values };
-    return given && [{ host: command.host, ...PLACE, action: 'ha-group.create', values }];
+    return given && [{ host: command.host, ...PAGE, action: 'ha-group.create', values }];
   },
 };
 
@@ -98,7 +98,7 @@ export const editGroup: Action = {
   recognize(command, world) {
     const given = readGroup(command, world, 'groupset');
     if (!given) return undefined;
-    return [{ host: command.host, ...PLACE, row: given.id, action: 'ha-group.edit', values: given.values }];
+    return [{ host: command.host, ...PAGE, row: given.id, action: 'ha-group.edit', values: given.values }];
   },
 };
 
@@ -112,6 +112,6 @@ export const removeGroup: Action = {
   recognize({ host, words }, world) {
     const row = readArguments(words, 'ha-manager groupremove')?.positional[0];
     if (row === undefined || isAtLeast({ world, host }, '9')) return undefined;
-    return [{ host, ...PLACE, row, action: 'ha-group.remove' }];
+    return [{ host, ...PAGE, row, action: 'ha-group.remove' }];
   },
 };

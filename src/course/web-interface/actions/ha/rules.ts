@@ -22,7 +22,7 @@ import {
 
 type RuleType = Rule['type'];
 
-const PLACE = { resource: DATACENTER, page: 'ha-rules' } as const;
+const PAGE = { resource: DATACENTER, page: 'ha-rules' } as const;
 const SYNTAX = {
   'node-affinity': { options: ['resources', 'nodes', 'comment', 'delete'], switches: ['disable', 'strict'] },
   'resource-affinity': { options: ['resources', 'affinity', 'comment', 'delete'], switches: ['disable'] },
@@ -130,7 +130,7 @@ function ruleActions(type: RuleType): Readonly<Record<'add' | 'edit' | 'remove',
     },
     recognize(command, world) {
       const given = readRule(command, world, 'add', type);
-      return given && [{ host: command.host, ...PLACE, action: add.id, values: given.values }];
+      return given && [{ host: command.host, ...PAGE, action: add.id, values: given.values }];
     },
   };
   const edit: Action = {
@@ -146,9 +146,7 @@ function ruleActions(type: RuleType): Readonly<Record<'add' | 'edit' | 'remove',
     },
     recognize(command, world) {
       const given = readRule(command, world, 'set', type);
-      return (
-        given && [{ host: command.host, ...PLACE, row: given.id, action: edit.id, values: given.values }]
-      );
+      return given && [{ host: command.host, ...PAGE, row: given.id, action: edit.id, values: given.values }];
     },
   };
   const remove: Action = {
@@ -162,7 +160,7 @@ function ruleActions(type: RuleType): Readonly<Record<'add' | 'edit' | 'remove',
       if (row === undefined || !isAtLeast({ world, host }, '9')) return undefined;
       // The command does not name the type. A rule that does not exist yet is assumed to be a node affinity rule.
       const listed = haRuleRows(world, host).find(({ rule }) => rule === row)?.type ?? 'node-affinity';
-      return listed === type ? [{ host, ...PLACE, row, action: remove.id }] : undefined;
+      return listed === type ? [{ host, ...PAGE, row, action: remove.id }] : undefined;
     },
   };
   return { add, edit, remove };

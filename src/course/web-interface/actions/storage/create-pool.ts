@@ -7,7 +7,7 @@ import { poolByName } from '../../../../simulator/zfs/pool-state.ts';
 import type { Action, Context } from '../../action.ts';
 import { type Field, itemsOf, type Option, optionsFor, type Values } from '../../form.ts';
 import { chainLine, namedDisk, storageIdProblem } from './fields.ts';
-import { diskCountProblem, readVdevs, vdevWords } from './raid-levels.ts';
+import { diskCountProblem, readVdevs, vdevArguments } from './raid-levels.ts';
 
 const COMPRESSIONS = ['on', 'off', 'gzip', 'lz4', 'lzjb', 'zle', 'zstd'];
 const ASHIFT = { minimum: 9, maximum: 16 };
@@ -141,7 +141,7 @@ export const createPool: Action = {
       (path) => disks.find(({ devpath }) => devpath === path)?.by_id_link ?? path,
     );
     const properties = ['-o', `ashift=${ashift}`, '-O', `compression=${compression}`];
-    const create = ['zpool', 'create', ...properties, name, ...vdevWords(raidlevel, links)];
+    const create = ['zpool', 'create', ...properties, name, ...vdevArguments(raidlevel, links)];
     const line = chainLine(add_storage === '1' ? [create, storageCommand(world, node, name)] : [create]);
     return { host: node, line, task: { type: 'zfscreate', id: name } };
   },

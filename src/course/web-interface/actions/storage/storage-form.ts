@@ -2,7 +2,7 @@
 import { zfsScan } from '../../../../shell/api/zfs-pools.ts';
 import { cephClusterOf } from '../../../../simulator/ceph/config.ts';
 import { isSet } from '../../../../simulator/pmxcfs/section-config.ts';
-import { strangeContent } from '../../../../simulator/storage/edit.ts';
+import { unsupportedContent } from '../../../../simulator/storage/edit.ts';
 import type { Storage } from '../../../../simulator/storage/types.ts';
 import { type Context, isAtLeast, type Viewer } from '../../action.ts';
 import { type Field, type Form, optionsFor } from '../../form.ts';
@@ -96,7 +96,7 @@ export function storageForm(context: Context, type: string, storage?: Storage): 
   const offered = CONTENT_TYPES.filter(
     (kind) =>
       content.includes(kind) ||
-      (strangeContent(type, kind).length === 0 && (kind !== 'import' || isAtLeast(context, '8.3'))),
+      (unsupportedContent(type, kind).length === 0 && (kind !== 'import' || isAtLeast(context, '8.3'))),
   );
   const noBackups = { mark: 'info', text: text('storage.noBackups'), tab: 1 } as const;
   return {

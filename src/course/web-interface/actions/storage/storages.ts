@@ -2,7 +2,7 @@
 import type { ShellWorld } from '../../../../shell/types.ts';
 import { readList } from '../../../../simulator/pmxcfs/section-config.ts';
 import { storagesOf } from '../../../../simulator/storage/config.ts';
-import { strangeContent } from '../../../../simulator/storage/edit.ts';
+import { unsupportedContent } from '../../../../simulator/storage/edit.ts';
 import { type Action, type Context, confirmation, fillForm } from '../../action.ts';
 import { changedOptions, commandLine, readArguments } from '../../command-line.ts';
 import { itemsOf, type Values } from '../../form.ts';
@@ -75,7 +75,7 @@ function addAction({ type, label, options, switches, defaults }: StorageType): A
       const given = readArguments(words, `pvesm add ${type}`, syntax);
       const [storage, ...others] = given?.positional ?? [];
       if (!given?.options[source] || storage === undefined || others.length > 0) return undefined;
-      if (strangeContent(type, given.options.content).length > 0) return undefined;
+      if (unsupportedContent(type, given.options.content).length > 0) return undefined;
       const values = toValues({ storage, ...defaults, ...given.options }, world);
       return values && [{ host, ...PAGE, action: id, values }];
     },

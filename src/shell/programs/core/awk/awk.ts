@@ -3,36 +3,42 @@ import { readFile } from '../../../files.ts';
 import { strerror } from '../../../strerror.ts';
 import type { Process, Resume, Wait } from '../../../types.ts';
 import { unescapeText } from '../../printf.ts';
-import { Failure, gnuProgram, warn } from '../gnu.ts';
+import { GnuError, gnuProgram, warn } from '../gnu.ts';
 import { linesOf } from '../input.ts';
 import { AwkMachine } from './machine.ts';
 import { parseAwk } from './parser.ts';
 import type { AwkState } from './state.ts';
 
 declare module '../../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     awk: { state: AwkState };
   }
 }
 
 /** State with more values is not saved for resuming, because copying it would slow down every line. */
-const KEPT_MAX = 200;
+const MAX_SAVED_VALUES = 200;
 
 const ASSIGNMENT = /^([A-Za-z_]\w*)=(.*)$/s;
 
 /** Runs the program over standard input line by line. Returns false after `exit`. */
-function* runInput(process: Process, machine: AwkMachine, isKept: boolean): Generator<Wait, boolean, Resume> {
-  const memory = isKept ? process.memory('awk', () => ({ kind: 'awk', state: machine.state })) : undefined;
+function* runInput(
+  process: Process,
+  machine: AwkMachine,
+  isResumable: boolean,
+): Generator<Wait, boolean, Resume> {
+  const memory = isResumable
+    ? process.ensureState('awk', () => ({ kind: 'awk', state: machine.state }))
+    : undefined;
   let goesOn = true;
   while (goesOn) {
     const line = yield* process.readLine();
     if (line === null) break;
     goesOn = machine.runLine(line);
     if (!memory) continue;
-    if (machine.size > KEPT_MAX) process.forget();
+    if (machine.size > MAX_SAVED_VALUES) process.discardState();
     else memory.state = machine.state;
   }
-  process.forget();
+  process.discardState();
   return goesOn;
 }
 
@@ -49,15 +55,15 @@ export const awk = gnuProgram(
     const operands = [...options.operands];
     const file = options.value('file');
     const text = file === undefined ? undefined : readFile(process, file);
-    if (text && !text.ok) throw new Failure(`couldn't open file ${file}: ${strerror(text.errno)}`, 2);
+    if (text && !text.ok) throw new GnuError(`couldn't open file ${file}: ${strerror(text.errno)}`, 2);
     const source = text?.ok ? text.value : operands.shift();
     if (source === undefined) {
       process.err('usage: awk [-F fs][-v var=value][prog | -f progfile][file ...]\n');
       return 2;
     }
-    const kept = process.recall('awk');
-    const machine = new AwkMachine(parseAwk(source), (written) => process.out(written), kept?.state);
-    if (kept) {
+    const saved = process.savedState('awk');
+    const machine = new AwkMachine(parseAwk(source), (written) => process.out(written), saved?.state);
+    if (saved) {
       yield* runInput(process, machine, true);
       machine.runSpecial('END');
       return machine.exitCode;
@@ -75,7 +81,7 @@ export const awk = gnuProgram(
     let goesOn = isGoingOn;
     const files = operands.filter((word) => !ASSIGNMENT.test(word));
     /** With standard input as the only source, the arguments and saved state suffice to resume. */
-    const isKept = files.length === 0 && file === undefined;
+    const isResumable = files.length === 0 && file === undefined;
     if (isGoingOn && machine.readsInput) {
       for (const name of files.length === 0 ? [...operands, '-'] : operands) {
         if (!goesOn) break;
@@ -83,7 +89,7 @@ export const awk = gnuProgram(
         machine.set('FILENAME', name === '-' ? '' : name);
         machine.set('FNR', 0);
         if (name === '-') {
-          goesOn = yield* runInput(process, machine, isKept);
+          goesOn = yield* runInput(process, machine, isResumable);
           continue;
         }
         const content = readFile(process, name);

@@ -200,8 +200,8 @@ export class AwkExpressions {
     const step = this.#oneOf('++', '--');
     const target = this.#primary();
     if (step !== undefined) return { kind: 'step', by: step === '++' ? 1 : -1, isPrefix: true, target };
-    const isPlace = ['variable', 'field', 'element'].includes(target.kind);
-    const after = isPlace ? this.#oneOf('++', '--') : undefined;
+    const isAssignable = ['variable', 'field', 'element'].includes(target.kind);
+    const after = isAssignable ? this.#oneOf('++', '--') : undefined;
     return after === undefined
       ? target
       : { kind: 'step', by: after === '++' ? 1 : -1, isPrefix: false, target };

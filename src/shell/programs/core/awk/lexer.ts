@@ -1,5 +1,5 @@
 /** Splits an awk program into tokens. */
-import { Failure } from '../gnu.ts';
+import { GnuError } from '../gnu.ts';
 
 export type AwkToken =
   | { readonly kind: 'number'; readonly value: number }
@@ -45,8 +45,8 @@ const ESCAPES: Readonly<Record<string, string>> = {
 };
 
 /** awk's message about a program it cannot read. */
-export function awkSyntaxError(near: string): Failure {
-  return new Failure(`line 1: syntax error at or near ${near === '' ? 'end of file' : near}`, 2);
+export function awkSyntaxError(near: string): GnuError {
+  return new GnuError(`line 1: syntax error at or near ${near === '' ? 'end of file' : near}`, 2);
 }
 
 function quotedText(source: string, start: number, end: string): { text: string; at: number } {
@@ -59,7 +59,7 @@ function quotedText(source: string, start: number, end: string): { text: string;
       text += end === '/' ? (next === '/' ? '/' : `\\${next}`) : (ESCAPES[next] ?? `\\${next}`);
     } else text += char;
   }
-  throw new Failure(
+  throw new GnuError(
     `line 1: ${end === '/' ? 'regular expression' : 'runaway string constant'} "${source.slice(start, start + 20)} ...`,
     2,
   );

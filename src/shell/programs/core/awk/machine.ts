@@ -1,14 +1,14 @@
 /** Runs an awk program over lines. */
 
-import { COST, checkWordCount, limitedText, spend } from '../../../limits.ts';
+import { COST, chargeWork, checkWordCount, limitedText } from '../../../limits.ts';
 import { compileRegex } from '../../../regex/compile.ts';
 import { splitAtMatches } from '../../../regex/matches.ts';
 import type { Regex } from '../../../regex/types.ts';
 import { formatPrintf } from '../../printf.ts';
-import { Failure } from '../gnu.ts';
+import { GnuError } from '../gnu.ts';
 import { callFunction } from './functions.ts';
 import { calculate, isOrdered } from './operators.ts';
-import { type AwkState, keptTable, tableOf } from './state.ts';
+import { type AwkState, restoreTable, saveTable } from './state.ts';
 import type { AwkExpression, AwkRule, AwkStatement } from './syntax.ts';
 import { type AwkValue, compareValues, toNumber, toText, toTruth } from './values.ts';
 
@@ -37,7 +37,7 @@ class AwkJump {
   readonly kind: 'next' | 'break' | 'continue' | 'exit';
 
   constructor(kind: AwkJump['kind']) {
-    spend(2 * COST.word, TOO_LONG);
+    chargeWork(2 * COST.word, TOO_LONG);
     this.kind = kind;
   }
 }
@@ -55,8 +55,8 @@ export class AwkMachine {
   constructor(rules: readonly AwkRule[], write: (text: string) => void, state = FIRST_STATE) {
     this.#rules = rules;
     this.#write = write;
-    this.#variables = tableOf(state.variables);
-    this.#arrays = new Map(state.arrays.map(([name, values]) => [name, tableOf(values)]));
+    this.#variables = restoreTable(state.variables);
+    this.#arrays = new Map(state.arrays.map(([name, values]) => [name, restoreTable(values)]));
     this.#openRanges = new Set(rules.filter((_, index) => state.openRanges.includes(index)));
     this.#fields = [...state.fields];
     this.#record = state.record;
@@ -71,8 +71,8 @@ export class AwkMachine {
   /** The serialisable state between two input lines. */
   get state(): AwkState {
     return {
-      variables: keptTable(this.#variables),
-      arrays: [...this.#arrays].map(([name, values]) => [name, keptTable(values)] as const),
+      variables: saveTable(this.#variables),
+      arrays: [...this.#arrays].map(([name, values]) => [name, saveTable(values)] as const),
       openRanges: [...this.#rules.keys()].filter((index) => {
         const rule = this.#rules[index];
         return rule !== undefined && this.#openRanges.has(rule);
@@ -148,14 +148,14 @@ export class AwkMachine {
 
   #resize(count: number): void {
     checkWordCount(count);
-    spend(count * COST.step, TOO_LONG);
+    chargeWork(count * COST.step, TOO_LONG);
     this.#fields = Array.from({ length: count }, (_, index) => this.#fields[index] ?? '');
     this.#record = this.#fields.join(this.text('OFS'));
   }
 
   split(text: string, separator: string): string[] {
     if (text === '') return [];
-    spend(2 * COST.word + text.length * COST.scannedCharacter);
+    chargeWork(2 * COST.word + text.length * COST.scannedCharacter);
     if (separator === ' ') return text.trim() === '' ? [] : text.trim().split(/[ \t\n]+/);
     if (separator === '') return [...text];
     return separator.length === 1 && separator !== '\\'
@@ -166,7 +166,7 @@ export class AwkMachine {
   pattern(text: string): Regex {
     const pattern = compileRegex(text, 'extended');
     if (typeof pattern === 'string')
-      throw new Failure(`line 1: regular expression compile failed (${pattern})\n${text}`, 2);
+      throw new GnuError(`line 1: regular expression compile failed (${pattern})\n${text}`, 2);
     return pattern;
   }
 
@@ -189,12 +189,12 @@ export class AwkMachine {
 
   #fieldIndex(expression: AwkExpression): number {
     const index = Math.trunc(toNumber(this.evaluate(expression)));
-    if (index < 0) throw new Failure(`line 1: attempt to access field ${index}`, 2);
+    if (index < 0) throw new GnuError(`line 1: attempt to access field ${index}`, 2);
     return index;
   }
 
   run(statement: AwkStatement): void {
-    spend(COST.step, TOO_LONG);
+    chargeWork(COST.step, TOO_LONG);
     switch (statement.kind) {
       case 'block':
         for (const inner of statement.body) this.run(inner);
@@ -264,7 +264,7 @@ export class AwkMachine {
   }
 
   evaluate(expression: AwkExpression): AwkValue {
-    spend(COST.step, TOO_LONG);
+    chargeWork(COST.step, TOO_LONG);
     switch (expression.kind) {
       case 'number':
         return expression.value;

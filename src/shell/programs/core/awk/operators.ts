@@ -1,5 +1,5 @@
 /** awk's operators on numbers. */
-import { Failure } from '../gnu.ts';
+import { GnuError } from '../gnu.ts';
 
 /** Whether a comparison result (negative, 0 or positive) satisfies the operator. */
 export function isOrdered(operator: string, order: number): boolean {
@@ -12,7 +12,8 @@ export function isOrdered(operator: string, order: number): boolean {
 
 /** Arithmetic of two numbers. */
 export function calculate(operator: string, left: number, right: number): number {
-  if ((operator === '/' || operator === '%') && right === 0) throw new Failure('line 1: division by zero', 2);
+  if ((operator === '/' || operator === '%') && right === 0)
+    throw new GnuError('line 1: division by zero', 2);
   if (operator === '+') return left + right;
   if (operator === '-') return left - right;
   if (operator === '*') return left * right;

@@ -1,10 +1,10 @@
 /** Runs the commands of a `sed` script on each line. */
 
 import { readFile } from '../../../files.ts';
-import { COST, checkTextLength, spend } from '../../../limits.ts';
+import { COST, chargeWork, checkTextLength } from '../../../limits.ts';
 import type { Regex } from '../../../regex/types.ts';
 import type { Process } from '../../../types.ts';
-import { Failure } from '../gnu.ts';
+import { GnuError } from '../gnu.ts';
 import type { Address, SedCommand } from './script.ts';
 import { substitute } from './substitute.ts';
 
@@ -16,7 +16,7 @@ class Stop {
   readonly exitCode: number;
 
   constructor(kind: Stop['kind'], exitCode = 0) {
-    spend(2 * COST.word, TOO_LONG);
+    chargeWork(2 * COST.word, TOO_LONG);
     this.kind = kind;
     this.exitCode = exitCode;
   }
@@ -85,7 +85,7 @@ export class Editor {
 
   #use(pattern: Regex | undefined): Regex {
     this.#lastPattern = pattern ?? this.#lastPattern;
-    if (!this.#lastPattern) throw new Failure('-e expression #1, char 0: no previous regular expression');
+    if (!this.#lastPattern) throw new GnuError('-e expression #1, char 0: no previous regular expression');
     return this.#lastPattern;
   }
 
@@ -116,7 +116,7 @@ export class Editor {
   #runCommands(): void {
     const commands = this.#commands;
     for (let index = 0; index < commands.length; index++) {
-      spend(COST.step, TOO_LONG);
+      chargeWork(COST.step, TOO_LONG);
       checkTextLength(Math.max(this.#space.length, this.#hold.length, this.output.length));
       const command = commands[index];
       if (!command || this.#isSelected(command) === command.isNegated) {
@@ -124,12 +124,12 @@ export class Editor {
         continue;
       }
       if (!this.#branches(command)) {
-        this.#carryOut(command);
+        this.#execute(command);
         continue;
       }
       const target = commands.findIndex((other) => other.name === ':' && other.text === command.text);
       if (command.text !== '' && target < 0)
-        throw new Failure(`can't find label for jump to \`${command.text}'`, 4);
+        throw new GnuError(`can't find label for jump to \`${command.text}'`, 4);
       index = command.text === '' ? commands.length : target;
     }
   }
@@ -147,7 +147,7 @@ export class Editor {
     return this.#lines[this.#at++] ?? '';
   }
 
-  #carryOut(command: SedCommand): void {
+  #execute(command: SedCommand): void {
     switch (command.name) {
       case 's': {
         const result = substitute(this.#space, command, this.#use(command.pattern));
@@ -158,7 +158,7 @@ export class Editor {
         return;
       }
       case 'y':
-        spend(this.#space.length * COST.scannedCharacter, TOO_LONG);
+        chargeWork(this.#space.length * COST.scannedCharacter, TOO_LONG);
         this.#space = [...this.#space].map((char) => command.mapping?.[char] ?? char).join('');
         return;
       case 'p':

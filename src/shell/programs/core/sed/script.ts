@@ -3,7 +3,7 @@
 import { NotSimulated } from '../../../not-simulated.ts';
 import { compileRegex } from '../../../regex/compile.ts';
 import type { Dialect, Regex } from '../../../regex/types.ts';
-import { Failure } from '../gnu.ts';
+import { GnuError } from '../gnu.ts';
 
 export type Address =
   | { readonly kind: 'line'; readonly number: number }
@@ -80,7 +80,7 @@ class ScriptReader {
   }
 
   #fail(reason: string): never {
-    throw new Failure(`-e expression #1, char ${this.#at}: ${reason}`);
+    throw new GnuError(`-e expression #1, char ${this.#at}: ${reason}`);
   }
 
   #skip(pattern: RegExp): string {
@@ -158,10 +158,10 @@ class ScriptReader {
   }
 
   #single(): SedCommand {
-    const place = this.#addresses();
+    const addresses = this.#addresses();
     const name = this.#text.charAt(this.#at++);
-    const plain = { ...place, name, text: '' };
-    if (place.from?.kind === 'line' && place.from.number === 0 && place.to?.kind !== 'match')
+    const plain = { ...addresses, name, text: '' };
+    if (addresses.from?.kind === 'line' && addresses.from.number === 0 && addresses.to?.kind !== 'match')
       this.#fail('invalid usage of line address 0');
     if (/[eFRvwWz]/.test(name)) throw new NotSimulated(`command ${name}`);
     if (name === '{') return plain;
@@ -216,7 +216,7 @@ class ScriptReader {
 
 /**
  * Parses a script.
- * @throws Failure with sed's message if the script is invalid.
+ * @throws GnuError with sed's message if the script is invalid.
  */
 export function parseSedScript(text: string, dialect: Dialect): SedCommand[] {
   return new ScriptReader(text, dialect).read(false);

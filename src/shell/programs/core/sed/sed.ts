@@ -5,7 +5,7 @@ import { NotSimulated } from '../../../not-simulated.ts';
 import { strerror } from '../../../strerror.ts';
 import type { Process } from '../../../types.ts';
 import type { Options } from '../../options.ts';
-import { Failure, gnuProgram, warn } from '../gnu.ts';
+import { GnuError, gnuProgram, warn } from '../gnu.ts';
 import { linesOf, readInputs } from '../input.ts';
 import { Editor } from './editor.ts';
 import { parseSedScript, type SedCommand } from './script.ts';
@@ -48,7 +48,7 @@ function editInPlace(
 function scriptOf(process: Process, options: Options, operands: string[]): string {
   const files = options.values('file').map((name) => {
     const text = readFile(process, name);
-    if (!text.ok) throw new Failure(`couldn't open file ${name}: ${strerror(text.errno)}`);
+    if (!text.ok) throw new GnuError(`couldn't open file ${name}: ${strerror(text.errno)}`);
     return text.value;
   });
   const parts = [...options.values('expression'), ...files];
@@ -56,7 +56,7 @@ function scriptOf(process: Process, options: Options, operands: string[]): strin
   const [script] = operands.splice(0, 1);
   if (script === undefined) {
     process.err('Usage: sed [OPTION]... {script-only-if-no-other-script} [input-file]...\n');
-    throw new Failure('', 1);
+    throw new GnuError('', 1);
   }
   return script;
 }
@@ -84,7 +84,7 @@ export const sed = gnuProgram(
     const commands = parseSedScript(script, options.has('regexp-extended') ? 'extended' : 'basic');
     const isQuiet = options.has('quiet') || options.has('silent');
     if (options.has('in-place')) {
-      if (operands.length === 0) throw new Failure('no input files');
+      if (operands.length === 0) throw new GnuError('no input files');
       const suffix = options.value('in-place');
       if (/[*/]/.test(suffix ?? '')) throw new NotSimulated(`-i${suffix}`);
       return Math.max(0, ...operands.map((name) => editInPlace(process, name, commands, isQuiet, suffix)));

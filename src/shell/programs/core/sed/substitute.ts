@@ -6,7 +6,7 @@ import type { Regex } from '../../../regex/types.ts';
 import type { SedCommand } from './script.ts';
 
 /** Expands `\1`, `&`, `\U` and similar in a replacement. */
-function replaced(template: string, groups: readonly (string | undefined)[]): string {
+function expandReplacement(template: string, groups: readonly (string | undefined)[]): string {
   let mode = '';
   let once = '';
   let result = '';
@@ -36,7 +36,7 @@ export function substitute(text: string, command: SedCommand, pattern: Regex): s
   const wanted = Number(/\d+/.exec(flags)?.[0] ?? 1);
   let count = 0;
   const replace = (groups: readonly string[]) =>
-    ++count < wanted ? (groups[0] ?? '') : replaced(replacement, groups);
+    ++count < wanted ? (groups[0] ?? '') : expandReplacement(replacement, groups);
   const result = replaceMatches(pattern, text, replace, flags.includes('g') ? undefined : wanted);
   return count >= wanted ? result : undefined;
 }

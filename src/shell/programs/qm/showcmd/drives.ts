@@ -1,7 +1,7 @@
 /** Builds the QEMU options for a VM's drives (`print_drivedevice_full` and `Blockdev.pm` of qemu-server). */
 
 import type { GuestConfig } from '../../../../simulator/guests/config-text.ts';
-import { type GuestDisk, readDisk } from '../../../../simulator/guests/disks.ts';
+import { type GuestDisk, parseDiskEntry } from '../../../../simulator/guests/disks.ts';
 import { bootOrder, DRIVE_NAMES } from '../../../../simulator/guests/vm-boot.ts';
 import { contentSha256 } from '../../../../simulator/os/hashes/sha256.ts';
 import { fail } from '../../../pve-cli/failure.ts';
@@ -9,7 +9,7 @@ import { fail } from '../../../pve-cli/failure.ts';
 /** One option, with its value if it has one. */
 export type KvmOption = readonly [name: string, value?: string];
 
-interface Place {
+interface DriveContext {
   readonly config: GuestConfig;
   /** Resolves a volume to its path on this host. */
   readonly pathOf: (volume: string) => string;
@@ -48,19 +48,21 @@ function numberOf(key: string): number {
  */
 function drivesOf(config: GuestConfig): readonly GuestDisk[] {
   const drives = DRIVE_NAMES.flatMap((key) =>
-    config[key] === undefined ? [] : [readDisk(key, config[key])],
+    config[key] === undefined ? [] : [parseDiskEntry(key, config[key])],
   );
   for (const { key, options, isCdrom } of drives) {
-    const strange = Object.keys(options).find((option) => !KNOWN_OPTIONS.includes(option));
+    const unsimulated = Object.keys(options).find((option) => !KNOWN_OPTIONS.includes(option));
     const isKnown = /^(?:scsi|virtio[0-5]$)/.test(key) || (isCdrom && key.startsWith('ide'));
-    if (!isKnown || strange !== undefined)
-      fail(`qm showcmd with ${key}${strange === undefined ? '' : ` and ${strange}`}: not simulated yet`);
+    if (!isKnown || unsimulated !== undefined)
+      fail(
+        `qm showcmd with ${key}${unsimulated === undefined ? '' : ` and ${unsimulated}`}: not simulated yet`,
+      );
   }
   return drives;
 }
 
 /** The blockdev driver options for a device, a file or an RBD image. QEMU accesses RBD without the kernel. */
-function opened(path: string): Readonly<Record<string, string>> {
+function driverOptions(path: string): Readonly<Record<string, string>> {
   const [, pool, image] = /^rbd:([^/]+)\/([^:]+):/.exec(path) ?? [];
   if (pool !== undefined && image !== undefined)
     return { conf: '/etc/pve/ceph.conf', driver: 'rbd', image, pool, user: 'admin' };
@@ -80,7 +82,7 @@ function blockNodes({ key, volume, options, isCdrom }: GuestDisk, path: string):
     : { 'detect-zeroes': isDiscarding ? 'unmap' : 'on', discard: isDiscarding ? 'unmap' : 'ignore' };
   const cache = { direct: !isCdrom, 'no-flush': false };
   const device = sorted({
-    ...opened(path),
+    ...driverOptions(path),
     cache,
     ...writes,
     'node-name': `e${hash}`,
@@ -150,7 +152,7 @@ function controller(config: GuestConfig, drive: GuestDisk): KvmOption[] {
 }
 
 /** The address of a SCSI disk on its controller. */
-function scsiPlace({ scsihw }: GuestConfig, number: number): string {
+function scsiAddress({ scsihw }: GuestConfig, number: number): string {
   if (scsihw === 'virtio-scsi-single') return `bus=virtioscsi${number}.0,channel=0,scsi-id=0,lun=${number}`;
   if (scsihw === 'virtio-scsi-pci') return `bus=scsihw0.0,channel=0,scsi-id=0,lun=${number}`;
   return `bus=scsihw${Math.floor(number / LSI_DISKS)}.0,scsi-id=${number % LSI_DISKS}`;
@@ -166,16 +168,16 @@ function device(config: GuestConfig, drive: GuestDisk): string {
   }
   if (key.startsWith('virtio')) {
     const thread = hasIoThread(config, drive) ? `,iothread=${threadOf(drive)}` : '';
-    const place = pciAddress(0, 10 + (number % VIRTIO_DISKS));
-    return `virtio-blk-pci,drive=drive-${key},id=${key},${place}${thread}${boot},write-cache=on`;
+    const address = pciAddress(0, 10 + (number % VIRTIO_DISKS));
+    return `virtio-blk-pci,drive=drive-${key},id=${key},${address}${thread}${boot},write-cache=on`;
   }
   const rotation = options.ssd === '1' ? ',rotation_rate=1' : '';
   const ids = `drive=drive-${key},id=${key},device_id=drive-${key}`;
-  return `scsi-hd,${scsiPlace(config, number)},${ids}${rotation}${boot},write-cache=on`;
+  return `scsi-hd,${scsiAddress(config, number)},${ids}${rotation}${boot},write-cache=on`;
 }
 
 /** Controllers, block nodes and devices of all drives. */
-export function driveDevices({ config, pathOf }: Place): readonly KvmOption[] {
+export function driveDevices({ config, pathOf }: DriveContext): readonly KvmOption[] {
   return drivesOf(config).flatMap((drive): KvmOption[] => [
     ...(drive.key.startsWith('scsi') ? controller(config, drive) : []),
     ...(drive.volume === 'none' ? [] : [['-blockdev', blockNodes(drive, pathOf(drive.volume))] as const]),

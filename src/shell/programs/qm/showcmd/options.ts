@@ -2,7 +2,7 @@
 import { CLOUD_INIT_SETTINGS } from '../../../../simulator/guests/cloud-init.ts';
 import { guestCores, guestMemoryBytes } from '../../../../simulator/guests/config.ts';
 import { type GuestConfig, hasAgent } from '../../../../simulator/guests/config-text.ts';
-import { readOptions } from '../../../../simulator/guests/disks.ts';
+import { parseDeviceOptions } from '../../../../simulator/guests/disks.ts';
 import { fail } from '../../../pve-cli/failure.ts';
 import { bootIndex, driveDevices, driveObjects, type KvmOption, pciAddress } from './drives.ts';
 
@@ -26,12 +26,12 @@ interface Vm {
 }
 
 /** @throws Failure for settings whose options are not simulated */
-function refuseStrange({ numa = '0', ...config }: GuestConfig): void {
-  const strange =
+function rejectUnsimulatedSettings({ numa = '0', ...config }: GuestConfig): void {
+  const unsimulated =
     numa === '0'
       ? Object.keys(config).find((key) => !KNOWN.test(key) && !CLOUD_INIT_SETTINGS.test(key))
       : 'numa';
-  if (strange !== undefined) fail(`qm showcmd with ${strange}: not simulated yet`);
+  if (unsimulated !== undefined) fail(`qm showcmd with ${unsimulated}: not simulated yet`);
 }
 
 function processorOf({ cpu = 'kvm64' }: GuestConfig, isWindows: boolean): string {
@@ -89,7 +89,7 @@ function cards({ vmid, config }: Vm): readonly KvmOption[] {
     const key = `net${number}`;
     const card = config[key];
     if (card === undefined) return [];
-    const { virtio: address, ...others } = readOptions(card);
+    const { virtio: address, ...others } = parseDeviceOptions(card);
     if (address === undefined || others.queues !== undefined || others.mtu !== undefined)
       fail(`qm showcmd with ${key}: ${card}: not simulated yet`);
     const scripts = '/usr/libexec/qemu-server/pve-bridge';
@@ -114,7 +114,7 @@ function when(isTrue: boolean, ...option: KvmOption): readonly KvmOption[] {
 /** All options, in their order. @throws Failure for settings whose options are not simulated */
 export function kvmOptions(vm: Vm): readonly KvmOption[] {
   const { vmid, config, initiator } = vm;
-  refuseStrange(config);
+  rejectUnsimulatedSettings(config);
   const isWindows = /^w/.test(config.ostype ?? '');
   const cores = guestCores(config);
   const { smbios1 = '', vmgenid = '', sockets: processors = '1' } = config;

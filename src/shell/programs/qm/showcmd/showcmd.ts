@@ -2,11 +2,11 @@
 import { VM } from '../../../../simulator/guests/kinds.ts';
 import { storagesOf } from '../../../../simulator/storage/config.ts';
 import { volumePath } from '../../../../simulator/storage/volume-path.ts';
-import { immediate } from '../../../immediate.ts';
+import { syncProgram } from '../../../immediate.ts';
 import type { CommandDeclaration } from '../../../pve-cli/declaration.ts';
-import { catchFailure, fail } from '../../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../../pve-cli/failure.ts';
 import type { Process } from '../../../types.ts';
-import { requireText } from '../../guest/words.ts';
+import { requireConfigFile } from '../../guest/words.ts';
 import { vmidArgument } from '../guest-words.ts';
 import { kvmOptions } from './options.ts';
 
@@ -23,7 +23,7 @@ function pathOf({ ctx, host }: Process, volume: string): string {
 }
 
 function show(process: Process, vmid: string, snapshot: string | undefined, isPretty: boolean): number {
-  const { config, snapshots } = requireText(process, VM, vmid);
+  const { config, snapshots } = requireConfigFile(process, VM, vmid);
   const shown =
     snapshot === undefined ? config : (snapshots[snapshot] ?? fail(`snapshot '${snapshot}' does not exist`));
   const file = process.ctx.world.os[process.host]?.files['/etc/iscsi/initiatorname.iscsi']?.content;
@@ -48,5 +48,5 @@ export const showcmdCommand: CommandDeclaration = {
   ],
   description: 'Show the command line that the VM is started with.',
   run: (process, { text: { vmid = '', snapshot, pretty } }) =>
-    catchFailure(process, () => immediate(() => show(process, vmid, snapshot, pretty === '1'))),
+    catchPveError(process, () => syncProgram(() => show(process, vmid, snapshot, pretty === '1'))),
 };

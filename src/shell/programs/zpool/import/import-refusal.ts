@@ -5,7 +5,7 @@ import type { Importable } from '../../../../simulator/zfs/pool/import-search.ts
 import type { PoolRefusal } from '../../../../simulator/zfs/pool/refusal.ts';
 import { pathName, vdevName } from '../../../../simulator/zfs/vdev/names.ts';
 import type { TopLevel, Vdev } from '../../../../simulator/zfs/vdev/types.ts';
-import type { Call } from '../../openzfs/call.ts';
+import type { Invocation } from '../../openzfs/call.ts';
 
 function missingLines(vdev: Vdev, place: number, depth: number, mark: string): readonly string[] {
   const name = vdev.type === 'leaf' ? pathName(vdev) : vdevName(vdev, place);
@@ -30,13 +30,13 @@ function featureText(features: readonly string[], isReadable: boolean): string {
   return `This pool uses the following feature(s) not supported by this system:\n${list}${note}`;
 }
 
-function lastUse({ ctx, host }: Call, atMs: number): string {
+function lastUse({ ctx, host }: Invocation, atMs: number): string {
   return asctimeText(wallTime(ctx.world, host, atMs));
 }
 
 /** Prints the reason and ends the command. */
-export function refuseImport(
-  call: Call,
+export function failImport(
+  call: Invocation,
   found: Importable,
   newName: string | undefined,
   refusal: PoolRefusal,

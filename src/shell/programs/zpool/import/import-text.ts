@@ -7,7 +7,7 @@ import { type StatusReason, statusReason } from '../../../../simulator/zfs/views
 import { seeLine } from '../status/status-reasons.ts';
 import { type Label, nameWidth } from '../vdev-label.ts';
 
-const LEAST_NAME_WIDTH = 10;
+const MIN_NAME_WIDTH = 10;
 const MISSING = 'One or more devices are missing from the system.\n';
 const DAMAGED = 'One or more devices contains corrupted data.\n';
 
@@ -97,7 +97,7 @@ function asPresent(label: Label): Label {
 function configText(found: Importable, world: ZfsWorld, host: string, given: Label): string {
   const label = asPresent(given);
   const tree = poolTree(world, host, found.pool);
-  const lines = new Lines(label, nameWidth(tree, label, LEAST_NAME_WIDTH));
+  const lines = new Lines(label, nameWidth(tree, label, MIN_NAME_WIDTH));
   lines.row(tree.name, 0, { health: found.health });
   for (const view of tree.vdevs.normal) lines.vdev(view, 2);
   lines.names(
@@ -114,7 +114,7 @@ function configText(found: Importable, world: ZfsWorld, host: string, given: Lab
   return lines.text;
 }
 
-export interface ImportSurroundings {
+export interface ImportContext {
   readonly world: ZfsWorld;
   readonly host: string;
   readonly hostId: string;
@@ -123,8 +123,8 @@ export interface ImportSurroundings {
 }
 
 /** Formats the pool's state, status, recommended action and vdevs. */
-export function importableText(found: Importable, around: ImportSurroundings): string {
-  const { world, host, hostId, version, label } = around;
+export function importableText(found: Importable, context: ImportContext): string {
+  const { world, host, hostId, version, label } = context;
   const { pool, health, isDestroyed, usedBy } = found;
   const tree = poolTree(world, host, pool);
   const isForeign = usedBy !== undefined && usedBy.hostId !== hostId;

@@ -3,11 +3,11 @@ import { mountPool } from '../../../../simulator/zfs/dataset/mount.ts';
 import { poolNameProblem } from '../../../../simulator/zfs/names.ts';
 import { type ImportOptions, importPool } from '../../../../simulator/zfs/pool/import.ts';
 import { findImportable, type Importable } from '../../../../simulator/zfs/pool/import-search.ts';
-import { storedPoolValue } from '../../../../simulator/zfs/pool-property-value.ts';
+import { parsePoolProperty } from '../../../../simulator/zfs/pool-property-value.ts';
 import { poolByName } from '../../../../simulator/zfs/pool-state.ts';
 import type { Pool } from '../../../../simulator/zfs/types.ts';
-import type { Resume, Run, Wait } from '../../../types.ts';
-import type { Call, Given } from '../../openzfs/call.ts';
+import type { ProgramRun, Resume, Wait } from '../../../types.ts';
+import type { Invocation, ParsedArgs } from '../../openzfs/call.ts';
 import type { Subcommand } from '../../openzfs/declaration.ts';
 import { logHistory } from '../../openzfs/history.ts';
 import { nameProblemText } from '../../openzfs/name-text.ts';
@@ -15,10 +15,10 @@ import { loadKeysBelow } from '../../zfs/load-key.ts';
 import { addPoolProperty, type PropertyValues, splitProperty } from '../property-arguments.ts';
 import { poolValueProblemText } from '../property-text.ts';
 import { labelFor } from '../vdev-label.ts';
-import { refuseImport } from './import-refusal.ts';
+import { failImport } from './import-refusal.ts';
 import { importableText } from './import-text.ts';
 
-function checkCombination(call: Call, given: Given): void {
+function checkCombination(call: Invocation, given: ParsedArgs): void {
   const has = (key: string) => given.has(key);
   if (has('c') && has('d')) call.usage('-c is incompatible with -d');
   if (has('c') && has('s')) call.usage('-c is incompatible with -s');
@@ -32,18 +32,18 @@ function checkCombination(call: Call, given: Given): void {
 
 /** The parsed arguments of `zpool import`. */
 interface Request {
-  readonly given: Given;
-  readonly afterwards: Afterwards;
+  readonly given: ParsedArgs;
+  readonly afterwards: PostImportActions;
   readonly options: ImportOptions;
 }
 
 /** Actions on the pool's datasets after the import. */
-interface Afterwards {
+interface PostImportActions {
   readonly mounts: boolean;
   readonly loadsKeys: boolean;
 }
 
-function readRequest(call: Call): Request {
+function readRequest(call: Invocation): Request {
   const props: PropertyValues = new Map();
   const addOrEnd = (name: string, value: string) => {
     if (!addPoolProperty(call, props, name, value)) call.end(0);
@@ -79,10 +79,10 @@ function readRequest(call: Call): Request {
   };
 }
 
-function* importPools(call: Call): Run {
+function* importPools(call: Invocation): ProgramRun {
   const { given, afterwards, options } = readRequest(call);
-  const places = given.values('d').map((place) => normalise(place, call.process.cwd));
-  const all = findImportable(call.ctx.world, call.host, places);
+  const searchPaths = given.values('d').map((searchPath) => normalise(searchPath, call.process.cwd));
+  const all = findImportable(call.ctx.world, call.host, searchPaths);
   const found = all.filter(({ isDestroyed }) => isDestroyed === given.has('D'));
   const [name, newName] = given.operands;
   if (name !== undefined) return yield* importNamed(call, found, name, newName, options, afterwards);
@@ -95,28 +95,28 @@ function* importPools(call: Call): Run {
   return exitCode;
 }
 
-function showAll(call: Call, found: readonly Importable[], given: Given): number {
+function showAll(call: Invocation, found: readonly Importable[], given: ParsedArgs): number {
   const zfs = call.ctx.world.zfs[call.host];
-  const around = {
+  const context = {
     world: call.ctx.world,
     host: call.host,
     hostId: zfs?.hostId ?? '',
     version: zfs?.version ?? '2.4',
     label: labelFor(call, given),
   };
-  call.out(found.map((each) => importableText(each, around)).join('\n'));
+  call.out(found.map((each) => importableText(each, context)).join('\n'));
   return 0;
 }
 
 /** Imports by name or GUID, which must match exactly one pool. */
 function* importNamed(
-  call: Call,
+  call: Invocation,
   found: readonly Importable[],
   name: string,
   newName: string | undefined,
   options: ImportOptions,
-  afterwards: Afterwards,
-): Run {
+  afterwards: PostImportActions,
+): ProgramRun {
   const isSame = newName === undefined || newName === name;
   if (isSame && poolByName(call.ctx.world, call.host, name)) {
     call.err(`cannot import '${name}': a pool with that name already exists`);
@@ -133,12 +133,12 @@ function* importNamed(
 }
 
 function storedProperties(
-  call: Call,
+  call: Invocation,
   pool: string,
   options: ImportOptions,
 ): Readonly<Record<string, string>> {
   const stored = Object.entries(options.properties).map(([typed, text]) => {
-    const result = storedPoolValue(typed, text, { occasion: 'import', pool });
+    const result = parsePoolProperty(typed, text, { occasion: 'import', pool });
     if (!result.ok) call.fail(`cannot import '${pool}': ${poolValueProblemText(result.problem)}`);
     return [result.name, result.value] as const;
   });
@@ -146,19 +146,19 @@ function storedProperties(
 }
 
 /** `-l`: loads the keys and prints how many succeeded. Returns whether all did. */
-function* loadKeys(call: Call, pool: Pool): Generator<Wait, boolean, Resume> {
+function* loadKeys(call: Invocation, pool: Pool): Generator<Wait, boolean, Resume> {
   const { tried, loaded } = yield* loadKeysBelow(call, pool, pool.name);
   call.out(`${loaded} / ${tried} keys successfully loaded\n`);
   return loaded === tried;
 }
 
 function* importOne(
-  call: Call,
+  call: Invocation,
   found: Importable,
   newName: string | undefined,
   options: ImportOptions,
-  afterwards: Afterwards,
-): Run {
+  afterwards: PostImportActions,
+): ProgramRun {
   const { name } = found.pool;
   const { usedBy } = found;
   const isForeign = usedBy !== undefined && usedBy.hostId !== call.ctx.world.zfs[call.host]?.hostId;
@@ -172,7 +172,7 @@ function* importOne(
     properties,
     ...(newName === undefined ? {} : { newName }),
   });
-  if (!result.ok) return refuseImport(call, found, newName, result.refusal);
+  if (!result.ok) return failImport(call, found, newName, result.refusal);
   const hasKeys = !afterwards.loadsKeys || (yield* loadKeys(call, result.pool));
   if (afterwards.mounts) mountPool(call.ctx, call.host, result.pool);
   if (!hasKeys) return 1;
@@ -192,7 +192,7 @@ export const importCommand: Subcommand = {
   ],
   options: {
     short: 'aCc:d:DEfFlmnNo:R:stT:VX',
-    tellsMissing: true,
+    reportsMissingValue: true,
     long: [{ name: 'rewind-to-checkpoint', key: 'rewind-to-checkpoint' }],
   },
   run: importPools,

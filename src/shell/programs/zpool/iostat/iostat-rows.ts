@@ -11,7 +11,7 @@ import {
   sumBelow,
   type Transfers,
 } from '../../../../simulator/zfs/views/transfers.ts';
-import type { Call } from '../../openzfs/call.ts';
+import type { Invocation } from '../../openzfs/call.ts';
 import type { Label } from '../vdev-label.ts';
 import type { IostatRow } from './iostat-text.ts';
 
@@ -56,7 +56,7 @@ function ratesOf(interval: Interval, vdevs: readonly Vdev[]): IostatRow['rates']
 }
 
 /** Nanoseconds of one request on the slowest of the devices. */
-function requestNs(call: Call, vdevs: readonly Vdev[], bytes: number): number {
+function requestNs(call: Invocation, vdevs: readonly Vdev[], bytes: number): number {
   const devices = vdevs
     .flatMap((vdev) => leavesOf(vdev))
     .map(({ path }) => blockDevice(call.ctx.world, call.host, path) ?? { isRotational: false });
@@ -67,14 +67,14 @@ function requestNs(call: Call, vdevs: readonly Vdev[], bytes: number): number {
 }
 
 /** Latencies in column order: total, disk, then the queue waits, which are always 0. */
-function latenciesOf(call: Call, vdevs: readonly Vdev[], rates: IostatRow['rates']): readonly number[] {
+function latenciesOf(call: Invocation, vdevs: readonly Vdev[], rates: IostatRow['rates']): readonly number[] {
   const read = rates.reads === 0 ? 0 : requestNs(call, vdevs, REQUEST_BYTES.read);
   const write = rates.writes === 0 ? 0 : requestNs(call, vdevs, REQUEST_BYTES.write);
   return [read, write, read, write, 0, 0, 0, 0, 0, 0, 0];
 }
 
 function activity(
-  call: Call,
+  call: Invocation,
   interval: Interval,
   vdevs: readonly Vdev[],
 ): Pick<IostatRow, 'rates' | 'latencies'> {
@@ -83,7 +83,7 @@ function activity(
 }
 
 function* vdevLines(
-  call: Call,
+  call: Invocation,
   pool: Pool,
   view: VdevView,
   label: Label,
@@ -103,7 +103,7 @@ function* vdevLines(
 }
 
 function* classLines(
-  call: Call,
+  call: Invocation,
   pool: Pool,
   tree: PoolTree,
   label: Label,
@@ -127,7 +127,7 @@ function* classLines(
 
 /** Yields the pool's row and, if verbose, those of its vdevs. */
 export function* poolLines(
-  call: Call,
+  call: Invocation,
   pool: Pool,
   label: Label,
   before: LeafTransfers,

@@ -3,13 +3,13 @@ import type { Pool } from '../../../../simulator/zfs/types.ts';
 import { findVdev } from '../../../../simulator/zfs/vdev/find.ts';
 import { poolTree } from '../../../../simulator/zfs/views/pool-tree.ts';
 import { type LeafTransfers, leafTransfers } from '../../../../simulator/zfs/views/transfers.ts';
-import type { Run } from '../../../types.ts';
-import type { Call, Given } from '../../openzfs/call.ts';
+import type { ProgramRun } from '../../../types.ts';
+import type { Invocation, ParsedArgs } from '../../openzfs/call.ts';
 import type { Subcommand } from '../../openzfs/declaration.ts';
 import { type Repetition, takeInterval } from '../../openzfs/intervals.ts';
-import { pending } from '../../openzfs/pending.ts';
+import { failUnsimulated } from '../../openzfs/pending.ts';
 import { checkTimestamp, timestampLine } from '../../openzfs/timestamp.ts';
-import { refuseScripts } from '../scripts.ts';
+import { rejectScriptOption } from '../scripts.ts';
 import { type Label, labelFor, nameWidth } from '../vdev-label.ts';
 import { poolLines } from './iostat-rows.ts';
 import {
@@ -22,7 +22,7 @@ import {
 } from './iostat-text.ts';
 
 declare module '../../../memory.ts' {
-  interface MemoryMap {
+  interface ProgramStateMap {
     'zpool.iostat': {
       /** `shown` counts all rounds; `rounds` counts those since the number of pools last changed. */
       shown: number;
@@ -37,13 +37,13 @@ declare module '../../../memory.ts' {
   }
 }
 
-const LEAST_NAME_WIDTH = 10;
+const MIN_NAME_WIDTH = 10;
 /** Width of the numeric columns. */
 const NUMBERS_WIDTH = 42;
 
 /** The parsed arguments of `zpool iostat`. */
 interface Request {
-  readonly given: Given;
+  readonly given: ParsedArgs;
   readonly label: Label;
   /** Empty: all pools. */
   readonly pools: readonly string[];
@@ -59,7 +59,7 @@ function meaningOf(pools: readonly Pool[], pool: Pool | undefined, word: string)
 }
 
 /** Accepts a list of pools, a list of vdevs of any pool, or one pool followed by its vdevs. */
-function readOperands(call: Call, operands: readonly string[]): Pick<Request, 'pools' | 'vdevs'> {
+function readOperands(call: Invocation, operands: readonly string[]): Pick<Request, 'pools' | 'vdevs'> {
   const pools = importedPools(call.ctx.world, call.host);
   const named = (word: string) => pools.find(({ name }) => name === word);
   if (operands.every((word) => named(word) !== undefined)) return { pools: operands, vdevs: [] };
@@ -76,14 +76,14 @@ function readOperands(call: Call, operands: readonly string[]): Pick<Request, 'p
   return call.usage();
 }
 
-function selected(call: Call, { pools }: Pick<Request, 'pools'>): readonly Pool[] {
+function selected(call: Invocation, { pools }: Pick<Request, 'pools'>): readonly Pool[] {
   const all = importedPools(call.ctx.world, call.host);
   return pools.length === 0 ? all : all.filter(({ name }) => pools.includes(name));
 }
 
-function readRequest(call: Call): Request {
+function readRequest(call: Invocation): Request {
   const given = call.options({
-    c: () => refuseScripts(call),
+    c: () => rejectScriptOption(call),
     T: (value) => checkTimestamp(call, value),
     h: () => call.usage(),
   });
@@ -105,17 +105,17 @@ function isVerbose({ given, vdevs }: Request): boolean {
   return given.has('v') || vdevs.length > 0;
 }
 
-function widthOf(call: Call, request: Request, pools: readonly Pool[]): number {
+function widthOf(call: Invocation, request: Request, pools: readonly Pool[]): number {
   const widths = pools.map((pool) =>
     isVerbose(request)
       ? nameWidth(poolTree(call.ctx.world, call.host, pool), request.label, 0)
       : pool.name.length,
   );
   const most = (call.process.isTty ? call.process.columns : Number.POSITIVE_INFINITY) - NUMBERS_WIDTH;
-  return Math.max(LEAST_NAME_WIDTH, Math.min(most, Math.max(...widths)));
+  return Math.max(MIN_NAME_WIDTH, Math.min(most, Math.max(...widths)));
 }
 
-function styleOf(call: Call, request: Request, pools: readonly Pool[]): IostatStyle {
+function styleOf(call: Invocation, request: Request, pools: readonly Pool[]): IostatStyle {
   const { given, vdevs } = request;
   const kinds: StatKind[] = ['default'];
   if (given.has('l')) kinds.push('latency');
@@ -129,18 +129,18 @@ function styleOf(call: Call, request: Request, pools: readonly Pool[]): IostatSt
   };
 }
 
-interface Last {
+interface PreviousRound {
   readonly atMs: number;
   readonly transfers: Readonly<Record<string, LeafTransfers>>;
 }
 
 /** Prints one pool. The first round averages over the pool's lifetime. */
 function showPool(
-  call: Call,
+  call: Invocation,
   request: Request,
   pool: Pool,
   style: IostatStyle,
-  last: Last | undefined,
+  last: PreviousRound | undefined,
 ): void {
   const before = last?.transfers[pool.guid] ?? {};
   const seconds = Math.max(1, (call.ctx.nowMs - (last?.atMs ?? pool.createdAtMs)) / 1000);
@@ -154,7 +154,12 @@ function showPool(
 }
 
 /** Prints the heading and rows of one round. `number` restarts at 1 when the number of pools changes. */
-function showRound(call: Call, request: Request, number: number, last: Last | undefined): void {
+function showRound(
+  call: Invocation,
+  request: Request,
+  number: number,
+  last: PreviousRound | undefined,
+): void {
   const { given, vdevs } = request;
   const pools = selected(call, request);
   const style = styleOf(call, request, pools);
@@ -170,15 +175,15 @@ function showRound(call: Call, request: Request, number: number, last: Last | un
   if (isClosed && !style.isScripted) call.out(iostatSeparator(style));
 }
 
-function* showStatistics(call: Call): Run {
+function* showStatistics(call: Invocation): ProgramRun {
   const request = readRequest(call);
   const { given, repetition } = request;
-  if (given.has('w') || given.has('r')) return pending(call);
+  if (given.has('w') || given.has('r')) return failUnsimulated(call);
   if (repetition.seconds === 0) {
     showRound(call, request, 1, undefined);
     return 0;
   }
-  const memory = call.process.memory('zpool.iostat', () => ({
+  const memory = call.process.ensureState('zpool.iostat', () => ({
     kind: 'zpool.iostat',
     ...{ shown: 0, rounds: 0, pools: 0, isPausing: false, atMs: 0, transfers: {} },
   }));

@@ -26,7 +26,7 @@ export interface ConfigStyle {
   readonly time: (atMs: number) => string;
 }
 
-const LEAST_NAME_WIDTH = 10;
+const MIN_NAME_WIDTH = 10;
 
 const CAUSES: Readonly<Partial<Record<VdevCause, string>>> = {
   'open-failed': 'cannot open',
@@ -95,7 +95,7 @@ class Table {
 
   constructor(tree: PoolTree, style: ConfigStyle) {
     this.#style = style;
-    this.#width = nameWidth(tree, style.label, LEAST_NAME_WIDTH);
+    this.#width = nameWidth(tree, style.label, MIN_NAME_WIDTH);
   }
 
   heading(): void {
@@ -120,7 +120,7 @@ class Table {
 
   vdev(view: VdevView, depth: number, isCache = false): void {
     const style = this.#style;
-    if (style.isUnhealthyOnly && leafViews(view).every((leaf) => isWell(leaf, style))) return;
+    if (style.isUnhealthyOnly && leafViews(view).every((leaf) => isHealthy(leaf, style))) return;
     const { vdev, place, health, errors } = view;
     const rest = columns(errors, vdev.type === 'leaf', style) + notes(view, isCache, style);
     this.#row(style.label(vdev, place), depth, stateName(health), rest);
@@ -138,7 +138,7 @@ function leafNoteOfSpare(leaf: LeafVdev, health: VdevHealth): string {
   return leaf.isNotPresent === true ? `  was ${leaf.path}` : stateNote(health);
 }
 
-function isWell({ health, errors }: VdevView, { showsSlow }: ConfigStyle): boolean {
+function isHealthy({ health, errors }: VdevView, { showsSlow }: ConfigStyle): boolean {
   const count = errors.read + errors.write + errors.checksum + (showsSlow ? errors.slow : 0);
   return count === 0 && health.state === 'online';
 }

@@ -6,7 +6,7 @@ import { clockSeconds, dhms } from '../durations.ts';
 import { type Clock, elapsedSeconds, percent } from '../work-clock.ts';
 
 /** Below this rate in bytes per second, no completion time is estimated. */
-const LEAST_RATE = 10 * 1024 * 1024;
+const MIN_RATE_FOR_ESTIMATE = 10 * 1024 * 1024;
 
 function endedScanLine(
   { function: kind, state, startedAtMs, endedAtMs = 0, ...scan }: ScanView,
@@ -27,7 +27,7 @@ function scanHeading({ function: kind, startedAtMs, pausedAtMs }: ScanView, cloc
 
 function estimate({ doneBytes, totalBytes, processedBytes, ...scan }: ScanView, rate: number): string {
   const hasBegun = scan.function === 'scrub' ? doneBytes > 0 : processedBytes > 0;
-  if (rate < LEAST_RATE || !hasBegun) return ', no estimated completion time';
+  if (rate < MIN_RATE_FOR_ESTIMATE || !hasBegun) return ', no estimated completion time';
   return `, ${dhms(Math.floor((totalBytes - doneBytes) / rate))} to go`;
 }
 
@@ -61,7 +61,8 @@ function rebuildLines({ vdev, topLevel, ...rebuild }: RebuildView, clock: Clock)
   const rate = Math.floor((doneBytes * 1000) / (clock.nowMs - startedAtMs + 1));
   const [done, total] = [nicebytes(doneBytes), nicebytes(totalBytes)];
   const speed = rate > 0 ? ` at ${nicebytes(rate)}/s` : '';
-  const left = rate >= LEAST_RATE ? `${dhms(Math.floor((totalBytes - doneBytes) / rate))} to go` : undefined;
+  const left =
+    rate >= MIN_RATE_FOR_ESTIMATE ? `${dhms(Math.floor((totalBytes - doneBytes) / rate))} to go` : undefined;
   return (
     `  scan: resilver (${name}) in progress since ${clock.text(startedAtMs)}\n` +
     `\t${done} / ${total} scanned${speed}, ${done} / ${total} issued${speed}\n` +

@@ -10,7 +10,7 @@ import { createdGeometry, liveTopLevels } from '../../../../simulator/zfs/vdev/t
 import type { AllocationClass, ErrorCounts } from '../../../../simulator/zfs/vdev/types.ts';
 import { stateName, type VdevView } from '../../../../simulator/zfs/views/pool-tree.ts';
 import { type StatusView, statusView } from '../../../../simulator/zfs/views/status-view.ts';
-import type { Call, Given } from '../../openzfs/call.ts';
+import type { Invocation, ParsedArgs } from '../../openzfs/call.ts';
 import { type Json, jsonText, outputVersion } from '../../openzfs/json.ts';
 import { jsonNumber } from '../../openzfs/property-json.ts';
 import { type JsonFields, jsonPool, jsonVdev } from '../pool-json.ts';
@@ -18,13 +18,13 @@ import { type Label, labelFor } from '../vdev-label.ts';
 import { statusAdvice } from './status-reasons.ts';
 
 class StatusJson {
-  readonly #call: Call;
+  readonly #call: Invocation;
   readonly #label: Label;
   readonly #isLiteral: boolean;
   readonly #asNumber: boolean;
   readonly #isFlat: boolean;
 
-  constructor(call: Call, given: Given) {
+  constructor(call: Invocation, given: ParsedArgs) {
     this.#call = call;
     this.#label = labelFor(call, given);
     this.#asNumber = given.has('json-int');
@@ -195,7 +195,7 @@ class StatusJson {
 }
 
 /** Returns the status of all given pools as one line of JSON. */
-export function statusJson(call: Call, given: Given, pools: readonly Pool[]): string {
+export function statusJson(call: Invocation, given: ParsedArgs, pools: readonly Pool[]): string {
   const json = new StatusJson(call, given);
   const entries = pools.map((pool) => [
     given.has('json-pool-key-guid') ? pool.guid : pool.name,

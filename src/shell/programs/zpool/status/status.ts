@@ -6,14 +6,14 @@ import { type ErrorName, METADATA } from '../../../../simulator/zfs/error-log.ts
 import type { Pool } from '../../../../simulator/zfs/types.ts';
 import type { StatusReason } from '../../../../simulator/zfs/views/status-reason.ts';
 import { statusView } from '../../../../simulator/zfs/views/status-view.ts';
-import type { Run } from '../../../types.ts';
-import type { Call, Given } from '../../openzfs/call.ts';
+import type { ProgramRun } from '../../../types.ts';
+import type { Invocation, ParsedArgs } from '../../openzfs/call.ts';
 import type { Subcommand } from '../../openzfs/declaration.ts';
 import { takeInterval } from '../../openzfs/intervals.ts';
 import { selectPools } from '../../openzfs/open-pool.ts';
-import { repeatedly } from '../../openzfs/repeat.ts';
+import { repeatListing } from '../../openzfs/repeat.ts';
 import { checkTimestamp, timestampLine } from '../../openzfs/timestamp.ts';
-import { refuseScripts } from '../scripts.ts';
+import { rejectScriptOption } from '../scripts.ts';
 import { labelFor } from '../vdev-label.ts';
 import { statusJson } from './status-json.ts';
 import { type StatusStyle, statusText } from './status-text.ts';
@@ -21,7 +21,7 @@ import { type StatusStyle, statusText } from './status-text.ts';
 /**
  * Names a damaged file by its full path if it is mounted, otherwise by dataset. A volume is named by its only object.
  */
-function errorName({ ctx, host }: Call, { dataset, snapshot, path }: ErrorName): string {
+function errorName({ ctx, host }: Invocation, { dataset, snapshot, path }: ErrorName): string {
   if (dataset === METADATA) return `${dataset}:${path}`;
   if (path === '') return `${dataset}${snapshot === undefined ? '' : `@${snapshot}`}:<0x1>`;
   if (snapshot !== undefined) return `${dataset}@${snapshot}:/${path}`;
@@ -29,7 +29,7 @@ function errorName({ ctx, host }: Call, { dataset, snapshot, path }: ErrorName):
   return mount ? join(mount.mountpoint, path) : `${dataset}:/${path}`;
 }
 
-function styleOf(call: Call, given: Given): StatusStyle {
+function styleOf(call: Invocation, given: ParsedArgs): StatusStyle {
   const { world, nowMs } = call.ctx;
   return {
     config: {
@@ -52,7 +52,7 @@ function styleOf(call: Call, given: Given): StatusStyle {
 /** Reasons that `-x` treats as healthy, because nothing needs repair. */
 const HARMLESS: readonly (StatusReason | undefined)[] = [undefined, 'features-disabled'];
 
-function printPools(call: Call, given: Given, pools: readonly Pool[], isAll: boolean): void {
+function printPools(call: Invocation, given: ParsedArgs, pools: readonly Pool[], isAll: boolean): void {
   const style = styleOf(call, given);
   const views = pools.map((pool) => statusView(call.ctx, call.host, pool));
   let isFirst = true;
@@ -66,26 +66,26 @@ function printPools(call: Call, given: Given, pools: readonly Pool[], isAll: boo
   if (isFirst && isAll && given.has('x')) call.out('all pools are healthy\n');
 }
 
-function readOptions(call: Call): Given {
+function readOptions(call: Invocation): ParsedArgs {
   return call.options({
-    c: () => refuseScripts(call),
+    c: () => rejectScriptOption(call),
     T: (value) => checkTimestamp(call, value),
   });
 }
 
-function checkJsonOptions(call: Call, given: Given): void {
+function checkJsonOptions(call: Invocation, given: ParsedArgs): void {
   if (given.has('j')) return;
   if (given.has('json-flat-vdevs')) call.usage("'--json-flat-vdevs' only works with '-j' option");
   if (given.has('json-int')) call.usage("'--json-int' only works with '-j' option");
   if (given.has('json-pool-key-guid')) call.usage("'json-pool-key-guid' only works with '-j' option");
 }
 
-function* showStatus(call: Call): Run {
+function* showStatus(call: Invocation): ProgramRun {
   const given = readOptions(call);
   const repetition = takeInterval(call, given.operands);
   const isAll = repetition.operands.length === 0;
   checkJsonOptions(call, given);
-  return yield* repeatedly(call.process, repetition, () => {
+  return yield* repeatListing(call.process, repetition, () => {
     const { pools, areAllThere } = selectPools(call, repetition.operands);
     if (given.has('j')) {
       if (areAllThere) call.out(statusJson(call, given, pools));

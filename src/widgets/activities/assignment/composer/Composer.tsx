@@ -5,7 +5,7 @@ import type { TaskChoice } from '../../../../course/assignment/choice.ts';
 import {
   type Draft,
   EMPTY_DRAFT,
-  freezeDraft,
+  finalizeDraft,
   isEmptyDraft,
   withTask,
 } from '../../../../course/assignment/draft.ts';
@@ -17,7 +17,7 @@ import { FileDrop } from '../../../ui/files/FileDrop.tsx';
 import { ownAssignments } from '../../../ui/files/shelf.ts';
 import { fileProblemText } from '../../../ui/files/texts.ts';
 import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';
-import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import '../assignment.css';
 import { Confirm } from '../../../ui/controls/Confirm.tsx';
 import { type Notice, Notices } from '../Notices.tsx';
@@ -28,7 +28,7 @@ import { chosenTask, ownExerciseTask } from './new-task.ts';
 import { readComposerFile } from './read-file.ts';
 import { ShareDialog } from './ShareDialog.tsx';
 import { SharedList } from './SharedList.tsx';
-import { keepShared, listShared, type SharedAssignment } from './shared-assignments.ts';
+import { listShared, type SharedAssignment, saveSharedAssignment } from './shared-assignments.ts';
 import { TaskPicker } from './TaskPicker.tsx';
 import { composerTexts } from './texts.ts';
 import { useStoredDraft } from './useStoredDraft.ts';
@@ -130,10 +130,10 @@ function Composer({ lang, syllabus, presets }: Props) {
       return setRefusal(text('needsTitle'));
     }
     if (draft.tasks.length === 0) return setRefusal(text('needsTask'));
-    const assignment = freezeDraft(draft, Date.now());
+    const assignment = finalizeDraft(draft, Date.now());
     if ('problem' in assignment)
       return setRefusal(`${text('cannotShare')} ${fileProblemText(lang, 'assignment', assignment)}`);
-    if (keepShared(assignment)) change(EMPTY_DRAFT);
+    if (saveSharedAssignment(assignment)) change(EMPTY_DRAFT);
     setShared(listShared());
     setShown(assignment);
   };
@@ -219,4 +219,4 @@ function Composer({ lang, syllabus, presets }: Props) {
   );
 }
 
-export default guarded(Composer);
+export default withErrorBoundary(Composer);

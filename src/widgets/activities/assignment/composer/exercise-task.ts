@@ -2,14 +2,14 @@
 import type { NewTask } from '../../../../course/assignment/syllabus.ts';
 import { labMinutes } from '../../../../course/exercise/minutes.ts';
 import { readYaml } from '../../../../course/exercise/read.ts';
-import { bindPassed, readPassedExercise } from '../../../../course/maker/shared-file.ts';
+import { bindStandalone, readStandaloneExercise } from '../../../../course/maker/shared-file.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { exerciseProblemText, exerciseWarningTexts } from '../../shared-exercise/read.ts';
 
 export function readExerciseTask(lang: Lang, file: string): NewTask | string {
-  const read = readPassedExercise(file);
+  const read = readStandaloneExercise(file);
   if ('problem' in read) return exerciseProblemText(lang, read);
-  const exercise = bindPassed(read.file, lang, {});
+  const exercise = bindStandalone(read.file, lang, {});
   return { kind: 'exercise', file, title: exercise.title || exercise.id, minutes: labMinutes(exercise) };
 }
 

@@ -4,7 +4,7 @@ import { courseTitle, type NewTask, type TrainerSyllabus } from '../../../../cou
 import type { Lang } from '../../../../i18n/texts.ts';
 import { loadBank } from '../../../study/quiz/load-bank.ts';
 import { ownExercises } from '../../../ui/files/shelf.ts';
-import { download } from '../../../ui/frame/download.ts';
+import { importWithRetry } from '../../../ui/frame/download.ts';
 import { assignmentTexts } from '../texts.ts';
 import { composerTexts } from './texts.ts';
 
@@ -26,7 +26,7 @@ export async function chosenTask(
 }
 
 async function exerciseTask(lang: Lang, file: string): Promise<NewTask | string> {
-  const { readExerciseTask } = await download(() => import('./exercise-task.ts'));
+  const { readExerciseTask } = await importWithRetry(() => import('./exercise-task.ts'));
   return readExerciseTask(lang, file);
 }
 

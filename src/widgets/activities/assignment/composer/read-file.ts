@@ -6,7 +6,7 @@ import { DRAFT_BYTES_MAX } from '../../../../course/files/draft-file.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { readText } from '../../../ui/files/read-text.ts';
 import { fileProblemText } from '../../../ui/files/texts.ts';
-import { download } from '../../../ui/frame/download.ts';
+import { importWithRetry } from '../../../ui/frame/download.ts';
 
 /** A string is a warning, or the reason why the file cannot be used. */
 export async function readComposerFile(
@@ -18,7 +18,7 @@ export async function readComposerFile(
   if (draft) return ['problem' in draft ? fileProblemText(lang, 'assignment-draft', draft) : draft];
   const read = await readText(file, ASSIGNMENT_LIMITS.exercise);
   if ('problem' in read) return [fileProblemText(lang, 'exercise', read)];
-  const { readExerciseTask, readWarnings } = await download(() => import('./exercise-task.ts'));
+  const { readExerciseTask, readWarnings } = await importWithRetry(() => import('./exercise-task.ts'));
   const task = readExerciseTask(lang, read.text);
   return typeof task === 'string' ? [task] : [task, ...readWarnings(lang, read.text)];
 }

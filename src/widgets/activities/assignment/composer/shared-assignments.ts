@@ -26,7 +26,7 @@ export function listShared(): readonly SharedAssignment[] {
 }
 
 /** Saves the assignment in browser storage. Returns false if that fails. */
-export function keepShared(assignment: Assignment): boolean {
+export function saveSharedAssignment(assignment: Assignment): boolean {
   return ownAssignments.write(assignmentId(assignment), writeAssignment(assignment), nameOf(assignment));
 }
 

@@ -7,7 +7,7 @@ import {
   isEmptyDraft,
   parseDraft,
 } from '../../../../course/assignment/draft.ts';
-import { onRememberedElsewhere } from '../../../ui/browser/browser-memory.ts';
+import { onStorageChange } from '../../../ui/browser/browser-memory.ts';
 import { readStored, removeStored, storeOrReport } from '../../../ui/frame/unsaved.ts';
 
 const KEY = 'quorate.presenter.assignment-draft';
@@ -27,7 +27,7 @@ export function useStoredDraft() {
       setState({ draft: latest.current, isLoaded: true, isDamaged: !stored });
     };
     read();
-    return onRememberedElsewhere(KEY, read);
+    return onStorageChange(KEY, read);
   }, []);
   return {
     draft,

@@ -1,19 +1,19 @@
 /** The learner's page. It shows the list of saved assignments, a single assignment, or one of its quizzes or exams. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { keptAssignment, withoutAssignment } from '../../../../course/assignment/kept.ts';
-import { keptIds } from '../../../../course/assignment/kept-ids.ts';
+import { savedAssignment, withoutAssignment } from '../../../../course/assignment/kept.ts';
+import { savedAssignmentIds } from '../../../../course/assignment/kept-ids.ts';
 import type { Syllabus } from '../../../../course/assignment/syllabus.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { FileDrop } from '../../../ui/files/FileDrop.tsx';
 import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';
-import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { recordStore } from '../../../ui/record/store.ts';
 import { useRecord } from '../../../ui/record/useRecord.ts';
 import '../assignment.css';
 import { ASSIGNMENT_PART } from '../links.ts';
 import { type Notice, Notices } from '../Notices.tsx';
 import { assignmentTexts } from '../texts.ts';
-import { KeptList } from './KeptList.tsx';
+import { SavedAssignmentList } from './KeptList.tsx';
 import './learner.css';
 import { Overview } from './Overview.tsx';
 import { openFile, openLink } from './open.ts';
@@ -76,26 +76,26 @@ function Assignments({ lang, syllabus }: Props) {
   };
 
   const { id } = view;
-  const isKept = id !== undefined && keptIds(record).includes(id);
+  const isSaved = id !== undefined && savedAssignmentIds(record).includes(id);
   // The id is derived from the content, so other changes to the record do not require parsing it again.
-  const assignment = useMemo(() => (isKept ? keptAssignment(record, id) : undefined), [view, isKept]);
-  const kept = id !== undefined && assignment ? { lang, syllabus, record, id, assignment } : undefined;
-  const row = kept && taskRows(kept).find(({ task, href }) => task.id === view.task && href);
-  const isMissing = isLoaded && id !== undefined && !kept;
+  const assignment = useMemo(() => (isSaved ? savedAssignment(record, id) : undefined), [view, isSaved]);
+  const context = id !== undefined && assignment ? { lang, syllabus, record, id, assignment } : undefined;
+  const row = context && taskRows(context).find(({ task, href }) => task.id === view.task && href);
+  const isMissing = isLoaded && id !== undefined && !context;
   return (
     <div class="assignment assignment-stack learner not-content" ref={root}>
       <Notices notices={isMissing ? [{ text: text('missing'), isProblem: true }] : view.notices} />
-      {!kept ? (
-        <KeptList {...{ lang, syllabus, record, isLoaded }} onOpen={show} onRemove={remove}>
+      {!context ? (
+        <SavedAssignmentList {...{ lang, syllabus, record, isLoaded }} onOpen={show} onRemove={remove}>
           <FileDrop lang={lang} label={text('openFile')} accept=".json,.txt" isMultiple onFiles={openFiles} />
-        </KeptList>
+        </SavedAssignmentList>
       ) : row && 'questions' in row.task ? (
-        <QuestionTask key={`${id}/${view.task}`} kept={kept} title={row.title} task={row.task} />
+        <QuestionTask key={`${id}/${view.task}`} context={context} title={row.title} task={row.task} />
       ) : (
-        <Overview key={id} kept={kept} onList={() => show(undefined)} onRemove={remove} />
+        <Overview key={id} context={context} onList={() => show(undefined)} onRemove={remove} />
       )}
     </div>
   );
 }
 
-export default guarded(Assignments);
+export default withErrorBoundary(Assignments);

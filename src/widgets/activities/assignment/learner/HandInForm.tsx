@@ -6,19 +6,19 @@ import { workKey } from '../../../../course/assignment/kept.ts';
 import { readEntry } from '../../../../course/record/record.ts';
 import { LOCALES } from '../../../../i18n/language.ts';
 import '../../../ui/controls/fields.css';
-import { download } from '../../../ui/frame/download.ts';
+import { importWithRetry } from '../../../ui/frame/download.ts';
 import { recordStore } from '../../../ui/record/store.ts';
 import { type Notice, Notices } from '../Notices.tsx';
 import { assignmentTexts } from '../texts.ts';
-import { isOpen, type Kept, type TaskRow } from './task-rows.ts';
+import { type AssignmentContext, isTaskPending, type TaskRow } from './task-rows.ts';
 
 interface Props {
-  readonly kept: Kept;
+  readonly context: AssignmentContext;
   readonly rows: readonly TaskRow[];
 }
 
-export function HandInForm({ kept, rows }: Props) {
-  const { lang, record, id } = kept;
+export function HandInForm({ context, rows }: Props) {
+  const { lang, record, id } = context;
   const text = assignmentTexts(lang);
   // The trainer's results table matches later hand-ins by name, so the name is saved with the work.
   const nameKey = workKey(id, 'hand-in');
@@ -39,8 +39,8 @@ export function HandInForm({ kept, rows }: Props) {
     }
     setNotices([]);
     recordStore.set('runs', nameKey, { name });
-    const { saveHandIn } = await download(() => import('./save-hand-in.ts'));
-    setNotices(await saveHandIn(kept, name));
+    const { saveHandIn } = await importWithRetry(() => import('./save-hand-in.ts'));
+    setNotices(await saveHandIn(context, name));
   };
   return (
     <form class="assignment-panel assignment-stack" aria-labelledby="hand-in" noValidate onSubmit={submit}>
@@ -61,7 +61,7 @@ export function HandInForm({ kept, rows }: Props) {
         />
       </label>
       <div>
-        <button type="submit" class={rows.some(isOpen) ? 'button' : 'button button-primary'}>
+        <button type="submit" class={rows.some(isTaskPending) ? 'button' : 'button button-primary'}>
           <Download /> {text('save')}
         </button>
       </div>

@@ -1,12 +1,12 @@
 /** The assignments that this browser has opened, newest first. */
 import type { ComponentChildren } from 'preact';
-import { keptAssignment } from '../../../../course/assignment/kept.ts';
-import { keptIds } from '../../../../course/assignment/kept-ids.ts';
+import { savedAssignment } from '../../../../course/assignment/kept.ts';
+import { savedAssignmentIds } from '../../../../course/assignment/kept-ids.ts';
 import { assignmentTexts, timeText } from '../texts.ts';
 import { RemoveButton } from './RemoveButton.tsx';
-import { doneText, type Kept, taskRows } from './task-rows.ts';
+import { type AssignmentContext, doneText, taskRows } from './task-rows.ts';
 
-interface Props extends Pick<Kept, 'lang' | 'syllabus' | 'record'> {
+interface Props extends Pick<AssignmentContext, 'lang' | 'syllabus' | 'record'> {
   readonly isLoaded: boolean;
   readonly onOpen: (id: string) => void;
   readonly onRemove: (id: string) => void;
@@ -14,7 +14,7 @@ interface Props extends Pick<Kept, 'lang' | 'syllabus' | 'record'> {
 }
 
 function Row({ lang, syllabus, record, id, onOpen, onRemove }: Props & { readonly id: string }) {
-  const assignment = keptAssignment(record, id);
+  const assignment = savedAssignment(record, id);
   if (!assignment) {
     const text = assignmentTexts(lang);
     return (
@@ -37,10 +37,10 @@ function Row({ lang, syllabus, record, id, onOpen, onRemove }: Props & { readonl
   );
 }
 
-export function KeptList(props: Props) {
+export function SavedAssignmentList(props: Props) {
   const { lang, record, isLoaded, children } = props;
   const text = assignmentTexts(lang);
-  const ids = keptIds(record).toReversed();
+  const ids = savedAssignmentIds(record).toReversed();
   return (
     <>
       <h2 tabIndex={-1}>{text('kept')}</h2>

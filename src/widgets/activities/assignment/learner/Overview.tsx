@@ -6,7 +6,7 @@ import { recordStore } from '../../../ui/record/store.ts';
 import { assignmentTexts, taskFacts, totalText } from '../texts.ts';
 import { HandInForm } from './HandInForm.tsx';
 import { RemoveButton } from './RemoveButton.tsx';
-import { doneText, isOpen, type Kept, type TaskRow, taskRows } from './task-rows.ts';
+import { type AssignmentContext, doneText, isTaskPending, type TaskRow, taskRows } from './task-rows.ts';
 
 const ICONS = { new: Circle, started: CircleDot, done: CircleCheck, failed: CircleX, unknown: CircleSlash };
 
@@ -59,17 +59,17 @@ function Row({ lang, row }: { readonly lang: Lang; readonly row: TaskRow }) {
 }
 
 interface Props {
-  readonly kept: Kept;
+  readonly context: AssignmentContext;
   readonly onList: () => void;
   readonly onRemove: (id: string) => void;
 }
 
-export function Overview({ kept, onList, onRemove }: Props) {
-  const { lang, id, assignment } = kept;
+export function Overview({ context, onList, onRemove }: Props) {
+  const { lang, id, assignment } = context;
   const { title, note, tasks } = assignment;
   const text = assignmentTexts(lang);
-  const rows = taskRows(kept);
-  const next = rows.find(isOpen);
+  const rows = taskRows(context);
+  const next = rows.find(isTaskPending);
   return (
     <>
       <div class="learner-overview">
@@ -97,7 +97,7 @@ export function Overview({ kept, onList, onRemove }: Props) {
             <p class="assignment-facts">{text('harmRule')}</p>
           ) : null}
         </div>
-        <HandInForm {...{ kept, rows }} />
+        <HandInForm {...{ context, rows }} />
       </div>
       <div class="learner-foot">
         <button type="button" class="button-link" onClick={onList}>

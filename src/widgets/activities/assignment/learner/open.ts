@@ -1,6 +1,6 @@
 /** Reads an assignment from a link or a file and saves it in the learner record. */
 import { ASSIGNMENT_FILE, assignmentId, readAssignment } from '../../../../course/assignment/assignment.ts';
-import { keptAssignment, withAssignment } from '../../../../course/assignment/kept.ts';
+import { savedAssignment, withAssignment } from '../../../../course/assignment/kept.ts';
 import { unpackFile } from '../../../../course/files/packed.ts';
 import type { FileProblem } from '../../../../course/files/problem.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
@@ -10,7 +10,7 @@ import { recordStore } from '../../../ui/record/store.ts';
 import type { Notice } from '../Notices.tsx';
 import { assignmentTexts } from '../texts.ts';
 
-export interface Opened {
+export interface OpenResult {
   /** Undefined if the assignment could not be read. */
   readonly id?: string;
   /** False if the assignment is only in memory and will be lost with the page. */
@@ -18,7 +18,7 @@ export interface Opened {
   readonly notices: readonly Notice[];
 }
 
-function keep(lang: Lang, source: { readonly text: string } | FileProblem): Opened {
+function importAssignment(lang: Lang, source: { readonly text: string } | FileProblem): OpenResult {
   const text = assignmentTexts(lang);
   const read = 'problem' in source ? source : readAssignment(source.text);
   if ('problem' in read)
@@ -27,18 +27,18 @@ function keep(lang: Lang, source: { readonly text: string } | FileProblem): Open
       notices: [{ text: fileProblemText(lang, 'assignment', read), isProblem: true }],
     };
   const id = assignmentId(read);
-  const isKnown = keptAssignment(recordStore.record, id) !== undefined;
+  const isKnown = savedAssignment(recordStore.record, id) !== undefined;
   const isStored = recordStore.update((record) => withAssignment(record, read, Date.now()));
   if (!isStored) return { id, isStored, notices: [{ text: text('notStored'), isProblem: true }] };
   return { id, isStored, notices: isKnown ? [{ text: text('duplicate') }] : [] };
 }
 
-export function openLink(lang: Lang, packed: string): Opened {
-  return keep(lang, unpackFile(packed, ASSIGNMENT_FILE.bytesMax));
+export function openLink(lang: Lang, packed: string): OpenResult {
+  return importAssignment(lang, unpackFile(packed, ASSIGNMENT_FILE.bytesMax));
 }
 
-export async function openFile(lang: Lang, file: File): Promise<Opened> {
-  const opened = keep(lang, await readText(file, ASSIGNMENT_FILE.bytesMax));
+export async function openFile(lang: Lang, file: File): Promise<OpenResult> {
+  const opened = importAssignment(lang, await readText(file, ASSIGNMENT_FILE.bytesMax));
   const notices = opened.notices.map((notice) => ({ ...notice, text: `${file.name}: ${notice.text}` }));
   return { ...opened, notices };
 }

@@ -9,7 +9,7 @@ import { fileProblemText } from '../../../ui/files/texts.ts';
 import { recordStore } from '../../../ui/record/store.ts';
 import type { Notice } from '../Notices.tsx';
 import { assignmentTexts } from '../texts.ts';
-import type { Kept } from './task-rows.ts';
+import type { AssignmentContext } from './task-rows.ts';
 
 /** Runs the checks of the trainer's page now, while the learner can still fix a problem. */
 function problemOf(file: string): FileProblem | undefined {
@@ -19,7 +19,10 @@ function problemOf(file: string): FileProblem | undefined {
   return 'problem' in read ? read : undefined;
 }
 
-export async function saveHandIn({ lang, assignment }: Kept, name: string): Promise<readonly Notice[]> {
+export async function saveHandIn(
+  { lang, assignment }: AssignmentContext,
+  name: string,
+): Promise<readonly Notice[]> {
   const text = assignmentTexts(lang);
   const { handIn, damaged } = await runAsync(collectHandIn(recordStore.record, assignment, name, Date.now()));
   const file = writeHandIn(handIn);

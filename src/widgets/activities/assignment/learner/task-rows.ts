@@ -4,7 +4,7 @@ import { courseTitle, type Syllabus } from '../../../../course/assignment/syllab
 import { hasFailed, progressOf, type TaskProgress } from '../../../../course/assignment/task-progress.ts';
 import type { LearnerRecord } from '../../../../course/record/record.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
-import { keptFragment, taskPath } from '../links.ts';
+import { savedAssignmentFragment, taskPath } from '../links.ts';
 import { assignmentTexts } from '../texts.ts';
 
 export interface TaskRow {
@@ -17,7 +17,7 @@ export interface TaskRow {
 }
 
 /** A saved assignment with the data needed to display it. */
-export interface Kept {
+export interface AssignmentContext {
   readonly lang: Lang;
   readonly syllabus: Syllabus;
   readonly record: LearnerRecord;
@@ -25,13 +25,13 @@ export interface Kept {
   readonly assignment: Assignment;
 }
 
-function hrefOf(task: AssignedTask, { lang, syllabus, id }: Kept): string | undefined {
+function hrefOf(task: AssignedTask, { lang, syllabus, id }: AssignmentContext): string | undefined {
   if (task.kind === 'lesson') return syllabus.lessons.find((lesson) => lesson.id === task.lesson)?.href;
-  return 'questions' in task ? keptFragment(id, task.id) : taskPath(lang, id, task.id);
+  return 'questions' in task ? savedAssignmentFragment(id, task.id) : taskPath(lang, id, task.id);
 }
 
-export function taskRows(kept: Kept): readonly TaskRow[] {
-  const { lang, syllabus, record, id, assignment } = kept;
+export function taskRows(context: AssignmentContext): readonly TaskRow[] {
+  const { lang, syllabus, record, id, assignment } = context;
   return assignment.tasks.map((task) => {
     const title = task.kind === 'exercise' ? task.title : courseTitle(task, syllabus, assignmentTexts(lang));
     return title === undefined
@@ -41,12 +41,12 @@ export function taskRows(kept: Kept): readonly TaskRow[] {
           title,
           status: progressOf(record, id, task),
           isFailed: hasFailed(record, id, task),
-          href: hrefOf(task, kept),
+          href: hrefOf(task, context),
         };
   });
 }
 
-export const isOpen = ({ status }: TaskRow) => status === 'new' || status === 'started';
+export const isTaskPending = ({ status }: TaskRow) => status === 'new' || status === 'started';
 
 export function doneText(lang: Lang, rows: readonly TaskRow[]): string {
   const done = rows.filter(({ status }) => status === 'done').length;

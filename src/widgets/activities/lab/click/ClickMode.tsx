@@ -31,7 +31,7 @@ export function hintsOf({ hints, solution }: Step, props: Props): readonly (stri
 }
 
 /** Shows where in the web interface the step is done. This does not count as a hint. */
-export function Where({ step, ...props }: Props & { readonly step: Step }) {
+export function StepLocation({ step, ...props }: Props & { readonly step: Step }) {
   const text = clickTexts(props.lang);
   const kinds = props.clicks.moves.map(({ kind }) => kind);
   if (kinds.every((kind) => kind === 'line')) return null;

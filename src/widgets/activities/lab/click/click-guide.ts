@@ -4,27 +4,27 @@ import type { Step } from '../../../../course/exercise/exercise.ts';
 import { tabOf } from '../../../../course/web-interface/browser.ts';
 import { makeGesture } from '../../../../course/web-interface/make-gesture.ts';
 import { nextGesture } from '../../../../course/web-interface/next-gesture.ts';
-import type { Move } from '../../../../course/web-interface/path.ts';
-import { isAnswering } from '../../../../course/web-interface/press.ts';
+import type { ClickPathMove } from '../../../../course/web-interface/path.ts';
+import { isWebInterfaceUp } from '../../../../course/web-interface/press.ts';
 import { browserOf, showTab } from '../../../workbench/browser.ts';
 import type { InputMode } from '../../../workbench/input-mode.ts';
 import { type HasTime, runPageClock } from '../../../workbench/scene/page-clock.ts';
 import type { ClusterScene } from '../../../workbench/scene/page-scenes.ts';
-import type { Desk } from '../../../workbench/terminal/desk.ts';
-import { clickStageOf } from '../../../workbench/web-interface/click-stage.ts';
+import type { TerminalController } from '../../../workbench/terminal/desk.ts';
+import { clickTargetOf } from '../../../workbench/web-interface/click-stage.ts';
 import type { Guide } from '../guide.ts';
 import { paneOf } from '../subject.ts';
 import type { LabView } from '../view.ts';
 import { failureAdvice } from './failure.ts';
 import { type Instruction, instructionFor } from './instruction.ts';
 import { isChange, isRunning, openMoves } from './open-moves.ts';
-import { inOwnWay } from './own-way.ts';
-import { type Ending, type Performance, type Place, perform } from './performance.ts';
+import { adaptMoveToLearner } from './own-way.ts';
+import { type Autoplay, type AutoplayContext, type AutoplayOutcome, autoplayMoves } from './performance.ts';
 import { stepPath, taskForClicks, typedPath } from './step-path.ts';
 import { clickTexts } from './texts.ts';
 
 /** A node's web interface, or a host's terminal. */
-export interface Front {
+export interface HostView {
   readonly host: string;
   readonly isTerminal: boolean;
 }
@@ -32,7 +32,7 @@ export interface Front {
 /** Reaching a control takes at most four navigations: tab, tree, page and row. */
 const NAVIGATIONS_MAX = 4;
 
-function frontOf(move: Move): Front[] {
+function hostViewOf(move: ClickPathMove): HostView[] {
   if (move.kind === 'line') return [];
   return [
     { host: (move.kind === 'click' ? move.click : move.command).host, isTerminal: move.kind === 'shell' },
@@ -44,32 +44,42 @@ export class ClickGuide {
   /** The next instruction, or the outcome of "Do it for me". */
   readonly instruction: Signal<Instruction | undefined> = signal(undefined);
   /** The tab or terminal of the next move, if it is not the visible one. */
-  readonly elsewhere: Signal<Front | undefined> = signal(undefined);
+  readonly elsewhere: Signal<HostView | undefined> = signal(undefined);
   readonly failure: Signal<string | undefined> = signal(undefined);
   /** The first move that is still to be made. */
-  next: Move | undefined;
+  next: ClickPathMove | undefined;
   readonly nextKind: Signal<'command' | 'fault' | 'wait' | undefined> = signal(undefined);
   /** The outcome of "Do it for me" in this step. */
-  readonly ending: Signal<Ending | undefined> = signal(undefined);
+  readonly ending: Signal<AutoplayOutcome | undefined> = signal(undefined);
   /** In Type mode every command is typed, and the view never switches automatically. */
   readonly mode: InputMode;
-  readonly #place: Place;
-  readonly #paths = new Map<Step, readonly Move[]>();
-  readonly #seen = new Set<Move>();
+  readonly #place: AutoplayContext;
+  readonly #paths = new Map<Step, readonly ClickPathMove[]>();
+  readonly #seen = new Set<ClickPathMove>();
   /** The page that the learner was led to last, while it is still in view. */
-  #reading: Move | undefined;
-  #performance: Performance | undefined;
+  #reading: ClickPathMove | undefined;
+  #autoplay: Autoplay | undefined;
   #dueMs = 0;
   /** The ids of the warnings that the learner has chosen to ignore. */
   #passedAdvice: readonly string[] = [];
 
-  constructor(guide: Guide, scene: ClusterScene, desk: Desk, mode: InputMode = 'click') {
+  constructor(
+    guide: Guide,
+    scene: ClusterScene,
+    terminalController: TerminalController,
+    mode: InputMode = 'click',
+  ) {
     this.mode = mode;
-    this.#place = { guide, scene, desk, stage: clickStageOf(scene, guide.lab.lang) };
+    this.#place = {
+      guide,
+      scene,
+      terminals: terminalController,
+      stage: clickTargetOf(scene, guide.lab.lang),
+    };
   }
 
   /** The click path of the current step. */
-  get moves(): readonly Move[] {
+  get moves(): readonly ClickPathMove[] {
     const step = this.#step;
     if (!step) return [];
     const moves =
@@ -85,7 +95,7 @@ export class ClickGuide {
 
   /** Follows the learner until the returned function is called. `runClock` is for tests. */
   begin(runClock = runPageClock): () => void {
-    const { guide, scene, desk } = this.#place;
+    const { guide, scene, terminals: terminalController } = this.#place;
     this.#showNextMove();
     let before = { view: guide.view.peek(), isPredicting: guide.isPredicting };
     const stops = [
@@ -96,7 +106,13 @@ export class ClickGuide {
       }),
       scene.generation.subscribe(() => this.#forget()),
       effect(() => {
-        for (const source of [scene.version, scene.pace, guide.view, browserOf(scene).state, desk.active])
+        for (const source of [
+          scene.version,
+          scene.pace,
+          guide.view,
+          browserOf(scene).state,
+          terminalController.active,
+        ])
           source.value;
         if (this.activity.value === 'showing') scene.nowMs.value;
         untracked(() => this.#follow());
@@ -113,10 +129,10 @@ export class ClickGuide {
     };
   }
 
-  bringToFront({ host, isTerminal }: Front): void {
-    const { guide, scene, desk } = this.#place;
+  bringToFront({ host, isTerminal }: HostView): void {
+    const { guide, scene, terminals: terminalController } = this.#place;
     if (isTerminal) {
-      desk.choose(host);
+      terminalController.choose(host);
       guide.subject.show('terminal');
     } else showTab(scene, host);
   }
@@ -151,35 +167,35 @@ export class ClickGuide {
 
   /** Starts "Do it for me". All shell programs must have loaded. */
   doIt(isAtOnce: boolean): void {
-    const { guide, scene, desk } = this.#place;
+    const { guide, scene, terminals: terminalController } = this.#place;
     const step = this.#step;
-    if (!step || !this.#canHelp || this.#performance) return;
+    if (!step || !this.#canHelp || this.#autoplay) return;
     guide.countHelp('solutions');
     if (scene.isInPast.peek()) scene.returnToPresent();
     this.#end();
-    const moves = this.#openMoves().map((move) => this.#inOwnWay(move));
-    this.#performance = perform(moves, step, this.#place, isAtOnce);
+    const moves = this.#openMoves().map((move) => this.#adaptMove(move));
+    this.#autoplay = autoplayMoves(moves, step, this.#place, isAtOnce);
     this.#dueMs = 0;
-    desk.onHands = () => this.stop();
+    terminalController.onUserInput = () => this.stop();
     browserOf(scene).isScripted.value = true;
     this.instruction.value = { sentence: clickTexts(guide.lab.lang)('doing') };
     this.activity.value = 'doing';
   }
 
   stop(): void {
-    this.#end(this.#performance && 'stopped');
+    this.#end(this.#autoplay && 'stopped');
   }
 
   /** Advances "Do it for me" by real time. Returns true if more work is already due. */
   tick(realMs: number, hasTime: HasTime = () => true): boolean {
     const { scene } = this.#place;
     this.#dueMs -= realMs;
-    while (this.#performance && this.#dueMs <= 0 && !scene.pending.peek()) {
+    while (this.#autoplay && this.#dueMs <= 0 && !scene.pending.peek()) {
       if (!hasTime()) return true;
-      const performance = this.#performance;
+      const performance = this.#autoplay;
       // The batch stops reactions to an input from closing the generator while it is running.
       const next = batch(() => performance.next());
-      if (performance !== this.#performance) break;
+      if (performance !== this.#autoplay) break;
       if (next.done) this.#end(next.value);
       else this.#dueMs = next.value;
     }
@@ -201,7 +217,7 @@ export class ClickGuide {
     return (dialog ?? task ?? error ?? sent) !== undefined;
   }
 
-  #openMoves(): Move[] {
+  #openMoves(): ClickPathMove[] {
     const { guide, stage } = this.#place;
     const { isReached, goals } = guide.view.peek();
     const { world, browser, text } = stage;
@@ -210,19 +226,19 @@ export class ClickGuide {
     return openMoves(this.moves, { ...soFar, hasMetFirstGoal, hasMetGoals: isReached && goals.length > 0 });
   }
 
-  #inOwnWay(move: Move): Move {
-    return inOwnWay(move, this.task, this.#place.stage);
+  #adaptMove(move: ClickPathMove): ClickPathMove {
+    return adaptMoveToLearner(move, this.task, this.#place.stage);
   }
 
-  #isInView(planned: Move | undefined): boolean {
-    const move = planned && this.#inOwnWay(planned);
+  #isInView(planned: ClickPathMove | undefined): boolean {
+    const move = planned && this.#adaptMove(planned);
     if (move?.kind !== 'click' || isChange(move)) return false;
     const { browser, world, text } = this.#place.stage;
     return nextGesture(browser, move.click, world, text) === undefined;
   }
 
-  #end(ending?: Ending): void {
-    const { guide, scene, desk } = this.#place;
+  #end(ending?: AutoplayOutcome): void {
+    const { guide, scene, terminals: terminalController } = this.#place;
     const { marker, isScripted } = browserOf(scene);
     const text = clickTexts(guide.lab.lang);
     const { isReached, warnings } = guide.view.peek();
@@ -231,9 +247,9 @@ export class ClickGuide {
       stopped: text('stopped'),
       stuck: text(warnings.length > 0 ? 'stuck' : 'stuckAt'),
     };
-    this.#performance?.return('stopped');
-    this.#performance = undefined;
-    desk.onHands = undefined;
+    this.#autoplay?.return('stopped');
+    this.#autoplay = undefined;
+    terminalController.onUserInput = undefined;
     this.activity.value = undefined;
     this.ending.value = ending;
     this.instruction.value = ending && { sentence: sentences[ending] };
@@ -253,7 +269,7 @@ export class ClickGuide {
   #onView(before: LabView, view: LabView, hasPredicted: boolean): void {
     const hasMoved = view.stepIndex !== before.stepIndex || view.openIndex !== before.openIndex;
     if (hasMoved) {
-      const wasPerforming = this.#performance !== undefined;
+      const wasPerforming = this.#autoplay !== undefined;
       this.#end();
       this.#forget();
       // The last click may still open a window, which must not take the focus from the result.
@@ -267,15 +283,15 @@ export class ClickGuide {
     if (this.mode === 'type' || !this.#step) return;
     const { guide, stage } = this.#place;
     const move = this.#openMoves().find((open) => open.kind !== 'line' || isChange(open));
-    const [front] = move ? frontOf(move) : [];
-    if (front && (front.isTerminal || isAnswering(stage.world, front.host))) this.bringToFront(front);
+    const [front] = move ? hostViewOf(move) : [];
+    if (front && (front.isTerminal || isWebInterfaceUp(stage.world, front.host))) this.bringToFront(front);
     else if (!front && paneOf(this.#step) === 'cluster' && this.#step.goals.length > 0)
       guide.subject.show('cluster');
   }
 
   #follow(): void {
-    const { guide, scene, stage, desk } = this.#place;
-    if (!this.#performance && scene.pace.peek() === 'paused') browserOf(scene).isScripted.value = false;
+    const { guide, scene, stage, terminals: terminalController } = this.#place;
+    if (!this.#autoplay && scene.pace.peek() === 'paused') browserOf(scene).isScripted.value = false;
     assign(this.failure, this.#canHelp ? failureAdvice(guide, stage.world) : undefined);
     let open = this.#canHelp ? this.#openMoves() : [];
     for (let [move] = open; move?.kind === 'click' && this.#isInView(move); [move] = open) {
@@ -285,19 +301,19 @@ export class ClickGuide {
       open = this.#openMoves();
     }
     if (!this.#isInView(this.#reading)) this.#reading = undefined;
-    const [front] = open.flatMap(frontOf);
+    const [front] = open.flatMap(hostViewOf);
     const { front: tab } = stage.browser;
     const isThere = front?.isTerminal
-      ? tab === undefined && desk.active.peek() === front.host
+      ? tab === undefined && terminalController.active.peek() === front.host
       : tab === front?.host;
     assign(this.elsewhere, isThere ? undefined : front);
     const previous = this.next;
-    this.next = open[0] && this.#inOwnWay(open[0]);
+    this.next = open[0] && this.#adaptMove(open[0]);
     this.nextKind.value = this.next && this.#kindOf(this.next);
     if (this.activity.peek() === 'showing') this.#show(previous);
   }
 
-  #kindOf(move: Move): 'command' | 'fault' | 'wait' {
+  #kindOf(move: ClickPathMove): 'command' | 'fault' | 'wait' {
     if (move.kind === 'line') return move.line.kind === 'fault' ? 'fault' : 'wait';
     const isWatching =
       move.kind === 'click'
@@ -306,7 +322,7 @@ export class ClickGuide {
     return isWatching ? 'wait' : 'command';
   }
 
-  #show(previous: Move | undefined): void {
+  #show(previous: ClickPathMove | undefined): void {
     const { guide, scene, stage } = this.#place;
     const { lang } = guide.lab;
     const step = this.#step;

@@ -1,15 +1,15 @@
 /** Builds the "Show me where" instruction: one sentence about the next action, and the control to use. */
 
 import type { Step } from '../../../../course/exercise/exercise.ts';
-import { faultWords } from '../../../../course/script/directives.ts';
+import { formatFault } from '../../../../course/script/directives.ts';
 import type { Command } from '../../../../course/script/script.ts';
 import { type Click, contextOf } from '../../../../course/web-interface/action.ts';
 import { findAction } from '../../../../course/web-interface/actions/index.ts';
 import { controlOf, type Gesture, tabOf } from '../../../../course/web-interface/browser.ts';
-import type { ClickStage } from '../../../../course/web-interface/make-gesture.ts';
+import type { ClickTarget } from '../../../../course/web-interface/make-gesture.ts';
 import { nextGesture } from '../../../../course/web-interface/next-gesture.ts';
-import type { Move } from '../../../../course/web-interface/path.ts';
-import { isAnswering, readDialog } from '../../../../course/web-interface/press.ts';
+import type { ClickPathMove } from '../../../../course/web-interface/path.ts';
+import { isWebInterfaceUp, readDialog } from '../../../../course/web-interface/press.ts';
 import { isReady } from '../../../../course/web-interface/run.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import type { Fault } from '../../../../simulator/hardware/types.ts';
@@ -34,9 +34,9 @@ export interface Instruction {
 
 const NAVIGATION: readonly Gesture['kind'][] = ['tab', 'tree', 'page', 'row'];
 
-export interface Situation {
+export interface InstructionContext {
   readonly lang: Lang;
-  readonly stage: ClickStage;
+  readonly stage: ClickTarget;
   readonly step: Step;
   readonly view: LabView;
   readonly isPaused: boolean;
@@ -46,7 +46,7 @@ export interface Situation {
   readonly hasAdvice: boolean;
 }
 
-function inDialog(gesture: Gesture, host: string, { lang, stage }: Situation): string {
+function inDialog(gesture: Gesture, host: string, { lang, stage }: InstructionContext): string {
   const text = clickTexts(lang);
   const { dialog } = tabOf(stage.browser, host);
   const filled = dialog && readDialog({ world: stage.world, host, text: stage.text }, dialog)?.filled;
@@ -66,7 +66,7 @@ function inDialog(gesture: Gesture, host: string, { lang, stage }: Situation): s
   return text('options' in field ? 'choose' : 'enter', { label, value: describeValue(field, value, lang) });
 }
 
-function sentenceOf(gesture: Gesture, click: Click, situation: Situation): string {
+function sentenceOf(gesture: Gesture, click: Click, situation: InstructionContext): string {
   const { world, text: label } = situation.stage;
   const text = clickTexts(situation.lang);
   const action = findAction(click.action ?? '');
@@ -95,19 +95,22 @@ function sentenceOf(gesture: Gesture, click: Click, situation: Situation): strin
   }
 }
 
-function waiting({ lang, isPaused }: Situation): Instruction {
+function waiting({ lang, isPaused }: InstructionContext): Instruction {
   const text = clickTexts(lang);
   return isPaused
     ? { sentence: text('wait', { label: labTexts(lang)('wait') }), control: WAIT_CONTROL }
     : { sentence: text('waiting') };
 }
 
-function forClick(move: Move & { readonly kind: 'click' }, situation: Situation): Instruction {
+function forClick(
+  move: ClickPathMove & { readonly kind: 'click' },
+  situation: InstructionContext,
+): Instruction {
   const { lang, stage, view } = situation;
   const text = clickTexts(lang);
   const { click } = move;
   if (stage.world.shell.requests?.some(({ exitCode }) => exitCode === undefined)) return waiting(situation);
-  if (!isAnswering(stage.world, click.host)) return { sentence: text('noAnswer', { host: click.host }) };
+  if (!isWebInterfaceUp(stage.world, click.host)) return { sentence: text('noAnswer', { host: click.host }) };
   const gesture = nextGesture(stage.browser, click, stage.world, stage.text);
   if (!gesture) return waiting(situation);
   const action = findAction(click.action ?? '');
@@ -119,29 +122,29 @@ function forClick(move: Move & { readonly kind: 'click' }, situation: Situation)
   return { sentence: sentenceOf(gesture, click, situation), control: controlOf(gesture), navigation };
 }
 
-function forCommand(command: Command, situation: Situation): Instruction {
+function forCommand(command: Command, situation: InstructionContext): Instruction {
   const { world } = situation.stage;
   const text = clickTexts(situation.lang);
   const { host, answers = [] } = command;
   const { mode = 'prompt', promptText = '' } = world.shell.sessions[host] ?? {};
-  const say = (sentence: string) => ({ sentence, terminal: host });
-  if (mode === 'prompt') return say(text('type', { host, line: command.text }));
-  if (mode === 'closed') return say(text('logIn', { host }));
-  if (!isRunning(command, world)) return say(text('interrupt', { host }));
+  const inTerminal = (sentence: string) => ({ sentence, terminal: host });
+  if (mode === 'prompt') return inTerminal(text('type', { host, line: command.text }));
+  if (mode === 'closed') return inTerminal(text('logIn', { host }));
+  if (!isRunning(command, world)) return inTerminal(text('interrupt', { host }));
   const answer = mode === 'busy' ? undefined : answers.find(({ to }) => promptText.includes(to));
-  return answer ? say(text('reply', { host, line: answer.line })) : waiting(situation);
+  return answer ? inTerminal(text('reply', { host, line: answer.line })) : waiting(situation);
 }
 
-function forFault(fault: Fault, { lang, step }: Situation): Instruction {
+function forFault(fault: Fault, { lang, step }: InstructionContext): Instruction {
   const text = clickTexts(lang);
-  const button = step.buttons.find((one) => faultWords(one.fault) === faultWords(fault));
+  const button = step.buttons.find((one) => formatFault(one.fault) === formatFault(fault));
   return button
     ? { sentence: text('fault', { label: button.label }), control: faultControl(fault) }
-    : { sentence: text('faultInPicture', { fault: faultWords(fault) }) };
+    : { sentence: text('faultInPicture', { fault: formatFault(fault) }) };
 }
 
 /** `move` is the first one that is still to be made. */
-export function instructionFor(move: Move | undefined, situation: Situation): Instruction {
+export function instructionFor(move: ClickPathMove | undefined, situation: InstructionContext): Instruction {
   const text = clickTexts(situation.lang);
   if (situation.hasAdvice) return { sentence: text('advice'), isAdvice: true };
   if (move?.kind === 'click') return forClick(move, situation);

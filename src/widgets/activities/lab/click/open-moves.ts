@@ -1,20 +1,20 @@
 /** Works out which moves of a step are still to be made, from what the learner has done since it began. */
 
-import { faultWords } from '../../../../course/script/directives.ts';
+import { formatFault } from '../../../../course/script/directives.ts';
 import type { Command } from '../../../../course/script/script.ts';
 import { type Click, contextOf, fillForm } from '../../../../course/web-interface/action.ts';
 import { findAction } from '../../../../course/web-interface/actions/index.ts';
 import { statementsOf } from '../../../../course/web-interface/command-line.ts';
 import { itemsOf } from '../../../../course/web-interface/form.ts';
-import type { ClickStage } from '../../../../course/web-interface/make-gesture.ts';
-import { clickPath, type Move } from '../../../../course/web-interface/path.ts';
+import type { ClickTarget } from '../../../../course/web-interface/make-gesture.ts';
+import { type ClickPathMove, clickPath } from '../../../../course/web-interface/path.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';
 import type { Input } from '../../../../simulator/kernel/types.ts';
 
-export interface StepSoFar extends Pick<ClickStage, 'world' | 'browser' | 'text'> {
+export interface StepSoFar extends Pick<ClickTarget, 'world' | 'browser' | 'text'> {
   readonly inputs: readonly Input[];
   /** The pages and windows that the learner has had in view. */
-  readonly seen: ReadonlySet<Move>;
+  readonly seen: ReadonlySet<ClickPathMove>;
   /** The step has goals, and they are met. */
   readonly hasMetGoals: boolean;
   readonly hasMetFirstGoal: boolean;
@@ -23,7 +23,7 @@ export interface StepSoFar extends Pick<ClickStage, 'world' | 'browser' | 'text'
 }
 
 /** Whether the move can change the cluster. The others only look, copy or wait. */
-export function isChange(move: Move): boolean {
+export function isChange(move: ClickPathMove): boolean {
   if (move.kind === 'line') return move.line.kind === 'fault';
   return move.kind === 'shell' || findAction(move.click.action ?? '')?.request !== undefined;
 }
@@ -106,13 +106,17 @@ function hasFailed(at: number, { inputs, world }: StepSoFar): boolean {
 }
 
 /** A step's only fault may be caused in another way in the picture, such as by pulling the cables. */
-function findOtherFault(move: Move, moves: readonly Move[], { inputs, hasMetFirstGoal }: StepSoFar): number {
+function findOtherFault(
+  move: ClickPathMove,
+  moves: readonly ClickPathMove[],
+  { inputs, hasMetFirstGoal }: StepSoFar,
+): number {
   const isOnlyFault = move.kind === 'line' && moves.every((other) => other === move || !isChange(other));
   return isOnlyFault && hasMetFirstGoal ? inputs.findLastIndex(({ kind }) => kind === 'hardware.fault') : -1;
 }
 
 /** The position of the input that made this change, or -1. A Shell command counts only after position `after`. */
-function findChange(move: Move, after: number, soFar: StepSoFar): number {
+function findChange(move: ClickPathMove, after: number, soFar: StepSoFar): number {
   const { inputs, world, isAsking } = soFar;
   if (move.kind === 'shell') return findTyped(move.command, after, soFar);
   return inputs.findIndex((input, at) => {
@@ -125,18 +129,18 @@ function findChange(move: Move, after: number, soFar: StepSoFar): number {
     return (
       line.kind === 'fault' &&
       input.kind === 'hardware.fault' &&
-      faultWords(input.fault) === faultWords(line.fault)
+      formatFault(input.fault) === formatFault(line.fault)
     );
   });
 }
 
-function isOver(move: Move, world: ShellWorld): boolean {
+function isOver(move: ClickPathMove, world: ShellWorld): boolean {
   if (move.kind !== 'line' || move.line.kind !== 'until') return false;
   return move.line.conditions.every(({ isMet }) => isMet(world));
 }
 
 /** Returns the index of the last move that the learner no longer needs, however they met the goals. */
-function lastPassed(moves: readonly Move[], { world, hasMetGoals }: StepSoFar): number {
+function lastPassed(moves: readonly ClickPathMove[], { world, hasMetGoals }: StepSoFar): number {
   if (!hasMetGoals) return -1;
   const waited = moves.findLastIndex((move) => isOver(move, world));
   if (waited >= 0) return waited;
@@ -154,22 +158,22 @@ function isCopied(click: Click, { world, text, browser }: StepSoFar): boolean {
 }
 
 /** The same command on several hosts may be run in any order. */
-function isParallel(one: Move, other: Move): boolean {
+function isParallel(one: ClickPathMove, other: ClickPathMove): boolean {
   return one.kind === 'shell' && other.kind === 'shell' && one.command.text === other.command.text;
 }
 
-export function openMoves(moves: readonly Move[], soFar: StepSoFar): Move[] {
+export function openMoves(moves: readonly ClickPathMove[], soFar: StepSoFar): ClickPathMove[] {
   const passed = lastPassed(moves, soFar);
-  const madeAt = new Map<Move, number>();
+  const madeAt = new Map<ClickPathMove, number>();
   for (const move of moves.slice(passed + 1).filter(isChange)) {
     const earlier = [...madeAt].flatMap(([other, at]) => (isParallel(move, other) ? [] : [at]));
     const isEarly = move.kind === 'shell' && earlier.includes(-1);
     const at = isEarly ? -1 : findChange(move, Math.max(-1, ...earlier), soFar);
     madeAt.set(move, at >= 0 ? at : findOtherFault(move, moves, soFar));
   }
-  const isMade = (move: Move) => (madeAt.get(move) ?? -1) >= 0;
+  const isMade = (move: ClickPathMove) => (madeAt.get(move) ?? -1) >= 0;
   const lastMade = moves.findLastIndex(isMade);
-  const open: Move[] = [];
+  const open: ClickPathMove[] = [];
   for (const [at, move] of moves.entries()) {
     if (at <= passed || isMade(move) || (at < lastMade && !isChange(move))) continue;
     if (isOver(move, soFar.world)) continue;

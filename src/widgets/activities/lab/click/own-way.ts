@@ -1,14 +1,14 @@
 /** Adapts a move to a choice of the learner that is as good as the solution's. */
 import type { Click } from '../../../../course/web-interface/action.ts';
 import { tabOf } from '../../../../course/web-interface/browser.ts';
-import type { ClickStage } from '../../../../course/web-interface/make-gesture.ts';
-import type { Move } from '../../../../course/web-interface/path.ts';
+import type { ClickTarget } from '../../../../course/web-interface/make-gesture.ts';
+import type { ClickPathMove } from '../../../../course/web-interface/path.ts';
 import { readDialog } from '../../../../course/web-interface/press.ts';
 
 /** No later click depends on these fields, so any valid value is accepted unless the task names one. */
 const FREE_FIELDS = ['clustername', 'comment', 'description'];
 
-function ownClick(click: Click, task: string, { browser, world, text }: ClickStage): Click {
+function adaptClick(click: Click, task: string, { browser, world, text }: ClickTarget): Click {
   const { host, resource, action, values } = click;
   const { dialog, pages } = tabOf(browser, host);
   // The node's system log includes the service's lines, and its page has the same name.
@@ -23,6 +23,6 @@ function ownClick(click: Click, task: string, { browser, world, text }: ClickSta
   return { ...click, values: Object.fromEntries(own) };
 }
 
-export function inOwnWay(move: Move, task: string, stage: ClickStage): Move {
-  return move.kind === 'click' ? { ...move, click: ownClick(move.click, task, stage) } : move;
+export function adaptMoveToLearner(move: ClickPathMove, task: string, stage: ClickTarget): ClickPathMove {
+  return move.kind === 'click' ? { ...move, click: adaptClick(move.click, task, stage) } : move;
 }

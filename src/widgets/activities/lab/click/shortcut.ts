@@ -1,6 +1,6 @@
 /** The one button that takes the learner, and the keyboard focus, to where the next move is made. */
 import type { Lang } from '../../../../i18n/texts.ts';
-import type { ClickGuide, Front } from './click-guide.ts';
+import type { ClickGuide, HostView } from './click-guide.ts';
 import { focusControl, focusTerminal } from './focus.ts';
 import { clickTexts } from './texts.ts';
 
@@ -11,7 +11,7 @@ export interface Shortcut {
 
 export function shortcutOf(clicks: ClickGuide, lang: Lang): Shortcut | undefined {
   const text = clickTexts(lang);
-  const open = (front: Front): Shortcut => ({
+  const open = (front: HostView): Shortcut => ({
     label: text(front.isTerminal ? 'openTerminal' : 'openTab', { host: front.host }),
     take() {
       clicks.bringToFront(front);

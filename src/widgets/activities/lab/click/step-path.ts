@@ -1,11 +1,11 @@
 import type { Step } from '../../../../course/exercise/exercise.ts';
-import { clickPath, type Move } from '../../../../course/web-interface/path.ts';
+import { type ClickPathMove, clickPath } from '../../../../course/web-interface/path.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';
 import { clickTexts } from './texts.ts';
 
 /** The click path of the step's solution. It leads to the Shell where a page would not answer the step's questions. */
-export function stepPath({ solution, inShell = [] }: Step, world: ShellWorld): readonly Move[] {
+export function stepPath({ solution, inShell = [] }: Step, world: ShellWorld): readonly ClickPathMove[] {
   return clickPath(solution, world).map((move) =>
     move.kind === 'click' && inShell.includes(move.command.text)
       ? { kind: 'shell', command: move.command, reason: move.lacks === 'votes' ? 'votes' : 'detail' }
@@ -14,14 +14,14 @@ export function stepPath({ solution, inShell = [] }: Step, world: ShellWorld): r
 }
 
 /** The step's solution as it is written, for Type mode. */
-export function typedPath({ solution }: Step): readonly Move[] {
+export function typedPath({ solution }: Step): readonly ClickPathMove[] {
   return solution.map((line) =>
     line.kind === 'command' ? { kind: 'shell', command: line, reason: 'detail' } : { kind: 'line', line },
   );
 }
 
 /** A task may end with a sentence about its commands, which a step without Shell moves does not need. */
-export function taskForClicks({ task }: Step, moves: readonly Move[], lang: Lang): string {
+export function taskForClicks({ task }: Step, moves: readonly ClickPathMove[], lang: Lang): string {
   if (moves.some(({ kind }) => kind === 'shell')) return task;
   return task.split(new RegExp(clickTexts(lang)('terminalSentencePattern')))[0] ?? task;
 }

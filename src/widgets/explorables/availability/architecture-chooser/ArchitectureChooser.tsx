@@ -45,7 +45,7 @@ export default function ArchitectureChooser({ lang, topic }: { readonly lang: La
       text={(name) => text(name === 'noScript' ? name : `${topic}.${name}`)}
       guess={guess}
       stageClass="widget-stack widget-pinned ac"
-      happened={describeChoice(lang, needs, assessments)}
+      summary={describeChoice(lang, needs, assessments)}
       more={
         <>
           <Presets

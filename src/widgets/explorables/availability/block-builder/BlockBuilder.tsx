@@ -6,22 +6,22 @@ import { useState } from 'preact/hooks';
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { Presets } from '../../../ui/controls/Presets.tsx';
-import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
-import { Fold } from '../../../ui/frame/Fold.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { Disclosure } from '../../../ui/frame/Fold.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import './block-builder.css';
 import { moveBeside } from '../../../../course/models/block-diagram/edit.ts';
-import { build } from '../../../../course/models/block-diagram/model.ts';
+import { buildDiagramView } from '../../../../course/models/block-diagram/model.ts';
 import { writeDiagram } from '../../../../course/models/block-diagram/notation.ts';
-import { type Group, selectable } from '../../../../course/models/block-diagram/tree.ts';
+import { type Group, selectableId } from '../../../../course/models/block-diagram/tree.ts';
 import { Actions } from './Actions.tsx';
 import { Editor } from './Editor.tsx';
 import { Findings, Total } from './Findings.tsx';
 import { bestDevice, DEVICES, savings } from './guess.ts';
-import { happened, selection } from './happened.ts';
+import { selection, summaryText } from './happened.ts';
 import { type BuilderPreset, presetDiagrams } from './presets.ts';
-import { Stage } from './Stage.tsx';
+import { DiagramView } from './Stage.tsx';
 import { builderCodec } from './settings.ts';
 import { builderTexts } from './texts.ts';
 import { useDragging } from './useDragging.ts';
@@ -38,8 +38,8 @@ function BlockBuilder({ lang, preset = 'chain', id = 'block-builder' }: BlockBui
   const linked = useLinkedSettings(builderCodec(id, presets[preset]));
   const { settings: root, change } = linked;
   const [wanted, select] = useState('');
-  const selectedId = selectable(root, wanted);
-  const view = build(root);
+  const selectedId = selectableId(root, wanted);
+  const view = buildDiagramView(root);
   // A failure belongs to one diagram: any edit repairs it.
   const diagram = writeDiagram(root);
   const [failure, setFailure] = useState<{ readonly diagram: string; readonly ids: readonly string[] }>();
@@ -47,7 +47,10 @@ function BlockBuilder({ lang, preset = 'chain', id = 'block-builder' }: BlockBui
   // Duplications accumulate, so the downtime saved by the last one is stored separately.
   const [duplicate, setDuplicate] = useState<{ readonly diagram: string; readonly savedHours: number }>();
   const onDuplicate = (next: Group): void => {
-    setDuplicate({ diagram: writeDiagram(next), savedHours: view.downtimeHours - build(next).downtimeHours });
+    setDuplicate({
+      diagram: writeDiagram(next),
+      savedHours: view.downtimeHours - buildDiagramView(next).downtimeHours,
+    });
     change(next);
   };
   const saved = savings(presets.chain).map((hours, at) => [DEVICES[at], formatHours(hours, lang)]);
@@ -83,12 +86,12 @@ function BlockBuilder({ lang, preset = 'chain', id = 'block-builder' }: BlockBui
             legend={text('presets')}
           />
           <Editor lang={lang} id={id} root={root} selectedId={selectedId} change={change} />
-          <Fold title={text('details')}>
+          <Disclosure title={text('details')}>
             <Findings lang={lang} root={root} view={view} />
-          </Fold>
+          </Disclosure>
         </>
       }
-      happened={`${selection(lang, root, wanted)} ${happened(lang, view)}`.trim()}
+      summary={`${selection(lang, root, wanted)} ${summaryText(lang, view)}`.trim()}
     >
       <div class="bb-top">
         <Total
@@ -106,7 +109,7 @@ function BlockBuilder({ lang, preset = 'chain', id = 'block-builder' }: BlockBui
         />
       </div>
       <div class="bb-diagram">
-        <Stage
+        <DiagramView
           lang={lang}
           root={root}
           view={view}
@@ -120,4 +123,4 @@ function BlockBuilder({ lang, preset = 'chain', id = 'block-builder' }: BlockBui
   );
 }
 
-export default guarded(BlockBuilder);
+export default withErrorBoundary(BlockBuilder);

@@ -45,7 +45,7 @@ export function BlockEditor({ lang, id, block, change }: Props) {
         label={text('name')}
         draft={name}
         notation={{ limit: String, example: block.name }}
-        kept={block.name}
+        lastValidText={block.name}
       />
       <Choice
         id={`${id}-rating`}

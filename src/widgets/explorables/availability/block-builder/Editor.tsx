@@ -15,11 +15,11 @@ import {
   findNode,
   type Group,
   nameOf,
-  placeOf,
+  positionOf,
 } from '../../../../course/models/block-diagram/tree.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
-import { Fold } from '../../../ui/frame/Fold.tsx';
+import { Disclosure } from '../../../ui/frame/Fold.tsx';
 import { BlockEditor } from './BlockEditor.tsx';
 import { GroupEditor } from './GroupEditor.tsx';
 import { palette, paletteBlock } from './presets.ts';
@@ -36,7 +36,7 @@ interface Props {
 export function Editor({ lang, id, root, selectedId, change }: Props) {
   const text = builderTexts(lang);
   const node = findNode(root, selectedId);
-  const place = placeOf(root, selectedId);
+  const place = positionOf(root, selectedId);
   if (!node || !place) return null;
   const isFull = blockCount(root) >= blockLimit;
   const isLast = root.members.length === 1 && place.parent.id === root.id;
@@ -79,7 +79,7 @@ export function Editor({ lang, id, root, selectedId, change }: Props) {
           />
         )}
       </div>
-      <Fold title={text('add')}>
+      <Disclosure title={text('add')}>
         <div class="button-row">
           {palette.map((item) => (
             <Button
@@ -91,7 +91,7 @@ export function Editor({ lang, id, root, selectedId, change }: Props) {
             </Button>
           ))}
         </div>
-      </Fold>
+      </Disclosure>
       {isFull ? <p class="field-hint">{text('full', { limit: blockLimit })}</p> : null}
     </fieldset>
   );

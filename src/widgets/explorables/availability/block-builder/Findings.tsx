@@ -58,12 +58,12 @@ export function Findings({ lang, root, view }: Props) {
         ))}
         <p class="widget-note bb-note">{text('assumption')}</p>
       </div>
-      <Worth lang={lang} root={root} view={view} />
+      <ImportanceTable lang={lang} root={root} view={view} />
     </div>
   );
 }
 
-function Worth({ lang, root, view }: Props) {
+function ImportanceTable({ lang, root, view }: Props) {
   const text = builderTexts(lang);
   return (
     <div>

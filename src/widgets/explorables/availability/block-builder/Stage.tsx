@@ -10,7 +10,7 @@ import { groupRule } from './group-rule.ts';
 import { builderTexts } from './texts.ts';
 import type { Dragging } from './useDragging.ts';
 
-export interface StageProps {
+export interface DiagramViewProps {
   readonly lang: Lang;
   readonly view: BuilderView;
   readonly selectedId: string;
@@ -19,15 +19,15 @@ export interface StageProps {
   readonly select: (id: string) => void;
 }
 
-export function Stage({ root, ...stage }: StageProps & { readonly root: Group }) {
-  return <Members {...stage} group={root} />;
+export function DiagramView({ root, ...shared }: DiagramViewProps & { readonly root: Group }) {
+  return <Members {...shared} group={root} />;
 }
 
-function Members({ group, ...stage }: StageProps & { readonly group: Group }) {
+function Members({ group, ...shared }: DiagramViewProps & { readonly group: Group }) {
   return (
     <ol class={`bb-members bb-${group.kind}`}>
       {group.members.map((member) => (
-        <Node key={member.id} {...stage} node={member} axis={group.kind === 'series' ? 'row' : 'column'} />
+        <Node key={member.id} {...shared} node={member} axis={group.kind === 'series' ? 'row' : 'column'} />
       ))}
     </ol>
   );
@@ -36,13 +36,13 @@ function Members({ group, ...stage }: StageProps & { readonly group: Group }) {
 function Node({
   node,
   axis,
-  ...stage
-}: StageProps & { readonly node: Diagram; readonly axis: 'row' | 'column' }) {
-  const { dragging, lang, view } = stage;
+  ...shared
+}: DiagramViewProps & { readonly node: Diagram; readonly axis: 'row' | 'column' }) {
+  const { dragging, lang, view } = shared;
   const side = dragging.target?.id === node.id && dragging.draggedId !== node.id ? dragging.target.side : '';
   const handlers = dragging.handlersOf(node.id, axis);
   const value = view.result.nodes[node.id];
-  const isFailed = stage.failedIds.includes(node.id);
+  const isFailed = shared.failedIds.includes(node.id);
   const availability = isFailed ? (
     <Status tone="failed">{builderTexts(lang)('failed')}</Status>
   ) : (
@@ -55,8 +55,8 @@ function Node({
           type="button"
           class="draw-choice bb-block"
           data-failed={isFailed}
-          aria-pressed={stage.selectedId === node.id}
-          onClick={() => stage.select(node.id)}
+          aria-pressed={shared.selectedId === node.id}
+          onClick={() => shared.select(node.id)}
         >
           <span class="bb-name">{node.name}</span> <span class="bb-a">{availability}</span>
           {view.best?.blockId === node.id ? <Gain lang={lang} /> : null}
@@ -68,8 +68,8 @@ function Node({
       <button
         type="button"
         class="draw-choice bb-rule"
-        aria-pressed={stage.selectedId === node.id}
-        onClick={() => stage.select(node.id)}
+        aria-pressed={shared.selectedId === node.id}
+        onClick={() => shared.select(node.id)}
       >
         <span class="bb-name">
           {node.kind === 'series'
@@ -78,7 +78,7 @@ function Node({
         </span>{' '}
         <span class="bb-a">{availability}</span>
       </button>
-      <Members {...stage} group={node} />
+      <Members {...shared} group={node} />
     </li>
   );
 }

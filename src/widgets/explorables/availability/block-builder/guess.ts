@@ -1,6 +1,6 @@
 /** The prediction question: which device of the example chain is most worth duplicating? */
 import { addInParallel } from '../../../../course/models/block-diagram/edit.ts';
-import { build } from '../../../../course/models/block-diagram/model.ts';
+import { buildDiagramView } from '../../../../course/models/block-diagram/model.ts';
 import { writeDiagram } from '../../../../course/models/block-diagram/notation.ts';
 import type { Group } from '../../../../course/models/block-diagram/tree.ts';
 
@@ -9,10 +9,10 @@ export const DEVICES = ['ups', 'switch', 'server'] as const;
 
 /** The hours of downtime a year that a second one of each device saves. */
 export function savings(chain: Group): readonly number[] {
-  const before = build(chain).downtimeHours;
+  const before = buildDiagramView(chain).downtimeHours;
   return chain.members
     .slice(0, DEVICES.length)
-    .map(({ id }) => before - build(addInParallel(chain, id)).downtimeHours);
+    .map(({ id }) => before - buildDiagramView(addInParallel(chain, id)).downtimeHours);
 }
 
 /** Returns the answer. Undefined until the reader has duplicated one of the devices and changed nothing else. */

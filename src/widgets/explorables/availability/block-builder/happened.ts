@@ -2,14 +2,14 @@
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import { formatAvailability } from '../../../../availability/notation/percent.ts';
 import type { BuilderView } from '../../../../course/models/block-diagram/model.ts';
-import { findNode, type Group, nameOf, placeOf } from '../../../../course/models/block-diagram/tree.ts';
+import { findNode, type Group, nameOf, positionOf } from '../../../../course/models/block-diagram/tree.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { builderTexts } from './texts.ts';
 
 /** Describes the selected node's position, so that screen readers announce a move. */
 export function selection(lang: Lang, root: Group, id: string): string {
   const node = findNode(root, id);
-  const place = placeOf(root, id);
+  const place = positionOf(root, id);
   if (!node || !place) return '';
   return builderTexts(lang)('happenedSelected', {
     name: nameOf(node),
@@ -18,7 +18,7 @@ export function selection(lang: Lang, root: Group, id: string): string {
   });
 }
 
-export function happened(lang: Lang, view: BuilderView): string {
+export function summaryText(lang: Lang, view: BuilderView): string {
   const text = builderTexts(lang);
   const whole = text('happened', {
     availability: formatAvailability(view.result.unavailability, lang),

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { calculate } from '../../../../course/models/calculator.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
-import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Controls } from './Controls.tsx';
@@ -10,7 +10,7 @@ import './calculator.css';
 import { Examples, OfferSteps } from './Examples.tsx';
 import { Modes } from './Modes.tsx';
 import { Results } from './Results.tsx';
-import { happened, questionText } from './sentences.ts';
+import { questionText, summaryText } from './sentences.ts';
 import { type CalculatorPreset, calculatorCodec, calculatorPresets, MAIN_EXAMPLES } from './settings.ts';
 import { calculatorTexts } from './texts.ts';
 import { useGuess } from './useGuess.ts';
@@ -54,7 +54,7 @@ function Calculator({ lang, preset = 'server', id = 'calculator' }: CalculatorPr
         />
       }
       details={<Modes key={linked.round} lang={lang} linked={linked} view={view} />}
-      happened={happened(lang, linked.settings, view)}
+      summary={summaryText(lang, linked.settings, view)}
     >
       {view.kind === 'result' ? (
         <Results lang={lang} state={linked.settings} view={view} />
@@ -65,4 +65,4 @@ function Calculator({ lang, preset = 'server', id = 'calculator' }: CalculatorPr
   );
 }
 
-export default guarded(Calculator);
+export default withErrorBoundary(Calculator);

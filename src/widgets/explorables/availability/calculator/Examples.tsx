@@ -5,7 +5,7 @@ import type { Lang } from '../../../../i18n/texts.ts';
 import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-import { type CalculatorState, compared, inputKey, OFFERS, toggleOffer } from './comparison.ts';
+import { type CalculatorState, inputKey, OFFERS, toggleOffer, withBaseline } from './comparison.ts';
 import { type CalculatorPreset, calculatorPresets } from './settings.ts';
 import { calculatorTexts } from './texts.ts';
 
@@ -17,7 +17,7 @@ interface Props {
 }
 
 export function Examples({ lang, linked, names, legend }: Props): JSX.Element {
-  const change = (example: CalculatorState): void => linked.change(compared(linked.settings, example));
+  const change = (example: CalculatorState): void => linked.change(withBaseline(linked.settings, example));
   return (
     <Presets
       lang={lang}
@@ -37,7 +37,7 @@ interface StepsProps extends Pick<Props, 'linked'> {
 
 /** Clicker steps for twice the MTBF, half the MTTR and the slow repair, each compared with the initial values. */
 export function OfferSteps({ linked, opening }: StepsProps): JSX.Element {
-  const slow = compared(opening, calculatorPresets['slow-repair']);
+  const slow = withBaseline(opening, calculatorPresets['slow-repair']);
   const steps = [
     opening,
     ...OFFERS.map((offer) => toggleOffer(opening, offer)),

@@ -1,7 +1,7 @@
 /** The formula in symbols and with the reader's numbers. The result follows it. */
 import type { JSX } from 'preact';
 import type { Expression } from '../../../../availability/expression.ts';
-import type { Step } from '../../../../availability/step.ts';
+import type { CalculationStep } from '../../../../availability/step.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { ExpressionMath } from '../../../ui/formula/ExpressionMath.tsx';
 
@@ -20,7 +20,13 @@ function withMtbf(expression: Expression): Expression {
   }
 }
 
-export function Formula({ lang, step }: { readonly lang: Lang; readonly step: Step }): JSX.Element {
+export function Formula({
+  lang,
+  step,
+}: {
+  readonly lang: Lang;
+  readonly step: CalculationStep;
+}): JSX.Element {
   return (
     <div class="calc-formula">
       <math>

@@ -19,10 +19,10 @@ import {
 import type { Lang } from '../../../../i18n/texts.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { sharedTexts } from '../../../ui/controls/texts.ts';
-import { Fold } from '../../../ui/frame/Fold.tsx';
+import { Disclosure } from '../../../ui/frame/Fold.tsx';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Table } from '../../../ui/readouts/Table.tsx';
-import { type CalculatorState, compared } from './comparison.ts';
+import { type CalculatorState, withBaseline } from './comparison.ts';
 import { Examples } from './Examples.tsx';
 import { FOLDED_EXAMPLES } from './settings.ts';
 import { calculatorTexts } from './texts.ts';
@@ -37,7 +37,7 @@ export function Modes({ lang, linked, view }: Props): JSX.Element {
   const text = calculatorTexts(lang);
   const { settings, field } = linked;
   const update = (changes: Partial<CalculatorSettings>): void =>
-    linked.change(compared(settings, { ...settings, ...changes }));
+    linked.change(withBaseline(settings, { ...settings, ...changes }));
   const inUse = [
     settings.sought !== 'availability' && text(`sought.${settings.sought}`),
     settings.convention !== 'uptime' && text('convention.cycle'),
@@ -47,7 +47,7 @@ export function Modes({ lang, linked, view }: Props): JSX.Element {
   const isOpen = useRef(false);
   isOpen.current ||= linked.phase === 'linked' && inUse.length > 0;
   return (
-    <Fold title={text('modes')} note={inUse.join(' · ')} isOpen={isOpen.current}>
+    <Disclosure title={text('modes')} note={inUse.join(' · ')} isOpen={isOpen.current}>
       <div class="calc-modes">
         <div class="widget-stack">
           <Choice
@@ -72,7 +72,7 @@ export function Modes({ lang, linked, view }: Props): JSX.Element {
         </div>
         {view.kind === 'result' && <Periods lang={lang} linked={linked} view={view} />}
       </div>
-    </Fold>
+    </Disclosure>
   );
 }
 

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import type { CalculatorResult } from '../../../../course/models/calculator.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
-import { Words } from '../../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../../ui/text/Words.tsx';
 import { Ruler } from '../nines-ruler/Ruler.tsx';
 import type { CalculatorState } from './comparison.ts';
 import { Formula } from './Formula.tsx';
@@ -41,7 +41,7 @@ export function Results({ lang, state, view }: Props): JSX.Element {
         year={state.year}
       />
       <p class="calc-advice">
-        <Words text={adviceText(lang, state, view)} />
+        <InlineMarkdown text={adviceText(lang, state, view)} />
       </p>
       <p class="widget-note calc-assumptions">{assumptionText(lang, state)}</p>
     </>

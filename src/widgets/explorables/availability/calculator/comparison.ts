@@ -3,7 +3,7 @@
  * halve the MTTR.
  */
 import { hoursOf } from '../../../../availability/notation/time-unit.ts';
-import { tidy } from '../../../../availability/notation/units.ts';
+import { roundFloatNoise } from '../../../../availability/notation/units.ts';
 import { type CalculatorSettings, scaled } from '../../../../course/models/calculator.ts';
 
 export const OFFERS = ['mtbf', 'mttr'] as const;
@@ -25,12 +25,16 @@ function settingsOf({ before: _before, offer: _offer, ...settings }: CalculatorS
  * field.
  */
 export function inputKey({ sought, convention, mtbf, mttr, goal }: CalculatorSettings): string {
-  const values = { mtbf: tidy(hoursOf(mtbf)), mttr: tidy(hoursOf(mttr)), availability: goal };
+  const values = {
+    mtbf: roundFloatNoise(hoursOf(mtbf)),
+    mttr: roundFloatNoise(hoursOf(mttr)),
+    availability: goal,
+  };
   return JSON.stringify({ ...values, [sought]: null, convention });
 }
 
 /** Returns `next` with `before` as its baseline, unless that is the same calculation or solves for something else. */
-export function compared(before: CalculatorState, next: CalculatorState): CalculatorState {
+export function withBaseline(before: CalculatorState, next: CalculatorState): CalculatorState {
   const isComparable = before.sought === next.sought && inputKey(before) !== inputKey(next);
   return { ...settingsOf(next), before: isComparable ? settingsOf(before) : undefined };
 }

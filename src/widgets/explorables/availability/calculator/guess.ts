@@ -4,7 +4,7 @@ import { type CalculatorState, inputKey, OFFERS, type Offer, toggleOffer } from 
 
 export const ANSWERS = [...OFFERS, 'same'] as const;
 
-export interface Verdict {
+export interface OfferComparison {
   readonly answer: Offer | 'same';
   /** The annual downtime without an offer, and with each one. */
   readonly hours: Readonly<Record<'start' | Offer, number>>;
@@ -22,7 +22,10 @@ export function startOf(opening: CalculatorSettings, state: CalculatorState): Ca
 }
 
 /** Undefined until the reader has seen each offer on its own. `seen` holds the `inputKey` of every state so far. */
-export function betterOffer(start: CalculatorSettings, seen: ReadonlySet<string>): Verdict | undefined {
+export function betterOffer(
+  start: CalculatorSettings,
+  seen: ReadonlySet<string>,
+): OfferComparison | undefined {
   if (!OFFERS.every((offer) => seen.has(inputKey(toggleOffer(start, offer))))) return undefined;
   const hours = {
     start: annualHours(start),

@@ -91,7 +91,7 @@ export function assumptionText(lang: Lang, settings: CalculatorState): string {
 }
 
 /** Summarises the whole result for screen readers. */
-export function happened(lang: Lang, state: CalculatorState, view: CalculatorView): string {
+export function summaryText(lang: Lang, state: CalculatorState, view: CalculatorView): string {
   const text = calculatorTexts(lang);
   if (view.kind === 'impossible') return text('impossible');
   const before = summarizeBefore(lang, state);

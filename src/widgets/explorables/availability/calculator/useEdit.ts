@@ -3,7 +3,7 @@ import type { HTMLAttributes } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { CalculatorSettings } from '../../../../course/models/calculator.ts';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-import { type CalculatorState, compared } from './comparison.ts';
+import { type CalculatorState, withBaseline } from './comparison.ts';
 
 interface Edit {
   readonly update: (changes: Partial<CalculatorSettings>) => void;
@@ -19,7 +19,7 @@ export function useEdit({ settings, change }: LinkedSettings<CalculatorState>): 
   return {
     update: (changes) => {
       const start = edit.current?.latest === settings ? edit.current.start : settings;
-      edit.current = { start, latest: compared(start, { ...settings, ...changes }) };
+      edit.current = { start, latest: withBaseline(start, { ...settings, ...changes }) };
       change(edit.current.latest);
     },
     listeners: {

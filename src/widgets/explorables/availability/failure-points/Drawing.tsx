@@ -10,7 +10,7 @@ import {
   type Part,
 } from '../../../../course/models/architecture/failure-points.ts';
 import { GuestPill, NodeBox } from '../../../ui/drawings/Node.tsx';
-import { Sign } from '../../../ui/drawings/Sign.tsx';
+import { StatusIcon } from '../../../ui/drawings/Sign.tsx';
 import { Wires } from '../../../ui/drawings/Wires.tsx';
 import { HEIGHT, LINK_ROWS, layoutOf, ROWS } from './layout.ts';
 import type { Settings } from './settings.ts';
@@ -55,7 +55,7 @@ function PartButton({ view, part, name, tone, children, ...rest }: PartProps) {
       aria-label={view.text(isFound ? 'failFound' : 'fail', { name })}
       onClick={() => view.toggle(part)}
     >
-      {children} <Sign />
+      {children} <StatusIcon />
       {isFound && <b class="fp-badge">SPoF</b>}
     </button>
   );
@@ -125,7 +125,7 @@ function Node({ view, id, x }: { readonly view: View; readonly id: number; reado
 }
 
 /** The direct Corosync cables and the replication arrow between two nodes. */
-function Between({ view }: { readonly view: View }) {
+function NodeLinks({ view }: { readonly view: View }) {
   const { text, settings, outcome } = view;
   const isReplicating = outcome.service === 'running';
   return (
@@ -174,7 +174,7 @@ export function Drawing({ view }: { readonly view: View }) {
         data-tone={SERVICE_TONES[outcome.service]}
         style={at(layout.clientsX, ROWS.top)}
       >
-        <Users aria-hidden="true" /> {text('clients')} <Sign />
+        <Users aria-hidden="true" /> {text('clients')} <StatusIcon />
       </span>
       {layout.hasExternalDevice && (
         <PartButton
@@ -191,7 +191,7 @@ export function Drawing({ view }: { readonly view: View }) {
       {layout.nodes.map(({ part, x }, index) => (
         <Node key={part} view={view} id={index + 1} x={x} />
       ))}
-      {settings.architecture === 'dual-node' && <Between view={view} />}
+      {settings.architecture === 'dual-node' && <NodeLinks view={view} />}
       {row(layout.ups, 'ups', <BatteryCharging aria-hidden="true" />)}
     </div>
   );

@@ -15,7 +15,15 @@ import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Drawing, SERVICE_TONES, type View } from './Drawing.tsx';
 import './failure-points.css';
 import { ANSWERS, answerOf } from './guess.ts';
-import { changed, codecFor, EXAMPLES, type Settings, TOPICS, type Topic, toggled } from './settings.ts';
+import {
+  codecFor,
+  EXAMPLES,
+  type Settings,
+  TOPICS,
+  type Topic,
+  withChanges,
+  withPartToggled,
+} from './settings.ts';
 import { describeOutcome, failureTexts } from './texts.ts';
 
 /** Per topic, the options shown beside the diagram (`first`) and in the collapsed section (`more`). */
@@ -44,14 +52,14 @@ export default function FailurePoints({ lang, topic }: { readonly lang: Lang; re
   const text = failureTexts(lang);
   const linked = useLinkedSettings(codecFor(topic));
   const { settings } = linked;
-  const change = (changes: Partial<Settings>) => linked.change(changed(settings, changes));
+  const change = (changes: Partial<Settings>) => linked.change(withChanges(settings, changes));
   const singlePoints = singlePointsOf(settings);
   const view: View = {
     text,
     settings,
     outcome: outcomeOf(settings, settings.failed),
     found: singlePoints.filter((part) => settings.tested.includes(part)),
-    toggle: (part) => linked.change(toggled(settings, part)),
+    toggle: (part) => linked.change(withPartToggled(settings, part)),
   };
   const isCurrent = (example: Settings) =>
     topic === 'stages'
@@ -87,7 +95,7 @@ export default function FailurePoints({ lang, topic }: { readonly lang: Lang; re
         outcome: answerOf(topic, settings),
       }}
       stageClass="widget-stack widget-pinned"
-      happened={describeOutcome(text, settings, view.outcome)}
+      summary={describeOutcome(text, settings, view.outcome)}
       more={
         <>
           <Presets

@@ -59,7 +59,7 @@ export const TOPICS: Readonly<
 };
 
 /** Applies a change and drops the parts that no longer exist. */
-export function changed(settings: Settings, changes: Partial<Settings>): Settings {
+export function withChanges(settings: Settings, changes: Partial<Settings>): Settings {
   const next = { ...settings, ...changes };
   const exists = (part: Part) => partsOf(next).includes(part);
   const failed = next.failed.filter(exists).slice(next.isMultiple ? 0 : -1);
@@ -67,9 +67,9 @@ export function changed(settings: Settings, changes: Partial<Settings>): Setting
   return { ...next, failed, tested: [...tested] };
 }
 
-export function toggled(settings: Settings, part: Part): Settings {
+export function withPartToggled(settings: Settings, part: Part): Settings {
   const { failed } = settings;
-  return changed(settings, {
+  return withChanges(settings, {
     failed: failed.includes(part) ? failed.filter((one) => one !== part) : [...failed, part],
   });
 }

@@ -1,11 +1,11 @@
 /** Draws a grid of cells with two SVG patterns and a few rectangles, so that 8,760 cells cost no more than one. */
-import type { CellField } from './model.ts';
+import type { CellGrid } from './model.ts';
 
 interface Props {
   readonly id: string;
   readonly caption: string;
   readonly alt: string;
-  readonly field: CellField;
+  readonly field: CellGrid;
 }
 
 /** Drawing units per cell. */

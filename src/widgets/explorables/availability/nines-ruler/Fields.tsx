@@ -14,7 +14,7 @@ interface Props {
   readonly view: RulerView;
 }
 
-export function Fields({ lang, id, settings, view }: Props) {
+export function DowntimeGrids({ lang, id, settings, view }: Props) {
   const text = rulerTexts(lang);
   const downtime = formatHours(view.downtimeHours, lang);
   const hours = text(`hours.${settings.period}`);

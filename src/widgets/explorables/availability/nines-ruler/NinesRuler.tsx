@@ -2,14 +2,14 @@
 import type { Lang } from '../../../../i18n/texts.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { PercentField } from '../../../ui/controls/PercentField.tsx';
-import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-import { Fields } from './Fields.tsx';
+import { DowntimeGrids } from './Fields.tsx';
 import { ANSWERS, allowedDowntime } from './guess.ts';
 import { Headline } from './Headline.tsx';
-import { happened, valueText } from './happened.ts';
-import { availabilityRange, measure, rulerPeriods } from './model.ts';
+import { summaryText, valueText } from './happened.ts';
+import { availabilityRange, rulerPeriods, rulerViewOf } from './model.ts';
 import './nines-ruler.css';
 import { Ruler } from './Ruler.tsx';
 import { type RulerPreset, rulerCodec } from './settings.ts';
@@ -26,7 +26,7 @@ function NinesRuler({ lang, preset = 'year', id = 'nines-ruler' }: NinesRulerPro
   const text = rulerTexts(lang);
   const linked = useLinkedSettings(rulerCodec(id, preset));
   const { settings, update, field } = linked;
-  const view = measure(settings);
+  const view = rulerViewOf(settings);
   const move = (availability: number) => update({ availability });
   return (
     <LinkedFrame
@@ -66,12 +66,12 @@ function NinesRuler({ lang, preset = 'year', id = 'nines-ruler' }: NinesRulerPro
           <TalkFigures lang={lang} />
         </>
       }
-      happened={happened(lang, settings, view)}
+      summary={summaryText(lang, settings, view)}
     >
       <Headline lang={lang} settings={settings} view={view} />
-      <Fields lang={lang} id={id} settings={settings} view={view} />
+      <DowntimeGrids lang={lang} id={id} settings={settings} view={view} />
     </LinkedFrame>
   );
 }
 
-export default guarded(NinesRuler);
+export default withErrorBoundary(NinesRuler);

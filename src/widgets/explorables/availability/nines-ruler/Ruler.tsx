@@ -8,7 +8,7 @@ import { fromAvailability } from '../../../../availability/step.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import './ruler.css';
-import { availabilityAt, placeOf, positionOf, RESULT_ENDS, rulerSteps, SLIDER_ENDS } from './scale.ts';
+import { availabilityAt, positionOf, RESULT_ENDS, rulerSteps, SLIDER_ENDS, sliderStepOf } from './scale.ts';
 import { rulerTexts } from './texts.ts';
 
 interface Props {
@@ -66,7 +66,7 @@ export function Ruler(props: Props): JSX.Element {
             autocomplete="off"
             min="0"
             max={rulerSteps}
-            value={placeOf(unavailability)}
+            value={sliderStepOf(unavailability)}
             aria-label={text('ruler')}
             aria-valuetext={slider.valueText}
             onInput={(event) => slider.onChange(availabilityAt(event.currentTarget.valueAsNumber))}

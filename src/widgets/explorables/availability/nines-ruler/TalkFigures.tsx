@@ -4,7 +4,7 @@ import { formatDuration } from '../../../../availability/notation/duration.ts';
 import { significant } from '../../../../availability/notation/format-number.ts';
 import { formatPercentExactly } from '../../../../availability/notation/percent.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
-import { Fold } from '../../../ui/frame/Fold.tsx';
+import { Disclosure } from '../../../ui/frame/Fold.tsx';
 import { Table } from '../../../ui/readouts/Table.tsx';
 import { rulerTexts } from './texts.ts';
 
@@ -12,7 +12,7 @@ export function TalkFigures({ lang }: { readonly lang: Lang }) {
   const text = rulerTexts(lang);
   const hours = (value: number) => formatDuration({ value, unit: 'h' }, lang, significant(3));
   return (
-    <Fold title={text('talk')}>
+    <Disclosure title={text('talk')}>
       <Table label={text('talk')} headings={[text('field'), text('talk.computed'), text('talk.slide')]}>
         {slideClasses.map((row) => (
           <tr key={row.id}>
@@ -22,6 +22,6 @@ export function TalkFigures({ lang }: { readonly lang: Lang }) {
           </tr>
         ))}
       </Table>
-    </Fold>
+    </Disclosure>
   );
 }

@@ -1,5 +1,5 @@
 /** The prediction question: how much downtime a year do four nines allow? */
-import { measure, type RulerSettings } from './model.ts';
+import { type RulerSettings, rulerViewOf } from './model.ts';
 
 const HOURS = { decimal: 0.53, minutes: 53 / 60, hours: 5.3 } as const;
 export const ANSWERS = ['decimal', 'minutes', 'hours'] as const;
@@ -7,6 +7,6 @@ export const ANSWERS = ['decimal', 'minutes', 'hours'] as const;
 /** The answer that the model gives, to the minute. Undefined until the ruler shows a year at 99.99 %. */
 export function allowedDowntime(settings: RulerSettings) {
   if (settings.availability !== 0.9999 || settings.period !== 'year') return undefined;
-  const { downtimeHours } = measure(settings);
+  const { downtimeHours } = rulerViewOf(settings);
   return ANSWERS.find((answer) => Math.abs(HOURS[answer] - downtimeHours) < 1 / 60);
 }

@@ -7,7 +7,7 @@ import { sharedTexts } from '../../../ui/controls/texts.ts';
 import type { RulerSettings, RulerView } from './model.ts';
 import { rulerTexts } from './texts.ts';
 
-export function happened(lang: Lang, { period }: RulerSettings, view: RulerView): string {
+export function summaryText(lang: Lang, { period }: RulerSettings, view: RulerView): string {
   const text = rulerTexts(lang);
   const minutes = view.downtimeHours * 60;
   return text('happened', {

@@ -25,7 +25,7 @@ interface CellRect {
 }
 
 /** A grid of equal cells, filled from the first cell onwards. */
-export interface CellField {
+export interface CellGrid {
   readonly columns: number;
   readonly rows: number;
   readonly filled: readonly CellRect[];
@@ -36,9 +36,9 @@ export interface RulerView {
   readonly downtimeHours: number;
   readonly periodMinutes: number;
   /** One cell is an hour. */
-  readonly hours: CellField;
+  readonly hours: CellGrid;
   /** The first hour of the downtime: one cell is a second, one row a minute. */
-  readonly seconds: CellField;
+  readonly seconds: CellGrid;
 }
 
 const hourFields: Readonly<Record<RulerPeriod, { columns: number; rows: number }>> = {
@@ -48,28 +48,28 @@ const hourFields: Readonly<Record<RulerPeriod, { columns: number; rows: number }
 };
 const secondField = { columns: 60, rows: 60 };
 
-export function measure({ availability, period }: RulerSettings): RulerView {
+export function rulerViewOf({ availability, period }: RulerSettings): RulerView {
   const { unavailability } = fromAvailability(availability);
   const { downtimeHours, periodHours } = downtimeIn(period, unavailability);
   return {
     unavailability,
     downtimeHours,
     periodMinutes: periodHours * 60,
-    hours: fill(hourFields[period], downtimeHours),
-    seconds: fill(secondField, Math.min(1, downtimeHours) * 3_600),
+    hours: fillGrid(hourFields[period], downtimeHours),
+    seconds: fillGrid(secondField, Math.min(1, downtimeHours) * 3_600),
   };
 }
 
 /** Computes the rectangles that cover the first `cells` of a grid: the full rows, a partial row and a partial cell. */
-export function fill(field: { columns: number; rows: number }, cells: number): CellField {
+export function fillGrid(field: { columns: number; rows: number }, cells: number): CellGrid {
   const { columns, rows } = field;
   const whole = Math.floor(cells);
   const wholeRows = Math.floor(whole / columns);
-  const begun = whole % columns;
+  const cellsInLastRow = whole % columns;
   const filled: CellRect[] = [
     { x: 0, y: 0, width: columns, height: wholeRows },
-    { x: 0, y: wholeRows, width: begun, height: 1 },
-    { x: begun, y: wholeRows, width: cells - whole, height: 1 },
+    { x: 0, y: wholeRows, width: cellsInLastRow, height: 1 },
+    { x: cellsInLastRow, y: wholeRows, width: cells - whole, height: 1 },
   ];
   return { columns, rows, filled: filled.filter(({ width, height }) => width > 0 && height > 0) };
 }

@@ -1,5 +1,5 @@
 /** Positions on the ruler. Each nine takes the same length. */
-import { nineness } from '../../../../availability/classes.ts';
+import { fractionalNines } from '../../../../availability/classes.ts';
 
 /** The ends of a ruler, in nines. */
 export interface Ends {
@@ -23,19 +23,19 @@ export interface Position {
 }
 
 export function positionOf(unavailability: number, { from, to }: Ends): Position {
-  const share = Number(((nineness(unavailability) - from) / (to - from)).toFixed(6));
+  const share = Number(((fractionalNines(unavailability) - from) / (to - from)).toFixed(6));
   if (share < 0) return { share: 0, beyond: 'left' };
   return share > 1 ? { share: 1, beyond: 'right' } : { share };
 }
 
 /** The slider's step for an unavailability, from 0 to `rulerSteps`. */
-export function placeOf(unavailability: number): number {
+export function sliderStepOf(unavailability: number): number {
   return Math.round(positionOf(unavailability, SLIDER_ENDS).share * rulerSteps);
 }
 
 /** The availability with the fewest digits at a step of the slider. */
-export function availabilityAt(place: number): number {
-  const exact = 10 ** -(SLIDER_ENDS.from + place / STEPS_PER_NINE);
+export function availabilityAt(step: number): number {
+  const exact = 10 ** -(SLIDER_ENDS.from + step / STEPS_PER_NINE);
   const rounded = [1, 2, 3].map((digits) => Number(exact.toPrecision(digits)));
-  return Number((1 - (rounded.find((value) => placeOf(value) === place) ?? exact)).toFixed(12));
+  return Number((1 - (rounded.find((value) => sliderStepOf(value) === step) ?? exact)).toFixed(12));
 }

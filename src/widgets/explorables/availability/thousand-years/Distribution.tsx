@@ -4,20 +4,21 @@ import { formatHours } from '../../../../availability/notation/duration.ts';
 import type { Architecture } from '../../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
-import { arenaTexts } from '../three-worlds/texts.ts';
-import { WorldsTable } from '../three-worlds/WorldsTable.tsx';
-import { bins, type Simulated } from './model.ts';
+import { comparisonTexts } from '../three-worlds/texts.ts';
+import { ArchitectureTable } from '../three-worlds/WorldsTable.tsx';
+import { bins, type DowntimeStatistics } from './model.ts';
 import { yearsTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
   readonly rows: readonly {
     readonly architecture: Architecture;
-    readonly simulated: Simulated | undefined;
+    readonly simulated: DowntimeStatistics | undefined;
   }[];
 }
 
-const nameOf = (lang: Lang, architecture: Architecture) => arenaTexts(lang)(`architecture.${architecture}`);
+const nameOf = (lang: Lang, architecture: Architecture) =>
+  comparisonTexts(lang)(`architecture.${architecture}`);
 
 function binName(lang: Lang, { id, upToHours }: (typeof bins)[number]): string {
   const text = yearsTexts(lang);
@@ -56,7 +57,7 @@ export function Counts({ lang, rows }: Props) {
   const text = yearsTexts(lang);
   const names = bins.map((bin) => binName(lang, bin));
   return (
-    <WorldsTable caption={text('yearsCaption')} headings={[text('architecture'), ...names]}>
+    <ArchitectureTable caption={text('yearsCaption')} headings={[text('architecture'), ...names]}>
       {rows.map(({ architecture, simulated }) => (
         <tr key={architecture}>
           <th scope="row">{nameOf(lang, architecture)}</th>
@@ -67,6 +68,6 @@ export function Counts({ lang, rows }: Props) {
           ))}
         </tr>
       ))}
-    </WorldsTable>
+    </ArchitectureTable>
   );
 }

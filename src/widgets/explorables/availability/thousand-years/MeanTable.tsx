@@ -2,14 +2,14 @@
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import { formatAvailability } from '../../../../availability/notation/percent.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
-import { arenaTexts } from '../three-worlds/texts.ts';
-import { WorldsTable } from '../three-worlds/WorldsTable.tsx';
-import { type Expectation, hoursOf, type Simulated, unavailabilityOf } from './model.ts';
+import { comparisonTexts } from '../three-worlds/texts.ts';
+import { ArchitectureTable } from '../three-worlds/WorldsTable.tsx';
+import { type DowntimeStatistics, type Expectation, hoursOf, unavailabilityOf } from './model.ts';
 import { yearsTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
-  readonly rows: readonly (Expectation & { readonly simulated: Simulated | undefined })[];
+  readonly rows: readonly (Expectation & { readonly simulated: DowntimeStatistics | undefined })[];
   readonly beside: 'formula' | 'slide';
 }
 
@@ -20,24 +20,24 @@ export function MeanTable({ lang, rows, beside }: Props) {
       time: formatHours(hoursOf(unavailability), lang),
       availability: formatAvailability(unavailability, lang),
     });
-  const counted = ({ meanHours, marginHours }: Simulated) =>
+  const counted = ({ meanHours, marginHours }: DowntimeStatistics) =>
     text('valueMargin', {
       time: formatHours(meanHours, lang),
       margin: formatHours(marginHours, lang),
       availability: formatAvailability(unavailabilityOf(meanHours), lang),
     });
   return (
-    <WorldsTable
+    <ArchitectureTable
       caption={text('meanCaption')}
       headings={[text('architecture'), text('simulated'), text(beside)]}
     >
       {rows.map(({ architecture, simulated, [beside]: other }) => (
         <tr key={architecture}>
-          <th scope="row">{arenaTexts(lang)(`architecture.${architecture}`)}</th>
+          <th scope="row">{comparisonTexts(lang)(`architecture.${architecture}`)}</th>
           <td data-label={text('simulated')}>{simulated ? counted(simulated) : text('notYet')}</td>
           <td data-label={text(beside)}>{expected(other)}</td>
         </tr>
       ))}
-    </WorldsTable>
+    </ArchitectureTable>
   );
 }

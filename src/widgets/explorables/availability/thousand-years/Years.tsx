@@ -4,15 +4,15 @@ import { exact, formatNumber } from '../../../../availability/notation/format-nu
 import { architectures } from '../../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
-import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
-import { Fold } from '../../../ui/frame/Fold.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { Disclosure } from '../../../ui/frame/Fold.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { JobBar } from '../../../ui/job/JobBar.tsx';
-import { arenaTexts } from '../three-worlds/texts.ts';
+import { comparisonTexts } from '../three-worlds/texts.ts';
 import { Bars, Counts } from './Distribution.tsx';
 import { ANSWERS, quietYears } from './guess.ts';
 import { MeanTable } from './MeanTable.tsx';
-import { commonShares, lengths, watches } from './settings.ts';
+import { commonShares, witnessMonitoringModes, yearCounts } from './settings.ts';
 import { yearsTexts } from './texts.ts';
 import { useYears } from './useYears.ts';
 import './years.css';
@@ -31,7 +31,7 @@ function Years({ lang, id = 'years' }: YearsProps) {
   const done = rows.reduce((sum, { downtimes }) => sum + downtimes.length, 0);
   const number = (value: number) => formatNumber(value, lang, exact);
   const dual = rows.find(({ architecture }) => architecture === 'dual-node');
-  const happened =
+  const summary =
     phase === 'done' && dual?.simulated
       ? text('happened.done', {
           none: number(dual.simulated.counts[0] ?? 0),
@@ -56,7 +56,7 @@ function Years({ lang, id = 'years' }: YearsProps) {
             <Choice
               {...field('years')}
               legend={text('years')}
-              options={lengths.map((value) => ({ value, label: number(Number(value)) }))}
+              options={yearCounts.map((value) => ({ value, label: number(Number(value)) }))}
             />
             <Choice
               {...field('common')}
@@ -66,28 +66,28 @@ function Years({ lang, id = 'years' }: YearsProps) {
             <Choice
               {...field('witness')}
               legend={text('witness')}
-              options={watches.map((value) => ({ value, label: text(`witness.${value}`) }))}
+              options={witnessMonitoringModes.map((value) => ({ value, label: text(`witness.${value}`) }))}
             />
           </div>
           <MeanTable lang={lang} rows={rows} beside="formula" />
           <Counts lang={lang} rows={rows} />
-          <Fold title={text('talk')}>
+          <Disclosure title={text('talk')}>
             <MeanTable lang={lang} rows={rows} beside="slide" />
-          </Fold>
+          </Disclosure>
         </>
       }
-      happened={happened}
+      summary={summary}
     >
       <Bars lang={lang} rows={rows} />
       <JobBar
         phase={phase}
         progress={done / (request.years * architectures.length)}
         label={text('progress', {
-          architecture: arenaTexts(lang)(`architecture.${current?.architecture ?? 'single-node'}`),
+          architecture: comparisonTexts(lang)(`architecture.${current?.architecture ?? 'single-node'}`),
           years: number(current?.downtimes.length ?? 0),
           all: number(request.years),
         })}
-        words={{
+        buttonLabels={{
           start: text('start', { years: number(request.years) }),
           cancel: text('cancel'),
           again: text('again'),
@@ -99,4 +99,4 @@ function Years({ lang, id = 'years' }: YearsProps) {
   );
 }
 
-export default guarded(Years);
+export default withErrorBoundary(Years);

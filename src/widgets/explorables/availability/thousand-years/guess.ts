@@ -1,11 +1,11 @@
 /** The prediction question: in how many years does the dual node have no outage? */
-import type { Simulated } from './model.ts';
+import type { DowntimeStatistics } from './model.ts';
 
 const SHARES = { third: 1 / 3, most: 0.7, all: 1 } as const;
 export const ANSWERS = ['third', 'most', 'all'] as const;
 
 /** The answer nearest to the simulated share. Undefined without a simulation. */
-export function quietYears(simulated: Simulated | undefined) {
+export function quietYears(simulated: DowntimeStatistics | undefined) {
   if (!simulated) return undefined;
   const distance = (answer: (typeof ANSWERS)[number]) =>
     Math.abs(SHARES[answer] - (simulated.counts[0] ?? 0) / simulated.years);

@@ -4,7 +4,7 @@ import { simulateYears } from '../../../../course/worlds/years.ts';
 import type { YearsPart } from './model.ts';
 import type { YearsRequest } from './settings.ts';
 
-export function* playYears({ rates, years, seed }: YearsRequest): Iterable<YearsPart> {
+export function* runYearsJob({ rates, years, seed }: YearsRequest): Iterable<YearsPart> {
   for (const architecture of architectures)
     for (const downtimes of simulateYears(architecture, rates, years, seed))
       yield { architecture, downtimes };

@@ -56,7 +56,7 @@ export function expectations({ common }: YearsSettings): readonly Expectation[] 
   });
 }
 
-export interface Simulated {
+export interface DowntimeStatistics {
   readonly years: number;
   readonly meanHours: number;
   /** Half-width of the 95 % confidence interval of the mean. */
@@ -66,7 +66,7 @@ export interface Simulated {
 }
 
 /** Summarises the annual downtimes of one architecture; undefined while there are none. */
-export function summarise(downtimes: readonly number[]): Simulated | undefined {
+export function summarise(downtimes: readonly number[]): DowntimeStatistics | undefined {
   const years = downtimes.length;
   if (years === 0) return undefined;
   const meanHours = downtimes.reduce((sum, hours) => sum + hours, 0) / years;

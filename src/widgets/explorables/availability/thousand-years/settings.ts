@@ -2,21 +2,21 @@
  * Parameters of the thousand-year simulation: fixed values from the course's examples, and three that the reader can
  * change.
  */
-import type { Rates } from '../../../../course/worlds/random-faults.ts';
+import type { FailureRates } from '../../../../course/worlds/random-faults.ts';
 import { linkCodec, oneOf } from '../../../ui/controls/link-fields.ts';
 
 /** Share of the nodes' failures that hits all of them at once, in percent. */
 export const commonShares = ['0', '5', '10'] as const;
 /** Whether the QDevice host is monitored, or a failure there goes unnoticed for three months. */
-export const watches = ['watched', 'unwatched'] as const;
+export const witnessMonitoringModes = ['watched', 'unwatched'] as const;
 
 /** The choices for the number of simulated years. */
-export const lengths = ['50', '200', '1000'] as const;
+export const yearCounts = ['50', '200', '1000'] as const;
 
 export interface YearsSettings {
-  readonly years: (typeof lengths)[number];
+  readonly years: (typeof yearCounts)[number];
   readonly common: (typeof commonShares)[number];
-  readonly witness: (typeof watches)[number];
+  readonly witness: (typeof witnessMonitoringModes)[number];
 }
 
 const UNNOTICED_HOURS = { watched: 0, unwatched: 90 * 24 } as const;
@@ -25,7 +25,7 @@ export const server = { mttfHours: 26_280, repairHours: 8 } as const;
 
 /** The request sent to the worker. */
 export interface YearsRequest {
-  readonly rates: Rates;
+  readonly rates: FailureRates;
   readonly years: number;
   /** Seed of the random failures. */
   readonly seed: number;
@@ -43,9 +43,9 @@ export function requestOf({ years, common, witness }: YearsSettings, seed: numbe
 export function yearsCodec(id: string) {
   const initial: YearsSettings = { years: '1000', common: '5', witness: 'watched' };
   const codec = linkCodec(id, initial, {
-    years: oneOf(lengths),
+    years: oneOf(yearCounts),
     common: oneOf(commonShares),
-    witness: oneOf(watches),
+    witness: oneOf(witnessMonitoringModes),
   });
   return { ...codec, opening: initial };
 }

@@ -3,46 +3,46 @@
  * data loss that a client sees.
  */
 import { architectures } from '../../../../course/worlds/architectures.ts';
-import { masterSeats, presetNames } from '../../../../course/worlds/timeline.ts';
+import { masterLocations, presetNames } from '../../../../course/worlds/timeline.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
-import { usePlacedWager } from '../../../study/bet/usePlacedWager.ts';
+import { usePlacedBet } from '../../../study/bet/usePlacedWager.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
-import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
-import { Fold } from '../../../ui/frame/Fold.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { Disclosure } from '../../../ui/frame/Fold.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { JobBar } from '../../../ui/job/JobBar.tsx';
 import './arena.css';
 import { FaultList } from './FaultList.tsx';
-import { ANSWERS, soonerBack } from './guess.ts';
-import { happened } from './happened.ts';
+import { ANSWERS, fasterToRecover } from './guess.ts';
+import { summaryText } from './happened.ts';
 import { Lanes } from './Lanes.tsx';
 import { ResultTable } from './ResultTable.tsx';
-import type { ArenaResult } from './result.ts';
+import type { ComparisonResult } from './result.ts';
 import { StepLists } from './StepLists.tsx';
 import { NO_FAULT, presetOf, presetSettings } from './settings.ts';
-import { arenaTexts } from './texts.ts';
-import { useArena } from './useArena.ts';
+import { comparisonTexts } from './texts.ts';
+import { useComparison } from './useArena.ts';
 
-interface ArenaProps {
+interface Props {
   readonly lang: Lang;
   readonly id?: string;
   /** The result of preset F3 (a power cut), simulated at build time. */
-  readonly initial: ArenaResult;
+  readonly initial: ComparisonResult;
 }
 
 /** The scenarios of the slide, in the order of its notes. */
 const ON_SLIDE = ['F3', 'F9', 'F8'] as const;
 
-function Arena({ lang, id = 'arena', initial }: ArenaProps) {
-  const text = arenaTexts(lang);
-  const { linked, timeline, job, play, results, isInitial } = useArena(id, lang, initial);
+function ArchitectureComparison({ lang, id = 'arena', initial }: Props) {
+  const text = comparisonTexts(lang);
+  const { linked, timeline, job, play, results, isInitial } = useComparison(id, lang, initial);
   const { settings, change, field } = linked;
   const preset = presetOf(settings);
-  const wager = usePlacedWager();
-  const isWagered = preset === 'F3' || preset === 'F4';
+  const bet = usePlacedBet();
+  const isBetScenario = preset === 'F3' || preset === 'F4';
   const isHealthy = timeline.faults.length === 0;
   const isDone = isInitial || job.phase === 'done';
   return (
@@ -53,23 +53,23 @@ function Arena({ lang, id = 'arena', initial }: ArenaProps) {
       isCompact
       guess={{
         options: Object.fromEntries(ANSWERS.map((answer) => [answer, text(`guess.${answer}`)])),
-        outcome: soonerBack(preset, results),
+        outcome: fasterToRecover(preset, results),
       }}
       stageClass="widget-stack arena"
       details={
-        <Fold title={text('edit')}>
+        <Disclosure title={text('edit')}>
           <FaultList lang={lang} {...field('faults')} />
           <Choice
             {...field('master')}
             legend={text('master')}
-            options={masterSeats.map((value) => ({ value, label: text(`master.${value}`) }))}
+            options={masterLocations.map((value) => ({ value, label: text(`master.${value}`) }))}
           />
           <StepLists lang={lang} results={results} />
-        </Fold>
+        </Disclosure>
       }
-      happened={
+      summary={
         isDone
-          ? happened(lang, results)
+          ? summaryText(lang, results)
           : text(`happened.${job.phase === 'idle' && !isHealthy ? 'running' : job.phase}`)
       }
     >
@@ -91,7 +91,7 @@ function Arena({ lang, id = 'arena', initial }: ArenaProps) {
           phase={isInitial ? 'idle' : job.phase}
           progress={job.parts.length / architectures.length}
           label={text('progress', { done: job.parts.length, all: architectures.length })}
-          words={{ cancel: text('cancel'), again: text('again') }}
+          buttonLabels={{ cancel: text('cancel'), again: text('again') }}
           cancel={job.cancel}
           run={play}
         />
@@ -103,11 +103,11 @@ function Arena({ lang, id = 'arena', initial }: ArenaProps) {
         absent={
           isHealthy ? 'healthy' : job.phase === 'idle' || job.phase === 'running' ? 'waiting' : 'missing'
         }
-        wager={isWagered ? wager : undefined}
+        bet={isBetScenario ? bet : undefined}
       />
       {job.phase === 'broken' && <p>{text('happened.broken')}</p>}
     </LinkedFrame>
   );
 }
 
-export default guarded(Arena);
+export default withErrorBoundary(ArchitectureComparison);

@@ -5,8 +5,8 @@ import type { Lang } from '../../../../i18n/texts.ts';
 import { DurationField } from '../../../ui/controls/DurationField.tsx';
 import { RowList } from '../../../ui/controls/RowList.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
-import { faultsMax, momentRange, type PlannedFault } from './settings.ts';
-import { arenaTexts } from './texts.ts';
+import { faultsMax, faultTimeRange, type PlannedFault } from './settings.ts';
+import { comparisonTexts } from './texts.ts';
 
 const units: readonly TimeUnit[] = ['s', 'min', 'h'];
 const firstFault: PlannedFault = { kind: 'node', at: { value: 4, unit: 'min' } };
@@ -19,7 +19,7 @@ interface Props {
 }
 
 export function FaultList({ lang, id, value: faults, onChange }: Props) {
-  const text = arenaTexts(lang);
+  const text = comparisonTexts(lang);
   return (
     <RowList
       legend={text('faults')}
@@ -48,7 +48,7 @@ export function FaultList({ lang, id, value: faults, onChange }: Props) {
             id={`${id}-at-${number}`}
             label={text('at', { number })}
             value={fault.at}
-            range={momentRange}
+            range={faultTimeRange}
             units={units}
             onChange={(at) => edit({ at })}
           />

@@ -11,10 +11,10 @@ import { Lane, type Span } from '../../../ui/chart/Lanes.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { clockText } from '../../../workbench/scene/clock-text.ts';
-import { excerptOf, marksOf, wholeAxis } from './axis.ts';
-import { happened } from './happened.ts';
-import type { Stretch } from './result.ts';
-import { arenaTexts } from './texts.ts';
+import { excerptOf, ticksOf, wholeAxis } from './axis.ts';
+import { summaryText } from './happened.ts';
+import type { TimeRange } from './result.ts';
+import { comparisonTexts } from './texts.ts';
 import type { ShownResults } from './useArena.ts';
 
 interface Props {
@@ -28,19 +28,19 @@ const NAME_WIDTH = 140;
 const OUTAGE = { tone: 'failed', pattern: 'hatched' } as const;
 const LOST = { tone: 'degraded', pattern: 'lined' } as const;
 
-const spansOf = (stretches: readonly Stretch[] = [], look: typeof OUTAGE | typeof LOST): Span[] =>
-  stretches.map(({ sinceS, untilS }) => ({ from: sinceS, to: untilS, ...look }));
+const spansOf = (ranges: readonly TimeRange[] = [], look: typeof OUTAGE | typeof LOST): Span[] =>
+  ranges.map(({ sinceS, untilS }) => ({ from: sinceS, to: untilS, ...look }));
 
 function Marks({ lang, timeline, results, plot }: Props & { readonly plot: Plot }) {
-  const hasRoom = plot.left >= NAME_WIDTH;
-  const height = hasRoom ? 28 : 18;
+  const hasNameColumn = plot.left >= NAME_WIDTH;
+  const height = hasNameColumn ? 28 : 18;
   const faults = timeline.faults
     .map(({ atS }) => plot.x(atS))
     .filter((x) => x >= plot.left && x <= plot.right);
   return (
     <>
       {architectures.map((each, row) => {
-        const name = arenaTexts(lang)(`architecture.${each}`);
+        const name = comparisonTexts(lang)(`architecture.${each}`);
         const y = (row + 1) * ROW - height - 2;
         const spans: Span[] = [
           { from: 0, to: plot.x.invert(plot.right), tone: 'healthy' },
@@ -49,12 +49,12 @@ function Marks({ lang, timeline, results, plot }: Props & { readonly plot: Plot 
         ];
         return (
           <g key={each}>
-            {!hasRoom && (
+            {!hasNameColumn && (
               <text class="lane-strong lane-halo" x={plot.left} y={y - 4}>
                 {name}
               </text>
             )}
-            <Lane plot={plot} y={y} height={height} name={hasRoom ? name : undefined} spans={spans} />
+            <Lane plot={plot} y={y} height={height} name={hasNameColumn ? name : undefined} spans={spans} />
             <path class="arena-fault" d={faults.map((x) => `M${x} ${y}v${height}`).join('')} />
           </g>
         );
@@ -64,18 +64,18 @@ function Marks({ lang, timeline, results, plot }: Props & { readonly plot: Plot 
 }
 
 export function Lanes({ lang, timeline, results }: Props) {
-  const text = arenaTexts(lang);
-  const [isNear, setNear] = useState(false);
+  const text = comparisonTexts(lang);
+  const [isZoomed, setZoomed] = useState(false);
   const whole = wholeAxis(timeline, results);
   const excerpt = excerptOf(whole, results);
-  const axis = (isNear && excerpt) || whole;
+  const axis = (isZoomed && excerpt) || whole;
   return (
     <figure class="arena-lanes">
       <Chart
-        description={text('lanes', { results: happened(lang, results) })}
+        description={text('lanes', { results: summaryText(lang, results) })}
         x={{
           domain: [axis.fromS, axis.fromS + axis.lengthS],
-          ticks: marksOf(axis),
+          ticks: ticksOf(axis),
           label: '',
           format: (atS) => clockText(1000 * atS),
         }}
@@ -91,7 +91,7 @@ export function Lanes({ lang, timeline, results }: Props) {
           { swatch: 'arena-fault', label: text('legend.fault') },
         ]}
       />
-      {excerpt ? <Checkbox label={text('near')} value={isNear} onChange={setNear} /> : null}
+      {excerpt ? <Checkbox label={text('near')} value={isZoomed} onChange={setZoomed} /> : null}
     </figure>
   );
 }

@@ -5,56 +5,56 @@ import { formatDuration } from '../../../../availability/notation/duration.ts';
 import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
 import { type Architecture, architectures } from '../../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
-import type { Wager } from '../../../study/bet/model.ts';
-import type { WorldResult } from './result.ts';
-import { arenaTexts } from './texts.ts';
+import type { Bet } from '../../../study/bet/model.ts';
+import type { ArchitectureResult } from './result.ts';
+import { comparisonTexts } from './texts.ts';
 import type { ShownResults } from './useArena.ts';
-import { WorldsTable } from './WorldsTable.tsx';
+import { ArchitectureTable } from './WorldsTable.tsx';
 
 interface Props {
   readonly lang: Lang;
   readonly results: ShownResults;
   /** The message for a row without a result. */
   readonly absent: 'healthy' | 'waiting' | 'missing';
-  readonly wager: Wager | undefined;
+  readonly bet: Bet | undefined;
 }
 
 const columns = ['architecture', 'downtime', 'lost', 'reason'] as const;
 
-export function ResultTable({ lang, results, absent, wager }: Props) {
-  const text = arenaTexts(lang);
+export function ResultTable({ lang, results, absent, bet }: Props) {
+  const text = comparisonTexts(lang);
   return (
-    <WorldsTable
+    <ArchitectureTable
       caption={text('caption')}
-      headings={[...columns, ...(wager ? (['wager'] as const) : [])].map((id) => text(id))}
+      headings={[...columns, ...(bet ? (['wager'] as const) : [])].map((id) => text(id))}
     >
       {architectures.map((each) => (
         <tr key={each}>
           <th scope="row">{text(`architecture.${each}`)}</th>
           <Cells lang={lang} result={results[each]} absent={absent} />
-          {wager ? <td data-label={text('wager')}>{wagerText(lang, wager, each)}</td> : null}
+          {bet ? <td data-label={text('wager')}>{betText(lang, bet, each)}</td> : null}
         </tr>
       ))}
-    </WorldsTable>
+    </ArchitectureTable>
   );
 }
 
-function wagerText(lang: Lang, wager: Wager, architecture: Architecture): string {
-  const guess = wager[architecture];
-  if (!guess) return arenaTexts(lang)('noWager');
+function betText(lang: Lang, bet: Bet, architecture: Architecture): string {
+  const guess = bet[architecture];
+  if (!guess) return comparisonTexts(lang)('noWager');
   const { downtime, lostData } = guess;
-  return arenaTexts(lang)('wagerValue', {
+  return comparisonTexts(lang)('wagerValue', {
     downtime: formatDuration(downtime, lang),
     lost: formatDuration(lostData, lang),
   });
 }
 
 interface CellsProps extends Pick<Props, 'lang' | 'absent'> {
-  readonly result: WorldResult | null | undefined;
+  readonly result: ArchitectureResult | null | undefined;
 }
 
 function Cells({ lang, result, absent }: CellsProps) {
-  const text = arenaTexts(lang);
+  const text = comparisonTexts(lang);
   if (!result) return <td colSpan={3}>{text(result === null ? 'notHit' : absent)}</td>;
   const { downtimeS, downtime, isBack, lostRecords, lostTime, reason } = result;
   const count = formatNumber(lostRecords, lang, exact);

@@ -2,11 +2,11 @@
 import { architectures } from '../../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { Steps } from '../../../workbench/timeline/Steps.tsx';
-import { arenaTexts } from './texts.ts';
+import { comparisonTexts } from './texts.ts';
 import type { ShownResults } from './useArena.ts';
 
 export function StepLists({ lang, results }: { readonly lang: Lang; readonly results: ShownResults }) {
-  const text = arenaTexts(lang);
+  const text = comparisonTexts(lang);
   return (
     <>
       {architectures.map((each) => {

@@ -2,6 +2,6 @@
 import { Table, type TableProps } from '../../../ui/readouts/Table.tsx';
 import './worlds-table.css';
 
-export function WorldsTable(props: TableProps) {
+export function ArchitectureTable(props: TableProps) {
   return <Table class="worlds-table" {...props} />;
 }

@@ -29,13 +29,13 @@ export function excerptOf({ lengthS }: Axis, results: ShownResults): Axis | unde
 
 /** Candidate tick intervals. The first that leaves space for the labels is used. */
 const STEPS_S = [60, 300, 600, 1800, 3600, 7200, 14_400, 28_800, 43_200];
-const MARKS_MAX = 5;
+const TICKS_MAX = 5;
 /** The label of a tick beyond this share of the axis would overflow. */
 const LAST_SHARE = 0.82;
 
 /** Returns the times of the ticks. */
-export function marksOf({ fromS, lengthS }: Axis): readonly number[] {
-  const stepS = STEPS_S.find((seconds) => lengthS / seconds < MARKS_MAX) ?? lengthS;
+export function ticksOf({ fromS, lengthS }: Axis): readonly number[] {
+  const stepS = STEPS_S.find((seconds) => lengthS / seconds < TICKS_MAX) ?? lengthS;
   const first = Math.ceil(fromS / stepS);
   const last = Math.floor((fromS + LAST_SHARE * lengthS) / stepS);
   return Array.from({ length: last - first + 1 }, (_, index) => (first + index) * stepS);

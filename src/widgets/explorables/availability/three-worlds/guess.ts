@@ -8,7 +8,7 @@ export const ANSWERS = ['dual-node', 'ceph', 'same'] as const;
 const LEAD_S = 60;
 
 /** Undefined until both clusters have been through a plain power cut. */
-export function soonerBack(preset: FaultPreset | undefined, { 'dual-node': dual, ceph }: ShownResults) {
+export function fasterToRecover(preset: FaultPreset | undefined, { 'dual-node': dual, ceph }: ShownResults) {
   if ((preset !== 'F3' && preset !== 'F4') || !dual || !ceph) return undefined;
   if (Math.abs(dual.downtimeS - ceph.downtimeS) < LEAD_S) return 'same';
   return dual.downtimeS < ceph.downtimeS ? 'dual-node' : 'ceph';

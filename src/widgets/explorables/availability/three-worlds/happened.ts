@@ -2,12 +2,12 @@
 import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
 import { architectures } from '../../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
-import { arenaTexts } from './texts.ts';
+import { comparisonTexts } from './texts.ts';
 import type { ShownResults } from './useArena.ts';
 
 /** `Single node: 8 h 1 min down, 0 records lost; …`, for the architectures simulated so far. */
-export function happened(lang: Lang, results: ShownResults): string {
-  const text = arenaTexts(lang);
+export function summaryText(lang: Lang, results: ShownResults): string {
+  const text = comparisonTexts(lang);
   const clauses = architectures.flatMap((each) => {
     const result = results[each];
     const architecture = text(`architecture.${each}`);

@@ -2,14 +2,14 @@
 import type { Architecture } from '../../../../course/worlds/architectures.ts';
 import type { Timeline } from '../../../../course/worlds/timeline.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
-import type { WorldResult } from './result.ts';
+import type { ArchitectureResult } from './result.ts';
 
-export interface ArenaRequest {
+export interface ComparisonRequest {
   readonly timeline: Timeline;
   readonly lang: Lang;
 }
 
-export interface ArenaPart {
+export interface ComparisonPart {
   readonly architecture: Architecture;
-  readonly result: WorldResult | null;
+  readonly result: ArchitectureResult | null;
 }

@@ -3,34 +3,39 @@
  * build time.
  */
 import type { Architecture } from '../../../../course/worlds/architectures.ts';
-import type { Run } from '../../../../course/worlds/run.ts';
+import type { TimelineRun } from '../../../../course/worlds/run.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { typedLine } from '../../../../shell/typed-line.ts';
 import { downtimeMs, missingRecords } from '../../../../simulator/experiments/client-view.ts';
 import type { Span } from '../../../../simulator/guests/client-reach.ts';
 import { guestLabel } from '../../../../simulator/story/outages.ts';
 import { spanText } from '../../../../simulator/story/span-text.ts';
-import type { Step } from '../../../../simulator/story/step.ts';
+import type { StoryStep } from '../../../../simulator/story/step.ts';
 import { storiesOf } from '../../../../simulator/story/stories.ts';
-import { obstacleText, type Reader, stepText, waitText } from '../../../../simulator/story/telling.ts';
+import {
+  obstacleText,
+  type StoryFormatOptions,
+  stepText,
+  waitText,
+} from '../../../../simulator/story/telling.ts';
 import { type ShownStep, shownStep } from '../../../workbench/timeline/shown-step.ts';
 import { momentText } from './moment-text.ts';
-import { arenaTexts } from './texts.ts';
+import { comparisonTexts } from './texts.ts';
 
 /** Seconds since the timeline began. */
-export interface Stretch {
+export interface TimeRange {
   readonly sinceS: number;
   readonly untilS: number;
 }
 
-export interface WorldResult {
+export interface ArchitectureResult {
   readonly downtimeS: number;
   readonly downtime: string;
   readonly lostRecords: number;
   readonly lostTime: string;
-  readonly outages: readonly Stretch[];
+  readonly outages: readonly TimeRange[];
   /** The periods in which the lost records were written. */
-  readonly lost: readonly Stretch[];
+  readonly lost: readonly TimeRange[];
   /** False if the guest was still down at the end. */
   readonly isBack: boolean;
   /** The main cause of the downtime. */
@@ -40,37 +45,41 @@ export interface WorldResult {
 }
 
 /** `null` means that the faults do not apply to that architecture. */
-export type ArenaResult = Readonly<Record<Architecture, WorldResult | null>>;
+export type ComparisonResult = Readonly<Record<Architecture, ArchitectureResult | null>>;
 
-function reasonFor({ client, obstacles }: Run, steps: readonly Step[], reader: Reader): string | undefined {
+function reasonFor(
+  { client, obstacles }: TimelineRun,
+  steps: readonly StoryStep[],
+  reader: StoryFormatOptions,
+): string | undefined {
   const [outage] = client.outages;
   if (outage === undefined) return undefined;
   const obstacle = obstacles.find(({ kind }) => kind === 'no-quorum') ?? obstacles[0];
   const repair = steps.find(({ what, atMs }) => what.kind === 'powered-on' && atMs > outage.sinceMs);
-  if (obstacle?.kind === 'all-off' && repair) return arenaTexts(reader.lang)('untilRepair');
+  if (obstacle?.kind === 'all-off' && repair) return comparisonTexts(reader.lang)('untilRepair');
   if (obstacle?.kind === 'stopped-on-request' || obstacle?.kind === 'not-started')
-    return arenaTexts(reader.lang)('stopped');
+    return comparisonTexts(reader.lang)('stopped');
   if (obstacle) return obstacleText(obstacle, reader);
   const [longest] = steps.flatMap(({ waitedFor }) => waitedFor ?? []).toSorted((a, b) => b.ms - a.ms);
   if (longest?.what === 'lock-lifetime')
-    return arenaTexts(reader.lang)('lockWait', { time: spanText(longest.ms, reader.lang) });
+    return comparisonTexts(reader.lang)('lockWait', { time: spanText(longest.ms, reader.lang) });
   if (longest) return waitText(longest, reader);
   const first = steps[0];
   return first && stepText(first, reader);
 }
 
 function secondsSince(startMs: number) {
-  return ({ sinceMs, untilMs }: Span): Stretch => ({
+  return ({ sinceMs, untilMs }: Span): TimeRange => ({
     sinceS: (sinceMs - startMs) / 1000,
     untilS: (untilMs - startMs) / 1000,
   });
 }
 
 /** Summarises a run as figures and localised text; `null` if there was no run. */
-export function tellRun(run: Run | undefined, lang: Lang): WorldResult | null {
+export function summariseRun(run: TimelineRun | undefined, lang: Lang): ArchitectureResult | null {
   if (!run) return null;
   const { world, startMs, client } = run;
-  const reader: Reader = {
+  const reader: StoryFormatOptions = {
     lang,
     clock: (atMs) => momentText(atMs - startMs),
     guest: (vmid) => guestLabel(world, vmid),

@@ -9,8 +9,8 @@ import {
   type FaultPreset,
   faultKinds,
   faultPresets,
-  type MasterSeat,
-  masterSeats,
+  type MasterLocation,
+  masterLocations,
   presetNames,
   type Timeline,
 } from '../../../../course/worlds/timeline.ts';
@@ -21,16 +21,16 @@ export interface PlannedFault {
   readonly at: Duration;
 }
 
-export interface ArenaSettings {
+export interface ComparisonSettings {
   readonly faults: readonly PlannedFault[];
-  readonly master: MasterSeat;
+  readonly master: MasterLocation;
 }
 
-export const NO_FAULT: ArenaSettings = { faults: [], master: 'elsewhere' };
+export const NO_FAULT: ComparisonSettings = { faults: [], master: 'elsewhere' };
 
 export const faultsMax = 8;
 /** The allowed times of a fault, in hours. Two days of virtual time are simulated within seconds. */
-export const momentRange: Range = { minimum: 0, maximum: 48 };
+export const faultTimeRange: Range = { minimum: 0, maximum: 48 };
 
 /** Converts seconds to minutes if that gives a whole number. */
 function momentOf(atS: number): Duration {
@@ -38,26 +38,29 @@ function momentOf(atS: number): Duration {
 }
 
 /** Returns the settings for a fault preset. */
-export function presetSettings(preset: FaultPreset): ArenaSettings {
+export function presetSettings(preset: FaultPreset): ComparisonSettings {
   const { faults, master }: Timeline = faultPresets[preset];
   return { faults: faults.map(({ kind, atS }) => ({ kind, at: momentOf(atS) })), master };
 }
 
 /** Converts the settings to the timeline to simulate. */
-export function timelineOf({ faults, master }: ArenaSettings): Timeline {
+export function timelineOf({ faults, master }: ComparisonSettings): Timeline {
   const timed = faults.map(({ kind, at }) => ({ kind, atS: Math.round(hoursOf(at) * 3600) }));
   return { faults: timed.sort((a, b) => a.atS - b.atS), master };
 }
 
 /** Returns the preset that matches these settings; undefined for a custom timeline. */
-export function presetOf(settings: ArenaSettings): FaultPreset | undefined {
+export function presetOf(settings: ComparisonSettings): FaultPreset | undefined {
   const key = JSON.stringify(timelineOf(settings));
   return presetNames.find((name) => JSON.stringify(timelineOf(presetSettings(name))) === key);
 }
 
 /** In the link: `faults:node~4min_witness~1h,master:elsewhere`. */
-export function arenaCodec(id: string, initial: ArenaSettings) {
-  const fault = row('~', { kind: oneOf(faultKinds), at: duration(momentRange, 's') });
-  const codec = linkCodec(id, initial, { faults: list(fault, '_', faultsMax), master: oneOf(masterSeats) });
+export function comparisonCodec(id: string, initial: ComparisonSettings) {
+  const fault = row('~', { kind: oneOf(faultKinds), at: duration(faultTimeRange, 's') });
+  const codec = linkCodec(id, initial, {
+    faults: list(fault, '_', faultsMax),
+    master: oneOf(masterLocations),
+  });
   return { ...codec, opening: NO_FAULT };
 }

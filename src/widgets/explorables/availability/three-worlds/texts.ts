@@ -3,8 +3,8 @@ import de from '../../../../../content/i18n/arena.de.json' with { type: 'json' }
 import en from '../../../../../content/i18n/arena.en.json' with { type: 'json' };
 import { type Lang, type Texts, textsFor } from '../../../../i18n/texts.ts';
 
-export type ArenaText = keyof typeof de;
+export type ComparisonText = keyof typeof de;
 
-export function arenaTexts(lang: Lang): Texts<ArenaText> {
+export function comparisonTexts(lang: Lang): Texts<ComparisonText> {
   return textsFor(lang, { de, en });
 }

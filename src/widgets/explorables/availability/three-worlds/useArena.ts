@@ -7,21 +7,21 @@ import type { Architecture } from '../../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { useJob } from '../../../ui/job/useJob.ts';
-import type { ArenaPart, ArenaRequest } from './request.ts';
-import type { ArenaResult, WorldResult } from './result.ts';
-import { arenaCodec, presetSettings, timelineOf } from './settings.ts';
+import type { ComparisonPart, ComparisonRequest } from './request.ts';
+import type { ArchitectureResult, ComparisonResult } from './result.ts';
+import { comparisonCodec, presetSettings, timelineOf } from './settings.ts';
 
 /** Avoids a simulation for every keystroke while a time is typed. */
-const REST_MS = 400;
+const DEBOUNCE_MS = 400;
 
 /** An architecture's entry is undefined until it has been simulated. */
-export type ShownResults = Readonly<Partial<Record<Architecture, WorldResult | null>>>;
+export type ShownResults = Readonly<Partial<Record<Architecture, ArchitectureResult | null>>>;
 
 /** `initial` is the prerendered result of preset F3. */
-export function useArena(id: string, lang: Lang, initial: ArenaResult) {
-  const codec = useMemo(() => arenaCodec(id, presetSettings('F3')), [id]);
+export function useComparison(id: string, lang: Lang, initial: ComparisonResult) {
+  const codec = useMemo(() => comparisonCodec(id, presetSettings('F3')), [id]);
   const linked = useLinkedSettings(codec);
-  const job = useJob<ArenaRequest, ArenaPart>('arena');
+  const job = useJob<ComparisonRequest, ComparisonPart>('arena');
   const timeline = timelineOf(linked.settings);
   const key = JSON.stringify(timeline);
   const isInitial = key === JSON.stringify(timelineOf(codec.initial));
@@ -31,7 +31,7 @@ export function useArena(id: string, lang: Lang, initial: ArenaResult) {
   useLayoutEffect(() => {
     job.clear();
     if (isInitial || timeline.faults.length === 0) return;
-    const timer = setTimeout(play, REST_MS);
+    const timer = setTimeout(play, DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [key, lang]);
 

@@ -37,7 +37,7 @@ export function Strips({ lang, settings, view, change }: Props) {
     move: (index, startHours) =>
       change(changeOutage(settings, index, { start: asField(startHours, settings.record) })),
   });
-  const weighed = text('weighed', {
+  const totalsText = text('weighed', {
     up: hoursText(observed.uptimeHours, lang),
     down: hoursText(observed.downtimeHours, lang),
   });
@@ -59,10 +59,10 @@ export function Strips({ lang, settings, view, change }: Props) {
         class="tl-weighed"
         recordHours={recordHours}
         outages={[{ startHours: observed.uptimeHours, lengthHours: observed.downtimeHours }]}
-        alt={weighed}
+        alt={totalsText}
       />
       <p class="widget-note tl-ends" aria-hidden="true">
-        <span>{weighed}</span>
+        <span>{totalsText}</span>
       </p>
     </div>
   );

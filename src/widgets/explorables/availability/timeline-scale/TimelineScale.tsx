@@ -1,23 +1,27 @@
 /** Lets the reader draw outages on a timeline, and derives the availability, MTTF and MTTR from them. */
 import type { TimeUnit } from '../../../../availability/notation/time-unit.ts';
 import { splitLongest } from '../../../../course/models/outage-record/edit.ts';
-import { maximumOutages, recordRange, weigh } from '../../../../course/models/outage-record/model.ts';
+import {
+  evaluateTimeline,
+  maximumOutages,
+  recordRange,
+} from '../../../../course/models/outage-record/model.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { DurationField } from '../../../ui/controls/DurationField.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
-import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { TRENDS, trendAfterSplit } from './guess.ts';
-import { happened } from './happened.ts';
+import { summaryText } from './happened.ts';
 import { OutageList } from './OutageList.tsx';
 import { Strips } from './Strips.tsx';
 import { type TimelinePreset, timelineCodec, timelinePresets } from './settings.ts';
 import { timelineTexts } from './texts.ts';
 import './timeline-scale.css';
-import { Comparison, Facts } from './Weights.tsx';
+import { MtbfComparison, ObservedFigures } from './Weights.tsx';
 
 const recordUnits: readonly TimeUnit[] = ['h', 'd', 'a'];
 
@@ -31,7 +35,7 @@ function TimelineScale({ lang, preset = 'tight', id = 'timeline-scale' }: Timeli
   const text = timelineTexts(lang);
   const linked = useLinkedSettings(timelineCodec(id, timelinePresets[preset]));
   const { settings, change, field } = linked;
-  const view = weigh(settings);
+  const view = evaluateTimeline(settings);
   return (
     <LinkedFrame
       lang={lang}
@@ -70,14 +74,14 @@ function TimelineScale({ lang, preset = 'tight', id = 'timeline-scale' }: Timeli
                 label: text(`convention.${value}`),
               }))}
             />
-            {view.readings ? <Comparison lang={lang} readings={view.readings} /> : null}
+            {view.readings ? <MtbfComparison lang={lang} readings={view.readings} /> : null}
           </div>
         </div>
       }
-      happened={happened(lang, settings, view)}
+      summary={summaryText(lang, settings, view)}
     >
       <div class="tl-top">
-        <Facts lang={lang} view={view} />
+        <ObservedFigures lang={lang} view={view} />
         <Button
           disabled={settings.outages.length >= maximumOutages || settings.outages.length === 0}
           onClick={() => change(splitLongest(settings))}
@@ -90,4 +94,4 @@ function TimelineScale({ lang, preset = 'tight', id = 'timeline-scale' }: Timeli
   );
 }
 
-export default guarded(TimelineScale);
+export default withErrorBoundary(TimelineScale);

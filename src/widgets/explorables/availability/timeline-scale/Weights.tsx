@@ -11,7 +11,7 @@ import { Figures } from '../../../ui/readouts/Figures.tsx';
 import { hoursText } from './happened.ts';
 import { timelineTexts } from './texts.ts';
 
-export function Facts({ lang, view }: { readonly lang: Lang; readonly view: TimelineView }) {
+export function ObservedFigures({ lang, view }: { readonly lang: Lang; readonly view: TimelineView }) {
   const text = timelineTexts(lang);
   const { observed } = view;
   const hours = (value: number | undefined) => (value === undefined ? text('none') : hoursText(value, lang));
@@ -24,7 +24,7 @@ export function Facts({ lang, view }: { readonly lang: Lang; readonly view: Time
   return <Figures class="tl-facts" figures={facts.map(([term, value]) => [text(term), value])} />;
 }
 
-export function Comparison({ lang, readings }: { readonly lang: Lang; readonly readings: Readings }) {
+export function MtbfComparison({ lang, readings }: { readonly lang: Lang; readonly readings: Readings }) {
   const text = timelineTexts(lang);
   const { asMeant, misread } = readings;
   const mtbf = hoursText(readings.statedMtbfHours, lang);
@@ -32,7 +32,7 @@ export function Comparison({ lang, readings }: { readonly lang: Lang; readonly r
     return (
       <div class="tl-readings">
         <p>{text('asMeant', { mtbf })}</p>
-        <Last lang={lang} result={asMeant} />
+        <FinalStep lang={lang} result={asMeant} />
         <p>{text('misreadImpossible', { mtbf })}</p>
       </div>
     );
@@ -40,16 +40,16 @@ export function Comparison({ lang, readings }: { readonly lang: Lang; readonly r
   return (
     <div class="tl-readings">
       <p>{text('asMeant', { mtbf })}</p>
-      <Last lang={lang} result={asMeant} />
+      <FinalStep lang={lang} result={asMeant} />
       <p>{text('misread', { mtbf })}</p>
-      <Last lang={lang} result={misread} />
+      <FinalStep lang={lang} result={misread} />
       <p class="widget-subtitle">{text('difference', { difference: formatHours(difference, lang) })}</p>
     </div>
   );
 }
 
 /** The last step of a computation: the availability itself. */
-function Last({ lang, result }: { readonly lang: Lang; readonly result: Readings['asMeant'] }) {
+function FinalStep({ lang, result }: { readonly lang: Lang; readonly result: Readings['asMeant'] }) {
   const step = result.steps.at(-1);
   return step ? <FormulaStep lang={lang} step={step} /> : null;
 }

@@ -1,13 +1,14 @@
 /** The prediction question: how does splitting an outage affect the availability? */
 import { splitLongest } from '../../../../course/models/outage-record/edit.ts';
-import { type TimelineSettings, weigh } from '../../../../course/models/outage-record/model.ts';
+import { evaluateTimeline, type TimelineSettings } from '../../../../course/models/outage-record/model.ts';
 
 export const TRENDS = ['rises', 'same', 'falls'] as const;
 
 /** Returns the answer. Undefined unless the timeline is the initial one with its outage split once. */
 export function trendAfterSplit(opening: TimelineSettings, now: TimelineSettings) {
   if (JSON.stringify(now) !== JSON.stringify(splitLongest(opening))) return undefined;
-  const difference = weigh(now).observed.unavailability - weigh(opening).observed.unavailability;
+  const difference =
+    evaluateTimeline(now).observed.unavailability - evaluateTimeline(opening).observed.unavailability;
   if (Math.abs(difference) < 1e-9) return 'same';
   return difference < 0 ? 'rises' : 'falls';
 }

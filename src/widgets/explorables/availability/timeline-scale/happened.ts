@@ -14,7 +14,7 @@ export function hoursText(hours: number, lang: Lang): string {
   return formatDuration({ value: hours, unit: 'h' }, lang, significant(hours >= 1_000 ? 7 : 4));
 }
 
-export function happened(lang: Lang, { record }: TimelineSettings, { observed }: TimelineView): string {
+export function summaryText(lang: Lang, { record }: TimelineSettings, { observed }: TimelineView): string {
   const text = timelineTexts(lang);
   const recordText = formatDuration(record, lang);
   const { failures, mttfHours, mttrHours } = observed;

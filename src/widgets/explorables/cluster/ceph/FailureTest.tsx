@@ -75,7 +75,7 @@ export function FailureTest({ lang }: { readonly lang: Lang }) {
       linked={linked}
       text={(name) => text(name === 'noScript' ? name : `failure.${name}`)}
       stageClass="widget-stack widget-pinned"
-      happened={describeState(text, settings, state)}
+      summary={describeState(text, settings, state)}
       guess={{
         options: { works: text('guess.works'), reads: text('guess.reads'), stops: text('guess.stops') },
         outcome: failureAnswerOf(settings),

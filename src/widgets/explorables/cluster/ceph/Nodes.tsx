@@ -50,7 +50,7 @@ function Name({
   );
 }
 
-function Slab(props: Props & { readonly osd: Osd }) {
+function OsdBox(props: Props & { readonly osd: Osd }) {
   const { text, state, write, osd } = props;
   const isSilent = osd.silentSinceMs !== undefined;
   const role = write?.group.acting.indexOf(osd.id) ?? -1;
@@ -106,7 +106,7 @@ export function Nodes(props: Props) {
             {osds
               .filter((osd) => osd.host === host)
               .map((osd) => (
-                <Slab key={osd.id} {...props} osd={osd} />
+                <OsdBox key={osd.id} {...props} osd={osd} />
               ))}
           </NodeBox>
         );

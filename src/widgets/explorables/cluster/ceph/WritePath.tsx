@@ -33,7 +33,7 @@ export function WritePath({ lang }: { readonly lang: Lang }) {
       linked={linked}
       text={(key) => text(key === 'noScript' ? key : `write.${key}`)}
       stageClass="widget-stack widget-pinned"
-      happened={text(`say.${name}`, { object, group: groupName(group), primary, first, second })}
+      summary={text(`say.${name}`, { object, group: groupName(group), primary, first, second })}
       guess={{
         options: { 1: text('guess.one'), 2: text('guess.two'), 3: text('guess.three') },
         outcome: writeAnswerOf(settings),

@@ -14,9 +14,9 @@ import { pagePath } from '../../../ui/frame/page-path.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { secondsText } from '../../../ui/text/units.ts';
 import './failover.css';
-import { ANSWERS, answerOf, causedAt } from './guess.ts';
+import { ANSWERS, answerOf, sliderTimeAfterFailure } from './guess.ts';
 import { Lanes } from './Lanes.tsx';
-import { storyOf } from './model.ts';
+import { failoverTimelineOf } from './model.ts';
 import { Nodes } from './Nodes.tsx';
 import { codecFor, PRESET_NAMES, presetsFor, RANGES, type Settings, type Setup } from './settings.ts';
 import { describeFailover, failoverTexts } from './texts.ts';
@@ -24,7 +24,7 @@ import { describeFailover, failoverTexts } from './texts.ts';
 /** The clicker plays the usual case event by event, then shows the other presets. */
 function clickerSteps(setup: Setup): readonly Settings[] {
   const presets = presetsFor(setup);
-  const { resetS, noticedS, startedS, answeredS } = storyOf(setup, presets.isolated);
+  const { resetS, noticedS, startedS, answeredS } = failoverTimelineOf(setup, presets.isolated);
   const events = [0, setup.topic === 'fencing' ? resetS : noticedS, startedS, answeredS];
   return [
     ...events.map((atS) => ({ ...presets.isolated, at: Math.ceil(atS) })),
@@ -38,7 +38,7 @@ export default function FailoverExplorer({ lang, ...setup }: Setup & { readonly 
   const linked = useLinkedSettings(codecFor(setup));
   const { settings, update } = linked;
   const isHealthy = linked.phase === 'opening';
-  const story = storyOf(setup, settings);
+  const story = failoverTimelineOf(setup, settings);
   const slider = (key: 'loss' | 'watchdog' | 'lock' | 'boot') => (
     <Slider
       label={text(key)}
@@ -64,7 +64,7 @@ export default function FailoverExplorer({ lang, ...setup }: Setup & { readonly 
       linked={linked}
       text={(key) => text(key === 'noScript' ? key : `${topic}.${key}`)}
       stageClass="drawing widget-stack widget-pinned timed"
-      happened={isHealthy ? text('say.healthy') : describeFailover(lang, topic, story)}
+      summary={isHealthy ? text('say.healthy') : describeFailover(lang, topic, story)}
       guess={{ options, outcome: answerOf(setup, settings) }}
       more={
         <>
@@ -110,7 +110,7 @@ export default function FailoverExplorer({ lang, ...setup }: Setup & { readonly 
           <Button
             isPrimary
             aria-disabled={settings.at > 0}
-            onClick={() => settings.at === 0 && update({ at: causedAt(setup, settings) })}
+            onClick={() => settings.at === 0 && update({ at: sliderTimeAfterFailure(setup, settings) })}
           >
             {text(`${topic}.cause`)}
           </Button>

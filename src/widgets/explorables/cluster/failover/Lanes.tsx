@@ -3,7 +3,7 @@ import { useRef } from 'preact/hooks';
 import { Chart, type Plot } from '../../../ui/chart/Chart.tsx';
 import { Cursor, fittingLabel, Lane, NO_SCALE, type Span } from '../../../ui/chart/Lanes.tsx';
 import { secondsText } from '../../../ui/text/units.ts';
-import type { Phase, Story } from './model.ts';
+import type { FailoverTimeline, Phase } from './model.ts';
 import { RANGES, type Settings, type Setup } from './settings.ts';
 import type { FailoverTexts } from './texts.ts';
 
@@ -20,7 +20,7 @@ const TICK_S = 60;
 interface Props {
   readonly text: FailoverTexts;
   readonly setup: Setup;
-  readonly story: Story;
+  readonly story: FailoverTimeline;
   readonly settings: Settings;
   /** The failure has not happened yet. */
   readonly isHealthy: boolean;

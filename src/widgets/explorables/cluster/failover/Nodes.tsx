@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
 import { NodePair, PairedNode } from '../../../ui/drawings/NodePair.tsx';
 import { secondsText } from '../../../ui/text/units.ts';
-import { phaseAt, type Story } from './model.ts';
+import { type FailoverTimeline, phaseAt } from './model.ts';
 import type { Settings } from './settings.ts';
 import type { FailoverTexts } from './texts.ts';
 
@@ -34,7 +34,7 @@ function FullTimer({ label }: { readonly label: string }) {
 
 interface Props {
   readonly text: FailoverTexts;
-  readonly story: Story;
+  readonly story: FailoverTimeline;
   readonly settings: Settings;
   /** The failure has not happened yet. */
   readonly isHealthy: boolean;

@@ -1,5 +1,5 @@
 /** The options of each topic's prediction question, and the correct one according to the model. */
-import { storyOf } from './model.ts';
+import { failoverTimelineOf } from './model.ts';
 import { presetsFor, type Settings, type Setup } from './settings.ts';
 
 const SECONDS = { atOnce: 0, tenSeconds: 10, oneMinute: 60, threeMinutes: 180, tenMinutes: 600 } as const;
@@ -11,8 +11,8 @@ export const ANSWERS = {
 } as const;
 
 /** The time slider's position once the reader has caused the failure. For fencing, that is when the VM stops. */
-export const causedAt = (setup: Setup, settings: Settings): number =>
-  setup.topic === 'fencing' ? storyOf(setup, settings).resetS : presetsFor(setup).powerCut.at;
+export const sliderTimeAfterFailure = (setup: Setup, settings: Settings): number =>
+  setup.topic === 'fencing' ? failoverTimelineOf(setup, settings).resetS : presetsFor(setup).powerCut.at;
 
 /**
  * The answer nearest to the time that the question asks for. Undefined until the clock has advanced with the default
@@ -20,7 +20,7 @@ export const causedAt = (setup: Setup, settings: Settings): number =>
  */
 export function answerOf(setup: Setup, settings: Settings): Answer | undefined {
   if (settings.at === 0 || settings.watchdog !== setup.timeouts.watchdogS) return undefined;
-  const { resetS, answeredS } = storyOf(setup, settings);
+  const { resetS, answeredS } = failoverTimelineOf(setup, settings);
   if (setup.topic === 'fencing' && settings.at < resetS) return undefined;
   const seconds = setup.topic === 'fencing' ? resetS : answeredS;
   const distance = (answer: Answer) => Math.abs(SECONDS[answer] - seconds);

@@ -23,7 +23,7 @@ export interface Phase {
   readonly to: number;
 }
 
-export interface Story extends FailoverTimes {
+export interface FailoverTimeline extends FailoverTimes {
   readonly lockAgeS: number;
   readonly fenceDelayS: number;
   /** The guest has booted and answers its clients. */
@@ -47,7 +47,10 @@ function phasesFrom(start: number, ends: readonly (readonly [Phase['name'], numb
   return phases;
 }
 
-export function storyOf({ topic, timeouts }: Setup, { loss, master, watchdog, lock, boot }: Settings): Story {
+export function failoverTimelineOf(
+  { topic, timeouts }: Setup,
+  { loss, master, watchdog, lock, boot }: Settings,
+): FailoverTimeline {
   const lockAgeS = loss % timeouts.roundS;
   // A shorter lock alone would change little, so the fence delay shrinks with it.
   const fenceDelayS = (timeouts.fenceDelayS * lock) / timeouts.lockS;

@@ -2,13 +2,13 @@
 import de from '../../../../../content/i18n/failover.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/failover.en.json' with { type: 'json' };
 import { type Lang, textsFor } from '../../../../i18n/texts.ts';
-import type { Story } from './model.ts';
+import type { FailoverTimeline } from './model.ts';
 import type { Topic } from './settings.ts';
 
 export const failoverTexts = (lang: Lang) => textsFor(lang, { de, en });
 export type FailoverTexts = ReturnType<typeof failoverTexts>;
 
-export function describeFailover(lang: Lang, topic: Topic, story: Story): string {
+export function describeFailover(lang: Lang, topic: Topic, story: FailoverTimeline): string {
   const text = failoverTexts(lang);
   const { resetS: reset, startedS: start, answeredS: total, marginS, lockAgeS: age } = story;
   if (topic === 'mttr') return text('say.downtime', { start, total, boot: total - start });

@@ -3,7 +3,7 @@ import { MoveRight } from 'lucide-preact';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { NodePair, PairedNode } from '../../../ui/drawings/NodePair.tsx';
 import type { Tone } from '../../../ui/drawings/Sign.tsx';
-import { COLUMNS, type Moment, type Page, ROWS } from './model.ts';
+import { COLUMNS, type MigrationState, type Page, ROWS } from './model.ts';
 import { migrationTexts } from './texts.ts';
 
 const CELL = 10;
@@ -37,10 +37,10 @@ function Pages({
   );
 }
 
-export function Memory({ lang, moment }: { readonly lang: Lang; readonly moment: Moment }) {
+export function Memory({ lang, moment }: { readonly lang: Lang; readonly moment: MigrationState }) {
   const text = migrationTexts(lang);
   const { phase, throttle } = moment;
-  const tones: Readonly<Record<Moment['phase'], Tone>> = {
+  const tones: Readonly<Record<MigrationState['phase'], Tone>> = {
     copy: throttle > 0 ? 'degraded' : 'healthy',
     pause: 'blocked',
     done: 'unknown',

@@ -17,7 +17,7 @@ import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { withUnit } from '../../../ui/text/units.ts';
 import { Memory } from './Memory.tsx';
 import './migration.css';
-import { answerOf, momentAt, planOf, positionAt } from './model.ts';
+import { answerOf, migrationStateAt, planOf, positionAt } from './model.ts';
 import { codec, PRESETS, RANGES } from './settings.ts';
 import { describeMigration, migrationTexts } from './texts.ts';
 
@@ -80,7 +80,7 @@ export default function MigrationExplorer({ lang }: { readonly lang: Lang }) {
     <Slider label={text(key)} {...linked.field(key)} valueText={valueText} range={RANGES[key]} />
   );
   const plan = planOf(settings);
-  const moment = momentAt(plan, settings.ram, settings.at);
+  const moment = migrationStateAt(plan, settings.ram, settings.at);
   const format = (value: number) => formatNumber(value, lang);
   const bandwidth = withUnit(lang, gibPerSecond(settings.network), 'GiB/s');
   return (
@@ -89,7 +89,7 @@ export default function MigrationExplorer({ lang }: { readonly lang: Lang }) {
       linked={linked}
       text={text}
       stageClass="drawing widget-stack widget-pinned timed"
-      happened={describeMigration(lang, plan)}
+      summary={describeMigration(lang, plan)}
       guess={{
         options: { longer: text('guess.longer'), never: text('guess.never') },
         outcome: answerOf(settings),

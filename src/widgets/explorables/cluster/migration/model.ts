@@ -12,7 +12,7 @@ const PAUSE_FROM = 92;
 
 export type Page = 'current' | 'dirty' | 'missing';
 
-export interface Moment {
+export interface MigrationState {
   readonly phase: 'copy' | 'pause' | 'done';
   /** Counted from 0. */
   readonly round: number;
@@ -62,7 +62,7 @@ function writtenIn(round: number, count: number): readonly number[] {
   return ALL.toSorted((a, b) => rank(a) - rank(b)).slice(0, count);
 }
 
-export function momentAt(plan: MigrationPlan, ramGiB: number, position: number): Moment {
+export function migrationStateAt(plan: MigrationPlan, ramGiB: number, position: number): MigrationState {
   const { rounds, copyS, restGiB, pauseS } = plan;
   const last = rounds.length - 1;
   const pagesOf = (round: number) => Math.ceil(((rounds[round]?.sentGiB ?? restGiB) / ramGiB) * PAGES);

@@ -9,7 +9,7 @@ import { Drawing } from './Drawing.tsx';
 import './explorer.css';
 import './layout.css';
 import { ANSWERS, answerOf, isOffTrack } from './guess.ts';
-import { changed, nodeName, outcomeOf, written } from './model.ts';
+import { nodeName, outcomeOf, withChanges, withFileWritten } from './model.ts';
 import type { View } from './parts.tsx';
 import { Setup } from './Setup.tsx';
 import { codecFor, PRESETS, type Settings, TOPICS, type Topic } from './settings.ts';
@@ -26,9 +26,9 @@ export default function QuorumExplorer({ lang, topic }: { readonly lang: Lang; r
     settings,
     outcome: outcomeOf(settings),
     refused: refusal?.settings === settings ? refusal.id : undefined,
-    change: (changes) => linked.change(changed(settings, changes)),
+    change: (changes) => linked.change(withChanges(settings, changes)),
     write: (id) => {
-      const next = written(settings, id);
+      const next = withFileWritten(settings, id);
       if (next) linked.change(next);
       else setRefusal({ id, settings });
     },
@@ -44,7 +44,7 @@ export default function QuorumExplorer({ lang, topic }: { readonly lang: Lang; r
       linked={linked}
       text={(key) => text(key === 'noScript' ? key : `${topic}.${key}`)}
       stageClass="widget-stack widget-pinned qx"
-      happened={topic === 'files' ? `${describeFile(lang, settings)} ${sentence}` : sentence}
+      summary={topic === 'files' ? `${describeFile(lang, settings)} ${sentence}` : sentence}
       guess={{
         options,
         outcome: answerOf(topic, settings, view.refused),

@@ -2,7 +2,7 @@
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { SelectInput } from '../../../ui/controls/Select.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
-import { nodeName, resized, upTo } from './model.ts';
+import { nodeName, upTo, withNodeCount } from './model.ts';
 import type { View } from './parts.tsx';
 import { NODES_MAX, type Settings, VOTES_MAX } from './settings.ts';
 import { votesText } from './texts.ts';
@@ -42,7 +42,7 @@ export function Setup({ view, load }: Props) {
           value={count}
           valueText={String(count)}
           range={{ min: 1, max: NODES_MAX }}
-          onChange={(nodes) => load(resized(settings, nodes))}
+          onChange={(nodes) => load(withNodeCount(settings, nodes))}
         />
         <Checkbox
           label={count === 1 ? text('device.needsTwo') : 'QDevice'}

@@ -1,5 +1,5 @@
 /** The options of each topic's prediction question, and the correct one according to the model. */
-import { outcomeOf, written } from './model.ts';
+import { outcomeOf, withFileWritten } from './model.ts';
 import { type Settings, TOPICS, type Topic } from './settings.ts';
 
 export const ANSWERS = {
@@ -29,7 +29,7 @@ export function answerOf(topic: Topic, settings: Settings, writer?: number): Ans
   const { segments, tallies } = outcomeOf(settings);
   if (topic === 'files') {
     if (writer === undefined || tallies.get(writer)?.members.length !== 1) return undefined;
-    return written(settings, writer) ? 'saved' : 'rejected';
+    return withFileWritten(settings, writer) ? 'saved' : 'rejected';
   }
   if (!isHalved(topic, settings) || (topic === 'override' && settings.forced.length < 2)) return undefined;
   const [left, right] = segments.map(({ tally }) => tally?.isQuorate);

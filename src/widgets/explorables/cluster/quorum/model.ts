@@ -45,7 +45,7 @@ export function outcomeOf({
 }: Settings): Outcome {
   const ids = upTo(votes.length);
   const starts = ids.filter((id) => id === 1 || cuts.includes(id - 1));
-  const stretches = starts.map((first, at) => {
+  const partitions = starts.map((first, at) => {
     const all = ids.filter((id) => id >= first && id < (starts[at + 1] ?? Infinity));
     return { first, size: all.length, running: all.filter((id) => !off.includes(id)) };
   });
@@ -53,11 +53,11 @@ export function outcomeOf({
     votes,
     previous,
     forced,
-    groups: stretches.map(({ running }) => running).filter((group) => group.length > 0),
+    groups: partitions.map(({ running }) => running).filter((group) => group.length > 0),
     hasDevice: device !== 'none',
     deviceClients: device === 'on' ? ids.filter((id) => !unlinked.includes(id)) : [],
   });
-  const segments = stretches.map(({ first, size, running }) => {
+  const segments = partitions.map(({ first, size, running }) => {
     const [tally] = running.flatMap((id) => state.tallies.get(id) ?? []).sort((a, b) => b.total - a.total);
     return { first, size, tally };
   });
@@ -70,7 +70,7 @@ export function outcomeOf({
 }
 
 /** After a change, connected nodes share the newest file version, and an override lasts only while its node runs alone. */
-export function changed(settings: Settings, changes: Partial<Settings>): Settings {
+export function withChanges(settings: Settings, changes: Partial<Settings>): Settings {
   const next = { ...settings, ...changes, previous: outcomeOf(settings).chosen };
   const { tallies } = outcomeOf(next);
   const newest = (id: number) =>
@@ -83,15 +83,15 @@ export function changed(settings: Settings, changes: Partial<Settings>): Setting
 }
 
 /** Writes the file on one node. Returns undefined if that node has no quorum. */
-export function written(settings: Settings, id: number): Settings | undefined {
+export function withFileWritten(settings: Settings, id: number): Settings | undefined {
   if (!outcomeOf(settings).tallies.get(id)?.isQuorate) return undefined;
-  return changed(settings, {
+  return withChanges(settings, {
     versions: settings.versions.map((version, at) => (at + 1 === id ? version + 1 : version)),
   });
 }
 
 /** Keeps the votes and faults of the nodes that remain. */
-export function resized(settings: Settings, nodes: number): Settings {
+export function withNodeCount(settings: Settings, nodes: number): Settings {
   return cluster(nodes, {
     votes: upTo(nodes).map((id) => settings.votes[id - 1] ?? 1),
     off: settings.off.filter((id) => id <= nodes),

@@ -6,7 +6,7 @@ import type { Run } from '../../../../course/models/cluster/replication-timeline
 import type { Plot } from '../../../ui/chart/Chart.tsx';
 import { Cursor, Lane } from '../../../ui/chart/Lanes.tsx';
 import { durationText } from '../../../ui/text/units.ts';
-import type { Hour } from './model.ts';
+import type { ReplicationHour } from './model.ts';
 import type { Settings } from './settings.ts';
 import type { ReplicationTexts } from './texts.ts';
 
@@ -16,7 +16,7 @@ const LANE_HEIGHT = 28;
 
 interface Props {
   readonly text: ReplicationTexts;
-  readonly hour: Hour;
+  readonly hour: ReplicationHour;
   readonly settings: Settings;
   /** The crash has not happened yet. */
   readonly isHealthy: boolean;

@@ -12,16 +12,16 @@ import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { durationText, withUnit } from '../../../ui/text/units.ts';
 import { Marks } from './Marks.tsx';
-import { answerOf, clockText, type Hour, hourOf } from './model.ts';
+import { answerOf, clockText, type ReplicationHour, simulateHour } from './model.ts';
 import './replication.css';
-import { ASKED, codec, HOUR_S, PRESETS, RANGES, type Settings } from './settings.ts';
+import { codec, HOUR_S, PRESETS, QUESTION_SETTINGS, RANGES, type Settings } from './settings.ts';
 import { describeLoss, replicationTexts } from './texts.ts';
 
 const TICKS = [0, 1 / 3, 2 / 3, 1].map((share) => share * HOUR_S);
 
 interface LossProps {
   readonly lang: Lang;
-  readonly hour: Hour;
+  readonly hour: ReplicationHour;
   readonly isHealthy: boolean;
 }
 
@@ -52,7 +52,7 @@ export default function ReplicationExplorer({ lang }: { readonly lang: Lang }) {
   const slider = (key: keyof Settings, valueText: string) => (
     <Slider label={text(key)} {...linked.field(key)} valueText={valueText} range={RANGES[key]} />
   );
-  const hour = hourOf(settings);
+  const hour = simulateHour(settings);
   const isHealthy = linked.phase === 'opening';
   const { step } = RANGES.crash;
   return (
@@ -61,7 +61,7 @@ export default function ReplicationExplorer({ lang }: { readonly lang: Lang }) {
       linked={linked}
       text={text}
       stageClass="drawing widget-stack widget-pinned timed"
-      happened={isHealthy ? text('say.healthy') : describeLoss(lang, hour)}
+      summary={isHealthy ? text('say.healthy') : describeLoss(lang, hour)}
       guess={{
         options: { seconds: text('guess.seconds'), less: text('guess.less'), more: text('guess.more') },
         outcome: answerOf(settings),
@@ -93,7 +93,7 @@ export default function ReplicationExplorer({ lang }: { readonly lang: Lang }) {
       </Chart>
       <div class="timed-controls">
         <span class="timed-cause">
-          <Button isPrimary onClick={() => linked.change(ASKED)}>
+          <Button isPrimary onClick={() => linked.change(QUESTION_SETTINGS)}>
             {text('cause')}
           </Button>
         </span>

@@ -10,7 +10,7 @@ const FIRST_HOUR = 8;
 /** Runs fail from 08:10 on. */
 const FAILING_FROM_S = 600;
 
-export function hourOf({ crash, interval, load, failures }: Settings) {
+export function simulateHour({ crash, interval, load, failures }: Settings) {
   const runs = replicationRuns(
     { intervalMin: interval, writeMbPerS: load, failedRuns: failures, failingFromS: FAILING_FROM_S },
     HOUR_S,
@@ -19,14 +19,14 @@ export function hourOf({ crash, interval, load, failures }: Settings) {
   return { runs, ...loss, lostMb: loss.lostS * load, age: replicaAge(runs, HOUR_S) };
 }
 
-export type Hour = ReturnType<typeof hourOf>;
+export type ReplicationHour = ReturnType<typeof simulateHour>;
 
 /**
  * The answer to the prediction question: whether the loss exceeds the interval. Undefined unless the crash interrupts
  * a run.
  */
 export function answerOf(settings: Settings): 'less' | 'more' | undefined {
-  const { isMidRun, lostS } = hourOf(settings);
+  const { isMidRun, lostS } = simulateHour(settings);
   if (!isMidRun) return undefined;
   return lostS > settings.interval * 60 ? 'more' : 'less';
 }

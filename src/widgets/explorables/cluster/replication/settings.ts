@@ -27,7 +27,7 @@ export const PRESETS = {
 } as const;
 
 /** The crash that a lesson asks about: half-way through the run of 08:40. */
-export const ASKED: Settings = { ...usual, crash: 2410 };
+export const QUESTION_SETTINGS: Settings = { ...usual, crash: 2410 };
 
 export const codec = {
   ...linkCodec('replication', usual, sliders(RANGES)),

@@ -3,12 +3,12 @@ import de from '../../../../../content/i18n/replication.de.json' with { type: 'j
 import en from '../../../../../content/i18n/replication.en.json' with { type: 'json' };
 import { type Lang, textsFor } from '../../../../i18n/texts.ts';
 import { durationText } from '../../../ui/text/units.ts';
-import { clockText, type Hour } from './model.ts';
+import { clockText, type ReplicationHour } from './model.ts';
 
 export const replicationTexts = (lang: Lang) => textsFor(lang, { de, en });
 export type ReplicationTexts = ReturnType<typeof replicationTexts>;
 
-export function describeLoss(lang: Lang, { lastSyncS, lostS, failCount, isMidRun }: Hour): string {
+export function describeLoss(lang: Lang, { lastSyncS, lostS, failCount, isMidRun }: ReplicationHour): string {
   const text = replicationTexts(lang);
   return [
     failCount > 0 && text(failCount === 1 ? 'say.failed.one' : 'say.failed.many', { count: failCount }),

@@ -22,7 +22,7 @@ import { useActionLog } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
-import { Sign, Status } from '../../../ui/drawings/Sign.tsx';
+import { Status, StatusIcon } from '../../../ui/drawings/Sign.tsx';
 import { BlockFrame, Moves, Result } from '../parts/parts.tsx';
 import { blockInFocus, isAskedPool, TREE_PRESETS, treeCodec, treeOutcome } from './settings.ts';
 import { type BitFlipTexts, bitFlipTexts, COPY_TONES } from './texts.ts';
@@ -101,7 +101,7 @@ function Copies({ view, block }: { readonly view: View; readonly block: TreeBloc
           >
             <span class="sr-only">{text('damageCopy', { block, copy: copy + 1 })}</span>
             <b>
-              <Sign /> {disks[copy]}
+              <StatusIcon /> {disks[copy]}
             </b>{' '}
             <span class="merkle-verdict">{status === 'unread' ? '' : text(`copy.${status}`)}</span>{' '}
             <span class="merkle-found">{text(`version.${versionOf(block, found)}`)}</span>{' '}

@@ -10,12 +10,12 @@ import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';
 import type { DrawnGroup, Part } from '../pool-drawing/parts.ts';
 import { drop, EMPTY_DRAFT, grab, moveTo, pick, vdevAt } from './draft.ts';
 import { animateSectors } from './motion.ts';
-import type { Input, Scene } from './scene.ts';
+import type { GameView, Input } from './scene.ts';
 import { gameTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
-  readonly scene: Scene;
+  readonly scene: GameView;
   readonly groups: readonly DrawnGroup[];
   readonly onInput: (input: Input) => void;
 }

@@ -4,13 +4,13 @@ import { formatMove } from '../../../../course/models/expansion/move.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { EMPTY_DRAFT } from './draft.ts';
-import { type Input, type Scene, testInput } from './scene.ts';
+import { failureTestInput, type GameView, type Input } from './scene.ts';
 import { gameTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
   readonly id: string;
-  readonly scene: Scene;
+  readonly scene: GameView;
   readonly runButton: Ref<HTMLButtonElement>;
   readonly isLastLevel: boolean;
   readonly onInput: (input: Input) => void;
@@ -75,7 +75,7 @@ export function CommandBar(props: Props): JSX.Element {
         >
           {text(isPending ? 'cancel' : 'undo')}
         </Button>
-        <Button onClick={() => onInput(failed ? { draft } : testInput(scene))}>
+        <Button onClick={() => onInput(failed ? { draft } : failureTestInput(scene))}>
           {text(failed ? 'endTest' : 'test')}
         </Button>
         {position.goal && <HintButton {...props} />}

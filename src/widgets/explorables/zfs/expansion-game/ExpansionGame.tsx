@@ -7,9 +7,9 @@ import { requirementsOf } from '../../../../course/models/expansion/goal.ts';
 import { LEVEL_IDS } from '../../../../course/models/expansion/levels.ts';
 import { MAX_DISKS } from '../../../../course/models/expansion/own-pool.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
-import { Sign } from '../../../ui/drawings/Sign.tsx';
-import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
-import { Fold } from '../../../ui/frame/Fold.tsx';
+import { StatusIcon } from '../../../ui/drawings/Sign.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { Disclosure } from '../../../ui/frame/Fold.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { WidgetFrame } from '../../../ui/frame/WidgetFrame.tsx';
 import { PoolLegend } from '../pool-drawing/PoolLegend.tsx';
@@ -24,7 +24,7 @@ import { GameBar } from './GameBar.tsx';
 import { GoalList } from './GoalList.tsx';
 import { groupsOf } from './groups.ts';
 import { PoolText } from './PoolText.tsx';
-import { type Input, initialInput, sceneOf } from './scene.ts';
+import { gameViewOf, type Input, initialInput } from './scene.ts';
 import { gameCodec } from './settings.ts';
 import { gameTexts } from './texts.ts';
 import '../../../ui/controls/fields.css';
@@ -51,7 +51,7 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
 
   // The input applies to one game position. It is discarded when a move, Undo or a link changes the game.
   const [entered, setEntered] = useState(firstLevel === 'free' ? { game, input: OPENING } : undefined);
-  const scene = sceneOf(position, entered?.game === game ? entered.input : initialInput(position));
+  const scene = gameViewOf(position, entered?.game === game ? entered.input : initialInput(position));
   const { draft } = scene;
   const setInput = (input: Input): void => setEntered({ game, input });
   const place = (input: Input): void => {
@@ -82,7 +82,7 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
   const requirements = goal ? requirementsOf(goal, position.pool) : [];
   const briefing = [task, ...requirements.map((one) => `${requirementText(lang, one)}.`)];
   const hasResult = scene.attempt?.result.ok && draft.selected.length === 0 && !scene.failed;
-  const happened = [
+  const summarySentences = [
     ...(entered?.game === game || position.last ? [] : briefing),
     feedback.title,
     feedback.body,
@@ -98,11 +98,11 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
       notice={notice}
       link={linked.link}
       onReset={() => update({ moves: [] })}
-      happened={happened.join(' ')}
+      summary={summarySentences.join(' ')}
       details={
         <div class="game-folds">
           {game.level === 'free' && (
-            <Fold title={text('ownPool')}>
+            <Disclosure title={text('ownPool')}>
               {accepted.length > 0 && <p class="widget-note">{text('ownPoolNote')}</p>}
               <SetupEditor
                 lang={lang}
@@ -111,11 +111,11 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
                 maxDisks={MAX_DISKS}
                 onChange={(setup) => change(withSetup(game, setup))}
               />
-            </Fold>
+            </Disclosure>
           )}
-          <Fold title={text('asText')}>
+          <Disclosure title={text('asText')}>
             <PoolText lang={lang} groups={groups} moves={accepted} />
-          </Fold>
+          </Disclosure>
         </div>
       }
       stage={
@@ -139,7 +139,7 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
                 <div key={label}>
                   <dt>{label}</dt>
                   <dd>
-                    {tone && <Sign tone={tone} />} <b>{value}</b> <small>{note}</small>
+                    {tone && <StatusIcon tone={tone} />} <b>{value}</b> <small>{note}</small>
                   </dd>
                 </div>
               ))}
@@ -148,7 +148,7 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
           </div>
           <div class="game-message">
             <p class="draw-panel game-feedback" data-tone={feedback.tone}>
-              {feedback.tone && <Sign />} <strong>{feedback.title}</strong> {feedback.body}
+              {feedback.tone && <StatusIcon />} <strong>{feedback.title}</strong> {feedback.body}
             </p>
             {draft.move?.verb === 'add' && (
               <AddOptions
@@ -178,4 +178,4 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
   );
 }
 
-export default guarded(ExpansionGame);
+export default withErrorBoundary(ExpansionGame);

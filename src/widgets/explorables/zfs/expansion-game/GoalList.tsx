@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import type { Requirement } from '../../../../course/models/expansion/goal.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
-import { Sign } from '../../../ui/drawings/Sign.tsx';
+import { StatusIcon } from '../../../ui/drawings/Sign.tsx';
 import { requirementText } from './feedback.ts';
 import { gameTexts } from './texts.ts';
 
@@ -17,7 +17,7 @@ export function GoalList({ lang, requirements }: Props): JSX.Element {
     <ul class="game-goal" aria-label={text('goal')}>
       {requirements.map((requirement) => (
         <li key={requirement.kind}>
-          <Sign tone={requirement.isMet ? 'healthy' : 'unknown'} /> {requirementText(lang, requirement)}
+          <StatusIcon tone={requirement.isMet ? 'healthy' : 'unknown'} /> {requirementText(lang, requirement)}
           <span class="sr-only"> ({text(requirement.isMet ? 'goal.met' : 'goal.open')})</span>
         </li>
       ))}

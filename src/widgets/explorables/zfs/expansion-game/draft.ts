@@ -6,7 +6,7 @@ import {
   type VdevType,
 } from '../../../../course/models/expansion/move.ts';
 import type { Pool, PoolVdev } from '../../../../course/models/expansion/pool.ts';
-import { layoutWord, vdevName } from '../../../../simulator/zfs/planner/words.ts';
+import { layoutKeyword, vdevName } from '../../../../simulator/zfs/planner/words.ts';
 import { isSamePart, type Part } from '../pool-drawing/parts.ts';
 
 export interface Draft {
@@ -36,19 +36,19 @@ const isFree = ({ free }: Pool, part: Part): boolean => free.some(({ name }) => 
 
 const additionOf = ({ move }: Draft): AddMove | undefined => (move?.verb === 'add' ? move : undefined);
 
-export function arrivingOf(move: Move | undefined): readonly string[] {
+export function incomingDisksOf(move: Move | undefined): readonly string[] {
   if (move?.verb === 'add') return move.disks;
   return move && 'disk' in move ? [move.disk] : [];
 }
 
-export function leavingOf(move: Move | undefined, vdevs: readonly PoolVdev[]): readonly string[] {
+export function outgoingDisksOf(move: Move | undefined, vdevs: readonly PoolVdev[]): readonly string[] {
   if (!move || move.verb === 'add' || move.verb === 'attach') return [];
   return vdevs.find((vdev) => vdevName(vdev) === move.target)?.disks.map(({ name }) => name) ?? [move.target];
 }
 
 /** Whether the planned move already involves this disk. */
 function isMoving({ vdevs }: Pool, { move }: Draft, { name }: Part): boolean {
-  return [...arrivingOf(move), ...leavingOf(move, vdevs)].includes(name);
+  return [...incomingDisksOf(move), ...outgoingDisksOf(move, vdevs)].includes(name);
 }
 
 /**
@@ -57,7 +57,8 @@ function isMoving({ vdevs }: Pool, { move }: Draft, { name }: Part): boolean {
 function suggestType({ vdevs }: Pool, count: number): VdevType {
   const raidz = vdevs.find(({ layout }) => layout.type === 'raidz' && count >= layout.parity + 2);
   return (
-    VDEV_TYPES.find((type) => raidz && type === layoutWord(raidz.layout)) ?? (count > 1 ? 'mirror' : 'stripe')
+    VDEV_TYPES.find((type) => raidz && type === layoutKeyword(raidz.layout)) ??
+    (count > 1 ? 'mirror' : 'stripe')
   );
 }
 

@@ -6,7 +6,7 @@ import { reversalOf } from '../../../../course/models/expansion/reversal.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import type { Tone } from '../../../ui/drawings/Sign.tsx';
 import { diskSizeText } from '../pool-drawing/texts.ts';
-import type { Scene } from './scene.ts';
+import type { GameView } from './scene.ts';
 import { gameTexts } from './texts.ts';
 
 interface Fact {
@@ -16,7 +16,7 @@ interface Fact {
   readonly tone?: Tone;
 }
 
-function capacityFact(lang: Lang, { pool: { vdevs }, attempt, position }: Scene): Fact {
+function capacityFact(lang: Lang, { pool: { vdevs }, attempt, position }: GameView): Fact {
   const text = gameTexts(lang);
   const size = (bytes: number): string => diskSizeText(lang, bytes);
   const [now, listed, rewritten] = [
@@ -34,7 +34,7 @@ function capacityFact(lang: Lang, { pool: { vdevs }, attempt, position }: Scene)
   };
 }
 
-function survivalFact(lang: Lang, { pool, attempt }: Scene): Fact {
+function survivalFact(lang: Lang, { pool, attempt }: GameView): Fact {
   const text = gameTexts(lang);
   const words = ({ vdevs }: Pool): string => {
     const { guaranteed: count, best } = poolSurvival(vdevs);
@@ -56,7 +56,7 @@ function survivalFact(lang: Lang, { pool, attempt }: Scene): Fact {
 
 const OBSTACLES = ['raidz-present', 'not-mirrored', 'too-small', 'no-space'] as const;
 
-function reversalFact(lang: Lang, { pool, attempt, position, failed }: Scene): Fact[] {
+function reversalFact(lang: Lang, { pool, attempt, position, failed }: GameView): Fact[] {
   if (failed || !attempt?.result.ok) return [];
   const text = gameTexts(lang);
   const label = text('reversible');
@@ -70,6 +70,6 @@ function reversalFact(lang: Lang, { pool, attempt, position, failed }: Scene): F
   return [{ label, value: text('yes', { verb }), note, tone: 'healthy' }];
 }
 
-export function factsOf(lang: Lang, scene: Scene): Fact[] {
+export function factsOf(lang: Lang, scene: GameView): Fact[] {
   return [capacityFact(lang, scene), survivalFact(lang, scene), ...reversalFact(lang, scene)];
 }

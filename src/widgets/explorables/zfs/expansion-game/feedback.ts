@@ -12,7 +12,7 @@ import { deflateRatio } from '../../../../simulator/zfs/space/allocation.ts';
 import type { Tone } from '../../../ui/drawings/Sign.tsx';
 import { decimalText } from '../../../ui/text/byte-text.ts';
 import { vdevAt } from './draft.ts';
-import type { Scene } from './scene.ts';
+import type { GameView } from './scene.ts';
 import { gameTexts } from './texts.ts';
 
 interface Feedback {
@@ -55,7 +55,7 @@ function testFeedback(lang: Lang, position: Position, disks: readonly string[]):
 
 function selectionFeedback(
   lang: Lang,
-  { draft: { selected, notice, move }, position }: Scene,
+  { draft: { selected, notice, move }, position }: GameView,
 ): Feedback | undefined {
   const text = gameTexts(lang);
   const held = selected.at(-1);
@@ -117,7 +117,7 @@ function adviceFor(
 
 function moveFeedback(
   lang: Lang,
-  { position, draft: { move, isReplacement }, attempt, isPreview }: Scene,
+  { position, draft: { move, isReplacement }, attempt, isPreview }: GameView,
 ): Feedback {
   const text = gameTexts(lang);
   const result = attempt?.result;
@@ -132,7 +132,7 @@ function moveFeedback(
   return statusFeedback(lang, position, effect);
 }
 
-export function feedbackOf(lang: Lang, scene: Scene): Feedback {
+export function feedbackOf(lang: Lang, scene: GameView): Feedback {
   const { position, failed, hasHint } = scene;
   const text = gameTexts(lang);
   if (failed) return testFeedback(lang, { ...position, pool: scene.pool }, failed);

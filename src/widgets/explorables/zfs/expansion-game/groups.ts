@@ -6,8 +6,8 @@ import { byName, type PoolVdev } from '../../../../course/models/expansion/pool.
 import type { Lang } from '../../../../i18n/texts.ts';
 import { vdevName } from '../../../../simulator/zfs/planner/words.ts';
 import type { DrawnDisk, DrawnGroup } from '../pool-drawing/parts.ts';
-import { arrivingOf, groupName, leavingOf, NEW_VDEV, OUTSIDE } from './draft.ts';
-import type { Scene } from './scene.ts';
+import { groupName, incomingDisksOf, NEW_VDEV, OUTSIDE, outgoingDisksOf } from './draft.ts';
+import type { GameView } from './scene.ts';
 import { gameTexts } from './texts.ts';
 
 function isTarget(move: Move | undefined, vdev: PoolVdev): boolean {
@@ -22,10 +22,14 @@ function healthOf(vdev: PoolVdev, failed: readonly string[]): Pick<DrawnGroup, '
 
 export function groupsOf(
   lang: Lang,
-  { position, pool, draft: { move }, failed = [], isPreview }: Scene,
+  { position, pool, draft: { move }, failed = [], isPreview }: GameView,
 ): DrawnGroup[] {
   const text = gameTexts(lang);
-  const states = { arriving: arrivingOf(move), leaving: leavingOf(move, position.pool.vdevs), failed };
+  const states = {
+    arriving: incomingDisksOf(move),
+    leaving: outgoingDisksOf(move, position.pool.vdevs),
+    failed,
+  };
   const withState = (disk: DrawnDisk): DrawnDisk => ({
     ...disk,
     state: (['failed', 'arriving', 'leaving'] as const).find((state) => states[state].includes(disk.name)),

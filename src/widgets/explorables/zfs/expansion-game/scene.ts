@@ -16,7 +16,7 @@ export interface Input {
   readonly hasHint?: boolean;
 }
 
-export interface Scene extends Input {
+export interface GameView extends Input {
   readonly position: Position;
   /** The move whose result is displayed. */
   readonly attempt: Attempt | undefined;
@@ -27,7 +27,7 @@ export interface Scene extends Input {
 }
 
 /** Starts a failure test with the worst-case disks of the displayed pool, which may be a preview. */
-export function testInput({ pool, position, draft, isPreview }: Scene): Input {
+export function failureTestInput({ pool, position, draft, isPreview }: GameView): Input {
   return {
     draft: isPreview ? { selected: [], move: draft.move } : EMPTY_DRAFT,
     failed: worstDisks(pool.vdevs, position.goal?.failures ?? 1),
@@ -37,7 +37,7 @@ export function testInput({ pool, position, draft, isPreview }: Scene): Input {
 /** A refused move stays planned, so that the player can correct it. */
 export function initialInput(position: Position): Input {
   const { last, isMistake } = position;
-  if (isMistake) return testInput(sceneOf(position, { draft: EMPTY_DRAFT }));
+  if (isMistake) return failureTestInput(gameViewOf(position, { draft: EMPTY_DRAFT }));
   return { draft: last && !last.result.ok ? { selected: [], move: last.move } : EMPTY_DRAFT };
 }
 
@@ -48,7 +48,7 @@ function attemptOf({ pool, conditions, status, last }: Position, { move }: Draft
   return result && { before: pool, move, result };
 }
 
-export function sceneOf(position: Position, input: Input): Scene {
+export function gameViewOf(position: Position, input: Input): GameView {
   const attempt = attemptOf(position, input.draft);
   const isPlanned = input.draft.move !== undefined;
   return {

@@ -12,10 +12,10 @@ import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
-import { Fold } from '../../../ui/frame/Fold.tsx';
+import { Disclosure } from '../../../ui/frame/Fold.tsx';
 import { MoreInColumn } from '../../../ui/frame/MoreInColumn.tsx';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-import { mostDeleted, nextSeed } from './settings.ts';
+import { MAX_DELETED_PERCENT, nextSeed } from './settings.ts';
 import { fillTexts } from './texts.ts';
 
 interface Props {
@@ -40,11 +40,11 @@ export function Controls({ lang, linked }: Props) {
         <Slider
           {...field('deleted')}
           label={text('deleted')}
-          range={{ min: 0, max: mostDeleted, step: 10 }}
+          range={{ min: 0, max: MAX_DELETED_PERCENT, step: 10 }}
           valueText={text('deletedValue', { deleted })}
         />
         <Checkbox label={text('snapshot')} {...field('hasSnapshot')} />
-        <Fold title={text('options')}>
+        <Disclosure title={text('options')}>
           <Choice
             {...field('files')}
             legend={text('files')}
@@ -59,7 +59,7 @@ export function Controls({ lang, linked }: Props) {
             <Button onClick={() => update({ seed: nextSeed(settings.seed) })}>{text('again')}</Button>
           </div>
           <p class="field-hint">{text('model')}</p>
-        </Fold>
+        </Disclosure>
       </MoreInColumn>
     </div>
   );

@@ -1,8 +1,8 @@
 /** Shows how a ZFS pool fills up metaslab by metaslab, and how much space deleting frees. */
 import { useMemo, useState } from 'preact/hooks';
 import type { Lang } from '../../../../i18n/texts.ts';
-import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
-import { Fold } from '../../../ui/frame/Fold.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { Disclosure } from '../../../ui/frame/Fold.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { terminalLink } from '../../../workbench/scene/bench-link.ts';
@@ -12,7 +12,7 @@ import './fill-level.css';
 import { fillView, runOf } from '../../../../course/models/fill-level/model.ts';
 import { bestFitOutcome } from './guess.ts';
 import { Headline } from './Headline.tsx';
-import { happened } from './happened.ts';
+import { summaryText } from './happened.ts';
 import { LevelBar } from './LevelBar.tsx';
 import { Listings } from './Listings.tsx';
 import { MetaslabMap } from './MetaslabMap.tsx';
@@ -49,11 +49,11 @@ function FillLevel({ lang, id = 'fill-level' }: FillLevelProps) {
       stageClass="widget-stack fl"
       controls={<Controls lang={lang} linked={linked} />}
       details={
-        <Fold title={text('one')}>
+        <Disclosure title={text('one')}>
           <OneMetaslab lang={lang} id={id} view={view} chosen={chosen} choose={choose} />
-        </Fold>
+        </Disclosure>
       }
-      happened={happened(lang, view)}
+      summary={summaryText(lang, view)}
       onReset={() => choose(undefined)}
       terminal={terminalLink(lang, fillStart)}
     >
@@ -64,4 +64,4 @@ function FillLevel({ lang, id = 'fill-level' }: FillLevelProps) {
   );
 }
 
-export default guarded(FillLevel);
+export default withErrorBoundary(FillLevel);

@@ -44,7 +44,7 @@ export function OneMetaslab({ lang, id, view, chosen, choose }: Props) {
           <rect key={from} class="fl-strip-free" x={scale(from)} width={scale(to - from)} height="40" />
         ))}
       </svg>
-      <p>{oneSentence(lang, view, chosen, metaslab)}</p>
+      <p>{describeMetaslab(lang, view, chosen, metaslab)}</p>
       <WholeNumberField
         lang={lang}
         id={`${id}-metaslab`}
@@ -58,7 +58,7 @@ export function OneMetaslab({ lang, id, view, chosen, choose }: Props) {
   );
 }
 
-function oneSentence(lang: Lang, view: FillView, at: number, metaslab: MetaslabView): string {
+function describeMetaslab(lang: Lang, view: FillView, at: number, metaslab: MetaslabView): string {
   const text = fillTexts(lang);
   const { live, held, free, isBySize, longestFreeBytes } = metaslab;
   const kind = free.length === 0 ? 'none' : free.length === 1 ? 'one' : 'many';

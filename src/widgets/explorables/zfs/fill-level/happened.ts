@@ -5,7 +5,7 @@ import type { Lang } from '../../../../i18n/texts.ts';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { fillTexts } from './texts.ts';
 
-export function happened(lang: Lang, view: FillView): string {
+export function summaryText(lang: Lang, view: FillView): string {
   const text = fillTexts(lang);
   const { capacity, fragmentation, bySize, metaslabs, availableBytes, snapshotBytes } = view;
   const available = binaryText(availableBytes, lang);

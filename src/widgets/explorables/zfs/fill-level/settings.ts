@@ -14,22 +14,22 @@ const initial: FillSettings = {
   seed: 1,
 };
 /** The largest share of the data that can be deleted, in per cent. Seeds are limited so that they stay readable. */
-export const mostDeleted = 90;
-const mostSeed = 9_999;
+export const MAX_DELETED_PERCENT = 90;
+const MAX_SEED = 9_999;
 
 /** Returns the URL codec for the widget with this id. */
 export function fillCodec(id: string) {
   return linkCodec(id, initial, {
     level: whole(0, 100),
-    deleted: whole(0, mostDeleted),
+    deleted: whole(0, MAX_DELETED_PERCENT),
     hasSnapshot: ['snapshot', flag('yes', 'no')],
     files: oneOf(fileKindNames),
     search: oneOf(searches),
-    seed: whole(0, mostSeed),
+    seed: whole(0, MAX_SEED),
   });
 }
 
 /** Returns the next seed, which generates another set of files of the same kind. */
 export function nextSeed(seed: number): number {
-  return seed >= mostSeed ? 1 : seed + 1;
+  return seed >= MAX_SEED ? 1 : seed + 1;
 }

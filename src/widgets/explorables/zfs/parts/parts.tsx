@@ -46,7 +46,7 @@ export function BlockFrame<Settings, Name extends string>(props: FrameProps<Sett
         </div>
       }
       stageClass="widget-stack widget-pinned blk"
-      happened={props.isFull ? text('tooManyActions', { max: ACTIONS_MAX }) : props.sentence}
+      summary={props.isFull ? text('tooManyActions', { max: ACTIONS_MAX }) : props.sentence}
     >
       {props.children}
     </LinkedFrame>

@@ -4,14 +4,14 @@ import type { Lang } from '../../../../i18n/texts.ts';
 import type { PlanAnswer, PlanStep } from '../../../../simulator/zfs/planner/task.ts';
 import { Status } from '../../../ui/drawings/Sign.tsx';
 import { CopyButton } from '../../../ui/frame/CopyButton.tsx';
-import { Fold } from '../../../ui/frame/Fold.tsx';
+import { Disclosure } from '../../../ui/frame/Fold.tsx';
 import { replicationSentence } from '../vdev-builder/refusal-text.ts';
 import { builderTexts } from '../vdev-builder/texts.ts';
 import { obstacleText } from './answer-text.ts';
-import { journeyTexts } from './texts.ts';
+import { plannerTexts } from './texts.ts';
 
 export function Answer({ lang, answer }: { readonly lang: Lang; readonly answer: PlanAnswer }) {
-  const text = journeyTexts(lang);
+  const text = plannerTexts(lang);
   if (answer.ok && answer.steps.length === 0) return <p>{text('same')}</p>;
   if (answer.ok)
     return (
@@ -35,7 +35,7 @@ export function Answer({ lang, answer }: { readonly lang: Lang; readonly answer:
           <li key={obstacle.rule}>{obstacleText(lang, obstacle)}</li>
         ))}
       </ul>
-      <Fold title={text('rebuild')}>
+      <Disclosure title={text('rebuild')}>
         <ol class="ab-steps">
           {rebuild.commands.map((command) => (
             <li key={command}>
@@ -49,13 +49,13 @@ export function Answer({ lang, answer }: { readonly lang: Lang; readonly answer:
           })}
         </p>
         <Copy lang={lang} commands={rebuild.commands} />
-      </Fold>
+      </Disclosure>
     </>
   );
 }
 
 function Step({ lang, step }: { readonly lang: Lang; readonly step: PlanStep }) {
-  const text = journeyTexts(lang);
+  const text = plannerTexts(lang);
   return (
     <li>
       <code>{step.command}</code> <span>{text(`step.${step.kind}`)}</span>{' '}
@@ -74,7 +74,7 @@ function Step({ lang, step }: { readonly lang: Lang; readonly step: PlanStep }) 
 }
 
 function Copy({ lang, commands }: { readonly lang: Lang; readonly commands: readonly string[] }) {
-  const text = journeyTexts(lang);
+  const text = plannerTexts(lang);
   return (
     <p class="ab-copy copy-row">
       <CopyButton

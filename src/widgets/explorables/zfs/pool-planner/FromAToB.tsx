@@ -5,22 +5,22 @@ import type { Lang } from '../../../../i18n/texts.ts';
 import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
-import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
-import { Fold } from '../../../ui/frame/Fold.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { Disclosure } from '../../../ui/frame/Fold.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { terminalLink } from '../../../workbench/scene/bench-link.ts';
 import { usePoolHandover } from '../pool-setup/usePoolHandover.ts';
 import { Answer } from './Answer.tsx';
-import { happened } from './answer-text.ts';
-import { journeyStart } from './terminal-start.ts';
+import { summaryText } from './answer-text.ts';
+import { plannerSandboxStart } from './terminal-start.ts';
 import './from-a-to-b.css';
 import { limits, type PuzzleName, puzzles } from '../../../../course/models/pool-planner/journey.ts';
-import { JourneyEditor } from './JourneyEditor.tsx';
+import { PlanRequestEditor } from './JourneyEditor.tsx';
 import { Pools } from './Pools.tsx';
-import { journeyCodec } from './settings.ts';
-import { journeyTexts } from './texts.ts';
-import { useJourneyView } from './useJourneyView.ts';
+import { planRequestCodec } from './settings.ts';
+import { plannerTexts } from './texts.ts';
+import { usePlanView } from './useJourneyView.ts';
 
 interface FromAToBProps {
   readonly lang: Lang;
@@ -32,11 +32,11 @@ interface FromAToBProps {
 const VERSION_STEPS = ['2.1', '2.3'] as const;
 
 function FromAToB({ lang, puzzle = 'expand', id = 'from-a-to-b' }: FromAToBProps) {
-  const text = journeyTexts(lang);
-  const linked = useLinkedSettings(journeyCodec(id, puzzles[puzzle]));
-  const { settings: journey, field } = linked;
+  const text = plannerTexts(lang);
+  const linked = useLinkedSettings(planRequestCodec(id, puzzles[puzzle]));
+  const { settings: request, field } = linked;
   const { notice } = usePoolHandover(lang, linked, plannerAdapter);
-  const view = useJourneyView(journey);
+  const view = usePlanView(request);
   const problems = view?.kind === 'unclear' ? view.problems : [];
   return (
     <LinkedFrame
@@ -56,19 +56,21 @@ function FromAToB({ lang, puzzle = 'expand', id = 'from-a-to-b' }: FromAToBProps
       notice={notice}
       stageClass="ab"
       details={
-        <Fold title={text('edit')} note={text('usedNote', { used: journey.used })}>
-          <JourneyEditor key={linked.round} lang={lang} linked={linked} />
-        </Fold>
+        <Disclosure title={text('edit')} note={text('usedNote', { used: request.used })}>
+          <PlanRequestEditor key={linked.round} lang={lang} linked={linked} />
+        </Disclosure>
       }
-      happened={view ? happened(lang, journey, view) : text('searching')}
+      summary={view ? summaryText(lang, request, view) : text('searching')}
       terminal={
-        view?.kind === 'answer' ? { ...terminalLink(lang, journeyStart(journey)), lines: [] } : undefined
+        view?.kind === 'answer'
+          ? { ...terminalLink(lang, plannerSandboxStart(request)), lines: [] }
+          : undefined
       }
     >
-      <Pools lang={lang} journey={journey} problems={problems} />
+      <Pools lang={lang} request={request} problems={problems} />
       <div>
         <Select {...field('version')} label={text('version')} options={versions} />
-        <ClickerSteps values={VERSION_STEPS} current={journey.version} onChange={field('version').onChange} />
+        <ClickerSteps values={VERSION_STEPS} current={request.version} onChange={field('version').onChange} />
       </div>
       {view?.kind === 'answer' ? (
         <div class="ab-answer">
@@ -85,4 +87,4 @@ function FromAToB({ lang, puzzle = 'expand', id = 'from-a-to-b' }: FromAToBProps
   );
 }
 
-export default guarded(FromAToB);
+export default withErrorBoundary(FromAToB);

@@ -2,19 +2,19 @@
 import type { JSX } from 'preact';
 import { vdevKinds } from '../../../../course/models/pool-design/edit.ts';
 import { diskCount, sizesOf } from '../../../../course/models/pool-design/rows.ts';
-import { type Journey, limits } from '../../../../course/models/pool-planner/journey.ts';
+import { limits, type PlanRequest } from '../../../../course/models/pool-planner/journey.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { PoolFields } from '../pool-setup/PoolFields.tsx';
 import { ONE_MIRROR, RowsEditor } from '../pool-setup/RowsEditor.tsx';
-import { journeyTexts } from './texts.ts';
+import { plannerTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
-  readonly linked: LinkedSettings<Journey>;
+  readonly linked: LinkedSettings<PlanRequest>;
 }
 
-export function JourneyEditor({ lang, linked }: Props): JSX.Element {
+export function PlanRequestEditor({ lang, linked }: Props): JSX.Element {
   const { start, free, used, wanted } = linked.settings;
   return (
     <div class="setup-fields">
@@ -29,10 +29,10 @@ export function JourneyEditor({ lang, linked }: Props): JSX.Element {
       <RowsEditor
         {...linked.field('wanted')}
         lang={lang}
-        legend={journeyTexts(lang)('wanted')}
+        legend={plannerTexts(lang)('wanted')}
         kinds={vdevKinds}
         firstRow={ONE_MIRROR}
-        room={limits.disks - diskCount(wanted)}
+        remainingDisks={limits.disks - diskCount(wanted)}
         knownSizes={[...start, ...free].flatMap(sizesOf)}
       />
     </div>

@@ -1,8 +1,8 @@
 /** Draws the current pool with its free disks beside the target pool. */
 import type { JSX } from 'preact';
-import { freePlaces } from '../../../../course/models/pool-design/design.ts';
+import { unassignedSlots } from '../../../../course/models/pool-design/design.ts';
 import { disksAt, fromRows } from '../../../../course/models/pool-design/rows.ts';
-import { type Journey, startSetup } from '../../../../course/models/pool-planner/journey.ts';
+import { type PlanRequest, startSetup } from '../../../../course/models/pool-planner/journey.ts';
 import type { RowProblem } from '../../../../course/models/pool-planner/model.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';
@@ -12,22 +12,22 @@ import { drawnDisks } from '../pool-setup/drawn-disks.ts';
 import { setupTexts } from '../pool-setup/texts.ts';
 import { vdevName } from '../vdev-builder/labels.ts';
 import { refusalText } from '../vdev-builder/refusal-text.ts';
-import { journeyTexts } from './texts.ts';
+import { plannerTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
-  readonly journey: Journey;
+  readonly request: PlanRequest;
   readonly problems: readonly RowProblem[];
 }
 
 const ROWS = 3;
 
-export function Pools({ lang, journey, problems }: Props): JSX.Element {
-  const text = journeyTexts(lang);
+export function Pools({ lang, request, problems }: Props): JSX.Element {
+  const text = plannerTexts(lang);
   const setupText = setupTexts(lang);
-  const start = startSetup(journey);
+  const start = startSetup(request);
   // Where the old data ends up depends on the commands, so the target shows only one new block on each vdev.
-  const target = { ...fromRows({ vdevs: journey.wanted, free: [] }), used: 1 };
+  const target = { ...fromRows({ vdevs: request.wanted, free: [] }), used: 1 };
   const scale = { largestBytes: Math.max(1, ...start.rack, ...target.rack), rows: ROWS };
   const group = (
     side: RowProblem['side'],
@@ -47,12 +47,12 @@ export function Pools({ lang, journey, problems }: Props): JSX.Element {
   const current = drawnDisks(start, scale).map((disks, at) =>
     group('start', at, vdevName(lang, start, at), disks),
   );
-  const free = disksAt(start, freePlaces(start));
+  const free = disksAt(start, unassignedSlots(start));
   if (free.length > 0) current.push({ name: 'free', kind: 'free', title: setupText('free'), disks: free });
   const sectors = current.flatMap(({ disks }) => disks.flatMap((disk) => disk.sectors ?? []));
   const blockCount = new Set(sectors.map(({ block }) => block.name)).size;
   const wanted = drawnDisks(target, scale, blockCount).map((disks, at) => {
-    const title = setupText(`kind.${journey.wanted[at]?.kind ?? 'stripe'}`);
+    const title = setupText(`kind.${request.wanted[at]?.kind ?? 'stripe'}`);
     return group(
       'wanted',
       at,

@@ -1,14 +1,14 @@
 /** Formats the pool planner's steps, obstacles and pools in the reader's language. */
 
 import type { VdevRow } from '../../../../course/models/pool-design/rows.ts';
-import type { Journey } from '../../../../course/models/pool-planner/journey.ts';
-import type { JourneyView } from '../../../../course/models/pool-planner/model.ts';
+import type { PlanRequest } from '../../../../course/models/pool-planner/journey.ts';
+import type { PlannerView } from '../../../../course/models/pool-planner/model.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import type { Obstacle } from '../../../../simulator/zfs/planner/task.ts';
 import { disksText, sizeText } from '../pool-setup/size-notation.ts';
 import { setupTexts } from '../pool-setup/texts.ts';
 import { refusalText } from '../vdev-builder/refusal-text.ts';
-import { journeyTexts } from './texts.ts';
+import { plannerTexts } from './texts.ts';
 
 /** `Mirror, 2 × 4 TB` */
 function rowText(lang: Lang, row: VdevRow): string {
@@ -17,12 +17,12 @@ function rowText(lang: Lang, row: VdevRow): string {
 
 function poolText(lang: Lang, rows: readonly VdevRow[]): string {
   return rows.length === 0
-    ? journeyTexts(lang)('nothing')
+    ? plannerTexts(lang)('nothing')
     : rows.map((row) => rowText(lang, row)).join(' + ');
 }
 
 export function obstacleText(lang: Lang, obstacle: Obstacle): string {
-  const text = journeyTexts(lang);
+  const text = plannerTexts(lang);
   switch (obstacle.rule) {
     case 'plan.needs-version':
       return text('obstacle.needs-version', { version: obstacle.version });
@@ -48,12 +48,12 @@ export function obstacleText(lang: Lang, obstacle: Obstacle): string {
 }
 
 /** Summarises the request and the plan for screen readers. */
-export function happened(lang: Lang, journey: Journey, view: JourneyView): string {
-  const text = journeyTexts(lang);
+export function summaryText(lang: Lang, request: PlanRequest, view: PlannerView): string {
+  const text = plannerTexts(lang);
   const asked = text('happened.asked', {
-    start: poolText(lang, journey.start),
-    wanted: poolText(lang, journey.wanted),
-    version: journey.version,
+    start: poolText(lang, request.start),
+    wanted: poolText(lang, request.wanted),
+    version: request.version,
   });
   if (view.kind === 'unclear') return `${asked} ${text('happened.unclear')}`;
   const { answer } = view;

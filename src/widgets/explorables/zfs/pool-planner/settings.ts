@@ -2,7 +2,7 @@
 
 import { ashiftRange, versions } from '../../../../course/models/pool-design/design.ts';
 import { vdevKinds } from '../../../../course/models/pool-design/edit.ts';
-import { type Journey, limits } from '../../../../course/models/pool-planner/journey.ts';
+import { limits, type PlanRequest } from '../../../../course/models/pool-planner/journey.ts';
 import { linkCodec, list, oneOf, optional, row, whole } from '../../../ui/controls/link-fields.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 import { placesFormat, sizesFormat } from '../pool-setup/row-formats.ts';
@@ -11,7 +11,7 @@ const disks = { count: whole(1, limits.disks), sizes: sizesFormat };
 const vdevs = list(row('.', { kind: oneOf(vdevKinds), ...disks }), '~', limits.disks);
 
 /** Returns the URL codec for the planner with this id. */
-export function journeyCodec(id: string, initial: Journey): SettingsCodec<Journey> {
+export function planRequestCodec(id: string, initial: PlanRequest): SettingsCodec<PlanRequest> {
   return linkCodec(
     id,
     initial,

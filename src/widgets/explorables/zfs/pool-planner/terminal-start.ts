@@ -3,14 +3,14 @@
  * plan.
  */
 
-import { type Journey, startSetup } from '../../../../course/models/pool-planner/journey.ts';
+import { type PlanRequest, startSetup } from '../../../../course/models/pool-planner/journey.ts';
 import { taskOf } from '../../../../course/models/pool-planner/model.ts';
-import type { BenchStart } from '../../../workbench/scene/bench-link.ts';
-import { poolLines } from '../../../workbench/terminal/pool-lines.ts';
+import type { ZfsSandboxStart } from '../../../workbench/scene/bench-link.ts';
+import { poolSetupCommands } from '../../../workbench/terminal/pool-lines.ts';
 
-export function journeyStart(journey: Journey): BenchStart {
-  const { pool, version, start } = taskOf(journey);
-  const disks = startSetup(journey).rack;
+export function plannerSandboxStart(request: PlanRequest): ZfsSandboxStart {
+  const { pool, version, start } = taskOf(request);
+  const disks = startSetup(request).rack;
   const vdevs = start.map((vdev) => ({ ...vdev, purpose: 'data' as const }));
-  return { bench: { version, disks }, lines: poolLines(pool, vdevs) };
+  return { bench: { version, disks }, lines: poolSetupCommands(pool, vdevs) };
 }

@@ -2,8 +2,8 @@ import de from '../../../../../content/i18n/from-a-to-b.de.json' with { type: 'j
 import en from '../../../../../content/i18n/from-a-to-b.en.json' with { type: 'json' };
 import { type Lang, type Texts, textsFor } from '../../../../i18n/texts.ts';
 
-type JourneyText = keyof typeof de;
+type PlannerText = keyof typeof de;
 
-export function journeyTexts(lang: Lang): Texts<JourneyText> {
+export function plannerTexts(lang: Lang): Texts<PlannerText> {
   return textsFor(lang, { de, en });
 }

@@ -1,15 +1,15 @@
 /** Runs the planner's search: small ones during rendering, also on the server, and large ones in time slices. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import type { Journey } from '../../../../course/models/pool-planner/journey.ts';
-import { type JourneyView, journeyView } from '../../../../course/models/pool-planner/model.ts';
+import type { PlanRequest } from '../../../../course/models/pool-planner/journey.ts';
+import { type PlannerView, plannerView } from '../../../../course/models/pool-planner/model.ts';
 import { TaskRunner } from '../../../workbench/scene/task-runner.ts';
 
 /** The number of search steps run synchronously, which is enough for the presets. */
 const STEPS_AT_ONCE = 500;
 const PROGRESS_AT_ONCE = 0.01;
 
-export function beginSearch(journey: Journey) {
-  const task = journeyView(journey);
+export function beginSearch(request: PlanRequest) {
+  const task = plannerView(request);
   for (let count = 0; count < STEPS_AT_ONCE; count++) {
     const step = task.next();
     if (step.done) return { task, view: step.value };
@@ -19,9 +19,9 @@ export function beginSearch(journey: Journey) {
 }
 
 /** Undefined while the search is running. */
-export function useJourneyView(journey: Journey): JourneyView | undefined {
-  const search = useMemo(() => beginSearch(journey), [journey]);
-  const [late, setLate] = useState<{ readonly search: object; readonly view: JourneyView }>();
+export function usePlanView(request: PlanRequest): PlannerView | undefined {
+  const search = useMemo(() => beginSearch(request), [request]);
+  const [late, setLate] = useState<{ readonly search: object; readonly view: PlannerView }>();
   useEffect(() => {
     if (search.view) return undefined;
     const runner = new TaskRunner();

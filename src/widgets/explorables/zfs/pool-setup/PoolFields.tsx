@@ -23,7 +23,7 @@ interface Props {
 export function PoolFields({ lang, id, kinds, maxDisks, value, onChange }: Props): JSX.Element {
   const text = setupTexts(lang);
   const rows = [...value.vdevs, ...value.free];
-  const context = { lang, room: maxDisks - diskCount(rows), knownSizes: rows.flatMap(sizesOf) };
+  const context = { lang, remainingDisks: maxDisks - diskCount(rows), knownSizes: rows.flatMap(sizesOf) };
   return (
     <div class="setup-fields">
       <div>

@@ -1,7 +1,7 @@
 /** The type, number and size of the disks in one row. */
 import type { JSX } from 'preact';
 import { type Checked, rangeIssue, refused } from '../../../../availability/issue.ts';
-import { catalogue, diskRange } from '../../../../course/models/pool-design/design.ts';
+import { diskCatalogue, diskSizeRange } from '../../../../course/models/pool-design/design.ts';
 import type { VdevKind } from '../../../../course/models/pool-design/edit.ts';
 import { type DiskRow, requiredDisks, type VdevRow } from '../../../../course/models/pool-design/rows.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
@@ -18,7 +18,7 @@ export interface RowContext {
   /** Without types to choose from, the row is just disks. */
   readonly kinds?: readonly VdevKind[] | undefined;
   /** The number of disks that can still be added. */
-  readonly room: number;
+  readonly remainingDisks: number;
   /** The exact sizes of the disks in use. */
   readonly knownSizes: readonly number[];
 }
@@ -28,7 +28,7 @@ interface Props extends RowContext {
   readonly onChange: (changes: Partial<VdevRow>) => void;
 }
 
-const maxCount = ({ row, room }: Props): number => row.count + Math.max(0, room);
+const maxCount = ({ row, remainingDisks }: Props): number => row.count + Math.max(0, remainingDisks);
 
 function SizeField(props: Props): JSX.Element {
   const { lang, id, row, knownSizes, onChange } = props;
@@ -47,7 +47,7 @@ function SizeField(props: Props): JSX.Element {
   });
   // The field has limits for the number of disks as well as for their size.
   const limit = (value: number): string =>
-    value < diskRange.minimum ? text('countLimit', { count: value }) : sizeText(lang, value);
+    value < diskSizeRange.minimum ? text('countLimit', { count: value }) : sizeText(lang, value);
   return (
     <div class="setup-size">
       <TextField
@@ -55,8 +55,8 @@ function SizeField(props: Props): JSX.Element {
         id={`${id}-size`}
         label={text('size')}
         draft={draft}
-        kept={sizesText(lang, row)}
-        notation={{ limit, example: sizeText(lang, catalogue.hdd4) }}
+        lastValidText={sizesText(lang, row)}
+        notation={{ limit, example: sizeText(lang, diskCatalogue.hdd4) }}
       />
     </div>
   );

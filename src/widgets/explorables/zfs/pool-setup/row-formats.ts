@@ -1,10 +1,10 @@
 /** The parts of a link that the planner and the removal check share. */
-import { rackLimit } from '../../../../course/models/pool-design/design.ts';
-import { diskBytes, diskWord } from '../../../../course/models/pool-design/notation.ts';
+import { maxRackSlots } from '../../../../course/models/pool-design/design.ts';
+import { diskBytes, diskToken } from '../../../../course/models/pool-design/notation.ts';
 import { type Format, list, optional, whole } from '../../../ui/controls/link-fields.ts';
 
-const sizeList = list({ read: (word) => diskBytes(word) || null, write: diskWord }, '_', rackLimit);
-const placeList = list(whole(0, rackLimit - 1), '.', rackLimit);
+const sizeList = list({ read: (word) => diskBytes(word) || null, write: diskToken }, '_', maxRackSlots);
+const placeList = list(whole(0, maxRackSlots - 1), '.', maxRackSlots);
 
 /** `hdd4`, or `hdd4_6000000000000` for mixed sizes. */
 export const sizesFormat: Format<readonly number[]> = {

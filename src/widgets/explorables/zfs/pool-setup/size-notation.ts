@@ -2,12 +2,12 @@
 import { accepted, type Checked, refused } from '../../../../availability/issue.ts';
 import { chooseReading, quantityReadings } from '../../../../availability/notation/quantity.ts';
 import { convert } from '../../../../availability/notation/units.ts';
-import { catalogue, diskRange } from '../../../../course/models/pool-design/design.ts';
+import { diskCatalogue, diskSizeRange } from '../../../../course/models/pool-design/design.ts';
 import { type DiskRow, equalRuns, sizesOf } from '../../../../course/models/pool-design/rows.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { decimalText } from '../../../ui/text/byte-text.ts';
 
-const CATALOGUE_SIZES: readonly number[] = Object.values(catalogue);
+const CATALOGUE_SIZES: readonly number[] = Object.values(diskCatalogue);
 /** A comma between two digits belongs to the number. */
 const SEPARATOR = /[+;]|,\s|(?<=\p{L}),/u;
 const COUNT = /^\s*([1-9]\d?)\s*[x×*]/i;
@@ -33,7 +33,7 @@ function readSize(text: string, lang: Lang): Checked<number> {
   const inTerabytes = quantityReadings(text, lang, 'TB');
   const isLarge = inTerabytes.ok && (inTerabytes.value[0]?.value ?? 0) >= 100;
   const readings = isLarge ? quantityReadings(text, lang, 'GB') : inTerabytes;
-  const read = chooseReading(readings, diskRange, (reading) => convert(reading, 'B'));
+  const read = chooseReading(readings, diskSizeRange, (reading) => convert(reading, 'B'));
   return read.ok ? accepted(Math.round(convert(read.value, 'B'))) : read;
 }
 

@@ -16,7 +16,7 @@ import {
 import type { Lang } from '../../../../i18n/texts.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Stepper } from '../../../ui/controls/Stepper.tsx';
-import { Sign } from '../../../ui/drawings/Sign.tsx';
+import { StatusIcon } from '../../../ui/drawings/Sign.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { BlockFrame, Lane, Moves, Result } from '../parts/parts.tsx';
 import './power-cut.css';
@@ -74,7 +74,7 @@ function Disks({ view, sectors }: { readonly view: View; sectors(disk: number): 
           >
             <span class="sr-only">{text('failDisk')}</span>
             <span class="cut-name">
-              <Sign tone={hasFailed ? 'failed' : 'healthy'} /> {name}
+              <StatusIcon tone={hasFailed ? 'failed' : 'healthy'} /> {name}
             </span>
             {sectors(disk)}
           </button>

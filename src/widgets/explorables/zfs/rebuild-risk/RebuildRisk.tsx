@@ -24,7 +24,7 @@ import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { indices } from '../../../ui/controls/indices.ts';
 import { Slider } from '../../../ui/controls/Slider.tsx';
-import { Sign, Status } from '../../../ui/drawings/Sign.tsx';
+import { Status, StatusIcon } from '../../../ui/drawings/Sign.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { BlockFrame } from '../parts/parts.tsx';
 import './rebuild-risk.css';
@@ -69,7 +69,7 @@ function Disks({ view: { text, setup, rebuild, values } }: Props) {
         {indices(setup.disks).map((disk) => (
           <span key={disk} class="draw-disk" data-tone={hasFailed(disk) ? 'failed' : undefined}>
             {hasFailed(disk) ? (
-              <Sign />
+              <StatusIcon />
             ) : (
               <i class="risk-used" style={{ blockSize: `${setup.usedPercent}%` }} />
             )}
@@ -103,7 +103,7 @@ function Rebuilds({ view: { text, setup, rebuild, values } }: Props) {
         aria-label={text(setup.isHealthy ? 'noRebuild' : 'runs.description', { hit })}
       >
         {indices(100).map((run) => (
-          <Sign key={run} tone={run < hit ? TONES[rebuild.loss] : spared} />
+          <StatusIcon key={run} tone={run < hit ? TONES[rebuild.loss] : spared} />
         ))}
       </div>
       <p>

@@ -1,6 +1,6 @@
 /** The vdevs of the pool as rows of a form. */
 
-import { ashiftRange, catalogue } from '../../../../course/models/pool-design/design.ts';
+import { ashiftRange, diskCatalogue } from '../../../../course/models/pool-design/design.ts';
 import { diskCount, KINDS_WITHOUT_DRAID, sizesOf } from '../../../../course/models/pool-design/rows.ts';
 import { type CaseRow, limits, purposes } from '../../../../course/models/remove-check/case.ts';
 import { isAuxiliary } from '../../../../course/models/remove-check/vdevs.ts';
@@ -23,14 +23,20 @@ interface Props {
 export function CaseRows({ lang, id, value: rows, onChange }: Props) {
   const text = removeTexts(lang);
   const builder = builderTexts(lang);
-  const room = limits.disks - diskCount(rows);
-  const { sizes = [catalogue.ssd960], ashift = 12 } = rows[0] ?? {};
-  const added: CaseRow = { purpose: 'data', kind: 'mirror', count: Math.min(2, room), sizes, ashift };
+  const remainingDisks = limits.disks - diskCount(rows);
+  const { sizes = [diskCatalogue.ssd960], ashift = 12 } = rows[0] ?? {};
+  const added: CaseRow = {
+    purpose: 'data',
+    kind: 'mirror',
+    count: Math.min(2, remainingDisks),
+    sizes,
+    ashift,
+  };
   return (
     <RowList
       legend={text('rows')}
       rows={rows}
-      max={rows.length + room}
+      max={rows.length + remainingDisks}
       onChange={onChange}
       onAdd={() => onChange([...rows, added])}
       words={{
@@ -57,7 +63,7 @@ export function CaseRows({ lang, id, value: rows, onChange }: Props) {
               lang={lang}
               id={`${id}-${number}`}
               kinds={isSingle ? undefined : KINDS_WITHOUT_DRAID}
-              room={room}
+              remainingDisks={remainingDisks}
               knownSizes={rows.flatMap(sizesOf)}
               row={row}
               onChange={edit}

@@ -9,8 +9,8 @@ import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Verdict } from '../../../ui/drawings/Verdict.tsx';
-import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
-import { Fold } from '../../../ui/frame/Fold.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { Disclosure } from '../../../ui/frame/Fold.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { terminalLink } from '../../../workbench/scene/bench-link.ts';
@@ -19,12 +19,12 @@ import { refusalText } from '../vdev-builder/refusal-text.ts';
 import { CasePool } from './CasePool.tsx';
 import { CaseRows } from './CaseRows.tsx';
 import { ASKED_CASE, GUESSED_LIMITS, limitOutcome } from './guess.ts';
-import { removeStart } from './terminal-start.ts';
+import { removalSandboxStart } from './terminal-start.ts';
 import './remove-check.css';
 import { removeCodec } from './settings.ts';
 import { removeTexts } from './texts.ts';
 import { VerdictBox } from './VerdictBox.tsx';
-import { happened } from './verdict-text.ts';
+import { summaryText } from './verdict-text.ts';
 
 interface RemoveCheckProps {
   readonly lang: Lang;
@@ -68,14 +68,14 @@ function RemoveCheck({ lang, preset = 'mirrors', id = 'remove-check' }: RemoveCh
               options={troubles.map((value) => ({ value, label: text(`trouble.${value}`) }))}
             />
           </div>
-          <Fold title={text('edit')}>
+          <Disclosure title={text('edit')}>
             <CaseRows lang={lang} {...field('rows')} />
-          </Fold>
+          </Disclosure>
         </>
       }
-      happened={happened(lang, view)}
+      summary={summaryText(lang, view)}
       terminal={
-        view.kind === 'pool' ? { ...terminalLink(lang, removeStart(settings)), lines: [] } : undefined
+        view.kind === 'pool' ? { ...terminalLink(lang, removalSandboxStart(settings)), lines: [] } : undefined
       }
     >
       <div class="rc-pool">
@@ -100,7 +100,7 @@ function RemoveCheck({ lang, preset = 'mirrors', id = 'remove-check' }: RemoveCh
           </>
         ) : (
           <Verdict tone="failed">
-            {happened(lang, view)}{' '}
+            {summaryText(lang, view)}{' '}
             {view.kind === 'unclear' && view.refusals.map((refusal) => refusalText(lang, refusal)).join(' ')}
           </Verdict>
         )}
@@ -109,4 +109,4 @@ function RemoveCheck({ lang, preset = 'mirrors', id = 'remove-check' }: RemoveCh
   );
 }
 
-export default guarded(RemoveCheck);
+export default withErrorBoundary(RemoveCheck);

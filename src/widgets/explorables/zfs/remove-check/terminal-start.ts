@@ -3,19 +3,19 @@
 import type { RemoveCase } from '../../../../course/models/remove-check/case.ts';
 import { poolName } from '../../../../course/models/remove-check/sample-pool.ts';
 import { caseVdevs } from '../../../../course/models/remove-check/vdevs.ts';
-import type { BenchStart } from '../../../workbench/scene/bench-link.ts';
-import { poolLines } from '../../../workbench/terminal/pool-lines.ts';
+import type { ZfsSandboxStart } from '../../../workbench/scene/bench-link.ts';
+import { poolSetupCommands } from '../../../workbench/terminal/pool-lines.ts';
 
 /**
  * Returns the disks and the commands that create the pool. Its data and the selected complication are not reproduced,
  * except for a checkpoint.
  */
-export function removeStart(removeCase: RemoveCase): BenchStart {
+export function removalSandboxStart(removeCase: RemoveCase): ZfsSandboxStart {
   const { version, trouble } = removeCase;
   const vdevs = caseVdevs(removeCase);
   const rack: number[] = [];
   for (const { place, sizeBytes } of vdevs.flatMap((vdev) => vdev.disks)) rack[place] = sizeBytes;
   const disks = Array.from(rack, (bytes = 0) => bytes);
   const checkpoint = trouble === 'checkpoint' ? [`zpool checkpoint ${poolName}`] : [];
-  return { bench: { version, disks }, lines: [...poolLines(poolName, vdevs), ...checkpoint] };
+  return { bench: { version, disks }, lines: [...poolSetupCommands(poolName, vdevs), ...checkpoint] };
 }

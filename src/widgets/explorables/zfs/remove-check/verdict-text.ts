@@ -16,7 +16,7 @@ function reasonSentence(lang: Lang, verdict: Extract<Verdict, { isAllowed: false
     return `${text(`no.${layoutRule}`)} ${text('no.checkedLast')}`;
   switch (refusal.rule) {
     case 'remove.no-space':
-      return text(isLast ? 'no.last' : 'no.no-space', sizes(lang, refusal));
+      return text(isLast ? 'no.last' : 'no.no-space', formatSizes(lang, refusal));
     case 'remove.not-removable':
       return text(isMirrorMember ? 'no.mirror-member' : 'no.not-removable');
     case 'checkpoint.exists':
@@ -31,7 +31,7 @@ function reasonSentence(lang: Lang, verdict: Extract<Verdict, { isAllowed: false
   }
 }
 
-function sizes(
+function formatSizes(
   lang: Lang,
   { neededBytes, availableBytes }: Extract<PoolRefusal, { rule: 'remove.no-space' }>,
 ) {
@@ -45,7 +45,7 @@ export function verdictSentence(lang: Lang, verdict: Verdict): string {
 }
 
 /** The widget's live summary: whether the selected vdev or disk can be removed, and why. */
-export function happened(lang: Lang, view: RemoveView): string {
+export function summaryText(lang: Lang, view: RemoveView): string {
   const text = removeTexts(lang);
   if (view.kind === 'unclear') return text('unclear');
   if (view.kind === 'too-old') return text('tooOld', { version: view.version });

@@ -17,7 +17,7 @@ import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { codec, layersOutcome, type Selection } from './settings.ts';
 import './storage-layers.css';
-import { Sign } from '../../../ui/drawings/Sign.tsx';
+import { StatusIcon } from '../../../ui/drawings/Sign.tsx';
 
 const RESULT_TONES = { correct: 'healthy', impossible: 'healthy', readError: 'degraded', corrupt: 'failed' };
 const MARK_TONES = { detected: 'healthy', origin: 'failed', passed: 'degraded' };
@@ -53,7 +53,7 @@ function Column({
       <p class="sy-head" data-tone={RESULT_TONES[trace.result]}>
         <span>{text(`stack.${stack}`)}</span>
         <b>
-          <Sign /> {text(`result.${trace.result}`)}
+          <StatusIcon /> {text(`result.${trace.result}`)}
         </b>
       </p>
       {layers.map((layer) => {
@@ -71,7 +71,7 @@ function Column({
             <span>{text(`layer.${name}`)}</span>
             {mark && (
               <b>
-                <Sign /> {text(`mark.${mark}`)}
+                <StatusIcon /> {text(`mark.${mark}`)}
               </b>
             )}
           </p>
@@ -91,7 +91,7 @@ export default function StorageLayers({ lang }: { readonly lang: Lang }) {
       linked={linked}
       text={text}
       stageClass="widget-pinned"
-      happened={text(`say.${fault}`)}
+      summary={text(`say.${fault}`)}
       guess={{
         options: { 1: text('guess.one'), 2: text('guess.two'), 3: text('guess.three') },
         outcome: layersOutcome(fault),

@@ -1,7 +1,7 @@
 /** The vdev builder's drawing of the pool and the free disks. Drag disks, or select them and then pick a target. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { type Design, placeOfDisk } from '../../../../course/models/pool-design/design.ts';
+import { type Design, slotOfDisk } from '../../../../course/models/pool-design/design.ts';
 import { moveDisks, removeDisks, type Target } from '../../../../course/models/pool-design/edit.ts';
 import { diskName } from '../../../../simulator/hardware/disk-name.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
@@ -46,7 +46,7 @@ export function DesignBoard({ lang, linked, used, editedVdev, onEditVdev }: Prop
     if (typeof landed === 'number') onEditVdev(landed);
   };
   const pick = (part: Part): void => {
-    const place = placeOfDisk(design, part.name);
+    const place = slotOfDisk(design, part.name);
     const target = targetOf(design, part);
     if (place !== undefined)
       select(selected.includes(place) ? selected.filter((other) => other !== place) : [...selected, place]);
@@ -54,7 +54,7 @@ export function DesignBoard({ lang, linked, used, editedVdev, onEditVdev }: Prop
     else if (typeof target === 'number') onEditVdev(target);
   };
   const draggedWith = ({ name }: Part): readonly number[] => {
-    const place = placeOfDisk(design, name);
+    const place = slotOfDisk(design, name);
     if (place === undefined) return design.vdevs[Number(name)]?.disks ?? [];
     return selected.includes(place) ? selected : [place];
   };

@@ -6,7 +6,7 @@ import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { ShownMove } from '../../../../course/models/pool-design/model.ts';
 import { moveCommand } from '../../../../course/models/pool-design/move-command.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
-import { Sign } from '../../../ui/drawings/Sign.tsx';
+import { StatusIcon } from '../../../ui/drawings/Sign.tsx';
 import { refusalText } from './refusal-text.ts';
 import { type BuilderText, builderTexts } from './texts.ts';
 
@@ -23,7 +23,7 @@ export function NextMoves({ lang, design, moves }: Props) {
       {moves.map((move) => (
         <li key={`${move.kind}${move.vdev}`}>
           <span class="vb-answer">
-            <Sign tone={move.refusal ? 'failed' : 'healthy'} />{' '}
+            <StatusIcon tone={move.refusal ? 'failed' : 'healthy'} />{' '}
             <span class="sr-only">{text(move.refusal ? 'impossibleMove' : 'possible')}: </span>
             <code>{moveCommand(design, move, text('newDisk'))}</code>
           </span>{' '}

@@ -12,10 +12,10 @@ import { NextMoves } from './NextMoves.tsx';
 import './panels.css';
 import { poolSpeed } from '../../../../course/models/pool-design/speed.ts';
 import { SectorGrid, SectorLegend } from './SectorGrid.tsx';
-import { disksWorth, SpeedTable } from './SpeedTable.tsx';
+import { diskEquivalentText, SpeedTable } from './SpeedTable.tsx';
 import { builderTexts } from './texts.ts';
-import { Way } from './Way.tsx';
-import { wayOf } from './way.ts';
+import { CapacityBreakdown } from './Way.tsx';
+import { capacityStepsOf } from './way.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -53,7 +53,7 @@ export function Panels({ lang, design, view }: Props) {
         <SectorLegend lang={lang} />
       </Panel>
       <Panel title={text('way')} note={binaryText(capacity.space.usableBytes, lang)} isOpen>
-        <Way lang={lang} steps={wayOf(lang, capacity, sizes)} />
+        <CapacityBreakdown lang={lang} steps={capacityStepsOf(lang, capacity, sizes)} />
       </Panel>
       <Panel
         title={text('failures')}
@@ -68,7 +68,10 @@ export function Panels({ lang, design, view }: Props) {
           hasDraid={design.vdevs.some(({ layout }) => layout.type === 'draid')}
         />
       </Panel>
-      <Panel title={text('speed')} note={text('speedSummary', { disks: disksWorth(lang, randomRead) })}>
+      <Panel
+        title={text('speed')}
+        note={text('speedSummary', { disks: diskEquivalentText(lang, randomRead) })}
+      >
         <SpeedTable lang={lang} design={design} />
       </Panel>
       <Panel title={text('next')} note={text('nextSummary', values)}>

@@ -2,9 +2,9 @@
 
 import {
   blockBytes,
-  blockOwners,
+  blockSizeKinds,
   blockSizes,
-  ratioRange,
+  compressionRatioRange,
   versions,
 } from '../../../../course/models/pool-design/design.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
@@ -32,7 +32,7 @@ export function BlockSize({ lang, linked }: EditorProps) {
       <Select
         {...field('owner')}
         label={text('owner')}
-        options={blockOwners.map((value) => ({ value, label: text(`owner.${value}`) }))}
+        options={blockSizeKinds.map((value) => ({ value, label: text(`owner.${value}`) }))}
       />
       <Select
         id={`${id}-block`}
@@ -58,7 +58,7 @@ export function Properties({ lang, linked }: EditorProps) {
           {...field('ratio')}
           lang={lang}
           label={text('ratio')}
-          range={ratioRange}
+          range={compressionRatioRange}
           hint={text('ratioHint')}
         >
           <span class="field-suffix">{text('ratioUnit')}</span>

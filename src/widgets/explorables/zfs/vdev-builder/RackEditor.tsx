@@ -2,11 +2,11 @@
 import { useState } from 'preact/hooks';
 import {
   type CatalogueDisk,
-  catalogue,
   catalogueDisks,
-  diskRange,
-  freePlaces,
-  rackLimit,
+  diskCatalogue,
+  diskSizeRange,
+  maxRackSlots,
+  unassignedSlots,
 } from '../../../../course/models/pool-design/design.ts';
 import { addDisks, removeDisks } from '../../../../course/models/pool-design/edit.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
@@ -28,16 +28,19 @@ export function RackEditor({ lang, linked }: EditorProps) {
   const [kind, setKind] = useState<CatalogueDisk | 'own'>('hdd4');
   const [amount, setAmount] = useState(2);
   const [unit, setUnit] = useState<keyof typeof units>('TB');
-  const room = rackLimit - design.rack.filter((bytes) => bytes > 0).length;
-  const wanted = Math.min(count, room);
-  const bytes = kind === 'own' ? Math.round(amount * units[unit]) : catalogue[kind];
-  const range = { minimum: diskRange.minimum / units[unit], maximum: diskRange.maximum / units[unit] };
-  const free = freePlaces(design);
+  const freeSlots = maxRackSlots - design.rack.filter((bytes) => bytes > 0).length;
+  const wanted = Math.min(count, freeSlots);
+  const bytes = kind === 'own' ? Math.round(amount * units[unit]) : diskCatalogue[kind];
+  const range = {
+    minimum: diskSizeRange.minimum / units[unit],
+    maximum: diskSizeRange.maximum / units[unit],
+  };
+  const free = unassignedSlots(design);
   const kinds = [...catalogueDisks, 'own'] as const;
   return (
     <fieldset class="vb-editor">
       <legend class="sr-only">{text('add')}</legend>
-      {room === 0 ? <p class="field-hint">{text('rackFull', { limit: rackLimit })}</p> : null}
+      {freeSlots === 0 ? <p class="field-hint">{text('rackFull', { limit: maxRackSlots })}</p> : null}
       <div class="field-grid">
         <WholeNumberField
           lang={lang}
@@ -45,7 +48,7 @@ export function RackEditor({ lang, linked }: EditorProps) {
           label={text('addCount')}
           value={Math.max(1, wanted)}
           minimum={1}
-          maximum={Math.max(1, room)}
+          maximum={Math.max(1, freeSlots)}
           onChange={setCount}
         />
         <Select
@@ -76,7 +79,7 @@ export function RackEditor({ lang, linked }: EditorProps) {
         ) : null}
       </div>
       <div class="button-row">
-        <Button disabled={room === 0} onClick={() => change(addDisks(design, bytes, wanted))}>
+        <Button disabled={freeSlots === 0} onClick={() => change(addDisks(design, bytes, wanted))}>
           {countText(lang, 'addButton', wanted)}
         </Button>
         <Button disabled={free.length === 0} onClick={() => change(removeDisks(design, free))}>

@@ -8,7 +8,7 @@ import { Table } from '../../../ui/readouts/Table.tsx';
 import { builderTexts } from './texts.ts';
 
 /** `about 3 disks`. */
-export function disksWorth(lang: Lang, disks: number): string {
+export function diskEquivalentText(lang: Lang, disks: number): string {
   const text = builderTexts(lang);
   const count = formatNumber(disks, lang, upToDecimals(1));
   return text(disks === 1 ? 'speedWorth.one' : 'speedWorth.many', { count });
@@ -24,7 +24,7 @@ export function SpeedTable({ lang, design }: { readonly lang: Lang; readonly des
         {speedKinds.map((kind) => (
           <tr key={kind}>
             <th scope="row">{text(`speed.${kind}`)}</th>
-            <td>{disksWorth(lang, speed[kind])}</td>
+            <td>{diskEquivalentText(lang, speed[kind])}</td>
           </tr>
         ))}
       </Table>

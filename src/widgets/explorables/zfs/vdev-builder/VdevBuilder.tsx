@@ -3,13 +3,13 @@
  */
 import { useMemo, useState } from 'preact/hooks';
 import { builderAdapter } from '../../../../course/models/pool-design/adapter.ts';
-import { freePlaces } from '../../../../course/models/pool-design/design.ts';
+import { unassignedSlots } from '../../../../course/models/pool-design/design.ts';
 import { view } from '../../../../course/models/pool-design/model.ts';
 import { type BuilderPreset, presetDesigns } from '../../../../course/models/pool-design/presets.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { Presets } from '../../../ui/controls/Presets.tsx';
-import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
-import { Fold } from '../../../ui/frame/Fold.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { Disclosure } from '../../../ui/frame/Fold.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { MoreInColumn } from '../../../ui/frame/MoreInColumn.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
@@ -19,7 +19,7 @@ import { CommandField } from './CommandField.tsx';
 import { DesignBoard } from './DesignBoard.tsx';
 import { FillMarks, Headline } from './Figures.tsx';
 import { ASKED_DESIGN, capacityOutcome } from './guess.ts';
-import { happened } from './happened.ts';
+import { summaryText } from './happened.ts';
 import { Panels } from './Panels.tsx';
 import { BlockSize, Properties } from './Properties.tsx';
 import { RackEditor } from './RackEditor.tsx';
@@ -73,9 +73,9 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
       }
       headline={shown.kind === 'result' ? <Headline lang={lang} view={shown} /> : noResult}
       details={
-        <Fold title={text('details')} note={text('detailsNote')}>
+        <Disclosure title={text('details')} note={text('detailsNote')}>
           {shown.kind === 'result' ? <Panels lang={lang} design={design} view={shown} /> : noResult}
-        </Fold>
+        </Disclosure>
       }
       stageClass="widget-stack vb"
       controls={
@@ -84,13 +84,16 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
           <MoreInColumn lang={lang} linked={linked}>
             <VdevEditor {...common} selected={selectedVdev} select={selectVdev} />
             <div>
-              <Fold title={text('add')} note={freePlaces(design).length === 0 ? text('rackEmpty') : ''}>
+              <Disclosure
+                title={text('add')}
+                note={unassignedSlots(design).length === 0 ? text('rackEmpty') : ''}
+              >
                 <RackEditor {...common} />
-              </Fold>
-              <Fold title={text('command')} note="zpool create">
+              </Disclosure>
+              <Disclosure title={text('command')} note="zpool create">
                 <CommandField {...common} />
-              </Fold>
-              <Fold
+              </Disclosure>
+              <Disclosure
                 title={text('settings')}
                 note={text('settingsNote', {
                   ratio: design.ratio.toLocaleString(lang),
@@ -98,12 +101,12 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
                 })}
               >
                 <Properties {...common} />
-              </Fold>
+              </Disclosure>
             </div>
           </MoreInColumn>
         </div>
       }
-      happened={happened(lang, design, shown)}
+      summary={summaryText(lang, design, shown)}
       terminal={start && { ...terminalLink(lang, start), lines: [] }}
     >
       {shown.kind === 'result' ? <FillMarks lang={lang} view={shown} /> : null}
@@ -113,4 +116,4 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
   );
 }
 
-export default guarded(VdevBuilder);
+export default withErrorBoundary(VdevBuilder);

@@ -1,6 +1,6 @@
 /** Edits the type and width of one vdev, and adds and removes vdevs. */
 
-import { freePlaces } from '../../../../course/models/pool-design/design.ts';
+import { unassignedSlots } from '../../../../course/models/pool-design/design.ts';
 import {
   addVdev,
   kindOf,
@@ -26,7 +26,7 @@ export function VdevEditor({ lang, linked, selected, select }: Props) {
   const { id, settings: design, change } = linked;
   const text = builderTexts(lang);
   const vdev = design.vdevs[selected];
-  const free = freePlaces(design).length;
+  const free = unassignedSlots(design).length;
   const add = () => {
     const next = addVdev(design);
     change(next);

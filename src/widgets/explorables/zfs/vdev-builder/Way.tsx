@@ -2,14 +2,20 @@
 
 import type { Lang } from '../../../../i18n/texts.ts';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
-import type { WayStep } from './way.ts';
+import type { CapacityStep } from './way.ts';
 
 /** Formats a negative size with a typographic minus sign. */
 function signed(bytes: number, write: (bytes: number) => string): string {
   return bytes < 0 ? `−${write(-bytes)}` : write(bytes);
 }
 
-export function Way({ lang, steps }: { readonly lang: Lang; readonly steps: readonly WayStep[] }) {
+export function CapacityBreakdown({
+  lang,
+  steps,
+}: {
+  readonly lang: Lang;
+  readonly steps: readonly CapacityStep[];
+}) {
   return (
     <ol class="vb-way">
       {steps.map(({ key, label, how, bytes, isResult }) => (

@@ -1,6 +1,6 @@
 /** Converts a pool design into the groups of the pool drawing. Each group is named after its `Target`. */
 import type { Scale } from '../../../../course/models/pool-design/blocks.ts';
-import { type Design, freePlaces, placeOfDisk } from '../../../../course/models/pool-design/design.ts';
+import { type Design, slotOfDisk, unassignedSlots } from '../../../../course/models/pool-design/design.ts';
 import type { Target } from '../../../../course/models/pool-design/edit.ts';
 import { problemsOf } from '../../../../course/models/pool-design/problems.ts';
 import { disksAt } from '../../../../course/models/pool-design/rows.ts';
@@ -16,7 +16,7 @@ export function designGroups(lang: Lang, design: Design, used: number, scale: Sc
   const text = builderTexts(lang);
   const { impossible } = problemsOf(design);
   const drawn = drawnDisks({ ...design, used }, scale);
-  const free = disksAt(design, freePlaces(design));
+  const free = disksAt(design, unassignedSlots(design));
   const named = (target: Target, title: string): Pick<DrawnGroup, 'name' | 'title' | 'bay'> => ({
     name: String(target),
     title,
@@ -46,6 +46,6 @@ export function groupOfDisk({ vdevs }: Design, place: number): Target {
 
 /** Returns the drop target for a part. For a disk, that is the group that contains it. */
 export function targetOf(design: Design, { kind, name }: Part): Target {
-  if (kind === 'disk') return groupOfDisk(design, placeOfDisk(design, name) ?? -1);
+  if (kind === 'disk') return groupOfDisk(design, slotOfDisk(design, name) ?? -1);
   return name === 'new' || name === 'rack' ? name : Number(name);
 }

@@ -1,7 +1,7 @@
 /** The vdev builder's live summary: the pool's layout, usable capacity and fault tolerance. */
 
 import { effectiveBytes } from '../../../../course/models/pool-design/capacity.ts';
-import { type Design, freePlaces } from '../../../../course/models/pool-design/design.ts';
+import { type Design, unassignedSlots } from '../../../../course/models/pool-design/design.ts';
 import { kindOf } from '../../../../course/models/pool-design/edit.ts';
 import type { BuilderView } from '../../../../course/models/pool-design/model.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
@@ -11,7 +11,7 @@ import { refusalText } from './refusal-text.ts';
 import { builderTexts } from './texts.ts';
 
 /** `3 × mirror of 2 disks and raidz1 of 3 disks`. */
-function groups(lang: Lang, { vdevs }: Design): string {
+function describeVdevs(lang: Lang, { vdevs }: Design): string {
   const text = builderTexts(lang);
   const counted = new Map<string, number>();
   for (const vdev of vdevs) {
@@ -28,16 +28,16 @@ function groups(lang: Lang, { vdevs }: Design): string {
   return before.length === 0 ? last : `${before.reverse().join(', ')} ${text('and')} ${last}`;
 }
 
-export function happened(lang: Lang, design: Design, view: BuilderView): string {
+export function summaryText(lang: Lang, design: Design, view: BuilderView): string {
   const text = builderTexts(lang);
-  if (view.kind === 'empty') return text('happened.empty', { free: freePlaces(design).length });
+  if (view.kind === 'empty') return text('happened.empty', { free: unassignedSlots(design).length });
   if (view.kind === 'impossible') {
     const reasons = view.problems.impossible.map(({ refusal }) => refusalText(lang, refusal));
     return text('happened.impossible', { reason: reasons.join(' ') });
   }
   const { capacity, survival } = view;
   return text('happened', {
-    vdevs: groups(lang, design),
+    vdevs: describeVdevs(lang, design),
     usable: binaryText(effectiveBytes(capacity), lang),
     failures: failuresText(lang, survival),
   });

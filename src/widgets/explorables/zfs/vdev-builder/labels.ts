@@ -2,7 +2,7 @@
  * Formats the vdev builder's labels: vdev names as in `zpool status`, counts, and sizes in binary and decimal units.
  */
 import { formatNumber, upToDecimals } from '../../../../availability/notation/format-number.ts';
-import { type Design, layoutWord } from '../../../../course/models/pool-design/design.ts';
+import { type Design, vdevKeyword } from '../../../../course/models/pool-design/design.ts';
 import { narrowNoBreakSpace } from '../../../../i18n/language.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
@@ -11,7 +11,7 @@ import { builderTexts } from './texts.ts';
 /** Returns a name such as `raidz2-0`. The index counts top-level vdevs, of which a stripe has one per disk. */
 export function vdevName(lang: Lang, { vdevs }: Pick<Design, 'vdevs'>, group: number): string {
   const vdev = vdevs[group];
-  const word = vdev && layoutWord(vdev);
+  const word = vdev && vdevKeyword(vdev);
   if (word === undefined) return countText(lang, 'stripeOf', vdev?.disks.length ?? 0);
   const place = vdevs
     .slice(0, group)
@@ -33,11 +33,13 @@ export function toleratesText(lang: Lang, count: number): string {
 export function shareText(lang: Lang, share: number): string {
   const percent = (value: number) =>
     `${formatNumber(value * 100, lang, upToDecimals(1))}${narrowNoBreakSpace}%`;
-  if (share > 0 && share < least) return `< ${percent(least)}`;
-  return share < 1 && share > 1 - least ? `> ${percent(1 - least)}` : percent(share);
+  if (share > 0 && share < SMALLEST_SHOWN_SHARE) return `< ${percent(SMALLEST_SHOWN_SHARE)}`;
+  return share < 1 && share > 1 - SMALLEST_SHOWN_SHARE
+    ? `> ${percent(1 - SMALLEST_SHOWN_SHARE)}`
+    : percent(share);
 }
 
-const least = 0.001;
+const SMALLEST_SHOWN_SHARE = 0.001;
 
 /** `14.4 TiB (15.8 TB)`. */
 export function bothUnits(lang: Lang, bytes: number): string {

@@ -3,13 +3,13 @@
 import { isPoolName } from '../../../../course/models/pool-design/command-line.ts';
 import {
   ashiftRange,
-  blockOwners,
+  blockSizeKinds,
   blockSizes,
+  compressionRatioRange,
   type Design,
-  ratioRange,
   versions,
 } from '../../../../course/models/pool-design/design.ts';
-import { tidied } from '../../../../course/models/pool-design/edit.ts';
+import { normalizeVdevs } from '../../../../course/models/pool-design/edit.ts';
 import {
   readRack,
   readVdevs,
@@ -29,10 +29,12 @@ import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 const FIELDS: LinkFields<Design> = {
   pool: { read: (name) => (isPoolName(name) ? name : null), write: String },
   ashift: whole(ashiftRange.minimum, ashiftRange.maximum),
-  owner: ['data', oneOf(blockOwners)],
+  owner: ['data', oneOf(blockSizeKinds)],
   recordBytes: ['record', oneOf(blockSizes.file)],
   volumeBlockBytes: ['volblock', oneOf(blockSizes.volume)],
-  ratio: numberWhere((ratio) => ratio >= ratioRange.minimum && ratio <= ratioRange.maximum),
+  ratio: numberWhere(
+    (ratio) => ratio >= compressionRatioRange.minimum && ratio <= compressionRatioRange.maximum,
+  ),
   version: ['zfs', oneOf(versions)],
   isForced: ['force', flag('yes', 'no')],
 };
@@ -58,7 +60,7 @@ export function builderCodec(id: string, initial: Design): SettingsCodec<Design>
         fields.vdevs === undefined && rack === initial.rack
           ? initial.vdevs
           : readVdevs(fields.vdevs ?? '', rack);
-      return vdevs && { ...design, rack, vdevs: tidied(vdevs) };
+      return vdevs && { ...design, rack, vdevs: normalizeVdevs(vdevs) };
     },
   };
 }

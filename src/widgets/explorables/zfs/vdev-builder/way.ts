@@ -17,7 +17,7 @@ type StepKey =
   | 'slop'
   | 'usable';
 
-export interface WayStep {
+export interface CapacityStep {
   readonly key: StepKey;
   readonly label: string;
   /** The calculation; empty if the label is explanation enough. */
@@ -27,14 +27,14 @@ export interface WayStep {
 }
 
 /** The maximum number of terms shown. Further ones are replaced by an ellipsis. */
-const shownFactors = 3;
+const MAX_SHOWN_TERMS = 3;
 
 /** Writes a sum with equal terms grouped: `6 × 4.001 TB`, `2 × 3 + 4`. */
-function product(values: readonly string[]): string {
+function groupedSum(values: readonly string[]): string {
   const counted = new Map<string, number>();
   for (const value of values) counted.set(value, (counted.get(value) ?? 0) + 1);
-  const factors = [...counted].map(([value, count]) => (count > 1 ? `${count} × ${value}` : value));
-  return [...factors.slice(0, shownFactors), ...(factors.length > shownFactors ? ['…'] : [])].join(' + ');
+  const terms = [...counted].map(([value, count]) => (count > 1 ? `${count} × ${value}` : value));
+  return [...terms.slice(0, MAX_SHOWN_TERMS), ...(terms.length > MAX_SHOWN_TERMS ? ['…'] : [])].join(' + ');
 }
 
 function total(vdevs: readonly MeasuredVdev[], bytes: (vdev: MeasuredVdev) => number): number {
@@ -42,11 +42,11 @@ function total(vdevs: readonly MeasuredVdev[], bytes: (vdev: MeasuredVdev) => nu
 }
 
 /** Returns the labels and formulas of the steps, omitting those that change nothing. */
-export function wayOf(
+export function capacityStepsOf(
   lang: Lang,
   { vdevs, space }: Capacity,
   diskSizes: readonly number[],
-): readonly WayStep[] {
+): readonly CapacityStep[] {
   const text = builderTexts(lang);
   const sold = total(vdevs, (vdev) => vdev.diskBytes);
   const partitions = total(vdevs, (vdev) => vdev.partitionBytes);
@@ -59,15 +59,15 @@ export function wayOf(
     (vdev) => `${vdev.metaslabs.count} × ${binaryText(vdev.metaslabs.bytes, lang)}`,
   );
   const ratios = [...new Set(vdevs.map((vdev) => `× ${vdev.deflateRatio}/512`))].join(', ');
-  const steps: readonly Omit<WayStep, 'label' | 'isResult'>[] = [
-    { key: 'disks', bytes: sold, how: product(diskSizes.map((size) => decimalText(size, lang))) },
+  const steps: readonly Omit<CapacityStep, 'label' | 'isResult'>[] = [
+    { key: 'disks', bytes: sold, how: groupedSum(diskSizes.map((size) => decimalText(size, lang))) },
     { key: 'partitions', bytes: partitions, how: text('step.partitions.how', perDisk(sold - partitions)) },
     ...(counted === partitions ? [] : [{ key: 'smallest', bytes: counted, how: '' } as const]),
     { key: 'leaves', bytes: leaves, how: text('step.leaves.how', perDisk(counted - leaves)) },
     ...(isNegligible(leaves - top, vdevs.length)
       ? []
       : [{ key: 'vdevs', bytes: top, how: text('step.vdevs.how') } as const]),
-    { key: 'metaslabs', bytes: space.sizeBytes, how: product(metaslabs) },
+    { key: 'metaslabs', bytes: space.sizeBytes, how: groupedSum(metaslabs) },
     ...(deflated === space.sizeBytes ? [] : [{ key: 'deflate', bytes: deflated, how: ratios } as const]),
     ...(space.embeddedLogBytes === 0
       ? []

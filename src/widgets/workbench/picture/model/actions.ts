@@ -2,8 +2,8 @@
 
 import { corruptInputs, toggleInputs } from '../../../../course/models/faults/inputs.ts';
 import {
+  type FailureMode,
   findPart,
-  type Harm,
   type HostUnit,
   isHostUnit,
   type Part,
@@ -16,7 +16,7 @@ import type { Fault } from '../../../../simulator/hardware/types.ts';
 import type { FaultAction } from '../view.ts';
 import { type Context, createContext, isPowered } from './context.ts';
 
-function toggle({ world, text }: Context, part: Part, harm: Harm): FaultAction {
+function toggle({ world, text }: Context, part: Part, harm: FailureMode): FaultAction {
   return {
     label: text(`${harm.isDone ? 'repair' : 'fail'}.${harm.kind}`, { name: harm.name }),
     isRepair: harm.isDone,
@@ -29,7 +29,7 @@ function repair(label: string, faults: readonly Fault[]): FaultAction {
 }
 
 /** Services and guests are restarted by a command, which needs a shell and a running host. */
-function isOffered(context: Context, part: Part, { kind }: Harm): boolean {
+function isOffered(context: Context, part: Part, { kind }: FailureMode): boolean {
   if (kind !== 'service' && kind !== 'guest') return true;
   return 'shell' in context.world && isPowered(context, part.host ?? part.name);
 }

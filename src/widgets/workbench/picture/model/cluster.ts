@@ -3,7 +3,7 @@
 import { canReplicate } from '../../../../course/models/faults/copies.ts';
 import { type Fact, factsOf } from '../../../../course/models/faults/facts.ts';
 import { type HostUnit, isHostUnit } from '../../../../course/models/faults/parts.ts';
-import { rackOf, viewerOf } from '../../../../course/models/faults/rack.ts';
+import { rackOf, referenceNodeOf } from '../../../../course/models/faults/rack.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { ClusterFileError } from '../../../../simulator/ha/cluster-error.ts';
@@ -17,7 +17,7 @@ import { counters } from './counters.ts';
 import { diskGroups } from './disks.ts';
 import { type GuestContext, guestItems } from './guests.ts';
 import { networkItem } from './networks.ts';
-import { sentence } from './sentence.ts';
+import { statusSentence } from './sentence.ts';
 
 const HOST_STATES = [
   ['off', 'failed'],
@@ -135,7 +135,7 @@ function replicationArrow(context: Context, nodes: readonly HostUnit[]): Pick<Cl
 
 /** Undefined while `/etc/pve` is not mounted or the manager's status file is damaged. */
 function haStatus(world: World): GuestContext['ha'] {
-  const viewer = viewerOf(world);
+  const viewer = referenceNodeOf(world);
   try {
     return viewer === undefined ? undefined : readManagerStatus(world, viewer);
   } catch (error) {
@@ -169,5 +169,8 @@ export function clusterView(world: World, lang: Lang, conceal: Conceal = false):
   if (conceal) return view;
   const disks = nodes.flatMap(({ storage }) => storage).flatMap((group) => group.disks);
   const parts = [...networks, ...networks.flatMap(({ cables }) => cables), ...witnesses, ...disks];
-  return { ...view, summary: { ...sentence(context, facts, parts), counters: counters(context, units) } };
+  return {
+    ...view,
+    summary: { ...statusSentence(context, facts, parts), counters: counters(context, units) },
+  };
 }

@@ -6,18 +6,18 @@ import type { Lang } from '../../../../i18n/texts.ts';
 import type { Forecast } from '../../../../shell/forecast.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { guestLabel } from '../../../../simulator/story/outages.ts';
-import { obstacleText, type Reader } from '../../../../simulator/story/telling.ts';
+import { obstacleText, type StoryFormatOptions } from '../../../../simulator/story/telling.ts';
 import { clockText } from '../../scene/clock-text.ts';
 import { workbenchTexts } from '../../texts.ts';
 import type { Item, NodeItem } from '../view.ts';
 import { clusterView } from './cluster.ts';
-import { type Truth, truthsOf } from './truths.ts';
+import { describeFacts, type FactSentence } from './truths.ts';
 
 export interface ClusterDescription {
   /** Sentences about the current state, and the forecast for guests that are down. */
-  readonly truths: readonly Truth[];
+  readonly sentences: readonly FactSentence[];
   /** VMIDs of the guests that are down. */
-  readonly away: readonly string[];
+  readonly downGuests: readonly string[];
   /** Each host and network, with the state of everything in it. */
   readonly parts: readonly { readonly name: string; readonly states: readonly string[] }[];
 }
@@ -28,7 +28,7 @@ export function describeCluster(world: World, lang: Lang, forecast?: Forecast): 
   const rack = rackOf(world);
   const facts = factsOf(world, rack, forecast);
   const outagesFirst = facts.toSorted((a, b) => Number(isAboutOutage(b)) - Number(isAboutOutage(a)));
-  const reader: Reader = { lang, clock: clockText, guest: (vmid) => guestLabel(world, vmid) };
+  const reader: StoryFormatOptions = { lang, clock: clockText, guest: (vmid) => guestLabel(world, vmid) };
   const { nodes, witnesses, networks } = clusterView(world, lang);
   const part = ({ name, status, key }: Item, inside: readonly Item[] = []) => {
     const harms = findPart(rack, key)?.harms ?? [];
@@ -47,8 +47,8 @@ export function describeCluster(world: World, lang: Lang, forecast?: Forecast): 
     ...storage.flatMap(({ pool, disks }) => (pool ? [pool, ...disks] : disks)),
   ];
   return {
-    truths: truthsOf(world, outagesFirst, lang, (obstacle) => obstacleText(obstacle, reader)),
-    away: facts.flatMap((fact) => (fact.code === 'away' ? [fact.outage.vmid] : [])),
+    sentences: describeFacts(world, outagesFirst, lang, (obstacle) => obstacleText(obstacle, reader)),
+    downGuests: facts.flatMap((fact) => (fact.code === 'away' ? [fact.outage.vmid] : [])),
     parts: [
       ...nodes.map((node) => part(node, contents(node))),
       ...witnesses.map((witness) => part(witness)),

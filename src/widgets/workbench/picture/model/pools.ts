@@ -5,7 +5,7 @@ import { storageOf } from '../../../../course/models/faults/storage.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { bytesText } from '../../../../simulator/os/amounts.ts';
-import { isOn } from '../../../../simulator/zfs/pool/event-daemon.ts';
+import { isLeafOnDisk } from '../../../../simulator/zfs/pool/event-daemon.ts';
 import { doneAt } from '../../../../simulator/zfs/progress.ts';
 import { poolRawSpace } from '../../../../simulator/zfs/space/space.ts';
 import type { Pool, Progress } from '../../../../simulator/zfs/types.ts';
@@ -33,7 +33,7 @@ function sizeText({ lang }: Context, bytes: number): string {
 
 function leafItem(context: PoolContext, leaf: LeafVdev, state: string): PoolDisk {
   const { world, host, pool, part, conceal } = context;
-  const disk = part.disks.find(({ name }) => isOn(world, host, leaf, name));
+  const disk = part.disks.find(({ name }) => isLeafOnDisk(world, host, leaf, name));
   const fault = disk && !conceal ? diskFault(context, disk) : undefined;
   const label = pathName(leaf);
   const errors = Object.entries({

@@ -6,7 +6,7 @@ import type { Item, Summary } from '../view.ts';
 import { type Context, countdown } from './context.ts';
 import { mainOutage } from './counters.ts';
 import type { GuestContext } from './guests.ts';
-import { truthsOf } from './truths.ts';
+import { describeFacts } from './truths.ts';
 
 type Sentence = Pick<Summary, 'key' | 'text'>;
 
@@ -38,12 +38,12 @@ function firstFact(
   codes: readonly Fact['code'][],
 ): Sentence | undefined {
   const code = codes.find((candidate) => facts.some((fact) => fact.code === candidate));
-  const [truth] = truthsOf(
+  const [first] = describeFacts(
     world,
     facts.filter((fact) => fact.code === code),
     lang,
   );
-  return truth && { key: truth.key, text: truth.text };
+  return first && { key: first.key, text: first.text };
 }
 
 function waiting(context: Context, outage: Outage | undefined): Sentence | undefined {
@@ -102,7 +102,11 @@ function healthy(context: Context, facts: readonly Fact[]): Sentence {
 }
 
 /** Picks the sentence by priority. A broken one of `parts` is named if it has had no consequences yet. */
-export function sentence(context: GuestContext, facts: readonly Fact[], parts: readonly Item[]): Sentence {
+export function statusSentence(
+  context: GuestContext,
+  facts: readonly Fact[],
+  parts: readonly Item[],
+): Sentence {
   const open = context.outages.filter(({ obstacle }) => obstacle !== undefined);
   const isStopped = ({ obstacle }: Outage) =>
     obstacle?.kind === 'not-started' || obstacle?.kind === 'stopped-on-request';

@@ -4,13 +4,13 @@ import type { Fact } from '../../../../course/models/faults/facts.ts';
 import { LOCALES } from '../../../../i18n/language.ts';
 import type { Lang, TextValues } from '../../../../i18n/texts.ts';
 import type { World } from '../../../../simulator/cluster.ts';
-import { remembering } from '../../../../simulator/kernel/remembering.ts';
+import { memoize } from '../../../../simulator/kernel/remembering.ts';
 import type { Obstacle } from '../../../../simulator/story/outages.ts';
 import { spanText } from '../../../../simulator/story/span-text.ts';
 import type { Tone } from '../../../ui/drawings/Sign.tsx';
 import { factTexts } from './fact-texts.ts';
 
-export interface Truth {
+export interface FactSentence {
   /** Stays the same while only its numbers change with time. */
   readonly key: string;
   readonly tone: Tone;
@@ -52,7 +52,7 @@ const TONES = {
 } as const satisfies Record<Fact['code'], Tone>;
 
 /** Created on first use: a page's first `Intl` object loads the locale data, which would delay the first command. */
-const listFormat = remembering((locale: string) => new Intl.ListFormat(locale));
+const listFormat = memoize((locale: string) => new Intl.ListFormat(locale));
 
 /** Formats a remaining time, rounded up to whole seconds. */
 function countdown(ms: number, lang: Lang): string {
@@ -106,7 +106,7 @@ const SHARED = [
 ] as const;
 
 /** Groups facts that differ only in their host. */
-function together(facts: readonly Fact[]): readonly (readonly [Fact, ...Fact[]])[] {
+function groupAcrossHosts(facts: readonly Fact[]): readonly (readonly [Fact, ...Fact[]])[] {
   const groups = new Map<string, [Fact, ...Fact[]]>();
   for (const fact of facts) {
     const isShared = SHARED.some((code) => code === fact.code);
@@ -122,14 +122,14 @@ function together(facts: readonly Fact[]): readonly (readonly [Fact, ...Fact[]])
  * Formats the facts in the reader's language, in order. The caller formats obstacles, so the timeline's texts load
  * only where needed.
  */
-export function truthsOf(
+export function describeFacts(
   world: World,
   facts: readonly Fact[],
   lang: Lang,
   describeObstacle: (obstacle: Obstacle) => string = ({ kind }) => kind,
-): readonly Truth[] {
+): readonly FactSentence[] {
   const text = factTexts(lang);
-  return together(facts).map((group) => {
+  return groupAcrossHosts(facts).map((group) => {
     const [fact] = group;
     const values = valuesOf(fact, world.kernel.nowMs, lang);
     const shared = SHARED.find((code) => code === fact.code);

@@ -3,7 +3,7 @@ import { requestText } from '../../../../shell/requests.ts';
 import type { RequestState } from '../../../../shell/types.ts';
 import { useScrollStop } from '../../../ui/frame/useScrollStop.ts';
 import { useControls } from '../controls.ts';
-import { MarkSign } from '../MarkSign.tsx';
+import { MarkIcon } from '../MarkSign.tsx';
 
 interface Props {
   readonly request: RequestState | undefined;
@@ -22,7 +22,7 @@ export function CommandBar({ request, error }: Props) {
             {text('sameAs')} <code>{requestText(request)}</code>
           </p>
           <p>
-            <MarkSign mark={error === undefined ? (isRunning ? 'running' : 'available') : 'error'} />
+            <MarkIcon mark={error === undefined ? (isRunning ? 'running' : 'available') : 'error'} />
             {error === undefined
               ? text(isRunning ? 'mark.running' : 'ok')
               : text('failed', { status: error.split('\n')[0] ?? '' })}

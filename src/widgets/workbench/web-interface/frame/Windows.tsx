@@ -5,14 +5,14 @@ import type { NodeTab, OpenDialog } from '../../../../course/web-interface/brows
 import { useControls } from '../controls.ts';
 import { DialogView } from '../dialog/DialogView.tsx';
 import { Window } from '../dialog/Window.tsx';
-import { MarkSign } from '../MarkSign.tsx';
+import { MarkIcon } from '../MarkSign.tsx';
 import { Parts } from '../parts/Parts.tsx';
-import { type Picture, windowOf } from '../picture.ts';
+import { type InterfaceModel, windowOf } from '../picture.ts';
 import { taskView } from '../task-log.ts';
 import { TaskViewer } from './TaskViewer.tsx';
 
 interface Props {
-  readonly picture: Picture;
+  readonly picture: InterfaceModel;
   readonly tab: NodeTab;
 }
 
@@ -74,7 +74,7 @@ export function Windows({ picture, tab }: Props) {
       {error === undefined ? null : (
         <Window {...shared} title={text('mark.error')} size="narrow" footer={ok}>
           <p class="pve-error" role="alert">
-            <MarkSign mark="error" />
+            <MarkIcon mark="error" />
             {error}
           </p>
         </Window>

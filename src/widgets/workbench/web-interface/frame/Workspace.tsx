@@ -7,7 +7,7 @@ import { DATACENTER } from '../../../../course/web-interface/menus.ts';
 import { useIsShown } from '../../../ui/frame/useIsShown.ts';
 import { Switcher } from '../../Switcher.tsx';
 import { useControls } from '../controls.ts';
-import { type Picture, panelOf } from '../picture.ts';
+import { type InterfaceModel, panelOf } from '../picture.ts';
 import { REVEAL_EVENT } from '../reveal.ts';
 import { TreePane } from '../tree/TreePane.tsx';
 import './frame.css';
@@ -18,7 +18,7 @@ import { TopBar } from './TopBar.tsx';
 const PANES = ['tree', 'panel', 'log'] as const;
 
 interface Props {
-  readonly picture: Picture;
+  readonly picture: InterfaceModel;
   readonly tab: NodeTab;
   readonly shell: ComponentChildren;
   readonly isInert: boolean;

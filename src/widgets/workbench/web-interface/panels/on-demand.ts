@@ -1,23 +1,23 @@
 /** For pages and windows that need a large part of the simulator: they are downloaded when they are first opened. */
 import { signal } from '@preact/signals';
 import type { Context } from '../../../../course/web-interface/action.ts';
-import { download } from '../../../ui/frame/download.ts';
+import { importWithRetry } from '../../../ui/frame/download.ts';
 import type { Part, WindowContent } from '../panel.ts';
 
 /** Incremented when a download finishes. */
 export const pageDownloads = signal(0);
 
-function onDemand<T>(load: () => Promise<(context: Context) => T>, meanwhile: (title: string) => T) {
+function onDemand<T>(load: () => Promise<(context: Context) => T>, placeholder: (title: string) => T) {
   let render: ((context: Context) => T) | undefined;
   let isRequested = false;
   return (context: Context): T => {
     if (!isRequested)
-      void download(load).then((loaded) => {
+      void importWithRetry(load).then((loaded) => {
         render = loaded;
         pageDownloads.value++;
       });
     isRequested = true;
-    return render ? render(context) : meanwhile(context.text('loadingPage'));
+    return render ? render(context) : placeholder(context.text('loadingPage'));
   };
 }
 

@@ -1,16 +1,16 @@
 /** A table cell's value, with its usage bar or status icon. */
-import { MarkSign } from '../MarkSign.tsx';
+import { MarkIcon } from '../MarkSign.tsx';
 import type { Cell } from '../panel.ts';
 import { ShareBar } from './ShareBar.tsx';
 
 export function CellView({ cell }: { readonly cell: Cell }) {
   if (typeof cell === 'string') return <>{cell}</>;
   const { text, mark, share } = cell;
-  const words = (
+  const content = (
     <>
-      {mark ? <MarkSign mark={mark} isNamed={text === ''} /> : null}
+      {mark ? <MarkIcon mark={mark} isNamed={text === ''} /> : null}
       {text}
     </>
   );
-  return share === undefined ? words : <ShareBar share={share}>{words}</ShareBar>;
+  return share === undefined ? content : <ShareBar share={share}>{content}</ShareBar>;
 }

@@ -4,7 +4,7 @@ import type { Context } from '../../../../course/web-interface/action.ts';
 import { useScrollStop } from '../../../ui/frame/useScrollStop.ts';
 import { buttonOf } from '../buttons.ts';
 import { HighlightContext, useHighlight } from '../highlight.ts';
-import { MarkSign } from '../MarkSign.tsx';
+import { MarkIcon } from '../MarkSign.tsx';
 import type { Log, Message, Part, Table } from '../panel.ts';
 import { scrollWithin } from '../reveal.ts';
 import { Toolbar } from '../tools/Toolbar.tsx';
@@ -105,7 +105,7 @@ function MessagePart({ message, context }: Props & { readonly message: Message }
   const buttons = tools.map((tool) => buttonOf(tool, context));
   return (
     <div class="pve-message">
-      {mark ? <MarkSign mark={mark} /> : null}
+      {mark ? <MarkIcon mark={mark} /> : null}
       {title}
       {buttons.length > 0 ? <Toolbar label={title} buttons={buttons} /> : null}
     </div>

@@ -1,5 +1,5 @@
 /** A row of summary tiles, each with a large status icon, counts by state, or a gauge. */
-import { MarkSign } from '../MarkSign.tsx';
+import { MarkIcon } from '../MarkSign.tsx';
 import type { Tile, Tiles } from '../panel.ts';
 import { Gauge } from './ShareBar.tsx';
 
@@ -7,7 +7,7 @@ function TileView({ tile: { title, mark, text, counts = [], share } }: { readonl
   return (
     <div class="pve-tile">
       <p class="pve-tile-title">{title}</p>
-      {mark ? <MarkSign mark={mark} isNamed={!text} /> : null}
+      {mark ? <MarkIcon mark={mark} isNamed={!text} /> : null}
       {share === undefined ? null : <Gauge share={share} />}
       {text ? <p>{text}</p> : null}
       {counts.length > 0 ? (
@@ -15,7 +15,7 @@ function TileView({ tile: { title, mark, text, counts = [], share } }: { readonl
           {counts.map(({ mark: sign, label, count }) => (
             <div key={label}>
               <dt>
-                <MarkSign mark={sign} />
+                <MarkIcon mark={sign} />
                 {label}
               </dt>
               <dd>{String(count)}</dd>

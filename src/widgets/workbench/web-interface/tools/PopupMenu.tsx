@@ -4,7 +4,7 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Button } from '../buttons.ts';
 import { useControls } from '../controls.ts';
 import { moveFocus } from '../list-keys.ts';
-import { type Anchor, placeAt } from './place.ts';
+import { type Anchor, positionPopup } from './place.ts';
 import { ToolButton } from './ToolButton.tsx';
 
 interface Props {
@@ -24,7 +24,7 @@ export function PopupMenu({ label, groups, opener, anchor, onClose }: Props) {
     const menu = ref.current;
     const at = anchor ?? opener.current?.getBoundingClientRect();
     if (!menu || !at) return;
-    placeAt(menu, at);
+    positionPopup(menu, at);
     const first = menu.querySelector<HTMLElement>('[aria-disabled="false"]') ?? menu.querySelector('button');
     if (takesFocus) first?.focus({ preventScroll: true });
   }, [anchor]);

@@ -5,7 +5,7 @@ export type Anchor = Pick<DOMRect, 'left' | 'top' | 'bottom'>;
  * Positions a popup below its anchor, or else above it, within the interface. Allows for the interface being scaled
  * on a slide.
  */
-export function placeAt(popup: HTMLElement, anchor: Anchor): void {
+export function positionPopup(popup: HTMLElement, anchor: Anchor): void {
   const root = popup.closest<HTMLElement>('.pve');
   if (!root) return;
   const frame = root.getBoundingClientRect();

@@ -9,11 +9,11 @@ import { DATACENTER } from '../../../../course/web-interface/menus.ts';
 import { useControls } from '../controls.ts';
 import { Icon } from '../Icon.tsx';
 import { ITEM_ICONS } from '../icons.ts';
-import { MarkSign } from '../MarkSign.tsx';
+import { MarkIcon } from '../MarkSign.tsx';
 import type { Anchor } from '../tools/place.ts';
 import { useRowWindow } from '../useRowWindow.ts';
 import { resourceOf, type TreeItem, tipOf } from './item.ts';
-import { moveInTree, typedTo, visibleItems } from './keys.ts';
+import { moveInTree, typeAheadTarget, visibleItems } from './keys.ts';
 import './tree.css';
 
 interface Props {
@@ -29,7 +29,7 @@ interface Props {
 const TYPING_MS = 700;
 
 /** Collects letters typed in quick succession into a type-ahead prefix. */
-function useTyping(): (event: KeyboardEvent) => string | undefined {
+function useTypeAhead(): (event: KeyboardEvent) => string | undefined {
   const typed = useRef({ text: '', atMs: 0 });
   return ({ key, timeStamp, ctrlKey, altKey, metaKey }) => {
     if (ctrlKey || altKey || metaKey || !/^[\p{L}\p{N}]$/u.test(key)) return undefined;
@@ -50,7 +50,7 @@ function Entry({ item }: { readonly item: TreeItem }) {
       <span class="pve-fold">{hasChildren ? <Icon shape={ChevronDown} /> : null}</span>
       <span class="pve-symbol" data-mark={mark}>
         <Icon shape={ITEM_ICONS[kind]} />
-        {mark && mark !== 'stopped' && mark !== 'available' ? <MarkSign mark={mark} /> : null}
+        {mark && mark !== 'stopped' && mark !== 'available' ? <MarkIcon mark={mark} /> : null}
         {share === undefined ? null : <span class="pve-fill" style={{ '--share': share }} />}
       </span>
       <span class="pve-label">{label}</span>
@@ -66,7 +66,7 @@ export function Tree({ label, items, selected, onOpen, onMenu }: Props) {
   const [folded, setFolded] = useState<ReadonlySet<string>>(new Set());
   // In the Tag View, one guest can have several entries.
   const [chosen, setChosen] = useState('');
-  const typedWith = useTyping();
+  const prefixAfter = useTypeAhead();
   const own = items.filter((item) => resourceOf(item.id) === selected);
   const current = own.find((item) => item.id === chosen) ?? own[0];
   const wanted = (marked && items.find((item) => controlFor(item) === marked)) || current;
@@ -99,8 +99,8 @@ export function Tree({ label, items, selected, onOpen, onMenu }: Props) {
       );
     if (key === 'Enter') return onOpen();
     const here = visible[at]?.id ?? DATACENTER;
-    const typed = typedWith(event);
-    const found = typed === undefined ? undefined : typedTo(typed, visible, here);
+    const typed = prefixAfter(event);
+    const found = typed === undefined ? undefined : typeAheadTarget(typed, visible, here);
     const move = found === undefined ? moveInTree(key, visible, here, folded) : undefined;
     if (found === undefined && move === undefined) return;
     event.preventDefault();

@@ -4,14 +4,14 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { controlOf } from '../../../../course/web-interface/browser.ts';
 import { useControls } from '../controls.ts';
 import { Icon } from '../Icon.tsx';
-import { contextMenuOf, type Picture } from '../picture.ts';
+import { contextMenuOf, type InterfaceModel } from '../picture.ts';
 import { PopupMenu } from '../tools/PopupMenu.tsx';
 import type { Anchor } from '../tools/place.ts';
 import { resourceOf } from './item.ts';
 import { Tree } from './Tree.tsx';
 
 interface Props {
-  readonly picture: Picture;
+  readonly picture: InterfaceModel;
   readonly selected: string;
   readonly hasShell: boolean;
   /** Called when the user opens the selected entry's panel. */

@@ -31,7 +31,11 @@ function goTo(id: string | undefined): TreeMove | undefined {
  * Type-ahead: finds the next entry whose label starts with the typed text, wrapping around. Repeating one letter
  * cycles through its matches; a longer prefix may match the current entry.
  */
-export function typedTo(typed: string, visible: readonly TreeItem[], selected: string): string | undefined {
+export function typeAheadTarget(
+  typed: string,
+  visible: readonly TreeItem[],
+  selected: string,
+): string | undefined {
   const wanted = typed.toLowerCase();
   const isOneLetter = [...wanted].every((letter) => letter === wanted[0]);
   const from = visible.findIndex(({ id }) => id === selected) + (isOneLetter ? 1 : 0);

@@ -8,7 +8,7 @@ import {
 } from '../../../../../src/course/models/architecture/ceph-model.ts';
 import { groupStates, ioState } from '../../../../../src/simulator/ceph/groups.ts';
 import type { CephCluster } from '../../../../../src/simulator/ceph/types.ts';
-import { clusterRooms } from '../../../../../src/simulator/cluster.ts';
+import { clusterSubsystems } from '../../../../../src/simulator/cluster.ts';
 import { createEngine } from '../../../../../src/simulator/kernel/engine.ts';
 import { createWorld } from '../../../../../src/simulator/scenario.ts';
 import { presets } from '../../../../../src/simulator/scenarios/presets.ts';
@@ -24,7 +24,7 @@ function simulated(minSize: number, events: readonly CephEvent[]): CephCluster {
   const world = createWorld(presets['trio-ceph'], 1);
   const engine = createEngine(
     world,
-    clusterRooms.map((make) => make()),
+    clusterSubsystems.map((make) => make()),
   );
   const [ceph] = Object.values(world.ceph);
   if (!ceph) throw new Error('The preset has no Ceph cluster.');

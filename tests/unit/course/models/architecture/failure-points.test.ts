@@ -5,7 +5,7 @@ import { runTimeline } from '../../../../../src/course/worlds/run.ts';
 import { faultPresets } from '../../../../../src/course/worlds/timeline.ts';
 import {
   EXAMPLES,
-  toggled,
+  withPartToggled,
 } from '../../../../../src/widgets/explorables/availability/failure-points/settings.ts';
 
 const dual = EXAMPLES['dual-node'];
@@ -29,9 +29,9 @@ describe('single points of failure', () => {
   });
 
   it('a part counts as tested only when it failed alone', () => {
-    const both = toggled(toggled({ ...dual, isMultiple: true }, 'node2'), 'ups1');
+    const both = withPartToggled(withPartToggled({ ...dual, isMultiple: true }, 'node2'), 'ups1');
     expect(both).toMatchObject({ failed: ['node2', 'ups1'], tested: ['node2'] });
-    expect(toggled(toggled(dual, 'node2'), 'ups1')).toMatchObject({
+    expect(withPartToggled(withPartToggled(dual, 'node2'), 'ups1')).toMatchObject({
       failed: ['ups1'],
       tested: ['node2', 'ups1'],
     });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { failoverTimes } from '../../../../../src/course/models/cluster/failover-timeline.ts';
-import { clusterRooms } from '../../../../../src/simulator/cluster.ts';
+import { clusterSubsystems } from '../../../../../src/simulator/cluster.ts';
 import { masterOf } from '../../../../../src/simulator/experiments/failover.ts';
 import { createEngine } from '../../../../../src/simulator/kernel/engine.ts';
 import { createWorld } from '../../../../../src/simulator/scenario.ts';
@@ -18,7 +18,7 @@ function fullRun(node: string, seed: number, atMs: number, isIsolated: boolean) 
   const world = createWorld({ ...spec, runningForMs: 240_000, pveFiles }, seed);
   const engine = createEngine(
     world,
-    clusterRooms.map((create) => create()),
+    clusterSubsystems.map((create) => create()),
   );
   engine.runUntil(atMs);
   const ageS = (daemon: 'crm' | 'lrm') =>

@@ -10,7 +10,10 @@ import { drop, grab, OUTSIDE } from '../../../../../src/widgets/explorables/zfs/
 import { factsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/facts.ts';
 import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/feedback.ts';
 import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/groups.ts';
-import { sceneOf, testInput } from '../../../../../src/widgets/explorables/zfs/expansion-game/scene.ts';
+import {
+  failureTestInput,
+  gameViewOf,
+} from '../../../../../src/widgets/explorables/zfs/expansion-game/scene.ts';
 import { gameCodec } from '../../../../../src/widgets/explorables/zfs/expansion-game/settings.ts';
 import { games, gestures, playGestures } from './random-play.ts';
 
@@ -54,7 +57,9 @@ const MIRROR = { disks: '4*hdd4~2*hdd8', vdevs: 'mirror.0-1' };
 
 function plan(command, fields = {}) {
   const game = gameCodec('game', 'free').decode({ level: 'free', ...fields });
-  const scene = sceneOf(positionOf(game), { draft: { selected: [], move: parseMove(`zpool ${command}`) } });
+  const scene = gameViewOf(positionOf(game), {
+    draft: { selected: [], move: parseMove(`zpool ${command}`) },
+  });
   const disks = Object.fromEntries(drawnDisks(scene).map((disk) => [disk.name, disk]));
   return {
     scene,
@@ -122,7 +127,7 @@ describe('a preview', () => {
 
   it('can be tested with a failure', () => {
     const { scene } = plan('add -f tank sdd');
-    expect(feedbackOf('en', sceneOf(scene.position, testInput(scene))).title).toBe(
+    expect(feedbackOf('en', gameViewOf(scene.position, failureTestInput(scene))).title).toBe(
       'Test: sdd fails, and the whole pool is lost.',
     );
   });

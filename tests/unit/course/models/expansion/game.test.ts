@@ -12,7 +12,7 @@ import { formatMove } from '../../../../../src/course/models/expansion/move.ts';
 import { stateKey } from '../../../../../src/simulator/zfs/planner/state.ts';
 import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/feedback.ts';
 import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/groups.ts';
-import { initialInput, sceneOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/scene.ts';
+import { gameViewOf, initialInput } from '../../../../../src/widgets/explorables/zfs/expansion-game/scene.ts';
 import { gameCodec } from '../../../../../src/widgets/explorables/zfs/expansion-game/settings.ts';
 import { possibleMoves } from './moves.ts';
 
@@ -24,7 +24,7 @@ function open(level: string, moves = '', zfs = '2.4'): Game {
   return game;
 }
 
-const sceneAfter = (game: Game) => sceneOf(positionOf(game), initialInput(positionOf(game)));
+const sceneAfter = (game: Game) => gameViewOf(positionOf(game), initialInput(positionOf(game)));
 
 /** Every position that the player can reach, by its shortest sequence of moves. */
 function explore(start: Game) {

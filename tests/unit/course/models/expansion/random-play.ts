@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { GAME_VERSIONS, type Game, replayGame } from '../../../../../src/course/models/expansion/game.ts';
 import { LEVEL_IDS } from '../../../../../src/course/models/expansion/levels.ts';
 import { LAYOUTS, VDEV_TYPES } from '../../../../../src/course/models/expansion/move.ts';
-import { catalogue } from '../../../../../src/course/models/pool-design/design.ts';
+import { diskCatalogue } from '../../../../../src/course/models/pool-design/design.ts';
 import {
   drop,
   EMPTY_DRAFT,
@@ -13,10 +13,10 @@ import {
   pick,
 } from '../../../../../src/widgets/explorables/zfs/expansion-game/draft.ts';
 import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/groups.ts';
-import { sceneOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/scene.ts';
+import { gameViewOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/scene.ts';
 
 /** 4e12 is slightly less than the catalogue's 4 TB. */
-const size = fc.constantFrom(...Object.values(catalogue), 4e12, 240e9, 18e12);
+const size = fc.constantFrom(...Object.values(diskCatalogue), 4e12, 240e9, 18e12);
 const row = fc.record({ type: fc.constantFrom('mirror', ...VDEV_TYPES), extra: fc.nat(2), size });
 
 const setups = fc
@@ -57,7 +57,7 @@ export function* playGestures(game: Game, played) {
   let draft = EMPTY_DRAFT;
   for (const { from, to, isDragged, runsAdd, options } of played) {
     const { pool } = position;
-    const groups = groupsOf('en', sceneOf(position, { draft }));
+    const groups = groupsOf('en', gameViewOf(position, { draft }));
     const handles = groups.flatMap(({ name, kind, disks }) => [
       ...(kind === 'vdev' ? [{ kind: 'group', name }] : []),
       ...disks.map((disk) => ({ kind: 'disk', name: disk.name })),
@@ -69,7 +69,7 @@ export function* playGestures(game: Game, played) {
       : pick(pool, pick(pool, draft, source), target);
     if (!draft.move || (draft.move.verb === 'add' && !runsAdd)) continue;
     const move = draft.move.verb === 'add' ? { ...draft.move, ...options } : draft.move;
-    const scene = sceneOf(position, { draft: { selected: [], move } });
+    const scene = gameViewOf(position, { draft: { selected: [], move } });
     yield { ...scene.attempt, scene };
     draft = EMPTY_DRAFT;
     position = { ...replayGame({ ...game, moves: [...position.accepted, move] }), status: 'free' };

@@ -13,12 +13,12 @@ import { LEVEL_IDS } from '../../../../../src/course/models/expansion/levels.ts'
 import { formatMove, parseMove } from '../../../../../src/course/models/expansion/move.ts';
 import { EXAMPLES } from '../../../../../src/course/models/expansion/own-pool.ts';
 import { allDisks, isWidened, type Pool } from '../../../../../src/course/models/expansion/pool.ts';
-import { benchName } from '../../../../../src/simulator/scenarios/bench-name.ts';
+import { zfsSandboxName } from '../../../../../src/simulator/scenarios/bench-name.ts';
 import { vdevName as plannedName } from '../../../../../src/simulator/zfs/planner/words.ts';
 import { poolByName } from '../../../../../src/simulator/zfs/pool-state.ts';
 import { pathName, vdevName } from '../../../../../src/simulator/zfs/vdev/names.ts';
 import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
-import { poolLines } from '../../../../../src/widgets/workbench/terminal/pool-lines.ts';
+import { poolSetupCommands } from '../../../../../src/widgets/workbench/terminal/pool-lines.ts';
 import { Console } from '../../../shell/programs/system/console.ts';
 import { possibleMoves } from './moves.ts';
 import { games, gestures, playGestures } from './random-play.ts';
@@ -28,8 +28,8 @@ const HOST = 'PMX1';
 function shellWith(game: Game): Console {
   const { pool, conditions } = replayGame(game);
   const disks = allDisks(pool).map(({ sizeBytes }) => sizeBytes);
-  const shell = new Console(benchName('pair', { version: game.version, disks }));
-  const create = poolLines(
+  const shell = new Console(zfsSandboxName('pair', { version: game.version, disks }));
+  const create = poolSetupCommands(
     'tank',
     pool.vdevs.map((vdev) => ({ ...vdev, purpose: 'data' })),
   );
@@ -73,14 +73,14 @@ it('agrees with zpool on layouts, refusals, capacities and failures', () => {
           expect(shell.run(HOST, command).text.trim(), command).toBe(result.ok ? '' : result.message);
           if (!result.ok) continue;
           shell.run(HOST, 'zpool wait tank');
-          shell.pass(10_000);
+          shell.advance(10_000);
           pool = result.pool;
           expectSamePool(shell, pool);
         }
         const members = pool.vdevs.flatMap(({ disks }) => disks);
         const failed = [...new Set(victims.map((at) => members[at % members.length].name))];
         for (const disk of failed) shell.fault({ kind: 'pull-disk', host: HOST, disk });
-        shell.pass(30_000);
+        shell.advance(30_000);
         const state = pool.vdevs.some((vdev) => isLost(vdev, failed)) ? 'SUSPENDED' : 'DEGRADED';
         expect(shell.run(HOST, 'zpool status tank').text).toContain(`state: ${state}`);
       },

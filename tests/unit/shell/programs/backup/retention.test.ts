@@ -8,9 +8,9 @@ import { Console } from '../system/console.ts';
 const DUMP = '/var/lib/vz/dump';
 
 /** Creates empty backups of VM 100 with these timestamps. Pruning reads only the file name. */
-function withBackups(...moments: readonly string[]): Console {
+function withBackups(...timestamps: readonly string[]): Console {
   const lab = new Console('trio');
-  const files = moments.map((moment) => `vzdump-qemu-100-${moment}_00_00`);
+  const files = timestamps.map((moment) => `vzdump-qemu-100-${moment}_00_00`);
   lab.run(
     'PMX1',
     `mkdir -p ${DUMP}; cd ${DUMP}; touch ${files.map((name) => `${name}.vma ${name}.log`).join(' ')}`,
@@ -19,7 +19,7 @@ function withBackups(...moments: readonly string[]): Console {
 }
 
 /** Returns the day, hour and prune mark of each backup in a dry run, such as `02-09 keep`. */
-function fates(lab: Console, options: string): string[] {
+function pruneMarks(lab: Console, options: string): string[] {
   const { text } = lab.run('PMX1', `pvesm prune-backups local --dry-run 1 ${options}`);
   return [...text.matchAll(/-\d{4}_\d\d_(\d\d-\d\d)\S+ +qemu\/100 +(\w+)/g)].map(
     ([, at, mark]) => `${at} ${mark}`,
@@ -35,14 +35,14 @@ describe('pvesm prune-backups', () => {
       '2026_01_05-12',
       '2026_01_06-12',
     );
-    expect(fates(lab, '--keep-last 2')).toEqual([
+    expect(pruneMarks(lab, '--keep-last 2')).toEqual([
       '30-09 remove',
       '30-12 remove',
       '02-12 remove',
       '05-12 keep',
       '06-12 keep',
     ]);
-    expect(fates(lab, '--keep-daily 4')).toEqual([
+    expect(pruneMarks(lab, '--keep-daily 4')).toEqual([
       '30-09 remove',
       '30-12 keep',
       '02-12 keep',
@@ -51,13 +51,13 @@ describe('pvesm prune-backups', () => {
     ]);
     // 5 January is a Monday. The earlier backups fall in one week, although the year changes.
     const weekly = ['30-09 remove', '30-12 remove', '02-12 keep', '05-12 remove', '06-12 keep'];
-    expect(fates(lab, '--keep-weekly 5')).toEqual(weekly);
-    expect(fates(lab, '--keep-last 1 --keep-weekly 1')).toEqual(weekly);
-    expect(fates(lab, '--keep-yearly 2')).toEqual(
-      weekly.map((fate) => fate.replace(/^30-12.*/, '30-12 keep').replace(/^02-12.*/, '02-12 remove')),
+    expect(pruneMarks(lab, '--keep-weekly 5')).toEqual(weekly);
+    expect(pruneMarks(lab, '--keep-last 1 --keep-weekly 1')).toEqual(weekly);
+    expect(pruneMarks(lab, '--keep-yearly 2')).toEqual(
+      weekly.map((entry) => entry.replace(/^30-12.*/, '30-12 keep').replace(/^02-12.*/, '02-12 remove')),
     );
-    expect(fates(lab, '--keep-all 1')).toHaveLength(5);
-    expect(fates(lab, '--keep-last 1 --type lxc')).toEqual([]);
+    expect(pruneMarks(lab, '--keep-all 1')).toHaveLength(5);
+    expect(pruneMarks(lab, '--keep-last 1 --type lxc')).toEqual([]);
   });
 
   it('deletes a backup and its log when run without --dry-run', () => {
@@ -75,13 +75,13 @@ describe('pvesm prune-backups', () => {
 
   it('reports missing and invalid options', () => {
     const lab = new Console('trio');
-    const said = (options: string) => lab.run('PMX1', `pvesm prune-backups ${options}`).text;
-    expect(said('local')).toBe("no prune-backups options configured for storage 'local'\n");
-    expect(said('local --keep-last 1 --dry-run')).toBe('No backups found\n');
-    expect(said('local --keep-last 1 --keep-all 1')).toContain(
+    const prune = (options: string) => lab.run('PMX1', `pvesm prune-backups ${options}`).text;
+    expect(prune('local')).toBe("no prune-backups options configured for storage 'local'\n");
+    expect(prune('local --keep-last 1 --dry-run')).toBe('No backups found\n');
+    expect(prune('local --keep-last 1 --keep-all 1')).toContain(
       'prune-backups: invalid format - keep-all cannot be set together with other options.\n',
     );
-    expect(said('local --keep-last x')).toContain("keep-last: type check ('integer') failed - got 'x'\n");
+    expect(prune('local --keep-last x')).toContain("keep-last: type check ('integer') failed - got 'x'\n");
     expect(lab.run('PMX1', 'vzdump 100 --prune-backups keep-lst=1').text).toContain(
       'prune-backups: invalid format - invalid key in comma-separated list property: keep-lst\n',
     );

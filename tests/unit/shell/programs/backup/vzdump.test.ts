@@ -8,7 +8,7 @@ const DUMP = '/var/lib/vz/dump';
 function withVm(scenario = 'pair'): Console {
   const lab = new Console(scenario);
   lab.run('PMX1', 'qm create 100 --name web1 --scsi0 local:8 --net0 virtio,bridge=vmbr0 --start');
-  lab.pass(60_000);
+  lab.advance(60_000);
   return lab;
 }
 
@@ -66,7 +66,7 @@ INFO: notified via target \`mail-to-root\`
     const lab = withVm();
     const { text } = lab.run('PMX1', 'vzdump 100 --mode stop');
     expect(text).toMatch(/stopping virtual guest\n[\s\S]*resuming VM again after \d+ seconds\n/);
-    lab.pass(60_000);
+    lab.advance(60_000);
     expect(lab.world.guests.answering['100']).toHaveLength(2);
   });
 
@@ -85,9 +85,9 @@ INFO: notified via target \`mail-to-root\`
 
   it('reports a failed backup and continues with the next guest', () => {
     const lab = withVm();
-    const said = (line: string) => lab.run('PMX1', line).text;
-    expect(said('vzdump')).toContain('vmid: property is missing\nvzdump {<vmid>} [OPTIONS]\n');
-    said('fallocate -l 20G /root/big || head -c 25G /dev/urandom > /root/big');
+    const outputOf = (line: string) => lab.run('PMX1', line).text;
+    expect(outputOf('vzdump')).toContain('vmid: property is missing\nvzdump {<vmid>} [OPTIONS]\n');
+    outputOf('fallocate -l 20G /root/big || head -c 25G /dev/urandom > /root/big');
     const failed = lab.run('PMX1', 'vzdump 999 100');
     expect(failed.text).toMatch(/ERROR: Backup of VM 999 failed - unable to find VM '999'\n/);
     expect(failed.text).toMatch(/ERROR: Backup of VM 100 failed - .*No space left on device\n/);
@@ -106,9 +106,9 @@ describe('qmrestore', () => {
     const [id = ''] = backups(lab, 100);
     const file = id.replace('local:backup', DUMP);
     lab.run('PMX2', `ssh PMX1 cat ${file} > ${file}`);
-    lab.pass(60_000);
+    lab.advance(60_000);
     lab.fault({ kind: 'power-off', host: 'PMX1' });
-    lab.pass(10_000);
+    lab.advance(10_000);
     expect(lab.run('PMX2', `qmrestore ${id} 100`).text).toBe(
       "unable to restore VM 100 - VM 100 already exists on node 'PMX1'\n",
     );
@@ -118,7 +118,7 @@ describe('qmrestore', () => {
     expect(text).toMatch(
       /progress 100% \(read 8589934592 bytes, duration \d+ sec\)\ntotal bytes read 8589934592,/,
     );
-    lab.pass(60_000);
+    lab.advance(60_000);
     expect(lab.world.guests.answering['200']?.at(-1)).toMatchObject({ host: 'PMX2' });
     const macOf = (host: string, vmid: number) =>
       /BC:24:11[^,]+/.exec(lab.run('PMX2', `cat /etc/pve/nodes/${host}/qemu-server/${vmid}.conf`).text)?.[0];
@@ -129,10 +129,10 @@ describe('qmrestore', () => {
     const lab = withVm();
     lab.run('PMX1', 'vzdump 100');
     const [id = ''] = backups(lab, 100);
-    lab.pass(600_000);
+    lab.advance(600_000);
     expect(lab.run('PMX1', `qmrestore ${id} 100 --force`).text).toContain('vm is running\n');
     lab.run('PMX1', `qm stop 100; qmrestore ${id} 100 --force; qm start 100`);
-    lab.pass(60_000);
+    lab.advance(60_000);
     const [lost] = lab.world.guests.lostData['100'] ?? [];
     expect((lost?.untilMs ?? 0) - (lost?.fromMs ?? 0)).toBeGreaterThan(600_000);
     expect(lab.run('PMX1', 'ls /var/lib/vz/images/100').text).toBe('vm-100-disk-0.raw\n');
@@ -161,18 +161,18 @@ VM 100 add unreferenced volume 'local:100/vm-100-disk-2.raw' as 'unused1' to con
 describe('a restore that runs out of space', () => {
   it('has already removed the guest that it was to overwrite', () => {
     const lab = withVm();
-    const said = (line: string) => lab.run('PMX1', line).text;
-    said('vzdump 100; pct create 101 local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst; vzdump 101');
-    said('qm create 200 --name mail1 --scsi0 local:8');
+    const outputOf = (line: string) => lab.run('PMX1', line).text;
+    outputOf('vzdump 100; pct create 101 local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst; vzdump 101');
+    outputOf('qm create 200 --name mail1 --scsi0 local:8');
     const [[vm], [container]] = [backups(lab, 100), backups(lab, 101)];
-    const [, freeKib] = /(\d+) +\d+% \/\n/.exec(said('df /')) ?? [];
-    said(`head -c ${Number(freeKib) - 100_000}K /dev/urandom > /root/big`);
-    expect(said(`qmrestore ${vm} 200 --force`)).toContain(
+    const [, freeKib] = /(\d+) +\d+% \/\n/.exec(outputOf('df /')) ?? [];
+    outputOf(`head -c ${Number(freeKib) - 100_000}K /dev/urandom > /root/big`);
+    expect(outputOf(`qmrestore ${vm} 200 --force`)).toContain(
       "temporary volume 'local:200/vm-200-disk-0.raw' successfully removed\n",
     );
-    expect(said('qm config 200')).toBe('memory: 128\n');
-    expect(said(`pct restore 101 ${container} --force`)).toMatch(/No space left on device\n$/);
-    expect(said('pct list; ls /var/lib/vz/images')).toBe('100\n');
+    expect(outputOf('qm config 200')).toBe('memory: 128\n');
+    expect(outputOf(`pct restore 101 ${container} --force`)).toMatch(/No space left on device\n$/);
+    expect(outputOf('pct list; ls /var/lib/vz/images')).toBe('100\n');
   });
 });
 
@@ -180,8 +180,8 @@ describe('vzdump and restore of a container', () => {
   it('archives a snapshot if the storage supports snapshots', () => {
     const lab = new ContainerLab();
     lab.create('--hostname dns1 --start 1 --mp0 vmdata:1,mp=/srv,backup=1 --mp1 vmdata:1,mp=/tmp/x');
-    lab.said("pct exec 101 -- sh -c 'echo one > /srv/a; echo two > /tmp/x/b'");
-    expect(normalised(lab.said('vzdump 101'))).toContain(`INFO: CT Name: dns1
+    lab.outputOf("pct exec 101 -- sh -c 'echo one > /srv/a; echo two > /tmp/x/b'");
+    expect(normalised(lab.outputOf('vzdump 101'))).toContain(`INFO: CT Name: dns1
 INFO: including mount point rootfs ('/') in backup
 INFO: including mount point mp0 ('/srv') in backup
 INFO: excluding volume mount point mp1 ('/tmp/x') from backup (disabled)
@@ -190,15 +190,15 @@ INFO: ionice priority: 7
 INFO: create storage snapshot 'vzdump'
 INFO: creating vzdump archive '${DUMP}/vzdump-lxc-101-TIME.tar'
 `);
-    expect(lab.said('zfs list -Ht snapshot')).toBe('');
+    expect(lab.outputOf('zfs list -Ht snapshot')).toBe('');
     const [id = ''] = backups(lab, 101);
-    expect(lab.said(`pct restore 101 ${id} --force`)).toBe(
+    expect(lab.outputOf(`pct restore 101 ${id} --force`)).toBe(
       "unable to restore CT 101 - can't overwrite running container\n",
     );
-    expect(lab.said(`pct restore 102 ${id} --storage vmdata --start 1`)).toMatch(
+    expect(lab.outputOf(`pct restore 102 ${id} --storage vmdata --start 1`)).toMatch(
       /^recovering backed-up .*\nrestoring .*\nextracting archive .*\nTotal bytes read: .*\nmerging backed-up and given configuration\.\.\n$/,
     );
-    expect(lab.said('pct exec 102 -- cat /srv/a /etc/hostname; pct config 102 | grep -c mp1')).toBe(
+    expect(lab.outputOf('pct exec 102 -- cat /srv/a /etc/hostname; pct config 102 | grep -c mp1')).toBe(
       'one\ndns1\n0\n',
     );
   });
@@ -209,13 +209,13 @@ INFO: creating vzdump archive '${DUMP}/vzdump-lxc-101-TIME.tar'
       'PMX1',
       'pct create 101 local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst --hostname dns1 --start 1',
     );
-    lab.pass(10_000);
+    lab.advance(10_000);
     expect(lab.run('PMX1', 'vzdump 101').text).toMatch(
       /mode failure - some volumes do not support snapshots\nINFO: trying 'suspend' mode instead\nINFO: backup mode: suspend\n/,
     );
     const [id = ''] = backups(lab, 101);
     lab.run('PMX1', `pct stop 101; pct destroy 101; pct restore 101 ${id} --start 1`);
-    lab.pass(10_000);
+    lab.advance(10_000);
     expect(lab.run('PMX1', 'pct exec 101 -- hostname; pct list | grep -c running').text).toBe('dns1\n1\n');
     // The new volume is allocated before the old one is removed.
     lab.run('PMX1', `pct stop 101; pct restore 101 ${id} --force`);

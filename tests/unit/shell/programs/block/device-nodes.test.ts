@@ -42,7 +42,7 @@ describe('device nodes', () => {
   });
 
   it('exist for every symlink after any sequence of disk operations', () => {
-    const acts = [
+    const commands = [
       'sgdisk -n 0:0:+1G /dev/sda',
       'sgdisk -d 1 /dev/sda',
       'sgdisk -Z /dev/sda',
@@ -56,7 +56,7 @@ describe('device nodes', () => {
       'partprobe',
     ];
     fc.assert(
-      fc.property(fc.array(fc.constantFrom(...acts), { maxLength: 8 }), (lines) => {
+      fc.property(fc.array(fc.constantFrom(...commands), { maxLength: 8 }), (lines) => {
         const on = new Console('pair');
         for (const line of lines) on.run('PMX1', line);
         const broken =

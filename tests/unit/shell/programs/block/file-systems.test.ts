@@ -31,7 +31,7 @@ describe('mkfs.ext4, mount and umount', () => {
     const on = new Console('pair');
     on.run('PMX1', 'mkfs.ext4 -q -F /dev/sdc; mkdir /mnt/x; mount /dev/sdc /mnt/x; echo kept > /mnt/x/a');
     on.fault({ kind: 'reset', host: 'PMX1' });
-    on.pass(300_000);
+    on.advance(300_000);
     on.open('PMX1');
     expect(on.run('PMX1', 'ls /mnt/x; mount /dev/sdc /mnt/x; cat /mnt/x/a').text).toBe('kept\n');
   });

@@ -26,7 +26,7 @@ describe('a pool on partitions that grow', () => {
       ['raidz1', ['sdc', 'sdd', 'sde']],
     ] as const) {
       const on = grown(layout, disks, 'off');
-      on.pass(5_000);
+      on.advance(5_000);
       const before = sizeOf(on);
       expect(before).toBeLessThan(4 * GIB * disks.length);
       for (const disk of disks) on.run('PMX1', `zpool online -e tank ${disk}1`);
@@ -37,7 +37,7 @@ describe('a pool on partitions that grow', () => {
 
   it('uses the new space automatically with autoexpand=on', () => {
     const on = grown('mirror', ['sdc', 'sdd'], 'on');
-    on.pass(5_000);
+    on.advance(5_000);
     expect(sizeOf(on)).toBeGreaterThan(7 * GIB);
   });
 

@@ -112,7 +112,7 @@ describe('sgdisk', () => {
         on.fault({ kind: 'plug-disk', host: 'PMX1', disk: 'sdc' });
         expect(known('sdc')).toBe(before);
         on.fault({ kind: 'reset', host: 'PMX1' });
-        on.pass(300_000);
+        on.advance(300_000);
         on.open('PMX1');
         expect(known('sda')).toBe(before);
       }),

@@ -72,7 +72,7 @@ describe('the system disk', () => {
     expect(on.run('PMX1', 'lsblk -no NAME /dev/pve/root').text).toBe('pve-root\n');
     on.run('PMX2', 'reboot');
     on.run('PMX1', 'reboot');
-    on.pass(600_000);
+    on.advance(600_000);
     expect(on.world.os.PMX2?.boot).toBe('up');
     expect(on.world.os.PMX1?.boot).toBe('booting');
   });

@@ -1,7 +1,7 @@
 /** Tests `ceph` against the samples of the command reference, and its output when nodes and disks fail. */
 import { describe, expect, it } from 'vitest';
 import { shellDefinition } from '../../../../../src/shell/simulation.ts';
-import { copiedAtEachStep, inOneGo, type Step } from '../../copied-world.ts';
+import { type InputStep, runUninterrupted, runWithCopies } from '../../copied-world.ts';
 import { terminalOf } from '../pvecm-terminal.ts';
 import { FSID, sampleCluster } from './ceph-cluster.ts';
 
@@ -79,11 +79,11 @@ describe('ceph', () => {
   });
 
   it('keeps waiting in a copy of the World until the monitors answer', () => {
-    const power = (kind: 'power-off' | 'power-on', host: string): Step => ({
+    const power = (kind: 'power-off' | 'power-on', host: string): InputStep => ({
       kind: 'hardware.fault',
       fault: { kind, host },
     });
-    const steps: readonly Step[] = [
+    const steps: readonly InputStep[] = [
       { kind: 'shell.open', session: 'PMX1', host: 'PMX1' },
       power('power-off', 'PMX2'),
       power('power-off', 'PMX3'),
@@ -94,8 +94,8 @@ describe('ceph', () => {
       { kind: 'advance', ms: MINUTE_MS },
     ];
     const definition = shellDefinition('trio-ceph', 3);
-    const { world } = copiedAtEachStep(definition, steps, 730);
-    expect(world).toEqual(inOneGo(definition, steps));
+    const { world } = runWithCopies(definition, steps, 730);
+    expect(world).toEqual(runUninterrupted(definition, steps));
     expect(world.output.map(({ text }) => text).join('')).toContain('quorum PMX1,PMX2 (age 0s)');
   });
 

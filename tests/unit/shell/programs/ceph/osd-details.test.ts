@@ -5,13 +5,13 @@ import { Console } from '../system/console.ts';
 describe('a query for one OSD or pool', () => {
   it("reports the current state of the OSD's process, for local OSDs only", () => {
     const lab = new Console('trio-ceph');
-    const said = (line: string) => lab.run('PMX1', line);
-    const osd = () => JSON.parse(said('pveceph osd details 0 --output-format json').text).osd;
+    const run = (line: string) => lab.run('PMX1', line);
+    const osd = () => JSON.parse(run('pveceph osd details 0 --output-format json').text).osd;
     expect(osd()).toMatchObject({ hostname: 'PMX1', version: '19.2.3 (squid)' });
-    expect(said(`ps -p ${osd().pid} -o comm=`).text).toBe('ceph-osd\n');
-    said('systemctl stop ceph-osd@0');
+    expect(run(`ps -p ${osd().pid} -o comm=`).text).toBe('ceph-osd\n');
+    run('systemctl stop ceph-osd@0');
     expect(osd()).toMatchObject({ pid: 0, mem_usage: 0 });
-    expect(said('pveceph osd details 1')).toMatchObject({
+    expect(run('pveceph osd details 1')).toMatchObject({
       text: "OSD '1' does not exists on host 'PMX1'\n",
       exitCode: 255,
     });

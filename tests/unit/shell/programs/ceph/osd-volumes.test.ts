@@ -41,13 +41,13 @@ describe('the volume of an OSD', () => {
     const on = new Console('trio-ceph');
     const count = () => on.run('PMX1', 'lvs | grep -c osd-block').text;
     on.run('PMX1', 'pveceph osd create /dev/nvme1n1');
-    on.pass(60_000);
+    on.advance(60_000);
     expect(count()).toBe('2\n');
     expect(on.run('PMX1', 'ceph-volume lvm list /dev/nvme1n1').text).toContain('====== osd.3 =======');
     on.run('PMX1', 'ceph osd out 3; systemctl stop ceph-osd@3');
-    on.pass(60_000);
+    on.advance(60_000);
     on.run('PMX1', 'pveceph osd destroy 3 --cleanup');
-    on.pass(60_000);
+    on.advance(60_000);
     expect(count()).toBe('1\n');
     expect(on.run('PMX1', 'lsblk -n /dev/nvme1n1 | wc -l').text).toBe('1\n');
     expect(on.run('PMX1', 'ceph-volume lvm list /dev/nvme1n1').exitCode).toBe(1);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { terminalOf } from '../pvecm-terminal.ts';
 import { sampleCluster } from './ceph-cluster.ts';
 
-const FILL = `ID  CLASS  WEIGHT   REWEIGHT  SIZE     RAW USE  DATA     OMAP  META  AVAIL    %USE  VAR   PGS  STATUS
+const OSD_DF = `ID  CLASS  WEIGHT   REWEIGHT  SIZE     RAW USE  DATA     OMAP  META  AVAIL    %USE  VAR   PGS  STATUS
  0    ssd  0.45490   1.00000  466 GiB  3.9 GiB  3.9 GiB   0 B   0 B  462 GiB  0.84  1.00   33      up
  1    ssd  0.45490   1.00000  466 GiB  3.9 GiB  3.9 GiB   0 B   0 B  462 GiB  0.84  1.00   33      up
  2    ssd  0.45490   1.00000  466 GiB  3.9 GiB  3.9 GiB   0 B   0 B  462 GiB  0.84  1.00   33      up
@@ -12,7 +12,7 @@ MIN/MAX VAR: 1.00/1.00  STDDEV: 0
 `;
 
 /** The cells of an OSD's line in `ceph osd df`. */
-function fillOf(text: string, osd: number): readonly string[] {
+function osdDfRow(text: string, osd: number): readonly string[] {
   const line = text.split('\n').find((each) => each.startsWith(` ${osd} `)) ?? '';
   return line.trim().split(/ {2,}/);
 }
@@ -20,7 +20,7 @@ function fillOf(text: string, osd: number): readonly string[] {
 describe('ceph osd df', () => {
   it('shows how full each OSD is, and how many placement groups it has', () => {
     const { type } = sampleCluster();
-    expect(type('pve1', 'ceph osd df').stdout).toBe(FILL);
+    expect(type('pve1', 'ceph osd df').stdout).toBe(OSD_DF);
     const tree = type('pve1', 'ceph osd df tree').stdout;
     expect(tree).toMatch(/^-1 +1\.36469 +- +1\.4 TiB .* 1\.00 +- +root default$/m);
     expect(tree).toMatch(/^ 1 +ssd .* up {10}osd\.1$/m);
@@ -44,15 +44,15 @@ describe('ceph osd out', () => {
     const { type, wait } = sampleCluster();
     type('pve1', 'pveceph osd create /dev/sdc');
     wait(120_000);
-    const before = Number(fillOf(type('pve1', 'ceph osd df').stdout, 0).at(-2));
+    const before = Number(osdDfRow(type('pve1', 'ceph osd df').stdout, 0).at(-2));
     type('pve1', 'ceph osd out 0');
     const during = type('pve1', 'ceph osd df').stdout;
-    expect(Number(fillOf(during, 0).at(-2))).toBe(before);
+    expect(Number(osdDfRow(during, 0).at(-2))).toBe(before);
     expect(type('pve1', 'ceph -s').stdout).toContain(`${before - 1} active+remapped+backfill_wait`);
     wait(120_000);
     const after = type('pve1', 'ceph osd df').stdout;
-    expect([fillOf(after, 0).at(-2), fillOf(after, 3).at(-2)]).toEqual(['0', '33']);
-    expect(fillOf(after, 3)[5]).toBe('3.9 GiB');
+    expect([osdDfRow(after, 0).at(-2), osdDfRow(after, 3).at(-2)]).toEqual(['0', '33']);
+    expect(osdDfRow(after, 3)[5]).toBe('3.9 GiB');
     type('pve1', 'ceph osd in 0');
     expect(type('pve1', 'ceph -s').stdout).toMatch(/objects misplaced[\s\S]*backfilling/);
     wait(120_000);

@@ -76,16 +76,16 @@ describe('pveceph pool destroy', () => {
 describe('pveceph fs destroy', () => {
   it('removes a CephFS once its storage is disabled and no metadata server runs', () => {
     const lab = new Console('trio-ceph');
-    const said = (line: string, host = 'PMX1') => lab.run(host, `pveceph ${line}`).text;
+    const pveceph = (line: string, host = 'PMX1') => lab.run(host, `pveceph ${line}`).text;
     const all = 'fs destroy cephfs --remove-storages 1 --remove-pools 1';
-    expect(said(all)).toContain("storage 'cephfs' is not disabled");
+    expect(pveceph(all)).toContain("storage 'cephfs' is not disabled");
     lab.run('PMX1', 'pvesm set cephfs --disable 1');
-    expect(said('fs destroy cephfs')).toContain('all MDS daemons must be inactive/failed');
-    for (const host of ['PMX1', 'PMX2', 'PMX3']) said(`mds destroy ${host}`, host);
-    lab.pass(60_000);
-    expect(said(all)).toBe("removing metadata pool 'cephfs_metadata'\nremoving data pool 'cephfs_data'\n");
+    expect(pveceph('fs destroy cephfs')).toContain('all MDS daemons must be inactive/failed');
+    for (const host of ['PMX1', 'PMX2', 'PMX3']) pveceph(`mds destroy ${host}`, host);
+    lab.advance(60_000);
+    expect(pveceph(all)).toBe("removing metadata pool 'cephfs_metadata'\nremoving data pool 'cephfs_data'\n");
     expect(lab.run('PMX2', 'pvesm status; pveceph pool ls').text).not.toContain('cephfs');
-    expect(said('fs destroy cephfs')).toBe("no such cephfs 'cephfs'\n");
+    expect(pveceph('fs destroy cephfs')).toBe("no such cephfs 'cephfs'\n");
   });
 });
 

@@ -1,7 +1,7 @@
 /** Large content passes through pipes, redirections and the core utilities like any other content. */
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { Typist } from '../../small-world.ts';
+import { TestShell } from '../../small-world.ts';
 
 /** Command line → output on the terminal. */
 const PRINTED: readonly (readonly [string, string])[] = [
@@ -86,18 +86,18 @@ const REFUSED: readonly (readonly [string, string, number])[] = [
 
 describe('big content', () => {
   it.each(PRINTED)('%s', (line, expected) => {
-    expect(new Typist().type(line)).toBe(expected);
+    expect(new TestShell().type(line)).toBe(expected);
   });
 
   it.each(REFUSED)('is refused: %s', (line, message, exitCode) => {
-    const typist = new Typist();
+    const typist = new TestShell();
     expect(typist.type(line, 100_000)).toBe(message);
     expect(typist.exitCode).toBe(exitCode);
   });
 
   it('has the real SHA-256 sums for text and for zeros', () => {
     const sum = (bytes: Uint8Array | string) => createHash('sha256').update(bytes).digest('hex');
-    const typist = new Typist();
+    const typist = new TestShell();
     expect(
       typist.type(
         'printf "grüße\\n" | sha256sum; sha256sum -b /etc/hostname; head -c 1M /dev/zero | sha256sum',
@@ -112,7 +112,7 @@ describe('big content', () => {
   });
 
   it('prints only a limited amount to a terminal', () => {
-    const typist = new Typist();
+    const typist = new TestShell();
     expect(typist.type('head -c 1000000 /dev/urandom')).toMatch(/^\uFFFD{1,40}$/u);
     expect(typist.type('head -c 1000000 /dev/zero')).toBe('');
     expect(typist.type('yes | head -c 1G').length).toBeLessThan(100_000);

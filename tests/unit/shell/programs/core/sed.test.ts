@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 
 const on = new Console();
-const sed = (words: string) => on.run('PMX1', `printf 'a\\nb\\na\\n' > f; sed ${words}`).text;
+const sed = (args: string) => on.run('PMX1', `printf 'a\\nb\\na\\n' > f; sed ${args}`).text;
 
 // The results of GNU sed 4.9.
 it.each([
@@ -18,8 +18,8 @@ it.each([
   ['s//x/ f', 'sed: -e expression #1, char 0: no previous regular expression\n'],
   ['0d f', 'sed: -e expression #1, char 2: invalid usage of line address 0\n'],
   ["'s/b/\\1/' f", "sed: -e expression #1, char 7: invalid reference \\1 on `s' command's RHS\n"],
-])('sed %s', (words, text) => {
-  expect(sed(words)).toBe(text);
+])('sed %s', (args, text) => {
+  expect(sed(args)).toBe(text);
 });
 
 it.each(["'w out'", "'s/a/b/w out'", 's/a/date/e', 's/a/b/M', '1,~2d', '-z p'])(

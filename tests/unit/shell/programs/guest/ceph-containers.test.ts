@@ -5,10 +5,10 @@ import { Console } from '../system/console.ts';
 const CREATE =
   'pct create 101 local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst --hostname web --rootfs vm_nvme:4';
 
-function made(): Console {
+function withContainer(): Console {
   const lab = new Console('trio-ceph');
   lab.run('PMX1', `${CREATE} --start 1`);
-  lab.pass(10_000);
+  lab.advance(10_000);
   return lab;
 }
 
@@ -25,7 +25,7 @@ describe('a container on Ceph', () => {
   });
 
   it('rolls back to a snapshot, also on another node', () => {
-    const lab = made();
+    const lab = withContainer();
     lab.run('PMX1', "pct exec 101 -- sh -c 'echo one > /root/note'; pct snapshot 101 before");
     lab.run('PMX1', 'pct exec 101 -- rm /root/note');
     const moved = lab.run('PMX1', 'pct migrate 101 PMX2 --restart');
@@ -39,12 +39,12 @@ describe('a container on Ceph', () => {
   });
 
   it('loses no data when its node fails', () => {
-    const lab = made();
-    lab.pass(60_000);
+    const lab = withContainer();
+    lab.advance(60_000);
     lab.fault({ kind: 'power-off', host: 'PMX1' });
-    lab.pass(60_000);
+    lab.advance(60_000);
     lab.run('PMX2', 'mv /etc/pve/nodes/PMX1/lxc/101.conf /etc/pve/lxc/; pct start 101');
-    lab.pass(10_000);
+    lab.advance(10_000);
     expect(lab.world.guests.lostData).toEqual({});
     expect(Number(lab.run('PMX2', "pct exec 101 -- sh -c 'wc -l < /root/heartbeat'").text)).toBeGreaterThan(
       60,
@@ -52,7 +52,7 @@ describe('a container on Ceph', () => {
   });
 
   it('moves to local storage and back, and becomes a template', () => {
-    const lab = made();
+    const lab = withContainer();
     lab.run('PMX1', 'pct stop 101; pct move-volume 101 rootfs local --delete 1');
     expect(lab.run('PMX1', 'pct config 101').text).toContain('rootfs: local:101/vm-101-disk-0.raw,size=4G');
     lab.run('PMX1', 'pct move-volume 101 rootfs vm_nvme --delete 1; pct template 101; pct clone 101 102');

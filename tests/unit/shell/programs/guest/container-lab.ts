@@ -19,11 +19,11 @@ export class ContainerLab extends Console {
   }
 
   /** Runs a command line and returns its output. */
-  said(line: string, host = 'PMX1'): string {
+  outputOf(line: string, host = 'PMX1'): string {
     return this.run(host, line).text;
   }
 
   create(options = '--hostname dns1 --unprivileged 1', vmid = 101): string {
-    return this.said(`pct create ${vmid} ${TEMPLATE} --rootfs ${this.#storage}:8 ${options}`);
+    return this.outputOf(`pct create ${vmid} ${TEMPLATE} --rootfs ${this.#storage}:8 ${options}`);
   }
 }

@@ -2,13 +2,13 @@
 import { expect, it } from 'vitest';
 import { shellDefinition } from '../../../../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../../../../src/shell/types.ts';
-import { copiedAtEachStep, inOneGo, type Step } from '../../copied-world.ts';
+import { type InputStep, runUninterrupted, runWithCopies } from '../../copied-world.ts';
 
-const line = (text: string, session = 'PMX1'): Step => ({ kind: 'shell.line', session, text });
-const wait = (ms: number): Step => ({ kind: 'advance', ms });
-const ctrlC: Step = { kind: 'shell.key', session: 'PMX1', key: 'ctrl-c' };
+const line = (text: string, session = 'PMX1'): InputStep => ({ kind: 'shell.line', session, text });
+const wait = (ms: number): InputStep => ({ kind: 'advance', ms });
+const ctrlC: InputStep = { kind: 'shell.key', session: 'PMX1', key: 'ctrl-c' };
 
-const START: readonly Step[] = [
+const START: readonly InputStep[] = [
   { kind: 'shell.open', session: 'PMX1', host: 'PMX1' },
   { kind: 'shell.open', session: 'PMX2', host: 'PMX2' },
   line('zpool create tank mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B'),
@@ -42,7 +42,7 @@ it.each([
 ] as const)('%s in a container', (_, steps) => {
   const definition = shellDefinition('pair-qdevice', 3);
   const all = [...START, ...steps];
-  const { world, copies, chances } = copiedAtEachStep(definition, all, 730);
-  expect(shown(world)).toBe(shown(inOneGo(definition, all)));
+  const { world, copies, chances } = runWithCopies(definition, all, 730);
+  expect(shown(world)).toBe(shown(runUninterrupted(definition, all)));
   expect(copies / chances).toBeGreaterThan(0.5);
 });

@@ -5,10 +5,10 @@ import { Console } from '../system/console.ts';
 const IMAGE = '/var/lib/vz/images/101/vm-101-disk-0.raw';
 const CREATE = 'pct create 101 local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst --hostname dns1';
 
-function made(scenario = 'pair', options = '--start 1'): Console {
+function withContainer(scenario = 'pair', options = '--start 1'): Console {
   const lab = new Console(scenario);
   lab.run('PMX1', `${CREATE} ${options}`);
-  lab.pass(10_000);
+  lab.advance(10_000);
   return lab;
 }
 
@@ -37,7 +37,7 @@ extracting archive '`,
   });
 
   it('keeps its files in its own file system inside the image', () => {
-    const lab = made();
+    const lab = withContainer();
     const inside = (line: string) => lab.run('PMX1', `pct exec 101 -- sh -c '${line}'`).text;
     expect(inside('echo one > /root/a; mkdir /srv/d; mv /root/a /srv/d/b; cat /srv/d/b /etc/hostname')).toBe(
       'one\ndns1\n',
@@ -45,7 +45,7 @@ extracting archive '`,
     expect(inside('df -h / | tail -n1')).toMatch(/^\/dev\/loop0 +3\.9G +52\dM +3\.4G +14% \/\n$/);
     const seconds = () => Number(inside('wc -l < /root/heartbeat'));
     const before = seconds();
-    lab.pass(60_000);
+    lab.advance(60_000);
     expect(seconds() - before).toBeGreaterThanOrEqual(60);
     expect(lab.run('PMX1', `cat ${IMAGE}/etc/hostname`).text).toContain('Not a directory');
     expect(inside('head -c 4G /dev/urandom > /srv/full')).toMatch(/No space left on device/);
@@ -63,14 +63,14 @@ extracting archive '`,
   });
 
   it('has no snapshots and no replication', () => {
-    const said = made().run('PMX1', 'pct snapshot 101 one; pvesr create-local-job 101-0 PMX2');
-    expect(said.text).toBe(
+    const result = withContainer().run('PMX1', 'pct snapshot 101 one; pvesr create-local-job 101-0 PMX2');
+    expect(result.text).toBe(
       "snapshot feature is not available\nmissing replicate feature on volume 'local:101/vm-101-disk-0.raw'\n",
     );
   });
 
   it('migrates with its files, and restarts on the target if it was running', () => {
-    const lab = made();
+    const lab = withContainer();
     lab.run('PMX1', "pct exec 101 -- sh -c 'echo kept > /root/note'");
     const moved = lab.run('PMX1', 'pct migrate 101 PMX2 --restart');
     expect(moved.text).toMatch(
@@ -79,13 +79,13 @@ extracting archive '`,
     expect(moved.exitCode).toBe(0);
     expect(lab.run('PMX1', 'ls /var/lib/vz/images').text).toBe('');
     expect(lab.run('PMX2', 'pct exec 101 -- cat /root/note').text).toBe('kept\n');
-    lab.pass(10_000);
+    lab.advance(10_000);
     expect(lab.world.guests.answering['101']?.at(-1)).toMatchObject({ host: 'PMX2' });
     expect(lab.world.guests.lostData['101']).toBeUndefined();
   });
 
   it('is resized with its file system, whether running or stopped', () => {
-    const lab = made();
+    const lab = withContainer();
     expect(lab.run('PMX1', 'pct resize 101 rootfs 12G').text).toBe(`Image resized.
 resize2fs 1.47.2 (1-Jan-2025)
 Filesystem at /dev/loop0 is mounted on /tmp; on-line resizing required
@@ -103,20 +103,20 @@ The filesystem on /dev/loop0 is now 3145728 (4k) blocks long.
   });
 
   it('keeps its data when its node loses power', () => {
-    const lab = made();
+    const lab = withContainer();
     lab.fault({ kind: 'power-off', host: 'PMX1' });
-    lab.pass(10_000);
+    lab.advance(10_000);
     lab.fault({ kind: 'power-on', host: 'PMX1' });
-    lab.pass(120_000);
+    lab.advance(120_000);
     lab.open('PMX1');
     lab.run('PMX1', 'pct start 101');
-    lab.pass(10_000);
+    lab.advance(10_000);
     expect(lab.world.guests.answering['101']).toHaveLength(2);
     expect(lab.world.guests.lostData['101']).toBeUndefined();
   });
 
   it('can be copied from an image to a dataset and back', () => {
-    const lab = made('pair', '');
+    const lab = withContainer('pair', '');
     lab.run('PMX1', 'zpool create tank /dev/disk/by-id/nvme-A');
     lab.run('PMX1', 'pvesm add zfspool vmdata --pool tank --content images,rootdir');
     expect(lab.run('PMX1', 'pct clone 101 102 --storage vmdata --hostname two').exitCode).toBe(0);

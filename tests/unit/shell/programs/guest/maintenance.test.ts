@@ -16,49 +16,49 @@ function onLocal(options = ''): Console {
 describe('pct mount', () => {
   it('shows the files of a container on its host, and locks it', () => {
     const lab = onLocal('--mp0 local:1,mp=/srv/data');
-    const said = (line: string) => lab.run('PMX1', line).text;
-    expect(said('pct mount 101')).toBe(`mounted CT 101 in '${ROOT}'\n`);
-    expect(said(`cat ${ROOT}/etc/hostname; echo one > ${ROOT}/srv/data/a; pct list`)).toMatch(
+    const outputOf = (line: string) => lab.run('PMX1', line).text;
+    expect(outputOf('pct mount 101')).toBe(`mounted CT 101 in '${ROOT}'\n`);
+    expect(outputOf(`cat ${ROOT}/etc/hostname; echo one > ${ROOT}/srv/data/a; pct list`)).toMatch(
       /^dns1\nVMID.*\n101 +stopped +mounted +dns1 *\n$/,
     );
-    expect(said('mount | grep lxc; df | grep -c lxc')).toBe(
+    expect(outputOf('mount | grep lxc; df | grep -c lxc')).toBe(
       `/dev/loop0 on ${ROOT} type ext4 (rw,relatime)\n/dev/loop1 on ${ROOT}/srv/data type ext4 (rw,relatime)\n2\n`,
     );
-    expect(said('pct set 101 --memory 1024; pct mount 101')).toBe('CT is locked (mounted)\n'.repeat(2));
-    expect(said('pct start 101; pct exec 101 -- cat /srv/data/a; pct stop 101')).toBe('one\n');
-    expect(said(`pct unmount 101; ls ${ROOT}; pct list | grep -c mounted`)).toBe('0\n');
-    expect(said('pct unmount 101')).toBe("no lock found trying to remove 'mounted'  lock\n");
+    expect(outputOf('pct set 101 --memory 1024; pct mount 101')).toBe('CT is locked (mounted)\n'.repeat(2));
+    expect(outputOf('pct start 101; pct exec 101 -- cat /srv/data/a; pct stop 101')).toBe('one\n');
+    expect(outputOf(`pct unmount 101; ls ${ROOT}; pct list | grep -c mounted`)).toBe('0\n');
+    expect(outputOf('pct unmount 101')).toBe("no lock found trying to remove 'mounted'  lock\n");
   });
 
   it('also mounts a dataset, and keeps the lock but not the mount after a reboot', () => {
     const lab = new ContainerLab();
     lab.create();
-    expect(lab.said(`pct mount 101; cat ${ROOT}/etc/hostname; findmnt -n ${ROOT}`)).toMatch(
+    expect(lab.outputOf(`pct mount 101; cat ${ROOT}/etc/hostname; findmnt -n ${ROOT}`)).toMatch(
       /\ndns1\n\S+rootfs tank\/subvol-101-disk-0 zfs /,
     );
     lab.fault({ kind: 'power-off', host: 'PMX1' });
     lab.fault({ kind: 'power-on', host: 'PMX1' });
-    lab.pass(120_000);
+    lab.advance(120_000);
     lab.open('PMX1');
-    expect(lab.said(`ls ${ROOT}; pct destroy 101`)).toBe('CT is locked (mounted)\n');
-    expect(lab.said('pct unmount 101; pct destroy 101')).toBe('');
+    expect(lab.outputOf(`ls ${ROOT}; pct destroy 101`)).toBe('CT is locked (mounted)\n');
+    expect(lab.outputOf('pct unmount 101; pct destroy 101')).toBe('');
   });
 });
 
 describe('pct rescan', () => {
   it('finds unreferenced volumes and changed sizes', () => {
     const lab = onLocal('--rootfs 4');
-    const said = (line: string) => lab.run('PMX1', line).text;
-    said(`truncate -s 5G ${IMAGE}; pvesm alloc local 101 '' 1G`);
+    const outputOf = (line: string) => lab.run('PMX1', line).text;
+    outputOf(`truncate -s 5G ${IMAGE}; pvesm alloc local 101 '' 1G`);
     const found = `rescan volumes...
 CT 101: add unreferenced volume 'local:101/vm-101-disk-1.raw' as 'unused0' to config.
 CT 101: updated volume size of 'local:101/vm-101-disk-0.raw' in config.
 `;
-    expect(said('pct rescan --dryrun')).toBe(
+    expect(outputOf('pct rescan --dryrun')).toBe(
       `NOTE: running in dry-run mode, won't write changes out!\n${found}`,
     );
-    expect(said('pct rescan --vmid 101')).toBe(found);
-    expect(said('pct rescan; pct config 101 | grep disk')).toBe(
+    expect(outputOf('pct rescan --vmid 101')).toBe(found);
+    expect(outputOf('pct rescan; pct config 101 | grep disk')).toBe(
       'rescan volumes...\nrootfs: local:101/vm-101-disk-0.raw,size=5G\nunused0: local:101/vm-101-disk-1.raw\n',
     );
   });
@@ -67,13 +67,13 @@ CT 101: updated volume size of 'local:101/vm-101-disk-0.raw' in config.
 describe('pct suspend and resume', () => {
   it('fail as lxc-checkpoint does, and leave the container as it was', () => {
     const lab = onLocal();
-    const said = (line: string) => lab.run('PMX1', line).text;
-    expect(said('pct suspend 101')).toBe('CT 101 not running\n');
-    expect(said('pct resume 101')).toBe(
+    const outputOf = (line: string) => lab.run('PMX1', line).text;
+    expect(outputOf('pct suspend 101')).toBe('CT 101 not running\n');
+    expect(outputOf('pct resume 101')).toBe(
       "command 'lxc-checkpoint -n 101 -r --foreground -D /var/lib/vz/dump' failed: exit code 1\n",
     );
-    said('pct start 101');
-    expect(said('pct resume 101; pct suspend 101; pct status 101')).toBe(
+    outputOf('pct start 101');
+    expect(outputOf('pct resume 101; pct suspend 101; pct status 101')).toBe(
       `CT 101 already running
 command 'lxc-checkpoint -n 101 -s -D /var/lib/vz/dump' failed: exit code 1
 status: running
@@ -85,10 +85,10 @@ status: running
 describe('pct fsck and fstrim', () => {
   it('operate on the file system in an image', () => {
     const lab = onLocal();
-    const said = (line: string) => lab.run('PMX1', line).text;
-    expect(said('pct fsck 101')).toMatch(/^\/var\S+: clean, \d+\/262144 files, \d+\/1048576 blocks\n$/);
-    expect(said('pct fstrim 101')).toMatch(/^\S+\/rootfs\/: 3\.4 GiB \(\d+ bytes\) trimmed\n$/);
-    expect(said('pct start 101; pct fsck 101')).toBe('cannot run fsck when container is running\n');
+    const outputOf = (line: string) => lab.run('PMX1', line).text;
+    expect(outputOf('pct fsck 101')).toMatch(/^\/var\S+: clean, \d+\/262144 files, \d+\/1048576 blocks\n$/);
+    expect(outputOf('pct fstrim 101')).toMatch(/^\S+\/rootfs\/: 3\.4 GiB \(\d+ bytes\) trimmed\n$/);
+    expect(outputOf('pct start 101; pct fsck 101')).toBe('cannot run fsck when container is running\n');
   });
 });
 
@@ -96,7 +96,7 @@ describe('pct console', () => {
   function type(lab: Console, data: string): string {
     const before = lab.world.output.length;
     lab.simulation.apply({ kind: 'shell.type', session: 'PMX1', data });
-    lab.pass(5000);
+    lab.advance(5000);
     return lab.shown('PMX1', before);
   }
 

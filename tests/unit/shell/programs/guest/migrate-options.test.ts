@@ -23,7 +23,7 @@ function lab(): { readonly migrate: (options: string) => string; readonly consol
 describe('qm migrate', () => {
   it('uses a dedicated network, no SSH tunnel and a bandwidth limit when asked', () => {
     const { migrate } = lab();
-    const said = migrate('--migration_network 10.10.10.0/24 --migration_type insecure --bwlimit 102400');
+    const output = migrate('--migration_network 10.10.10.0/24 --migration_type insecure --bwlimit 102400');
     for (const line of [
       'use dedicated network address for sending migration traffic (10.10.10.12)',
       "starting migration of VM 100 to node 'PMX2' (10.10.10.12)",
@@ -32,7 +32,7 @@ describe('qm migrate', () => {
       'migration speed limit: 100.0 MiB/s',
       'transferred 100.0 MiB of 1.0 GiB (9.77%) in 1s',
     ])
-      expect(said).toContain(line);
+      expect(output).toContain(line);
   });
 
   it('takes the migration type and network from datacenter.cfg', () => {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { PveRelease } from '../../../../../src/simulator/os/pve-releases.ts';
 import { presets } from '../../../../../src/simulator/scenarios/presets.ts';
 import { terminalOf } from '../pvecm-terminal.ts';
-import { plainLog } from './migration-log.ts';
+import { normalizeMigrationLog } from './migration-log.ts';
 
 const SAMPLE = `2022-11-22 10:31:00 starting migration of VM 100 to node 'pve2' (192.168.1.12)
 2022-11-22 10:31:00 found local, replicated disk 'local-zfs:vm-100-disk-0' (in current VM config)
@@ -56,13 +56,13 @@ drive-scsi0: mirror-job finished
 `;
 
 /** Masks the values that differ between runs, and collapses the progress lines into one. */
-function plain(text: string): string {
-  return plainLog(text)
+function normalize(text: string): string {
+  return normalizeMigrationLog(text)
     .replace(/\d+(\.\d+)?( [KMG]i)?B\b(?! of 2\.0)/g, 'SIZE')
     .replace(/(TIME migration active, .*\n)+/g, 'TIME migration active\n');
 }
 
-function migrated(release: PveRelease): string {
+function migrationLog(release: PveRelease): string {
   const preset = presets['pair-qdevice'];
   const hosts = preset.hosts.map((host) => ({ ...host, release }));
   const { type, wait } = terminalOf({ ...preset, hosts });
@@ -81,11 +81,11 @@ function migrated(release: PveRelease): string {
 
 describe('a live migration', () => {
   it('matches the sample on Proxmox VE 7.3', () => {
-    expect(plain(migrated('7.3'))).toBe(plain(SAMPLE));
+    expect(normalize(migrationLog('7.3'))).toBe(normalize(SAMPLE));
   });
 
   it('logs additional details on Proxmox VE 9', () => {
-    const log = migrated('9.1');
+    const log = migrationLog('9.1');
     expect(log).toContain("disk 'local-zfs:vm-100-disk-0' (attached)\n");
     expect(log).toMatch(
       /conntrack state migration not supported or disabled[^\n]*\n\S+ \S+ starting migration/,

@@ -4,7 +4,7 @@
  * Renames the nodes as in the samples, masks addresses, times and sizes, and numbers the replication snapshots in
  * order.
  */
-export function plainLog(text: string): string {
+export function normalizeMigrationLog(text: string): string {
   const snapshots: string[] = [];
   return text
     .replaceAll('PMX', 'pve')

@@ -51,7 +51,7 @@ const USAGE = `USAGE: pct <COMMAND> [ARGS] [OPTIONS]
 
 describe('pct', () => {
   it('lists its commands as recorded', () => {
-    expect(new ContainerLab().said('pct help').replace(/ +$/gm, '')).toBe(USAGE);
+    expect(new ContainerLab().outputOf('pct help').replace(/ +$/gm, '')).toBe(USAGE);
   });
 
   it("leaves nothing behind when creating one of a container's volumes fails", () => {
@@ -61,18 +61,18 @@ describe('pct', () => {
       "ignoring 'unused0', cannot create/restore with unused volume\n" +
         "unable to create CT 101 - storage 'other' does not exist\n",
     );
-    expect(lab.said(left)).toBe('tank\n');
+    expect(lab.outputOf(left)).toBe('tank\n');
     expect(
-      lab.said('pct create 101 local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst --rootfs vmdata:0.1'),
+      lab.outputOf('pct create 101 local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst --rootfs vmdata:0.1'),
     ).toContain('unable to create CT 101 - ');
-    expect(lab.said(left)).toBe('tank\n');
-    lab.said(
+    expect(lab.outputOf(left)).toBe('tank\n');
+    lab.outputOf(
       'timeout 1 pct create 101 local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst --rootfs vmdata:8',
     );
-    expect(lab.said(left)).toBe('tank\n');
+    expect(lab.outputOf(left)).toBe('tank\n');
     lab.create();
-    lab.said('pct set 101 --mp0 vmdata:2,mp=/srv --mp1 other:2,mp=/data');
-    expect(lab.said(left)).toBe('101.conf\ntank\ntank/subvol-101-disk-0\n');
+    lab.outputOf('pct set 101 --mp0 vmdata:2,mp=/srv --mp1 other:2,mp=/data');
+    expect(lab.outputOf(left)).toBe('101.conf\ntank\ntank/subvol-101-disk-0\n');
   });
 
   it('creates a container from a template, in a dataset of the storage', () => {
@@ -90,7 +90,7 @@ ${['ecdsa', 'ed25519', 'rsa']
   )
   .join('')}`,
     );
-    expect(lab.said('pct config 101').replace(/BC(:[0-9A-F]{2}){5}/, 'MAC')).toBe(`arch: amd64
+    expect(lab.outputOf('pct config 101').replace(/BC(:[0-9A-F]{2}){5}/, 'MAC')).toBe(`arch: amd64
 cores: 1
 features: nesting=1
 hostname: dns1
@@ -101,123 +101,125 @@ rootfs: vmdata:subvol-101-disk-0,size=8G
 swap: 512
 unprivileged: 1
 `);
-    expect(lab.said('cat /tank/subvol-101-disk-0/etc/hostname')).toBe('dns1\n');
-    expect(lab.said('zfs get -Ho value refquota tank/subvol-101-disk-0')).toBe('8G\n');
+    expect(lab.outputOf('cat /tank/subvol-101-disk-0/etc/hostname')).toBe('dns1\n');
+    expect(lab.outputOf('zfs get -Ho value refquota tank/subvol-101-disk-0')).toBe('8G\n');
   });
 
   it('lists the containers of its node as recorded', () => {
     const lab = new ContainerLab();
-    expect(lab.said('pct list')).toBe('');
+    expect(lab.outputOf('pct list')).toBe('');
     lab.create('--hostname dns1 --start 1', 200);
     lab.create('--hostname log1', 201);
-    expect(lab.said('pct list')).toBe(
+    expect(lab.outputOf('pct list')).toBe(
       `VMID       Status     Lock         Name${' '.repeat(16)}
 200        running                 dns1${' '.repeat(16)}
 201        stopped                 log1${' '.repeat(16)}
 `,
     );
-    expect(lab.said('pct list', 'PMX2')).toBe('');
+    expect(lab.outputOf('pct list', 'PMX2')).toBe('');
   });
 
   it('prints the error messages of the real pct', () => {
     const lab = new ContainerLab();
     lab.create('--start 1');
-    const said = (line: string) => lab.said(line);
-    expect(said('pct start 101')).toBe('CT 101 already running\n');
+    const outputOf = (line: string) => lab.outputOf(line);
+    expect(outputOf('pct start 101')).toBe('CT 101 already running\n');
     expect(lab.create()).toBe("unable to create CT 101 - CT 101 already exists on node 'PMX1'\n");
-    expect(said('pct destroy 101')).toBe('unable to destroy CT 101 - container is running\n');
-    expect(said('pct status 999')).toBe("Configuration file 'nodes/PMX1/lxc/999.conf' does not exist\n");
-    said('pct stop 101; sed -i "1i lock: migrate" /etc/pve/lxc/101.conf');
-    expect(said('pct stop 101')).toBe('CT 101 not running\n');
-    expect(said('pct start 101')).toBe('CT is locked (migrate)\n');
-    expect(said('pct unlock 101; pct start 101; pct status 101')).toBe('status: running\n');
-    expect(said('pct cpusets')).toBe('pct cpusets: not simulated yet\n');
-    expect(said('pct set 101 --dev0 /dev/ttyS0')).toBe('pct --dev0: not simulated yet\n');
+    expect(outputOf('pct destroy 101')).toBe('unable to destroy CT 101 - container is running\n');
+    expect(outputOf('pct status 999')).toBe("Configuration file 'nodes/PMX1/lxc/999.conf' does not exist\n");
+    outputOf('pct stop 101; sed -i "1i lock: migrate" /etc/pve/lxc/101.conf');
+    expect(outputOf('pct stop 101')).toBe('CT 101 not running\n');
+    expect(outputOf('pct start 101')).toBe('CT is locked (migrate)\n');
+    expect(outputOf('pct unlock 101; pct start 101; pct status 101')).toBe('status: running\n');
+    expect(outputOf('pct cpusets')).toBe('pct cpusets: not simulated yet\n');
+    expect(outputOf('pct set 101 --dev0 /dev/ttyS0')).toBe('pct --dev0: not simulated yet\n');
   });
 
   it('leaves nothing behind when it cannot make a container', () => {
     const lab = new ContainerLab();
     const create = 'pct create 101 local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst --rootfs';
-    expect(lab.said(`${create} vmdata:0.25`)).toBe('unable to create CT 101 - No space left on device\n');
-    expect(lab.said(`${create} nowhere:8`)).toContain("storage 'nowhere' does not exist");
-    expect(lab.said('pct create 101 local:vztmpl/none.tar.zst --rootfs vmdata:8')).toBe(
+    expect(lab.outputOf(`${create} vmdata:0.25`)).toBe('unable to create CT 101 - No space left on device\n');
+    expect(lab.outputOf(`${create} nowhere:8`)).toContain("storage 'nowhere' does not exist");
+    expect(lab.outputOf('pct create 101 local:vztmpl/none.tar.zst --rootfs vmdata:8')).toBe(
       "unable to create CT 101 - volume 'local:vztmpl/none.tar.zst' does not exist\n",
     );
-    expect(lab.said('pct list; zfs list -Ho name -r tank')).toBe('tank\n');
+    expect(lab.outputOf('pct list; zfs list -Ho name -r tank')).toBe('tank\n');
   });
 
   it('changes settings, resizes the disk, and destroys the container', () => {
     const lab = new ContainerLab();
     lab.create('--hostname dns1 --tags old');
-    lab.said('pct set 101 --memory 1024 --delete tags; pct resize 101 rootfs +4G');
-    const config = lab.said('pct config 101');
+    lab.outputOf('pct set 101 --memory 1024 --delete tags; pct resize 101 rootfs +4G');
+    const config = lab.outputOf('pct config 101');
     expect(config).toContain('memory: 1024\n');
     expect(config).not.toContain('tags');
     expect(config).toContain('size=12G\n');
-    expect(lab.said('pct df 101')).toMatch(
+    expect(lab.outputOf('pct df 101')).toMatch(
       /^rootfs vmdata:subvol-101-disk-0 12\.0G 52\d\.\dM 11\.5G {2}0\.0 \/$/m,
     );
-    expect(lab.said('pct resize 101 rootfs 8G')).toBe('unable to shrink disk size\n');
-    expect(lab.said('pct destroy 101; pct list; zfs list -Ho name -r tank')).toBe('tank\n');
+    expect(lab.outputOf('pct resize 101 rootfs 8G')).toBe('unable to shrink disk size\n');
+    expect(lab.outputOf('pct destroy 101; pct list; zfs list -Ho name -r tank')).toBe('tank\n');
   });
 
   it('clones a running container only from a snapshot', () => {
     const lab = new ContainerLab();
     lab.create('--hostname dns1 --start 1 --net0 name=eth0,bridge=vmbr0');
-    expect(lab.said('pct clone 101 102')).toBe(
+    expect(lab.outputOf('pct clone 101 102')).toBe(
       'Cannot do full clones on a running container without snapshots\n',
     );
-    lab.said('pct exec 101 -- touch /root/before; pct snapshot 101 now; pct exec 101 -- touch /root/after');
-    expect(lab.said('pct clone 101 102 --hostname dns2 --snapname now')).toBe(
+    lab.outputOf(
+      'pct exec 101 -- touch /root/before; pct snapshot 101 now; pct exec 101 -- touch /root/after',
+    );
+    expect(lab.outputOf('pct clone 101 102 --hostname dns2 --snapname now')).toBe(
       'create full clone of mountpoint rootfs (vmdata:subvol-101-disk-0)\n',
     );
-    lab.said('pct start 102');
-    expect(lab.said('pct exec 102 -- ls /root')).toMatch(/^before\n/);
-    expect(lab.said('pct exec 102 -- hostname')).toBe('dns2\n');
-    const macs = lab.said('grep -ho "hwaddr=[^,]*" /etc/pve/lxc/*.conf').trim().split('\n');
+    lab.outputOf('pct start 102');
+    expect(lab.outputOf('pct exec 102 -- ls /root')).toMatch(/^before\n/);
+    expect(lab.outputOf('pct exec 102 -- hostname')).toBe('dns2\n');
+    const macs = lab.outputOf('grep -ho "hwaddr=[^,]*" /etc/pve/lxc/*.conf').trim().split('\n');
     expect(new Set(macs).size).toBe(2);
   });
 
   it('makes a template, whose clones share its blocks and keep it from being destroyed', () => {
     const lab = new ContainerLab();
     lab.create('--hostname golden');
-    expect(lab.said('pct template 101; pct config 101 | grep -e rootfs -e template')).toBe(
+    expect(lab.outputOf('pct template 101; pct config 101 | grep -e rootfs -e template')).toBe(
       'rootfs: vmdata:basevol-101-disk-0,size=8G\ntemplate: 1\n',
     );
-    expect(lab.said('pct start 101')).toBe("you can't start a CT if it's a template\n");
-    expect(lab.said('pct clone 101 102 --hostname web; pct start 102')).toBe(
+    expect(lab.outputOf('pct start 101')).toBe("you can't start a CT if it's a template\n");
+    expect(lab.outputOf('pct clone 101 102 --hostname web; pct start 102')).toBe(
       'create linked clone of mount point rootfs (vmdata:basevol-101-disk-0)\n',
     );
-    expect(lab.said('pct config 102')).toContain(
+    expect(lab.outputOf('pct config 102')).toContain(
       'rootfs: vmdata:basevol-101-disk-0/subvol-102-disk-0,size=8G\n',
     );
-    expect(lab.said('pct exec 102 -- cat /etc/hostname')).toBe('web\n');
-    expect(lab.said('zfs get -Ho value origin tank/subvol-102-disk-0')).toBe(
+    expect(lab.outputOf('pct exec 102 -- cat /etc/hostname')).toBe('web\n');
+    expect(lab.outputOf('zfs get -Ho value origin tank/subvol-102-disk-0')).toBe(
       'tank/basevol-101-disk-0@__base__\n',
     );
-    expect(Number(lab.said('zfs list -Hpo used tank/subvol-102-disk-0'))).toBeLessThan(2 ** 20);
-    expect(lab.said('pct destroy 101')).toBe(
+    expect(Number(lab.outputOf('zfs list -Hpo used tank/subvol-102-disk-0'))).toBeLessThan(2 ** 20);
+    expect(lab.outputOf('pct destroy 101')).toBe(
       "base volume 'basevol-101-disk-0' is still in use by linked clones\n",
     );
-    lab.said('pct destroy 102 --force; pct destroy 101');
-    expect(lab.said('pct list; zfs list -Ho name -r tank')).toBe('tank\n');
+    lab.outputOf('pct destroy 102 --force; pct destroy 101');
+    expect(lab.outputOf('pct list; zfs list -Ho name -r tank')).toBe('tank\n');
   });
 
   it('moves a volume to another storage', () => {
     const lab = new ContainerLab();
     lab.create('--hostname dns1');
-    lab.said('zfs create tank/archive; pvesm add zfspool archive --pool tank/archive');
-    expect(lab.said('pct fsck 101')).toBe(
+    lab.outputOf('zfs create tank/archive; pvesm add zfspool archive --pool tank/archive');
+    expect(lab.outputOf('pct fsck 101')).toBe(
       "unable to run fsck for 'vmdata:subvol-101-disk-0' (format == subvol)\n",
     );
-    expect(lab.said('pct move-volume 101 rootfs archive; pct config 101 | grep subvol')).toBe(
+    expect(lab.outputOf('pct move-volume 101 rootfs archive; pct config 101 | grep subvol')).toBe(
       'rootfs: archive:subvol-101-disk-0,size=8G\nunused0: vmdata:subvol-101-disk-0\n',
     );
-    expect(lab.said('pct start 101; pct exec 101 -- cat /etc/hostname')).toBe('dns1\n');
-    expect(lab.said('pct move-volume 101 rootfs vmdata')).toBe(
+    expect(lab.outputOf('pct start 101; pct exec 101 -- cat /etc/hostname')).toBe('dns1\n');
+    expect(lab.outputOf('pct move-volume 101 rootfs vmdata')).toBe(
       'cannot move volumes of a running container\n',
     );
-    lab.said('pct stop 101; pct move-volume 101 rootfs vmdata --delete');
-    expect(lab.said('zfs list -Ho name -r tank/archive')).toBe('tank/archive\n');
+    lab.outputOf('pct stop 101; pct move-volume 101 rootfs vmdata --delete');
+    expect(lab.outputOf('zfs list -Ho name -r tank/archive')).toBe('tank/archive\n');
   });
 });

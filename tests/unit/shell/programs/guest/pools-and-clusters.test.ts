@@ -7,18 +7,18 @@ const TEMPLATE = 'local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst';
 describe('--pool', () => {
   it('adds a new guest to the pool, and rejects an unknown pool', () => {
     const lab = new Console('pair');
-    const said = (line: string) => lab.run('PMX1', line).text;
-    expect(said('qm create 100 --pool web')).toBe(
+    const outputOf = (line: string) => lab.run('PMX1', line).text;
+    expect(outputOf('qm create 100 --pool web')).toBe(
       "403 Permission check failed (pool 'web' does not exist)\n",
     );
-    expect(said('qm list')).toBe('');
-    said(`pveum pool add web; qm create 100 --pool web; pct create 101 ${TEMPLATE} --pool web`);
-    said('qm clone 100 102 --full 1 --pool web');
-    const members = said('pvesh get /pools/web --output-format json');
+    expect(outputOf('qm list')).toBe('');
+    outputOf(`pveum pool add web; qm create 100 --pool web; pct create 101 ${TEMPLATE} --pool web`);
+    outputOf('qm clone 100 102 --full 1 --pool web');
+    const members = outputOf('pvesh get /pools/web --output-format json');
     expect(members.match(/"vmid":\d+/g)).toEqual(['"vmid":100', '"vmid":101', '"vmid":102']);
-    expect(said('pvesh delete /pools/web')).toContain("pool 'web' is not empty (contains VM 100)");
-    said('qm destroy 100; qm destroy 102; pct destroy 101');
-    expect(said('pvesh delete /pools/web; pvesh get /pools --output-format json')).toBe('[]\n');
+    expect(outputOf('pvesh delete /pools/web')).toContain("pool 'web' is not empty (contains VM 100)");
+    outputOf('qm destroy 100; qm destroy 102; pct destroy 101');
+    expect(outputOf('pvesh delete /pools/web; pvesh get /pools --output-format json')).toBe('[]\n');
   });
 });
 
@@ -66,7 +66,7 @@ describe('qm disk import', () => {
 describe('pvesm scan', () => {
   it("prints the error of each protocol's client", () => {
     const lab = new Console('pair');
-    const scan = (words: string) => lab.run('PMX1', `pvesm scan ${words}`);
+    const scan = (args: string) => lab.run('PMX1', `pvesm scan ${args}`);
     expect(scan('nfs PMX2').text).toBe(
       "clnt_create: RPC: Program not registered\ncommand '/sbin/showmount --no-headers --exports 192.0.2.12' failed: exit code 1\n",
     );

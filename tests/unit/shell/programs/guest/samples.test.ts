@@ -1,7 +1,7 @@
 /** The complete samples of the command reference for `pct`, each from a state that was reached by commands. */
 import { expect, it } from 'vitest';
 import { ContainerLab } from './container-lab.ts';
-import { plainLog } from './migration-log.ts';
+import { normalizeMigrationLog } from './migration-log.ts';
 
 const MINUTE_MS = 60_000;
 
@@ -32,8 +32,8 @@ const MIGRATION = `2022-11-22 10:40:00 shutdown CT 200
 `;
 
 /** Normalises the log and removes progress lines and the ssh known-hosts options that are newer than the sample. */
-function plain(text: string): string {
-  return plainLog(text)
+function normalize(text: string): string {
+  return normalizeMigrationLog(text)
     .replace(/^TIME \d\d:\d\d:\d\d .*\n/gm, '')
     .replace(/ -o '(?:User|Global)KnownHostsFile=[^']*'/g, '');
 }
@@ -41,7 +41,7 @@ function plain(text: string): string {
 it('migrates a container in restart mode, as recorded', () => {
   const lab = new ContainerLab('rpool/data', 'local-zfs');
   lab.create('--hostname dns1 --start 1', 200);
-  lab.said("pvesr create-local-job 200-0 PMX2 --schedule '*/5'");
-  lab.pass(6 * MINUTE_MS);
-  expect(plain(lab.said('pct migrate 200 PMX2 --restart'))).toBe(plain(MIGRATION));
+  lab.outputOf("pvesr create-local-job 200-0 PMX2 --schedule '*/5'");
+  lab.advance(6 * MINUTE_MS);
+  expect(normalize(lab.outputOf('pct migrate 200 PMX2 --restart'))).toBe(normalize(MIGRATION));
 });

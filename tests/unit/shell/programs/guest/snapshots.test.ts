@@ -13,53 +13,53 @@ function withVm() {
     `printf 'memory: 1024\\nname: web\\nscsi0: vmdata:vm-100-disk-0,size=32G\\n' > ${CONF}`,
   ])
     expect(cluster.type('PMX1', line).stderr).toBe('');
-  const all = (line: string) => {
+  const outputOf = (line: string) => {
     const { stdout, stderr } = cluster.type('PMX1', line);
     return stdout + stderr;
   };
-  return { ...cluster, all, diskSnapshots: () => all('zfs list -Ht snapshot -o name') };
+  return { ...cluster, all: outputOf, diskSnapshots: () => outputOf('zfs list -Ht snapshot -o name') };
 }
 
 describe('guest snapshots', () => {
   it('capture the disks and the configuration', () => {
-    const { all, diskSnapshots } = withVm();
-    expect(all("qm snapshot 100 before --description 'Before the update'")).toBe(
+    const { all: outputOf, diskSnapshots } = withVm();
+    expect(outputOf("qm snapshot 100 before --description 'Before the update'")).toBe(
       "snapshotting 'drive-scsi0' (vmdata:vm-100-disk-0)\n",
     );
     expect(diskSnapshots()).toBe('tank/vm-100-disk-0@before\n');
-    all('qm set 100 --memory 4096');
-    expect(all('qm config 100 --snapshot before')).toContain('memory: 1024\n');
-    expect(all('qm rollback 100 before')).toBe('');
-    expect(all('qm config 100')).toBe(
+    outputOf('qm set 100 --memory 4096');
+    expect(outputOf('qm config 100 --snapshot before')).toContain('memory: 1024\n');
+    expect(outputOf('qm rollback 100 before')).toBe('');
+    expect(outputOf('qm config 100')).toBe(
       'memory: 1024\nname: web\nparent: before\nscsi0: vmdata:vm-100-disk-0,size=32G\n',
     );
   });
 
   it('are listed as a tree that ends with the current state', () => {
-    const { all } = withVm();
-    all("qm snapshot 100 first --description 'Before the update'; sleep 2; qm snapshot 100 second");
-    const [first, second, now] = all('qm listsnapshot 100').split('\n');
+    const { all: outputOf } = withVm();
+    outputOf("qm snapshot 100 first --description 'Before the update'; sleep 2; qm snapshot 100 second");
+    const [first, second, now] = outputOf('qm listsnapshot 100').split('\n');
     expect(first).toMatch(/^`-> first {23}\d{4}-\d\d-\d\d \d\d:\d\d:\d\d {5}Before the update$/);
     expect(second).toMatch(/^ `-> second {21}\d{4}-\d\d-\d\d \d\d:\d\d:\d\d {5}no-description$/);
     expect(now).toBe(`  \`-> current${' '.repeat(43)}You are here!`);
   });
 
   it('are deleted together with their disk snapshots', () => {
-    const { all, diskSnapshots } = withVm();
-    all('qm snapshot 100 aa; qm snapshot 100 bb; qm delsnapshot 100 aa');
+    const { all: outputOf, diskSnapshots } = withVm();
+    outputOf('qm snapshot 100 aa; qm snapshot 100 bb; qm delsnapshot 100 aa');
     expect(diskSnapshots()).toBe('tank/vm-100-disk-0@bb\n');
-    expect(all(`cat ${CONF}`)).not.toContain('parent: aa');
-    expect(all('qm delsnapshot 100 aa')).toBe("snapshot 'aa' does not exist\n");
+    expect(outputOf(`cat ${CONF}`)).not.toContain('parent: aa');
+    expect(outputOf('qm delsnapshot 100 aa')).toBe("snapshot 'aa' does not exist\n");
   });
 
   it('allow a rollback only to the latest one, removing newer replication snapshots', () => {
-    const { all, diskSnapshots } = withVm();
-    all('qm snapshot 100 aa; qm snapshot 100 bb');
-    expect(all('qm rollback 100 aa')).toBe(
+    const { all: outputOf, diskSnapshots } = withVm();
+    outputOf('qm snapshot 100 aa; qm snapshot 100 bb');
+    expect(outputOf('qm rollback 100 aa')).toBe(
       "can't rollback, 'aa' is not most recent snapshot on 'vmdata:vm-100-disk-0'\n",
     );
-    all('zfs snapshot tank/vm-100-disk-0@__replicate_100-0_1__');
-    expect(all('qm rollback 100 bb')).toBe(
+    outputOf('zfs snapshot tank/vm-100-disk-0@__replicate_100-0_1__');
+    expect(outputOf('qm rollback 100 bb')).toBe(
       "WARN: removing replication snapshot 'vmdata:vm-100-disk-0@__replicate_100-0_1__'\n" +
         "WARN: you shouldn't remove 'bb' before running the next replication!\n",
     );
@@ -67,20 +67,20 @@ describe('guest snapshots', () => {
   });
 
   it('leave nothing behind when a disk cannot be snapshotted', () => {
-    const { all, diskSnapshots } = withVm();
-    all(`printf 'scsi1: vmdata:vm-100-disk-1\\n' >> ${CONF}`);
-    expect(all('qm snapshot 100 aa')).toBe(
+    const { all: outputOf, diskSnapshots } = withVm();
+    outputOf(`printf 'scsi1: vmdata:vm-100-disk-1\\n' >> ${CONF}`);
+    expect(outputOf('qm snapshot 100 aa')).toBe(
       "snapshot create failed: starting cleanup\nzfs error: cannot open 'tank/vm-100-disk-1': dataset does not exist\n",
     );
     expect(diskSnapshots()).toBe('');
-    expect(all('qm listsnapshot 100')).not.toContain('-> aa ');
+    expect(outputOf('qm listsnapshot 100')).not.toContain('-> aa ');
   });
 
   it('stop a running VM on rollback, and start it again with --start', () => {
-    const { all } = withVm();
-    all('qm start 100; qm snapshot 100 aa; qm rollback 100 aa');
-    expect(all('qm status 100')).toBe('status: stopped\n');
-    all('qm rollback 100 aa --start 1');
-    expect(all('qm status 100')).toBe('status: running\n');
+    const { all: outputOf } = withVm();
+    outputOf('qm start 100; qm snapshot 100 aa; qm rollback 100 aa');
+    expect(outputOf('qm status 100')).toBe('status: stopped\n');
+    outputOf('qm rollback 100 aa --start 1');
+    expect(outputOf('qm status 100')).toBe('status: running\n');
   });
 });

@@ -6,7 +6,7 @@ import { haCluster, SETTLED_MS } from './ha-cluster.ts';
 type Cluster = ReturnType<typeof haCluster>;
 
 /** Returns type, guest and status of a host's tasks, oldest first, without those of the setup. */
-function done({ world }: Cluster, host = 'PMX1'): string[] {
+function taskSummaries({ world }: Cluster, host = 'PMX1'): string[] {
   return tasksOf(world, host)
     .filter(({ type }) => type !== 'qmcreate' && type !== 'startall')
     .map(({ type, id, status }) => `${type} ${id}: ${status}`)
@@ -25,7 +25,7 @@ describe('qm tasks', () => {
       'PMX1',
       'qm start 100; qm start 100; qm shutdown 100 --timeout 1; qm stop 100; qm start 999',
     );
-    expect(done(cluster)).toEqual([
+    expect(taskSummaries(cluster)).toEqual([
       'qmstart 100: OK',
       'qmstart 100: VM 100 already running',
       'qmshutdown 100: VM quit/powerdown failed - got timeout',
@@ -39,17 +39,17 @@ describe('qm tasks', () => {
     const cluster = haCluster([100], []);
     cluster.type('PMX1', 'qm start 100');
     cluster.type('PMX1', 'timeout 2 qm shutdown 100');
-    expect(done(cluster).at(-1)).toBe('qmshutdown 100: received interrupt');
+    expect(taskSummaries(cluster).at(-1)).toBe('qmshutdown 100: received interrupt');
   });
 
   it('are also created when HA starts and stops a VM', () => {
     const cluster = haCluster([100]);
     cluster.wait(SETTLED_MS);
-    expect(done(cluster)).toEqual(['qmstart 100: OK']);
+    expect(taskSummaries(cluster)).toEqual(['qmstart 100: OK']);
     expect(lastLog(cluster)).toBe('task started by HA resource agent\nTASK OK\n');
     cluster.type('PMX1', 'qm shutdown 100');
     expect(lastLog(cluster)).toBe('Requesting HA stop for VM 100\nTASK OK\n');
     cluster.wait(SETTLED_MS);
-    expect(done(cluster).slice(1)).toEqual(['hastop 100: OK', 'qmshutdown 100: OK']);
+    expect(taskSummaries(cluster).slice(1)).toEqual(['hastop 100: OK', 'qmshutdown 100: OK']);
   });
 });

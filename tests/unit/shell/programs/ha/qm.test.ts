@@ -3,7 +3,7 @@ import { haCluster, SETTLED_MS } from './ha-cluster.ts';
 
 const HEAD = '      VMID NAME                 STATUS     MEM(MB)    BOOTDISK(GB) PID       \n';
 /** Lines of a VM's config that contain random values or timestamps. */
-const DRAWN = /^(?:meta|smbios1|vmgenid): .*\n/gm;
+const VOLATILE_LINES = /^(?:meta|smbios1|vmgenid): .*\n/gm;
 const BAD = '400 Parameter verification failed.\n';
 
 describe('a VM', () => {
@@ -15,9 +15,11 @@ describe('a VM', () => {
       stderr: '',
       exit: 0,
     });
-    expect(stdout('qm config 104').replace(DRAWN, '')).toBe('boot: \ncores: 2\nmemory: 2048\nname: web1\n');
+    expect(stdout('qm config 104').replace(VOLATILE_LINES, '')).toBe(
+      'boot: \ncores: 2\nmemory: 2048\nname: web1\n',
+    );
     expect(stdout('qm set 104 --memory 4096 --onboot 1')).toBe('update VM 104: -memory 4096 -onboot 1\n');
-    expect(stdout('cat /etc/pve/qemu-server/104.conf', 'PMX1').replace(DRAWN, '')).toBe(
+    expect(stdout('cat /etc/pve/qemu-server/104.conf', 'PMX1').replace(VOLATILE_LINES, '')).toBe(
       'boot: \ncores: 2\nmemory: 4096\nname: web1\nonboot: 1\n',
     );
     stdout('qm create 101');
@@ -30,10 +32,10 @@ describe('a VM', () => {
 
   it('gets "not simulated" for real qm commands, and "unknown" only for invalid ones', () => {
     const { type } = haCluster([100], []);
-    const said = (line: string) => type('PMX1', line);
-    expect(said('qm mtunnel')).toMatchObject({ stderr: 'qm mtunnel: not simulated yet\n', exit: 255 });
-    expect(said('qm set 100 --scsi99 x').stderr).toContain('Unknown option: scsi99');
-    expect(said('qm strat 100').stderr).toContain("ERROR: unknown command 'qm strat'");
+    const run = (line: string) => type('PMX1', line);
+    expect(run('qm mtunnel')).toMatchObject({ stderr: 'qm mtunnel: not simulated yet\n', exit: 255 });
+    expect(run('qm set 100 --scsi99 x').stderr).toContain('Unknown option: scsi99');
+    expect(run('qm strat 100').stderr).toContain("ERROR: unknown command 'qm strat'");
   });
 
   it('is started and stopped without output, and listed with its PID', () => {
@@ -184,14 +186,14 @@ describe('an HA-managed VM', () => {
     const { type, stdout, wait, lose } = haCluster([100, 101]);
     stdout('ha-manager rules add resource-affinity apart --resources vm:100,vm:101 --affinity negative');
     wait(SETTLED_MS);
-    const [own, enemy] = ['100', '101'].map(
+    const [own, otherNode] = ['100', '101'].map(
       (vmid) => new RegExp(`service vm:${vmid} \\((PMX\\d)`).exec(stdout('ha-manager status'))?.[1] ?? '',
     );
-    expect(type(own ?? '', `qm migrate 100 ${enemy} --online`)).toMatchObject({
-      stdout: `Requesting HA migration for VM 100 to node ${enemy}\n`,
+    expect(type(own ?? '', `qm migrate 100 ${otherNode} --online`)).toMatchObject({
+      stdout: `Requesting HA migration for VM 100 to node ${otherNode}\n`,
       stderr: expect.stringMatching(
         new RegExp(
-          `^cannot migrate resource 'vm:100' to node '${enemy}':\\n\\n- resource .*\\ncommand 'ha-manager migrate vm:100 ${enemy}' failed: exit code 255\\n$`,
+          `^cannot migrate resource 'vm:100' to node '${otherNode}':\\n\\n- resource .*\\ncommand 'ha-manager migrate vm:100 ${otherNode}' failed: exit code 255\\n$`,
         ),
       ),
       exit: 255,

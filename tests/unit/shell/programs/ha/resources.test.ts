@@ -91,9 +91,9 @@ describe('a request is refused', () => {
     ],
   ];
 
-  it.each(refusals)('ha-manager %s', (words, stderr) => {
+  it.each(refusals)('ha-manager %s', (args, stderr) => {
     const before = stdout(CONFIG);
-    expect(type('PMX1', `ha-manager ${words}`)).toMatchObject({ stdout: '', stderr, exit: 255 });
+    expect(type('PMX1', `ha-manager ${args}`)).toMatchObject({ stdout: '', stderr, exit: 255 });
     expect(stdout(CONFIG)).toBe(before);
     expect(stdout('cat /etc/pve/ha/crm_commands')).toBe('');
   });
@@ -123,8 +123,8 @@ describe('a service in error', () => {
 
   it.each(['set 100 --state started', 'set 100 --comment x', 'migrate 100 PMX2', 'crm-command stop 100 0'])(
     'rejects %s',
-    (words) => {
-      expect(type('PMX1', `ha-manager ${words}`)).toMatchObject({ stdout: '', stderr, exit: 255 });
+    (args) => {
+      expect(type('PMX1', `ha-manager ${args}`)).toMatchObject({ stdout: '', stderr, exit: 255 });
       expect(stdout('ha-manager status')).toContain('service vm:100 (PMX1, error)\n');
     },
   );

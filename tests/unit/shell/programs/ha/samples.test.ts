@@ -1,7 +1,7 @@
 /** The complete samples of the command reference for `ha-manager` and the journals of its daemons. */
 import { describe, expect, it } from 'vitest';
 import type { PveRelease } from '../../../../../src/simulator/os/pve-releases.ts';
-import { referenceCluster, timeless } from '../reference-cluster.ts';
+import { maskVolatileValues, referenceCluster } from '../reference-cluster.ts';
 import { SETTLED_MS } from './ha-cluster.ts';
 
 const STATUS = `quorum OK
@@ -107,7 +107,7 @@ describe('samples of ha-manager', () => {
     ['9.1', 2, STATUS_9],
   ] as const)('shows the status as %s does', (release, nodes, sample) => {
     const { shown } = withMaster(nodes, 'pve1', release);
-    expect(timeless(shown('ha-manager status'))).toBe(timeless(sample));
+    expect(maskVolatileValues(shown('ha-manager status'))).toBe(maskVolatileValues(sample));
     expect(shown('ha-manager config')).toBe(CONFIG);
   });
 

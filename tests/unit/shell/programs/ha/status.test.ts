@@ -4,7 +4,7 @@ import { haCluster, SETTLED_MS } from './ha-cluster.ts';
 const STATUS = 'ha-manager status';
 
 /** Masks the timestamps, which have their own test. */
-function timeless(text: string): string {
+function maskTimestamps(text: string): string {
   return text.replace(/, \w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}\)/g, ', TIME)');
 }
 
@@ -32,7 +32,7 @@ describe('ha-manager status', () => {
   it('is the same on every node', () => {
     const { stdout, wait } = haCluster([101, 100]);
     wait(SETTLED_MS);
-    const text = timeless(stdout(STATUS));
+    const text = maskTimestamps(stdout(STATUS));
     expect(text).toMatch(
       /^quorum OK\nmaster PMX\d \(active, TIME\)\nfencing armed \(CRM watchdog active\)\n/,
     );
@@ -42,7 +42,7 @@ describe('ha-manager status', () => {
         'lrm PMX3 (idle, watchdog standby, TIME)\n' +
         'service vm:100 (PMX1, started)\nservice vm:101 (PMX1, started)\n',
     );
-    expect(timeless(stdout(STATUS, 'PMX3'))).toBe(text);
+    expect(maskTimestamps(stdout(STATUS, 'PMX3'))).toBe(text);
   });
 
   it('prints timestamps in ctime format', () => {
@@ -100,7 +100,7 @@ describe('ha-manager status', () => {
     const { stdout, wait } = haCluster([100]);
     wait(SETTLED_MS);
     const [short = '', state = ''] = stdout('ha-manager status --verbose').split('full cluster state:\n');
-    expect(timeless(short)).toBe(timeless(stdout(STATUS)));
+    expect(maskTimestamps(short)).toBe(maskTimestamps(stdout(STATUS)));
     expect(JSON.parse(state)).toMatchObject({
       lrm_status: { PMX1: { mode: 'active', state: 'active' }, PMX2: { results: {} } },
       manager_status: { service_status: { 'vm:100': { node: 'PMX1', running: 1, state: 'started' } } },
@@ -131,11 +131,11 @@ describe('a request to move a guest', () => {
     stdout('ha-manager rules add resource-affinity together --resources vm:100,vm:101 --affinity positive');
     stdout('ha-manager rules add resource-affinity apart --resources vm:100,vm:102 --affinity negative');
     wait(SETTLED_MS * 2);
-    const enemyAt = /service vm:102 \((PMX\d)/.exec(stdout(STATUS))?.[1];
+    const conflictingNode = /service vm:102 \((PMX\d)/.exec(stdout(STATUS))?.[1];
     const ownAt = /service vm:100 \((PMX\d)/.exec(stdout(STATUS))?.[1];
-    const free = ['PMX1', 'PMX2', 'PMX3'].find((node) => node !== enemyAt && node !== ownAt);
-    expect(type('PMX1', `ha-manager relocate 100 ${enemyAt}`)).toMatchObject({
-      stderr: `cannot relocate resource 'vm:100' to node '${enemyAt}':\n\n- resource 'vm:102' on target node '${enemyAt}' in negative affinity with resource 'vm:100'\n`,
+    const free = ['PMX1', 'PMX2', 'PMX3'].find((node) => node !== conflictingNode && node !== ownAt);
+    expect(type('PMX1', `ha-manager relocate 100 ${conflictingNode}`)).toMatchObject({
+      stderr: `cannot relocate resource 'vm:100' to node '${conflictingNode}':\n\n- resource 'vm:102' on target node '${conflictingNode}' in negative affinity with resource 'vm:100'\n`,
       exit: 255,
     });
     expect(stdout(`ha-manager migrate 100 ${free}`)).toBe(

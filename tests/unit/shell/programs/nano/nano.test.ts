@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { editorView } from '../../../../../src/shell/programs/nano/editor-view.ts';
 import { Console } from '../system/console.ts';
 import recorded from './recorded-screens.json' with { type: 'json' };
-import { screenAt } from './terminal.ts';
+import { renderScreen } from './terminal.ts';
 
 const OPEN = { kind: 'shell.open', session: 'editor', host: 'PMX1' } as const;
 
@@ -21,7 +21,7 @@ class Terminal extends Console {
   }
 
   screen(columns = 80, rows = 24) {
-    return screenAt(this.shown('editor'), columns, rows);
+    return renderScreen(this.shown('editor'), columns, rows);
   }
 }
 
@@ -68,7 +68,7 @@ describe('nano in a cluster', () => {
   it('cannot write to /etc/pve without quorum, and says so', () => {
     const on = new Terminal('pair');
     on.fault({ kind: 'power-off', host: 'PMX2' });
-    on.pass(30_000);
+    on.advance(30_000);
     on.start('nano /etc/pve/datacenter.cfg');
     on.type('x\x0f\r');
     expect(on.screen().rows[21]).toContain('[ Error writing /etc/pve/datacenter.cfg: Permission denied ]');
@@ -80,7 +80,7 @@ describe('nano in a cluster', () => {
     const on = new Terminal('pair');
     on.start('nano');
     on.fault({ kind: 'power-off', host: 'PMX1' });
-    on.pass(1000);
+    on.advance(1000);
     expect(on.mode).toBe('closed');
     expect(on.shown('editor')).toMatch(/\[\?1049l\s+Quorate: PMX1 lost power or was reset\.\n$/);
   });
@@ -89,7 +89,7 @@ describe('nano in a cluster', () => {
     const on = new Terminal('pair');
     on.start('nano note');
     on.type('early');
-    on.pass(60_000);
+    on.advance(60_000);
     on.type(' late');
     on.simulation.rewindToTime(30_000);
     on.type('!\x0f\r\x18');
@@ -99,7 +99,7 @@ describe('nano in a cluster', () => {
   it('exposes its text and prompt to the page, also over SSH', () => {
     const on = new Terminal('pair');
     on.start('ssh PMX2');
-    on.pass(2000);
+    on.advance(2000);
     on.simulation.apply({ kind: 'shell.line', session: 'editor', text: 'nano note' });
     on.type('one\r\ttwo');
     expect(editorView(on.world, 'editor')).toEqual({

@@ -6,7 +6,7 @@
 const ESC = '\u001b';
 const PART = new RegExp(`${ESC}\\[([?\\d;]*)([A-Za-z])|([^${ESC}]+)`, 'gu');
 
-export interface ShownScreen {
+export interface RenderedScreen {
   /** The screen's lines, without trailing spaces. */
   readonly rows: readonly string[];
   /** Row and column, counted from 0. */
@@ -14,7 +14,7 @@ export interface ShownScreen {
 }
 
 /** Renders the screen after `output`. Text before the last switch to the alternate screen is ignored. */
-export function screenAt(output: string, columns: number, rowCount: number): ShownScreen {
+export function renderScreen(output: string, columns: number, rowCount: number): RenderedScreen {
   const rows = Array.from({ length: rowCount }, () => '');
   let [row, column] = [0, 0];
   const own = output.slice(output.lastIndexOf(`${ESC}[?1049h`));

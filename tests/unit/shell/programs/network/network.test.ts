@@ -25,8 +25,10 @@ describe('ip', () => {
     const unplugged = run('ip -br link', (on) => on.fault({ kind: 'unplug', host: 'PMX1', nic: 'eno2' }));
     expect(unplugged.text).toMatch(/^eno2 +DOWN +bc:24:11:3a:01:02 <NO-CARRIER,BROADCAST,MULTICAST,UP> $/m);
     expect(unplugged.text).toMatch(/^eno3 +UP /m);
-    const dark = run('ip link show dev eno3', (on) => on.fault({ kind: 'switch-off', switch: 'corosync1' }));
-    expect(dark.text).toContain(
+    const switchOff = run('ip link show dev eno3', (on) =>
+      on.fault({ kind: 'switch-off', switch: 'corosync1' }),
+    );
+    expect(switchOff.text).toContain(
       '<NO-CARRIER,BROADCAST,MULTICAST,UP> mtu 1500 qdisc mq state DOWN mode DEFAULT',
     );
     const bridge = run('ip -br a show vmbr0', (on) =>
@@ -117,7 +119,7 @@ describe('ping', () => {
     const on = new Console('empty-pair');
     on.run('PMX1', 'ping -c6 -W1 10.10.10.12', 2500);
     on.fault({ kind: 'unplug', host: 'PMX2', nic: 'eno2' });
-    on.pass(30_000);
+    on.advance(30_000);
     expect(on.shown('PMX1')).toMatch(/6 packets transmitted, 3 received.*50% packet loss/);
   });
 
@@ -186,7 +188,7 @@ describe('ip link set', () => {
   it('takes a NIC down and up, so that corosync loses and regains the link', () => {
     const on = new Console('pair');
     expect(on.run('PMX1', 'ip link set eno2 down')).toMatchObject({ text: '', exitCode: 0 });
-    on.pass(10_000);
+    on.advance(10_000);
     expect(on.run('PMX1', 'ip link show eno2').text).toMatch(/: <BROADCAST,MULTICAST> .* state DOWN /);
     expect(on.run('PMX1', 'ip -br a show dev eno2').text).not.toContain('fe80');
     expect(on.run('PMX1', 'ip r').text).not.toContain('eno2');
@@ -196,17 +198,17 @@ describe('ip link set', () => {
     expect(on.run('PMX1', 'ping -c1 10.10.10.12').exitCode).not.toBe(0);
     expect(on.run('PMX1', 'journalctl -k -n1').text).toContain('eno2: NIC Link is Down');
     on.run('PMX1', 'ip link set dev eno2 up');
-    on.pass(10_000);
+    on.advance(10_000);
     expect(on.run('PMX2', 'corosync-cfgtool -s').text).not.toContain('disconnected');
   });
 
   it('splits the cluster when both links are gone; a reboot brings them up', () => {
     const on = new Console('pair');
     on.run('PMX1', 'ip link set eno2 down; ip link set eno3 down');
-    on.pass(15_000);
+    on.advance(15_000);
     expect(on.run('PMX1', 'pvecm status').exitCode).toBe(2);
     on.fault({ kind: 'reset', host: 'PMX1' });
-    on.pass(180_000);
+    on.advance(180_000);
     expect(on.run('PMX2', 'pvecm status').exitCode).toBe(0);
   });
 

@@ -40,5 +40,5 @@ test('a long option can be abbreviated as long as it is unambiguous', () => {
 
 test('a missing argument is distinguished from an unknown option only on request', () => {
   expect(read('-o').seen).toEqual(['unknown o']);
-  expect(read('-o', { ...TABLE, tellsMissing: true }).seen).toEqual(['missing o']);
+  expect(read('-o', { ...TABLE, reportsMissingValue: true }).seen).toEqual(['missing o']);
 });

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import {
-  freeColumn,
-  grownColumns,
+  customColumn,
+  fitColumns,
   listHeading,
   listRow,
   nativeColumn,
 } from '../../../../../src/shell/programs/openzfs/columns.ts';
-import { type GetRow, getTable } from '../../../../../src/shell/programs/openzfs/get-table.ts';
+import { formatGetTable, type GetRow } from '../../../../../src/shell/programs/openzfs/get-table.ts';
 import { findPoolProperty } from '../../../../../src/simulator/zfs/pool-properties.ts';
 
 const NAME = nativeColumn({ name: 'name', header: 'NAME', type: 'text' });
@@ -18,7 +18,7 @@ test('numbers are right-aligned in fixed columns, and text is left-aligned in co
     ['tank', '32.5G', '/tank'],
     ['tank/vm-100-disk-0', '56K', '-'],
   ];
-  const columns = grownColumns([NAME, USED, MOUNTPOINT], rows, false);
+  const columns = fitColumns([NAME, USED, MOUNTPOINT], rows, false);
   expect(listHeading(columns) + rows.map((row) => listRow(columns, row, false)).join('')).toBe(
     'NAME                 USED  MOUNTPOINT\n' +
       'tank                32.5G  /tank\n' +
@@ -28,7 +28,7 @@ test('numbers are right-aligned in fixed columns, and text is left-aligned in co
 
 test('exact numbers widen their columns', () => {
   const rows = [['tank', '34899542016']];
-  const columns = grownColumns([NAME, USED], rows, true);
+  const columns = fitColumns([NAME, USED], rows, true);
   expect(listHeading(columns)).toBe('NAME         USED\n');
 });
 
@@ -50,7 +50,7 @@ const STYLE = {
 
 test('the VALUE column is as wide as the name of a requested user property', () => {
   const rows = [row('user:foo', 'bar', { kind: 'local' })];
-  expect(getTable(rows, [freeColumn('user:foo')], 'data/d1'.length, STYLE)).toBe(
+  expect(formatGetTable(rows, [customColumn('user:foo')], 'data/d1'.length, STYLE)).toBe(
     'NAME     PROPERTY  VALUE     SOURCE\ndata/d1  user:foo  bar       local\n',
   );
 });
@@ -60,14 +60,14 @@ test('rows are filtered by source, and an empty table has no heading', () => {
     row('quota', '10G', { kind: 'inherited', from: 'data' }),
     row('used', '1G', { kind: 'none' }),
   ];
-  const only = getTable(rows, [], 7, { ...STYLE, sources: ['inherited'], isScripted: true });
+  const only = formatGetTable(rows, [], 7, { ...STYLE, sources: ['inherited'], isScripted: true });
   expect(only).toBe('data/d1\tquota\t10G\tinherited from data\n');
-  expect(getTable(rows, [], 7, { ...STYLE, sources: ['local'] })).toBe('');
+  expect(formatGetTable(rows, [], 7, { ...STYLE, sources: ['local'] })).toBe('');
 });
 
 test.each(['guid', 'load_guid'])('the %s of a pool widens its column to fit', (name) => {
   const property = findPoolProperty(name);
   if (property === undefined) throw new Error(`${name} is no property`);
-  const [column] = grownColumns([nativeColumn(property)], [['11467449745199658341']], false);
+  const [column] = fitColumns([nativeColumn(property)], [['11467449745199658341']], false);
   expect(column?.width).toBe(20);
 });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { Typist } from '../../small-world.ts';
+import { TestShell } from '../../small-world.ts';
 
 test('a subcommand with a missing argument names it and prints its usage', () => {
-  const typist = new Typist();
+  const typist = new TestShell();
   expect(typist.type('zpool attach tank')).toBe(
     'missing <device> specification\nusage:\n' +
       '\tattach [-fsw] [-o property=value] <pool> <vdev> <new-device>\n',
@@ -11,7 +11,7 @@ test('a subcommand with a missing argument names it and prints its usage', () =>
 });
 
 test('--help exits with 0, and an unknown command prints the help and exits with 2', () => {
-  const typist = new Typist();
+  const typist = new TestShell();
   const help = typist.type('zfs --help');
   expect(help).toMatch(
     /^usage: zfs command args \.\.\.\nwhere 'command' is one of the following:\n\n\tversion/,
@@ -22,7 +22,7 @@ test('--help exits with 0, and an unknown command prints the help and exits with
 });
 
 test('the usage of zfs list includes the property table, but that of zfs destroy does not', () => {
-  const typist = new Typist();
+  const typist = new TestShell();
   expect(typist.type('zfs list -o nosuch')).toMatch(
     /^bad property list: invalid property 'nosuch'\n.*\tcompression {12}YES {6}YES {3}on \| off/s,
   );
@@ -30,13 +30,13 @@ test('the usage of zfs list includes the property table, but that of zfs destroy
 });
 
 test('aliases behave like their subcommands', () => {
-  const typist = new Typist();
+  const typist = new TestShell();
   expect(typist.type('zfs recv')).toBe(typist.type('zfs receive'));
   expect(typist.type('zfs snap')).toBe(typist.type('zfs snapshot'));
 });
 
 test('invalid names get a different error from nonexistent ones', () => {
-  const typist = new Typist();
+  const typist = new TestShell();
   expect(typist.type('zfs rollback tank')).toBe(
     "cannot open 'tank': missing '@' delimiter in snapshot name\n",
   );
@@ -45,6 +45,6 @@ test('invalid names get a different error from nonexistent ones', () => {
 });
 
 test('zpool help shows the man page', () => {
-  const typist = new Typist();
+  const typist = new TestShell();
   expect(typist.type('zpool help')).toMatch(/^ZPOOL\(8\)/);
 });

@@ -17,7 +17,7 @@ function withFiles(files: Readonly<Record<string, number>>, scenario = 'pair'): 
 
 function restart(on: Console): void {
   on.run('PMX1', 'reboot');
-  on.pass(200_000);
+  on.advance(200_000);
   on.open('PMX1');
 }
 
@@ -96,7 +96,7 @@ describe('the ZFS ARC', () => {
     on.run('PMX1', 'dd if=/dev/urandom of=/tank/film bs=1M count=12000');
     const before = arc(on, 'size');
     for (const vmid of [100, 101]) on.run('PMX1', `qm create ${vmid} --memory 8192; qm start ${vmid}`);
-    on.pass(60_000);
+    on.advance(60_000);
     expect(before - arc(on, 'size')).toBeGreaterThan(4096 * MIB);
     expect(on.run('PMX1', "free -m | awk '/^Mem/ { print ($7 > 0) }'").text).toBe('1\n');
   });

@@ -6,7 +6,7 @@ function mainPid(on: Console, host: string, unit: string): string {
   return on.run(host, `systemctl show -p MainPID --value ${unit}`).text.trim();
 }
 
-function milliseconds(text: string): number {
+function cpuTimeMs(text: string): number {
   const [, minutes, seconds, rest] = /CPU: (?:(\d+)min )?(?:([\d.]+)s|(\d+)ms)/.exec(text) ?? [];
   return Number(minutes ?? 0) * 60_000 + Number(seconds ?? 0) * 1000 + Number(rest ?? 0);
 }
@@ -14,39 +14,39 @@ function milliseconds(text: string): number {
 describe('the resource usage of a service', () => {
   it('grows with the time it runs', () => {
     const on = new Console('pair');
-    const before = milliseconds(on.run('PMX1', 'systemctl status corosync').text);
-    on.pass(600_000);
-    const after = milliseconds(on.run('PMX1', 'systemctl status corosync').text);
+    const before = cpuTimeMs(on.run('PMX1', 'systemctl status corosync').text);
+    on.advance(600_000);
+    const after = cpuTimeMs(on.run('PMX1', 'systemctl status corosync').text);
     expect(before).toBeGreaterThan(0);
     expect(after - before).toBeGreaterThan(5000);
   });
 
   it('grows with membership changes for corosync, and with writes and stored data for pmxcfs', () => {
-    const [calm, busy] = [new Console('trio'), new Console('trio')];
+    const [idle, busy] = [new Console('trio'), new Console('trio')];
     for (let round = 0; round < 4; round++) {
       busy.fault({ kind: 'unplug', host: 'PMX3', nic: 'eno2' });
       busy.fault({ kind: 'unplug', host: 'PMX3', nic: 'eno3' });
-      busy.pass(20_000);
+      busy.advance(20_000);
       busy.fault({ kind: 'plug', host: 'PMX3', nic: 'eno2' });
       busy.fault({ kind: 'plug', host: 'PMX3', nic: 'eno3' });
-      busy.pass(20_000);
+      busy.advance(20_000);
     }
     busy.run('PMX1', 'for i in $(seq 1 50); do seq 1 2000 > /etc/pve/file$i; done');
-    calm.pass(busy.simulation.nowMs - calm.simulation.nowMs);
+    idle.advance(busy.simulation.nowMs - idle.simulation.nowMs);
     const use = (on: Console, unit: string, property: string) =>
       Number(on.run('PMX1', `systemctl show -p ${property} --value ${unit}`).text);
     for (const unit of ['corosync', 'pve-cluster']) {
-      expect(use(busy, unit, 'CPUUsageNSec')).toBeGreaterThan(use(calm, unit, 'CPUUsageNSec'));
-      expect(use(busy, unit, 'MemoryCurrent')).toBeGreaterThan(use(calm, unit, 'MemoryCurrent'));
+      expect(use(busy, unit, 'CPUUsageNSec')).toBeGreaterThan(use(idle, unit, 'CPUUsageNSec'));
+      expect(use(busy, unit, 'MemoryCurrent')).toBeGreaterThan(use(idle, unit, 'MemoryCurrent'));
     }
   });
 
   it('is reset by a restart, and is unset while the unit is stopped', () => {
     const on = new Console('pair');
-    on.pass(3_600_000);
-    const before = milliseconds(on.run('PMX1', 'systemctl status pvestatd').text);
+    on.advance(3_600_000);
+    const before = cpuTimeMs(on.run('PMX1', 'systemctl status pvestatd').text);
     on.run('PMX1', 'systemctl restart pvestatd');
-    expect(milliseconds(on.run('PMX1', 'systemctl status pvestatd').text)).toBeLessThan(before);
+    expect(cpuTimeMs(on.run('PMX1', 'systemctl status pvestatd').text)).toBeLessThan(before);
     on.run('PMX1', 'systemctl stop pvestatd');
     expect(on.run('PMX1', 'systemctl show -p CPUUsageNSec --value pvestatd').text).toBe('[not set]\n');
   });
@@ -112,7 +112,7 @@ describe('pkill', () => {
   it('-9 kills corosync, and the cluster notices', () => {
     const on = new Console('pair');
     expect(on.run('PMX2', 'pkill -9 corosync').exitCode).toBe(0);
-    on.pass(10_000);
+    on.advance(10_000);
     expect(on.run('PMX2', 'systemctl is-failed corosync').text).toBe('failed\n');
     expect(on.run('PMX1', 'pvecm status').exitCode).toBe(2);
   });
@@ -145,7 +145,7 @@ describe('free', () => {
 describe('who and w', () => {
   it('show each login on the host, also the one by ssh', () => {
     const on = new Console('pair');
-    on.pass(60_000);
+    on.advance(60_000);
     expect(on.run('PMX1', 'who').text).toMatch(/^root {5}pts\/0 {8}2026-03-02 09:00\n$/);
     on.run('PMX2', ['ssh PMX1', 'proxmox']);
     expect(on.run('PMX1', 'who -q').text).toBe('root root\n# users=2\n');

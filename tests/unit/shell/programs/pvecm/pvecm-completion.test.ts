@@ -11,7 +11,7 @@ describe('completion of pvecm', () => {
     const unused = () => {
       throw new Error('completion changes nothing');
     };
-    const looking: ShellContext = {
+    const readOnlyContext: ShellContext = {
       ...ctx,
       nowMs: 0,
       emit: unused,
@@ -20,7 +20,7 @@ describe('completion of pvecm', () => {
       cancel: unused,
       randomInt: unused,
     };
-    return (pvecm.complete?.({ ctx: looking, host: 'PMX1' }, ['pvecm', ...words]) ?? []).map(
+    return (pvecm.complete?.({ ctx: readOnlyContext, host: 'PMX1' }, ['pvecm', ...words]) ?? []).map(
       ({ text }) => text,
     );
   }

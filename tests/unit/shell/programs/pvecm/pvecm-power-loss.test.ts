@@ -20,7 +20,7 @@ describe('pvecm add', () => {
     on.run('PMX2', JOIN);
     on.run('PMX2', 'yes', 200);
     on.fault({ kind: 'power-off', host: 'PMX1' });
-    on.pass(10_000);
+    on.advance(10_000);
     expect(on.shown('PMX2')).toContain("500 Can't connect to 192.0.2.11:8006 (No route to host)\n");
     expect(on.run('PMX2', 'pvecm status').exitCode).toBe(255);
   });
@@ -32,7 +32,7 @@ describe('pvecm qdevice setup', () => {
     on.run('PMX1', SETUP.slice(0, 2));
     on.run('PMX1', 'proxmox', 500);
     on.fault({ kind: 'power-off', host: 'PMX2' });
-    on.pass(30_000);
+    on.advance(30_000);
     expect(on.shown('PMX1')).toMatch(
       /ssh: connect to host 192\.0\.2\.12 port 22: No route to host\ncommand '.*HostKeyAlias=PMX2.* corosync-qdevice-net-certutil -m -c \S+' failed: exit code 255\n/,
     );
@@ -46,7 +46,7 @@ describe('pvecm qdevice setup', () => {
     on.run('PMX1', SETUP.slice(0, 2));
     on.run('PMX1', 'proxmox', 1_500);
     on.fault({ kind: 'power-off', host: 'zeuge' });
-    on.pass(30_000);
+    on.advance(30_000);
     expect(on.shown('PMX1')).toContain('ssh: connect to host 192.0.2.20 port 22: No route to host\n');
     expect(on.shown('PMX1')).not.toContain('Signing cluster certificate');
     expect(on.run('PMX1', 'pvecm status').text).toContain('Expected votes:   2\n');
@@ -58,7 +58,7 @@ describe('pvecm qdevice remove', () => {
     const on = new Console('pair-qdevice');
     on.run('PMX1', 'pvecm qdevice remove', 100);
     on.fault({ kind: 'power-off', host: 'PMX2' });
-    on.pass(20_000);
+    on.advance(20_000);
     expect(on.shown('PMX1')).toContain(
       "root@192.0.2.12 -- systemctl stop corosync-qdevice' failed: exit code 255\n",
     );

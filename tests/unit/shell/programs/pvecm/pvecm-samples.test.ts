@@ -1,6 +1,6 @@
 /** The complete samples of the command reference for `pvecm` and `corosync-cfgtool`, each from a state that was reached by commands. */
 import { describe, expect, it } from 'vitest';
-import { referenceCluster, timeless } from '../reference-cluster.ts';
+import { maskVolatileValues, referenceCluster } from '../reference-cluster.ts';
 
 const CREATE = `Corosync Cluster Engine Authentication key generator.
 Gathering 2048 bits for key from /dev/urandom.
@@ -233,7 +233,7 @@ describe('samples of pvecm', () => {
     const { text } = type('pve2', 'pvecm add 192.168.1.11', 'proxmox', 'yes');
     const merged = release === '7.3' ? 'SSH keys and known hosts' : 'SSH keys';
     const sample = withoutAnswers(ADD).replace('SSH keys', merged);
-    expect(timeless(text)).toBe(`${timeless(sample)}root@pve2:~# `);
+    expect(maskVolatileValues(text)).toBe(`${maskVolatileValues(sample)}root@pve2:~# `);
     if (release === '7.3') expect(shown('cat /etc/pve/corosync.conf')).toBe(CONFIG);
   });
 
@@ -248,7 +248,7 @@ describe('samples of pvecm', () => {
     expect(shown('pvecm status')).toBe(STATUS);
     fault({ kind: 'power-off', host: 'pve2' });
     wait(60_000);
-    expect(timeless(shown('pvecm status'))).toBe(timeless(STATUS_ALONE));
+    expect(maskVolatileValues(shown('pvecm status'))).toBe(maskVolatileValues(STATUS_ALONE));
   });
 
   it('shows the status with a QDevice, after the steps that set it up', () => {
@@ -257,7 +257,7 @@ describe('samples of pvecm', () => {
     const steps = [...stdout.matchAll(/^\nINFO: (.*)$/gm)].map(([, step]) => step);
     expect(steps).toEqual(QDEVICE_STEPS);
     expect(stdout).toMatch(/\nReloading corosync\.conf\.\.\.\nDone\n$/);
-    expect(timeless(shown('pvecm status'))).toBe(timeless(STATUS_WITH_QDEVICE));
+    expect(maskVolatileValues(shown('pvecm status'))).toBe(maskVolatileValues(STATUS_WITH_QDEVICE));
     expect(shown('pvecm qdevice remove')).toMatch(/\nRemoved Qdevice\.\n$/);
   });
 

@@ -43,14 +43,14 @@ describe('pvenode acme', () => {
 
   it('stores plugins with their settings', () => {
     const lab = new Console('pair');
-    const said = (line: string) => lab.run('PMX1', line).text;
-    said('echo CF_Token=x > /root/cf; pvenode acme plugin add dns cf --api cf --data /root/cf');
-    expect(said('cat /etc/pve/priv/acme/plugins.cfg')).toContain(
+    const outputOf = (line: string) => lab.run('PMX1', line).text;
+    outputOf('echo CF_Token=x > /root/cf; pvenode acme plugin add dns cf --api cf --data /root/cf');
+    expect(outputOf('cat /etc/pve/priv/acme/plugins.cfg')).toContain(
       'dns: cf\n\tapi cf\n\tdata Q0ZfVG9rZW49eAo=\n',
     );
-    expect(said('pvenode acme plugin add dns cf --api cf')).toBe("ACME plugin ID 'cf' already exists\n");
-    said('pvenode acme plugin remove cf');
-    expect(said('pvenode acme plugin list --output-format json')).toBe(
+    expect(outputOf('pvenode acme plugin add dns cf --api cf')).toBe("ACME plugin ID 'cf' already exists\n");
+    outputOf('pvenode acme plugin remove cf');
+    expect(outputOf('pvenode acme plugin list --output-format json')).toBe(
       '[{"plugin":"standalone","type":"standalone"}]\n',
     );
   });
@@ -59,18 +59,18 @@ describe('pvenode acme', () => {
 describe('pveum realm', () => {
   it('stores realms cluster-wide, and needs a directory server to sync', () => {
     const lab = new Console('pair');
-    const said = (line: string, host = 'PMX1') => lab.run(host, `pveum ${line}`).text;
-    expect(said('realm add corp --type ldap --server1 PMX2')).toBe(
+    const outputOf = (line: string, host = 'PMX1') => lab.run(host, `pveum ${line}`).text;
+    expect(outputOf('realm add corp --type ldap --server1 PMX2')).toBe(
       "add auth server failed: missing value for required option 'base_dn'\n",
     );
-    said('realm add corp --type ldap --server1 PMX2 --base_dn dc=example --user_attr uid --default 1');
-    said('user add eva@corp');
-    expect(said('realm list --output-format json', 'PMX2')).toContain('{"realm":"corp","type":"ldap"}');
-    expect(said('user list --output-format json', 'PMX2')).toContain('"realm-type":"ldap"');
-    expect(said('realm sync corp --scope users')).toBe(
+    outputOf('realm add corp --type ldap --server1 PMX2 --base_dn dc=example --user_attr uid --default 1');
+    outputOf('user add eva@corp');
+    expect(outputOf('realm list --output-format json', 'PMX2')).toContain('{"realm":"corp","type":"ldap"}');
+    expect(outputOf('user list --output-format json', 'PMX2')).toContain('"realm-type":"ldap"');
+    expect(outputOf('realm sync corp --scope users')).toBe(
       'starting sync for realm corp\nIO::Socket::INET: connect: Connection refused\n',
     );
-    expect(said('realm delete corp; pveum realm delete corp')).toBe(
+    expect(outputOf('realm delete corp; pveum realm delete corp')).toBe(
       "delete auth server failed: authentication domain 'corp' does not exist\n",
     );
   });

@@ -3,19 +3,19 @@ import { terminalOf } from '../pvecm-terminal.ts';
 
 describe('pvenode cert info', () => {
   const { type } = terminalOf('pair');
-  const given = (line: string, host = 'PMX1') =>
+  const jsonOf = (line: string, host = 'PMX1') =>
     JSON.parse(type(host, `${line} --output-format json`).stdout);
 
   it("shows the cluster's CA and the node's certificate, consistent with the API", () => {
-    const [authority, own] = given('pvenode cert info');
+    const [authority, own] = jsonOf('pvenode cert info');
     expect(own).toMatchObject({
       filename: 'pve-ssl.pem',
       issuer: authority.subject,
       san: expect.arrayContaining(['localhost', 'PMX1']),
     });
-    expect(own.fingerprint).toBe(given('pvesh get /nodes')[0].ssl_fingerprint);
-    expect(given('pvesh get /nodes/PMX1/certificates/info')).toEqual([authority, own]);
-    expect(given('pvenode cert info', 'PMX2')[0]).toEqual(authority);
+    expect(own.fingerprint).toBe(jsonOf('pvesh get /nodes')[0].ssl_fingerprint);
+    expect(jsonOf('pvesh get /nodes/PMX1/certificates/info')).toEqual([authority, own]);
+    expect(jsonOf('pvenode cert info', 'PMX2')[0]).toEqual(authority);
   });
 
   it('prints one table per certificate, with the fields in a fixed order', () => {

@@ -101,15 +101,15 @@ describe('pvenode', () => {
   it('starts, stops and migrates containers too, migrating in restart mode', () => {
     const lab = new ContainerLab();
     lab.create('--hostname dns1 --onboot 1');
-    lab.said('qm create 100 --onboot 1 --startup order=2');
-    lab.said('pct set 101 --startup order=1');
-    expect(lab.said('pvenode startall')).toBe('Starting CT 101\nStarting VM 100\n');
-    expect(lab.said('pvenode stopall')).toBe(
+    lab.outputOf('qm create 100 --onboot 1 --startup order=2');
+    lab.outputOf('pct set 101 --startup order=1');
+    expect(lab.outputOf('pvenode startall')).toBe('Starting CT 101\nStarting VM 100\n');
+    expect(lab.outputOf('pvenode stopall')).toBe(
       'Stopping VM 100 (timeout = 180 seconds)\nStopping CT 101 (timeout = 180 seconds)\n',
     );
-    lab.said('pct start 101; sleep 20');
-    expect(lab.said('pvenode migrateall PMX2')).toContain('Migrating CT 101\nMigrating VM 100\n');
-    expect(lab.said('pct status 101; qm status 100', 'PMX2')).toBe('status: running\nstatus: stopped\n');
+    lab.outputOf('pct start 101; sleep 20');
+    expect(lab.outputOf('pvenode migrateall PMX2')).toContain('Migrating CT 101\nMigrating VM 100\n');
+    expect(lab.outputOf('pct status 101; qm status 100', 'PMX2')).toBe('status: running\nstatus: stopped\n');
   });
 
   it('wakes a node whose MAC address is configured', () => {

@@ -8,23 +8,23 @@ import { terminalOf } from '../pvecm-terminal.ts';
 
 describe('pvesh create, set and delete', () => {
   const cluster = terminalOf('pair');
-  const said = (line: string, host = 'PMX1') => cluster.type(host, line);
+  const run = (line: string, host = 'PMX1') => cluster.type(host, line);
   const upid = (node: string, type: string) => new RegExp(`^UPID:${node}:\\S+:${type}:300:root@pam:\\n$`);
 
   it("acts like the equivalent qm command, and prints the task's UPID", () => {
-    const created = said('pvesh create /nodes/PMX1/qemu --vmid 300 --name web --memory 512');
+    const created = run('pvesh create /nodes/PMX1/qemu --vmid 300 --name web --memory 512');
     expect(created).toMatchObject({ exit: 0, stdout: expect.stringMatching(upid('PMX1', 'qmcreate')) });
-    expect(said('pvesh create /nodes/PMX1/qemu/300/status/start').stdout).toMatch(upid('PMX1', 'qmstart'));
-    expect(said('qm status 300').stdout).toBe('status: running\n');
-    const [task = ''] = said('pvesh create /nodes/PMX1/qemu/300/snapshot --snapname one').stdout.split('\n');
-    expect(said(`pvenode task status ${task} --output-format json`).stdout).toContain('"exitstatus":"OK"');
-    expect(said('qm listsnapshot 300').stdout).toContain('one');
-    expect(said('pvesh delete /nodes/PMX1/qemu/300/snapshot/one').exit).toBe(0);
-    expect(said('qm listsnapshot 300').stdout).not.toContain('one');
+    expect(run('pvesh create /nodes/PMX1/qemu/300/status/start').stdout).toMatch(upid('PMX1', 'qmstart'));
+    expect(run('qm status 300').stdout).toBe('status: running\n');
+    const [task = ''] = run('pvesh create /nodes/PMX1/qemu/300/snapshot --snapname one').stdout.split('\n');
+    expect(run(`pvenode task status ${task} --output-format json`).stdout).toContain('"exitstatus":"OK"');
+    expect(run('qm listsnapshot 300').stdout).toContain('one');
+    expect(run('pvesh delete /nodes/PMX1/qemu/300/snapshot/one').exit).toBe(0);
+    expect(run('qm listsnapshot 300').stdout).not.toContain('one');
   });
 
   it('also prints the UPID of a failed task', () => {
-    expect(said('pvesh create /nodes/PMX1/qemu/300/status/start')).toMatchObject({
+    expect(run('pvesh create /nodes/PMX1/qemu/300/status/start')).toMatchObject({
       exit: 0,
       stderr: 'VM 300 already running\n',
       stdout: expect.stringMatching(upid('PMX1', 'qmstart')),
@@ -32,55 +32,55 @@ describe('pvesh create, set and delete', () => {
   });
 
   it('changes settings without a task', () => {
-    expect(said('pvesh set /nodes/PMX1/qemu/300/config --name shop').exit).toBe(0);
-    expect(said('qm config 300').stdout).toContain('name: shop\n');
-    expect(said('pvesh create /cluster/ha/resources --sid vm:300 --state stopped')).toMatchObject({
+    expect(run('pvesh set /nodes/PMX1/qemu/300/config --name shop').exit).toBe(0);
+    expect(run('qm config 300').stdout).toContain('name: shop\n');
+    expect(run('pvesh create /cluster/ha/resources --sid vm:300 --state stopped')).toMatchObject({
       exit: 0,
       stdout: '',
     });
-    expect(said('pvesh set /cluster/ha/resources/vm:300 --state ignored').exit).toBe(0);
-    expect(said('ha-manager config').stdout).toBe('vm:300\n\tstate ignored\n\n');
-    expect(said('pvesh delete /cluster/ha/resources/vm:300').exit).toBe(0);
-    expect(said('ha-manager config').stdout).toBe('');
+    expect(run('pvesh set /cluster/ha/resources/vm:300 --state ignored').exit).toBe(0);
+    expect(run('ha-manager config').stdout).toBe('vm:300\n\tstate ignored\n\n');
+    expect(run('pvesh delete /cluster/ha/resources/vm:300').exit).toBe(0);
+    expect(run('ha-manager config').stdout).toBe('');
   });
 
   it('returns the name and type of a new storage', () => {
     const add = 'pvesh create /storage --storage iso --type dir --path /srv/iso --output-format json';
-    expect(said(add).stdout).toBe('{"storage":"iso","type":"dir"}\n');
-    expect(said('pvesh delete /storage/iso').stdout).toBe('');
-    expect(said('cat /etc/pve/storage.cfg').stdout).not.toContain('iso\n');
+    expect(run(add).stdout).toBe('{"storage":"iso","type":"dir"}\n');
+    expect(run('pvesh delete /storage/iso').stdout).toBe('');
+    expect(run('cat /etc/pve/storage.cfg').stdout).not.toContain('iso\n');
   });
 
   it('proxies a request to another node', () => {
-    said('pvesh create /nodes/PMX1/qemu/300/status/stop');
-    said('pvesh create /nodes/PMX1/qemu/300/migrate --target PMX2');
-    expect(said('pvesh create /nodes/PMX2/qemu/300/status/start').stdout).toMatch(upid('PMX2', 'qmstart'));
-    expect(said('pvesh create /nodes/PMX2/qemu/300/status/start').stderr).toBe('VM 300 already running\n');
-    const gone = said('pvesh delete /nodes/PMX2/qemu/301');
+    run('pvesh create /nodes/PMX1/qemu/300/status/stop');
+    run('pvesh create /nodes/PMX1/qemu/300/migrate --target PMX2');
+    expect(run('pvesh create /nodes/PMX2/qemu/300/status/start').stdout).toMatch(upid('PMX2', 'qmstart'));
+    expect(run('pvesh create /nodes/PMX2/qemu/300/status/start').stderr).toBe('VM 300 already running\n');
+    const gone = run('pvesh delete /nodes/PMX2/qemu/301');
     expect(gone.exit).toBe(255);
     expect(gone.stderr).toMatch(/^Configuration file .* does not exist\nproxy handler failed: command /);
   });
 
   it('requires the parameters that are not part of the path', () => {
-    expect(said('pvesh create /storage --type dir')).toMatchObject({
+    expect(run('pvesh create /storage --type dir')).toMatchObject({
       exit: 255,
       stderr: `400 Parameter verification failed.
 storage: property is missing and it is not optional
 pvesh create <api_path> --storage <string> --type <string> [OPTIONS] [FORMAT_OPTIONS]
 `,
     });
-    expect(said('pvesh usage /nodes/PMX1/qemu/300/status/stop --command create').stdout).toBe(
+    expect(run('pvesh usage /nodes/PMX1/qemu/300/status/stop --command create').stdout).toBe(
       'USAGE: pvesh create /nodes/PMX1/qemu/300/status/stop [OPTIONS]\n',
     );
-    expect(said('pvesh create /cluster/replication --id 300-0 --target PMX1').stderr).toContain(
+    expect(run('pvesh create /cluster/replication --id 300-0 --target PMX1').stderr).toContain(
       'type: property is missing and it is not optional\n',
     );
   });
 
   it('reboots a node', () => {
-    said('pvesh create /nodes/PMX2/status --command reboot');
+    run('pvesh create /nodes/PMX2/status --command reboot');
     cluster.wait(300_000);
-    expect(said('uptime -p', 'PMX2').stdout).toMatch(/^up [1-4] minutes?\n$/);
+    expect(run('uptime -p', 'PMX2').stdout).toMatch(/^up [1-4] minutes?\n$/);
   });
 });
 

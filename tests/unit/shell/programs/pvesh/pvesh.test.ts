@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { askApi, endpointOf } from '../../../../../src/shell/api/ask.ts';
+import { endpointOf, runApiGet } from '../../../../../src/shell/api/ask.ts';
 import { findPath } from '../../../../../src/shell/api/find-path.ts';
 import { apiPaths } from '../../../../../src/shell/api/path-table.ts';
 import { type ApiValue, isObject } from '../../../../../src/shell/api/schema.ts';
@@ -153,7 +153,7 @@ describe('the API', () => {
   it.each(simulated.map((path) => [path.pattern, path] as const))(
     '%s returns the properties that its schema requires',
     (_, path) => {
-      const answer = askApi(cluster.world, 'PMX1', path, {});
+      const answer = runApiGet(cluster.world, 'PMX1', path, {});
       const returns = endpointOf(path)?.returns;
       if (returns === undefined || returns.kind === 'value') return;
       const rows: readonly ApiValue[] = returns.kind === 'list' && Array.isArray(answer) ? answer : [answer];
@@ -182,14 +182,14 @@ describe('the API', () => {
 
   it("reports the configured replication jobs, and their status on the guest's node", () => {
     const { shown } = referenceCluster({ nodes: 2 });
-    const given = (path: string) => json(shown(`pvesh get ${path} --output-format json`));
+    const apiGet = (path: string) => json(shown(`pvesh get ${path} --output-format json`));
     shown('qm create 100');
     shown("printf 'local: 100-0\\n\\ttarget pve2\\n\\tschedule */1\\n' > /etc/pve/replication.cfg");
     const job = { id: '100-0', guest: 100, jobnum: 0, target: 'pve2', schedule: '*/1', type: 'local' };
-    expect(given('/cluster/replication')).toEqual([job]);
-    expect(given('/cluster/replication/100-0')).toEqual(json(shown('pvesr read 100-0')));
-    expect(given('/nodes/pve1/replication')).toMatchObject([{ ...job, last_sync: 0, fail_count: 0 }]);
-    expect(given('/nodes/pve2/replication')).toEqual([]);
+    expect(apiGet('/cluster/replication')).toEqual([job]);
+    expect(apiGet('/cluster/replication/100-0')).toEqual(json(shown('pvesr read 100-0')));
+    expect(apiGet('/nodes/pve1/replication')).toMatchObject([{ ...job, last_sync: 0, fail_count: 0 }]);
+    expect(apiGet('/nodes/pve2/replication')).toEqual([]);
   });
 
   it('reports the HA state of a guest', () => {

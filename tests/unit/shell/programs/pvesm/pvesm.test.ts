@@ -121,7 +121,7 @@ describe('pvesm', () => {
     );
     expect(lab.run('PMX1', 'cat /etc/pve/storage.cfg').text).not.toContain('other');
     lab.fault({ kind: 'power-off', host: 'PMX2' });
-    lab.pass(10_000);
+    lab.advance(10_000);
     expect(lab.run('PMX1', 'pvesm remove tank').text).toBe(
       "delete storage failed: cfs-lock 'file-storage_cfg' error: no quorum!\n",
     );

@@ -1,6 +1,6 @@
 /** The complete samples of the command reference for `pvesr`, each from a state that was reached by commands. */
 import { describe, expect, it } from 'vitest';
-import { plainLog } from '../guest/migration-log.ts';
+import { normalizeMigrationLog } from '../guest/migration-log.ts';
 import { Console } from '../system/console.ts';
 
 const MINUTE_MS = 60_000;
@@ -21,8 +21,8 @@ function start(): Console {
 }
 
 /** Normalises a job's log and removes its progress lines. */
-function plain(text: string): string {
-  return plainLog(text).replace(/^\d\d:\d\d:\d\d .*\n/gm, '');
+function normalize(text: string): string {
+  return normalizeMigrationLog(text).replace(/^\d\d:\d\d:\d\d .*\n/gm, '');
 }
 
 const FULL = `start replication job
@@ -66,7 +66,7 @@ const STATUS = `JobID      Enabled    Target                           LastSync 
 `;
 
 /** Replaces times and durations with placeholders of the same width. */
-function widths(text: string): string {
+function maskTimes(text: string): string {
   return text
     .replace(/\d{4}-\d\d-\d\d_\d\d:\d\d:\d\d/g, 'YYYY-MM-DD_hh:mm:ss')
     .replace(/ +\d+\.\d+ /g, (number) => `${'s'.padStart(number.length - 1)} `);
@@ -104,11 +104,11 @@ describe('samples of pvesr', () => {
   it('a first run, and a later one', () => {
     const console = start();
     console.run('PMX1', 'qm start 100');
-    console.pass(MINUTE_MS);
+    console.advance(MINUTE_MS);
     console.run('PMX1', "pvesr create-local-job 100-0 PMX2 --schedule '*/1'");
     const run = 'pvesr run --id 100-0 --verbose';
-    expect(plain(console.run('PMX1', run).text)).toBe(plain(FULL));
-    expect(plain(console.run('PMX1', run).text)).toBe(plain(INCREMENTAL));
+    expect(normalize(console.run('PMX1', run).text)).toBe(normalize(FULL));
+    expect(normalize(console.run('PMX1', run).text)).toBe(normalize(INCREMENTAL));
   });
 
   it('list and status', () => {
@@ -120,7 +120,9 @@ describe('samples of pvesr', () => {
       'pvesr create-local-job 200-0 PMX2 --rate 10',
     ]);
     expect(console.run('PMX1', 'pvesr list').text.replaceAll('PMX', 'pve')).toBe(LIST);
-    expect(widths(console.run('PMX1', 'pvesr status').text.replaceAll('PMX', 'pve'))).toBe(widths(STATUS));
+    expect(maskTimes(console.run('PMX1', 'pvesr status').text.replaceAll('PMX', 'pve'))).toBe(
+      maskTimes(STATUS),
+    );
   });
 
   it('a job whose target does not answer', () => {

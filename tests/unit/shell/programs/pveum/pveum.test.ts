@@ -20,9 +20,9 @@ acl:1:/vms/100:eva@pve,eva@pve!backup:Starter:
 
 function cluster() {
   const { type, fault, wait } = terminalOf('pair');
-  const said = (line: string, host = 'PMX1') => type(host, `pveum ${line}`);
-  const given = (line: string) => JSON.parse(said(`${line} --output-format json`).stdout);
-  return { type, fault, wait, said, given };
+  const pveum = (line: string, host = 'PMX1') => type(host, `pveum ${line}`);
+  const pveumJson = (line: string) => JSON.parse(pveum(`${line} --output-format json`).stdout);
+  return { type, fault, wait, said: pveum, given: pveumJson };
 }
 
 describe('user.cfg', () => {
@@ -31,7 +31,7 @@ describe('user.cfg', () => {
   });
 
   it('is written by commands, for all nodes', () => {
-    const { type, said } = cluster();
+    const { type, said: pveum } = cluster();
     for (const line of [
       "user add eva@pve --comment 'Nachts: nein' --firstname Eva --email eva@example.org",
       'group add admins --comment Leute',
@@ -44,7 +44,7 @@ describe('user.cfg', () => {
       'user token add eva@pve backup --privsep 0',
       "aclmod /vms/100 --tokens 'eva@pve!backup' --roles Starter",
     ]) {
-      expect(said(line), line).toMatchObject({ exit: 0, stderr: '' });
+      expect(pveum(line), line).toMatchObject({ exit: 0, stderr: '' });
     }
     expect(type('PMX2', 'cat /etc/pve/user.cfg').stdout).toBe(CONFIG);
     expect(type('PMX2', 'cat /etc/pve/priv/token.cfg').stdout).toMatch(/^eva@pve!backup [\da-f-]{36}\n$/);
@@ -53,54 +53,56 @@ describe('user.cfg', () => {
 
 describe('permissions', () => {
   it('are inherited along a path until overridden, and those of a user override those of groups', () => {
-    const { said, given } = cluster();
-    said('user add eva@pve');
-    said('group add admins');
-    said('user modify eva@pve --groups admins');
-    said('acl modify / --groups admins --roles PVEAuditor');
-    said('acl modify /vms --users eva@pve --roles PVETemplateUser');
-    said('acl modify /vms/100 --users eva@pve --roles NoAccess');
-    const found = given('user permissions eva@pve');
+    const { said: pveum, given: pveumJson } = cluster();
+    pveum('user add eva@pve');
+    pveum('group add admins');
+    pveum('user modify eva@pve --groups admins');
+    pveum('acl modify / --groups admins --roles PVEAuditor');
+    pveum('acl modify /vms --users eva@pve --roles PVETemplateUser');
+    pveum('acl modify /vms/100 --users eva@pve --roles NoAccess');
+    const found = pveumJson('user permissions eva@pve');
     expect(found['/storage']).toEqual(found['/']);
     expect(found['/vms']).toEqual({ 'VM.Audit': 1, 'VM.Clone': 1 });
     expect(found['/vms/100']).toBeUndefined();
-    expect(said('user permissions eva@pve --path /vms').stdout).toContain(`│ /vms     │ VM.Audit (*) │
+    expect(pveum('user permissions eva@pve --path /vms').stdout).toContain(`│ /vms     │ VM.Audit (*) │
 │          │ VM.Clone (*) │
 └──────────┴──────────────┘
 Permissions marked with '(*)' have the 'propagate' flag set.
 `);
-    said('acl delete /vms --users eva@pve --roles PVETemplateUser');
-    expect(given('user permissions eva@pve')['/vms']).toEqual(found['/']);
+    pveum('acl delete /vms --users eva@pve --roles PVETemplateUser');
+    expect(pveumJson('user permissions eva@pve')['/vms']).toEqual(found['/']);
   });
 
   it('of a token never exceed those of its user', () => {
-    const { said, given } = cluster();
-    said('user add eva@pve');
-    said('acl modify /vms --users eva@pve --roles PVETemplateUser');
-    said('user token add eva@pve own');
-    expect(given('user token permissions eva@pve own')).toEqual({});
-    said("acl modify /vms --tokens 'eva@pve!own' --roles PVEVMAdmin");
-    expect(given('user token permissions eva@pve own')).toEqual({ '/vms': { 'VM.Audit': 1, 'VM.Clone': 1 } });
+    const { said: pveum, given: pveumJson } = cluster();
+    pveum('user add eva@pve');
+    pveum('acl modify /vms --users eva@pve --roles PVETemplateUser');
+    pveum('user token add eva@pve own');
+    expect(pveumJson('user token permissions eva@pve own')).toEqual({});
+    pveum("acl modify /vms --tokens 'eva@pve!own' --roles PVEVMAdmin");
+    expect(pveumJson('user token permissions eva@pve own')).toEqual({
+      '/vms': { 'VM.Audit': 1, 'VM.Clone': 1 },
+    });
   });
 
   it('are deleted with the user', () => {
-    const { type, said } = cluster();
-    said('user add eva@pve');
-    said('user token add eva@pve own');
-    said("acl modify / --users eva@pve --tokens 'eva@pve!own' --roles PVEAdmin");
-    said('user delete eva@pve');
+    const { type, said: pveum } = cluster();
+    pveum('user add eva@pve');
+    pveum('user token add eva@pve own');
+    pveum("acl modify / --users eva@pve --tokens 'eva@pve!own' --roles PVEAdmin");
+    pveum('user delete eva@pve');
     expect(type('PMX1', 'cat /etc/pve/user.cfg').stdout).not.toContain('eva');
   });
 });
 
 describe('a guest that is deleted', () => {
   it('is removed from its pool and from the ACLs', () => {
-    const { type, said } = cluster();
+    const { type, said: pveum } = cluster();
     type('PMX1', 'qm create 100');
-    said('pool add web');
-    said('pool modify web --vms 100');
-    said('user add eva@pve');
-    said('acl modify /vms/100 --users eva@pve --roles PVEVMAdmin');
+    pveum('pool add web');
+    pveum('pool modify web --vms 100');
+    pveum('user add eva@pve');
+    pveum('acl modify /vms/100 --users eva@pve --roles PVEVMAdmin');
     type('PMX1', 'qm destroy 100');
     expect(type('PMX1', 'cat /etc/pve/user.cfg').stdout).not.toContain('100');
   });
@@ -121,7 +123,7 @@ describe('roles', () => {
 });
 
 describe('pveum', () => {
-  const { said, type, fault, wait } = cluster();
+  const { said: pveum, type, fault, wait } = cluster();
   const verify = (problem: string, usage: string) =>
     `400 Parameter verification failed.\n${problem}\npveum ${usage}\n`;
 
@@ -146,18 +148,18 @@ describe('pveum', () => {
       verify("path: invalid ACL path '/vm'", 'acl modify <path> --roles <string> [OPTIONS]'),
     ],
   ])('refuses %s', (line, stderr) => {
-    expect(said(line)).toMatchObject({ exit: 255, stderr });
+    expect(pveum(line)).toMatchObject({ exit: 255, stderr });
   });
 
   it('stores no password in plain text', () => {
-    expect(said('user add max@pve --password geheim1234').exit).toBe(0);
+    expect(pveum('user add max@pve --password geheim1234').exit).toBe(0);
     expect(type('PMX1', 'grep -r geheim1234 /etc').stdout).toBe('');
   });
 
   it('changes nothing without quorum', () => {
     fault({ kind: 'power-off', host: 'PMX2' });
     wait(10_000);
-    expect(said('group add late').stderr).toBe(
+    expect(pveum('group add late').stderr).toBe(
       "create group failed: cfs-lock 'file-user_cfg' error: no quorum!\n",
     );
   });

@@ -5,12 +5,12 @@ import { Console } from '../system/console.ts';
 function running(): Console {
   const lab = new Console('trio-ceph');
   lab.run('PMX1', 'qm stop 100; qm set 100 --agent 1 --net0 virtio,bridge=vmbr0; qm start 100');
-  lab.pass(60_000);
+  lab.advance(60_000);
   return lab;
 }
 
 /** Runs a command in VM 100 and returns the agent's parsed reply. */
-function inside(lab: Console, command: string, host = 'PMX1'): unknown {
+function guestExec(lab: Console, command: string, host = 'PMX1'): unknown {
   const reply: unknown = JSON.parse(lab.run(host, `qm guest exec 100 -- ${command}`).text);
   return reply;
 }
@@ -18,14 +18,16 @@ function inside(lab: Console, command: string, host = 'PMX1'): unknown {
 describe('qm guest exec', () => {
   it("runs programs with the VM's own hostname, kernel, disk, processors and addresses", () => {
     const lab = running();
-    expect(inside(lab, 'uname -nr')).toEqual({
+    expect(guestExec(lab, 'uname -nr')).toEqual({
       exitcode: 0,
       exited: 1,
       'out-data': expect.stringMatching(/^web1 \S+\+deb13-amd64\n$/),
     });
-    expect(inside(lab, 'df -h /')).toMatchObject({ 'out-data': expect.stringMatching(/\/dev\/sda1 +32G /) });
-    expect(inside(lab, "sh -c 'nproc; hostname -I'")).toMatchObject({ 'out-data': '2\n192.0.2.200 \n' });
-    expect(inside(lab, 'ls /nothing')).toEqual({
+    expect(guestExec(lab, 'df -h /')).toMatchObject({
+      'out-data': expect.stringMatching(/\/dev\/sda1 +32G /),
+    });
+    expect(guestExec(lab, "sh -c 'nproc; hostname -I'")).toMatchObject({ 'out-data': '2\n192.0.2.200 \n' });
+    expect(guestExec(lab, 'ls /nothing')).toEqual({
       'err-data': "ls: cannot access '/nothing': No such file or directory\n",
       exitcode: 2,
       exited: 1,
@@ -37,22 +39,22 @@ describe('qm guest exec', () => {
 
   it('stores files on the disk, so that they follow a rollback and a migration', () => {
     const lab = running();
-    inside(lab, "sh -c 'echo one > /root/note'");
+    guestExec(lab, "sh -c 'echo one > /root/note'");
     lab.run('PMX1', 'qm snapshot 100 before');
-    inside(lab, 'rm /root/note');
+    guestExec(lab, 'rm /root/note');
     lab.run('PMX1', 'qm stop 100; qm rollback 100 before; qm start 100');
-    lab.pass(60_000);
+    lab.advance(60_000);
     lab.run('PMX1', 'qm migrate 100 PMX2 --online');
-    expect(inside(lab, 'cat /root/note', 'PMX2')).toMatchObject({ 'out-data': 'one\n' });
+    expect(guestExec(lab, 'cat /root/note', 'PMX2')).toMatchObject({ 'out-data': 'one\n' });
   });
 
   it('uses storage space for data written in the VM', () => {
     const lab = running();
     const objects = () => lab.run('PMX1', 'rbd du vm_nvme/vm-100-disk-0; ceph df').text;
     const before = objects();
-    inside(lab, "sh -c 'head -c 400M /dev/urandom > /srv/big'");
+    guestExec(lab, "sh -c 'head -c 400M /dev/urandom > /srv/big'");
     expect(objects()).not.toBe(before);
-    expect(inside(lab, 'du -sm /srv')).toMatchObject({ 'out-data': expect.stringMatching(/^40[01]\t/) });
+    expect(guestExec(lab, 'du -sm /srv')).toMatchObject({ 'out-data': expect.stringMatching(/^40[01]\t/) });
   });
 
   it('returns the PID with --synchronous 0, and the result once through exec-status', () => {
@@ -60,7 +62,7 @@ describe('qm guest exec', () => {
     const { text } = lab.run('PMX1', 'qm guest exec 100 --synchronous 0 -- sleep 5');
     const [, pid = ''] = /"pid" : (\d+)/.exec(text) ?? [];
     expect(lab.run('PMX1', `jobs; qm guest exec-status 100 ${pid}`).text).toBe('{\n   "exited" : 0\n}\n');
-    lab.pass(6000);
+    lab.advance(6000);
     const status = `qm guest exec-status 100 ${pid}`;
     expect(lab.run('PMX1', status).text).toBe('{\n   "exitcode" : 0,\n   "exited" : 1\n}\n');
     expect(lab.run('PMX1', status)).toMatchObject({
@@ -79,9 +81,9 @@ describe('qm guest exec', () => {
 describe('qm guest passwd', () => {
   it('sets a password in the VM', () => {
     const lab = running();
-    const before = inside(lab, 'head -n1 /etc/shadow');
+    const before = guestExec(lab, 'head -n1 /etc/shadow');
     lab.run('PMX1', ['qm guest passwd 100 root', 'secret7', 'secret7']);
-    expect(inside(lab, 'head -n1 /etc/shadow')).not.toEqual(before);
+    expect(guestExec(lab, 'head -n1 /etc/shadow')).not.toEqual(before);
     expect(lab.run('PMX1', ['qm guest passwd 100 eva', 'secret7', 'secret7']).text).toContain(
       'Agent error: child process has failed to set user password\n',
     );
@@ -91,13 +93,13 @@ describe('qm guest passwd', () => {
 describe('qm guest cmd', () => {
   it("reports information that matches the VM's configuration", () => {
     const lab = running();
-    const said = (command: string) => lab.run('PMX1', `qm guest cmd 100 ${command}`).text;
-    expect(said('get-osinfo')).toContain('"pretty-name" : "Debian GNU/Linux 13 (trixie)"');
+    const guestCmd = (command: string) => lab.run('PMX1', `qm guest cmd 100 ${command}`).text;
+    expect(guestCmd('get-osinfo')).toContain('"pretty-name" : "Debian GNU/Linux 13 (trixie)"');
     const [, mac = ''] = /virtio=(\S+?),/.exec(lab.run('PMX1', 'qm config 100').text) ?? [];
-    expect(said('network-get-interfaces')).toContain(`"hardware-address" : "${mac.toLowerCase()}"`);
-    expect(said('get-vcpus').match(/"online" : true/g)).toHaveLength(2);
-    said('shutdown');
-    lab.pass(30_000);
+    expect(guestCmd('network-get-interfaces')).toContain(`"hardware-address" : "${mac.toLowerCase()}"`);
+    expect(guestCmd('get-vcpus').match(/"online" : true/g)).toHaveLength(2);
+    guestCmd('shutdown');
+    lab.advance(30_000);
     expect(lab.run('PMX1', 'qm status 100').text).toBe('status: stopped\n');
   });
 });

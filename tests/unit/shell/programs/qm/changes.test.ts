@@ -86,20 +86,20 @@ describe('changes of a stopped VM', () => {
     text(`${CREATE}; qm snapshot 100 before; qm set 100 --delete scsi0`);
     const bad = '400 Parameter verification failed.\n';
     const usage = 'qm set <vmid> [OPTIONS]\n';
-    const said = (words: string) => text(`qm set 100 ${words}`).replace(/^update VM.*\n/, '');
-    expect(said('--boot order=scsi5')).toBe("invalid bootorder: device 'scsi5' does not exist'\n");
-    expect(said('--name a --delete name')).toBe(
+    const qmSet = (args: string) => text(`qm set 100 ${args}`).replace(/^update VM.*\n/, '');
+    expect(qmSet('--boot order=scsi5')).toBe("invalid bootorder: device 'scsi5' does not exist'\n");
+    expect(qmSet('--name a --delete name')).toBe(
       `${bad}delete: you can't use '-name' and -delete name' at the same time\n${usage}`,
     );
-    expect(said('--delete unused0')).toBe(
+    expect(qmSet('--delete unused0')).toBe(
       "unable to delete 'local-zfs:vm-100-disk-0' - volume is still in use (snapshot?)\n",
     );
-    expect(said('--ostype win95')).toContain(
+    expect(qmSet('--ostype win95')).toContain(
       "ostype: value 'win95' does not have a value in the enumeration",
     );
-    expect(said('--hostpci0 01:00')).toBe(`${bad}hostpci0: not simulated yet\n${usage}`);
+    expect(qmSet('--hostpci0 01:00')).toBe(`${bad}hostpci0: not simulated yet\n${usage}`);
     text('qm set 100 --protection 1');
-    expect(said('--delete unused0')).toBe(
+    expect(qmSet('--delete unused0')).toBe(
       "can't remove unused disk 'local-zfs:vm-100-disk-0' - protection mode enabled\n",
     );
     expect(text('qm destroy 100')).toBe("can't remove VM 100 - protection mode enabled\n");
@@ -128,16 +128,16 @@ describe('qm reset', () => {
   it('reboots a running VM within the same process', () => {
     const { text, lab } = running();
     const process = () => lab.world.guests.running.PMX1?.['100'];
-    lab.pass(60_000);
+    lab.advance(60_000);
     const before = process()?.pid;
     expect(process()?.phase).toBe('up');
     expect(text('qm reset 100')).toBe('');
     expect(process()).toMatchObject({ pid: before, phase: 'booting' });
-    lab.pass(30_000);
+    lab.advance(30_000);
     text('qm reset 100');
-    lab.pass(30_000);
+    lab.advance(30_000);
     expect(process()?.phase).toBe('booting');
-    lab.pass(30_000);
+    lab.advance(30_000);
     expect(process()?.phase).toBe('up');
   });
 
@@ -151,7 +151,7 @@ describe('qm reset', () => {
 describe('qm suspend', () => {
   it('pauses a VM until it is resumed, so that it does not answer clients', () => {
     const { text, lab } = running();
-    lab.pass(60_000);
+    lab.advance(60_000);
     const spans = () => lab.world.guests.answering['100'] ?? [];
     expect(text('qm suspend 100; qm suspend 100')).toBe('');
     expect(text('qm status 100; qm list | grep -c running; qm list --full | grep -c paused')).toBe(
@@ -160,7 +160,7 @@ describe('qm suspend', () => {
     expect(spans().at(-1)?.untilAtMs).toBe(lab.world.kernel.nowMs);
     expect(text('explain 100')).toContain('VM 100 has been paused on PMX1.');
     expect(text('qm shutdown 100')).toBe('VM is paused - cannot shutdown\n');
-    lab.pass(10_000);
+    lab.advance(10_000);
     expect(text('qm resume 100; qm status 100')).toBe('status: running\n');
     expect(spans()).toHaveLength(2);
     expect(spans().at(-1)?.untilAtMs).toBeUndefined();
@@ -169,7 +169,7 @@ describe('qm suspend', () => {
   it('also pauses a boot, and a forced shutdown stops the paused VM', () => {
     const { text, lab } = running();
     text('qm suspend 100');
-    lab.pass(60_000);
+    lab.advance(60_000);
     expect(lab.world.guests.running.PMX1?.['100']?.phase).toBe('booting');
     expect(text('qm shutdown 100 --forceStop 1; qm status 100')).toBe(
       'VM is paused - stop instead of shutdown\nstatus: stopped\n',
@@ -178,7 +178,7 @@ describe('qm suspend', () => {
 
   it('keeps the VM paused across a migration', () => {
     const { text, lab } = running();
-    lab.pass(60_000);
+    lab.advance(60_000);
     lab.run('PMX2', 'zpool create tank mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B');
     text('qm suspend 100; qm migrate 100 PMX2 --online --with-local-disks');
     expect(text('qm status 100', 'PMX2')).toBe('status: paused\n');
@@ -195,7 +195,7 @@ describe('qm guest cmd', () => {
     expect(text('qm guest cmd 100 ping')).toBe('VM 100 is not running\n');
     run('qm start 100');
     expect(text('qm agent 100 ping')).toBe('QEMU guest agent is not running\n');
-    lab.pass(60_000);
+    lab.advance(60_000);
     expect(run('qm agent 100 ping')).toMatchObject({ text: '', exitCode: 0 });
     expect(text('qm guest cmd 100 get-host-name')).toBe('{\n   "host-name" : "web1"\n}\n');
     run('qm create 101');

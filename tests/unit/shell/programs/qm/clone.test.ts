@@ -12,9 +12,9 @@ describe('qm clone', () => {
   it('copies the disks of a VM, and gives the copy a name, an address and ids of its own', () => {
     const { run, text } = vmLab();
     run(CREATE);
-    const said = text('qm clone 100 101').split('\n');
-    expect(said[0]).toBe('create full clone of drive scsi0 (local-zfs:vm-100-disk-0)');
-    expect(said.at(-2)).toBe('transferred 1.0 GiB of 1.0 GiB (100.00%)');
+    const lines = text('qm clone 100 101').split('\n');
+    expect(lines[0]).toBe('create full clone of drive scsi0 (local-zfs:vm-100-disk-0)');
+    expect(lines.at(-2)).toBe('transferred 1.0 GiB of 1.0 GiB (100.00%)');
     const [original, copy] = ['100', '101'].map((vmid) => settings(text(`qm config ${vmid}`)));
     expect(copy).toMatchObject({ name: 'Copy-of-VM-web1', scsi0: 'local-zfs:vm-101-disk-0,size=1G' });
     for (const key of ['net0', 'smbios1', 'vmgenid']) expect(copy?.[key]).not.toBe(original?.[key]);

@@ -99,8 +99,8 @@ describe('settings for cloud-init', () => {
     ['ip=dhcp,ip6=fd00::5/64', undefined],
   ])('ipconfig0 %s', (value, problem) => {
     const { text } = cloudVm();
-    const said = text(`qm set 100 --ipconfig0 ${value}`);
-    expect(said).toBe(
+    const output = text(`qm set 100 --ipconfig0 ${value}`);
+    expect(output).toBe(
       problem === undefined
         ? `update VM 100: -ipconfig0 ${value}\n`
         : `400 Parameter verification failed.\nipconfig0: invalid format - format error\nipconfig0.${problem}\nqm set <vmid> [OPTIONS]\n`,

@@ -5,30 +5,30 @@ import { Console } from '../system/console.ts';
 function running(options = ''): Console {
   const lab = new Console('pair');
   lab.run('PMX1', `qm create 100 --name web1 --scsi0 local:8 ${options} --start`);
-  lab.pass(60_000);
+  lab.advance(60_000);
   return lab;
 }
 
 describe('qm terminal', () => {
   it('needs a serial port, which is added to a running VM only at its next start', () => {
     const lab = running();
-    const said = (line: string, ms?: number) => lab.run('PMX1', line, ms).text;
-    expect(said('qm terminal 100')).toBe('unable to find a serial interface\n');
-    expect(said('qm set 100 --serial0 socket; qm terminal 100 --iface serial0')).toMatch(
+    const outputOf = (line: string, ms?: number) => lab.run('PMX1', line, ms).text;
+    expect(outputOf('qm terminal 100')).toBe('unable to find a serial interface\n');
+    expect(outputOf('qm set 100 --serial0 socket; qm terminal 100 --iface serial0')).toMatch(
       /serial interface 'serial0' is not configured\n$/,
     );
-    expect(said('qm stop 100; qm start 100; qm stop 100; qm terminal 100')).toBe('VM 100 not running\n');
-    said('qm start 100');
-    expect(said('qm terminal 100', 1000)).toBe(
+    expect(outputOf('qm stop 100; qm start 100; qm stop 100; qm terminal 100')).toBe('VM 100 not running\n');
+    outputOf('qm start 100');
+    expect(outputOf('qm terminal 100', 1000)).toBe(
       'starting serial terminal on interface serial0 (press Ctrl+O to exit)\n',
     );
     lab.simulation.apply({ kind: 'shell.type', session: 'PMX1', data: 'nobody\r\u000f' });
-    expect(said('hostname')).toBe('PMX1\n');
-    expect(said('qm terminal 100 --escape ^')).toBe('invalid escape character definition: ^\n');
-    said('qm terminal 100', 1000);
+    expect(outputOf('hostname')).toBe('PMX1\n');
+    expect(outputOf('qm terminal 100 --escape ^')).toBe('invalid escape character definition: ^\n');
+    outputOf('qm terminal 100', 1000);
     lab.run('PMX2', 'ssh PMX1 qm stop 100');
     lab.simulation.apply({ kind: 'shell.type', session: 'PMX1', data: ' ' });
-    expect(said('hostname')).toBe('PMX1\n');
+    expect(outputOf('hostname')).toBe('PMX1\n');
   });
 });
 
@@ -64,20 +64,20 @@ ERROR: info block: not simulated yet
 describe('qm guest exec', () => {
   it('runs a command through the agent, with the same errors as qm guest cmd', () => {
     const lab = running();
-    const said = (line: string) => lab.run('PMX1', line).text;
-    expect(said('qm guest exec 100 -- hostname')).toBe('No QEMU guest agent configured\n');
-    said('qm set 100 --agent 1; qm stop 100; qm start 100; qm stop 100');
-    expect(said('qm guest exec 100 -- hostname')).toBe('VM 100 is not running\n');
-    said('qm start 100');
-    expect(said('qm guest exec 100 -- hostname')).toBe('QEMU guest agent is not running\n');
-    lab.pass(60_000);
-    expect(said('qm guest exec 100 -- /bin/hostname')).toBe(`{
+    const outputOf = (line: string) => lab.run('PMX1', line).text;
+    expect(outputOf('qm guest exec 100 -- hostname')).toBe('No QEMU guest agent configured\n');
+    outputOf('qm set 100 --agent 1; qm stop 100; qm start 100; qm stop 100');
+    expect(outputOf('qm guest exec 100 -- hostname')).toBe('VM 100 is not running\n');
+    outputOf('qm start 100');
+    expect(outputOf('qm guest exec 100 -- hostname')).toBe('QEMU guest agent is not running\n');
+    lab.advance(60_000);
+    expect(outputOf('qm guest exec 100 -- /bin/hostname')).toBe(`{
    "exitcode" : 0,
    "exited" : 1,
    "out-data" : "web1\\n"
 }
 `);
-    expect(said('qm guest exec 100 -- apt update')).toBe(
+    expect(outputOf('qm guest exec 100 -- apt update')).toBe(
       'qm guest exec 100 -- apt update: not simulated yet\n',
     );
   });
@@ -86,29 +86,29 @@ describe('qm guest exec', () => {
 describe('qm sendkey and wait', () => {
   it('reboot a VM with Ctrl-Alt-Delete, and wait for it to stop', () => {
     const lab = running();
-    const said = (line: string) => lab.run('PMX1', line).text;
-    expect(said('qm sendkey 100 ctrl-alt-foo')).toBe('invalid parameter: foo\n');
+    const outputOf = (line: string) => lab.run('PMX1', line).text;
+    expect(outputOf('qm sendkey 100 ctrl-alt-foo')).toBe('invalid parameter: foo\n');
     const starts = () => lab.world.guests.answering['100']?.length;
     expect(starts()).toBe(1);
-    said('qm sendkey 100 ctrl-alt-delete');
-    lab.pass(60_000);
+    outputOf('qm sendkey 100 ctrl-alt-delete');
+    lab.advance(60_000);
     expect(starts()).toBe(2);
-    expect(said('qm wait 100 --timeout 3')).toMatch(
+    expect(outputOf('qm wait 100 --timeout 3')).toMatch(
       /^waiting until VM 100 stops \(PID \d+\)\nwait failed - got timeout\n$/,
     );
-    expect(said('qm shutdown 100 & qm wait 100; qm status 100')).toContain('status: stopped\n');
-    expect(said('qm wait 100; qm sendkey 100 ret')).toMatch(/^VM 100 not running$/m);
+    expect(outputOf('qm shutdown 100 & qm wait 100; qm status 100')).toContain('status: stopped\n');
+    expect(outputOf('qm wait 100; qm sendkey 100 ret')).toMatch(/^VM 100 not running$/m);
   });
 });
 
 describe('qm cloudinit', () => {
   it('dumps the configuration generated from the settings of the VM and its host', () => {
     const lab = running('--net0 virtio=BC:24:11:00:00:01,bridge=vmbr0');
-    const said = (line: string) => lab.run('PMX1', line).text;
-    said(
+    const outputOf = (line: string) => lab.run('PMX1', line).text;
+    outputOf(
       "printf 'ciuser: eva\\nipconfig0: ip=192.0.2.50/24,gw=192.0.2.1\\n' >> /etc/pve/qemu-server/100.conf",
     );
-    expect(said('qm cloudinit dump 100 user')).toBe(`#cloud-config
+    expect(outputOf('qm cloudinit dump 100 user')).toBe(`#cloud-config
 hostname: web1
 manage_etc_hosts: true
 fqdn: web1
@@ -120,7 +120,7 @@ users:
 package_upgrade: true
 
 `);
-    expect(said('qm cloudinit dump 100 network')).toContain(`version: 1
+    expect(outputOf('qm cloudinit dump 100 network')).toContain(`version: 1
 config:
     - type: physical
       name: eth0
@@ -133,12 +133,12 @@ config:
     - type: nameserver
       address:
 `);
-    const id = said('qm cloudinit dump 100 meta');
+    const id = outputOf('qm cloudinit dump 100 meta');
     expect(id).toMatch(/^instance-id: [0-9a-f]{40}\n\n$/);
-    expect(said('qm cloudinit pending 100; qm cloudinit update 100')).toBe(
+    expect(outputOf('qm cloudinit pending 100; qm cloudinit update 100')).toBe(
       'cur ciuser: eva\ncur ipconfig0: ip=192.0.2.50/24,gw=192.0.2.1\n',
     );
-    said('qm set 100 --name web2');
-    expect(said('qm cloudinit dump 100 meta')).not.toBe(id);
+    outputOf('qm set 100 --name web2');
+    expect(outputOf('qm cloudinit dump 100 meta')).not.toBe(id);
   });
 });

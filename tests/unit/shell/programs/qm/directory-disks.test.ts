@@ -8,7 +8,7 @@ const CREATE = 'qm create 100 --name web1 --scsi0 local:32 --start';
 function running(scenario = 'pair'): Console {
   const lab = new Console(scenario);
   lab.run('PMX1', CREATE);
-  lab.pass(60_000);
+  lab.advance(60_000);
   return lab;
 }
 
@@ -23,7 +23,7 @@ Execute autostart
     );
     const blocks = () => Number(lab.run('PMX1', `stat -c %b ${IMAGES}/vm-100-disk-0.raw`).text);
     expect(blocks()).toBe(0);
-    lab.pass(60_000);
+    lab.advance(60_000);
     expect(blocks() * 512).toBeGreaterThanOrEqual(2 ** 31);
     expect(lab.run('PMX1', 'pvesm list local --vmid 100').text).toMatch(
       /^local:100\/vm-100-disk-0\.raw +raw +images +34359738368 100$/m,
@@ -57,7 +57,7 @@ Execute autostart
     expect(text).toMatch(/ \d+ bytes \(\d+ MB, \d+ MiB\) copied, 1 s, \d+ MB\/s$/m);
     expect(text).toMatch(/ 34359738368 bytes \(34 GB, 32 GiB\) copied, .*\n.* successfully imported /);
     lab.run('PMX2', 'qm start 100');
-    lab.pass(60_000);
+    lab.advance(60_000);
     expect(lab.world.guests.answering['100']?.at(-1)).toMatchObject({ host: 'PMX2' });
     expect(lab.world.guests.lostData['100']).toBeUndefined();
   });
@@ -65,9 +65,9 @@ Execute autostart
   it('keeps what was written when its node loses the power, and HA cannot start the VM elsewhere', () => {
     const lab = running('trio');
     lab.run('PMX1', 'ha-manager add vm:100');
-    lab.pass(60_000);
+    lab.advance(60_000);
     lab.fault({ kind: 'power-off', host: 'PMX1' });
-    lab.pass(300_000);
+    lab.advance(300_000);
     expect(lab.run('PMX2', 'ha-manager status').text).toMatch(/^service vm:100 \(PMX[23], error\)$/m);
     expect(lab.run('PMX2', 'explain 100').text.replace(/\s+/g, ' ')).toMatch(
       /The start on PMX[23] failed: volume 'local:100\/vm-100-disk-0\.raw' does not exist/,
@@ -75,11 +75,11 @@ Execute autostart
     const home = lab.run('PMX2', 'ls -d /etc/pve/nodes/*/qemu-server/100.conf').text.trim();
     lab.run('PMX2', 'ha-manager set vm:100 --state disabled');
     lab.fault({ kind: 'power-on', host: 'PMX1' });
-    lab.pass(90_000);
+    lab.advance(90_000);
     lab.run('PMX2', `ha-manager remove vm:100; mv ${home} /etc/pve/nodes/PMX1/qemu-server/`);
     lab.open('PMX1');
     expect(lab.run('PMX1', 'qm start 100; qm status 100').text).toBe('status: running\n');
-    lab.pass(60_000);
+    lab.advance(60_000);
     expect(lab.world.guests.lostData['100']).toBeUndefined();
   });
 });

@@ -69,7 +69,7 @@ describe('disks of VMs', () => {
       'zpool create fast /dev/disk/by-id/ata-SSD960-101; pvesm add zfspool fast --pool fast --sparse 1',
     );
     lab.text(`${CREATE} --start`);
-    lab.lab.pass(60_000);
+    lab.lab.advance(60_000);
     const lines = lab.text('qm disk move 100 scsi0 fast --delete').split('\n');
     expect(lines[1]).toBe('drive mirror is starting for drive-scsi0');
     expect(lines[2]).toBe('mirror-scsi0: transferred 0.0 B of 32.0 GiB (0.00%) in 0s');
@@ -82,7 +82,7 @@ describe('disks of VMs', () => {
     ]);
     expect(volumes(lab)).toBe('fast/vm-100-disk-0 32G\n');
     lab.text('sleep 30; qm stop 100; qm start 100');
-    lab.lab.pass(60_000);
+    lab.lab.advance(60_000);
     expect(lab.lab.world.guests.lostData).toEqual({});
   });
 

@@ -85,9 +85,9 @@ describe('samples of qm', () => {
   it('shows the config as in the sample, apart from random values', () => {
     const { run, text } = vmLab();
     run(WEB);
-    const drawn = /^(?:meta|smbios1|vmgenid): .*\n/gm;
+    const volatileLines = /^(?:meta|smbios1|vmgenid): .*\n/gm;
     const shown = text('qm config 100');
-    expect(shown.replace(drawn, '')).toBe(`agent: 1
+    expect(shown.replace(volatileLines, '')).toBe(`agent: 1
 boot: order=scsi0;net0
 cores: 2
 memory: 2048

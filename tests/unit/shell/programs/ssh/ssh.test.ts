@@ -105,7 +105,7 @@ describe('ssh', () => {
     const on = new Console('pair');
     on.run('PMX1', 'ssh PMX2');
     on.fault({ kind: 'power-off', host: 'PMX2' });
-    on.pass(60_000);
+    on.advance(60_000);
     expect(on.world.shell.sessions.PMX1).toMatchObject({ host: 'PMX1', mode: 'prompt' });
     expect(on.shown('PMX1')).not.toContain('Connection to pmx2 closed.\n');
   });

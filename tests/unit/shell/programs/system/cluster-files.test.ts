@@ -133,7 +133,7 @@ describe('keys and certificates', () => {
 describe('/etc/pve after a join', () => {
   const lab = new Console('empty-pair');
   lab.run('PMX1', 'pvecm create lab --link0 10.10.10.11 --link1 10.10.20.11');
-  lab.pass(5000);
+  lab.advance(5000);
   const authority = lab.run('PMX1', 'cat /etc/pve/pve-root-ca.pem').text;
   const own = lab.run('PMX2', 'cat /etc/pve/pve-root-ca.pem').text;
   const joined = lab.run('PMX2', JOIN);
@@ -160,7 +160,7 @@ describe('/etc/pve after a join', () => {
 
   it('is read-only without quorum, as the file modes show', () => {
     lab.fault({ kind: 'power-off', host: 'PMX2' });
-    lab.pass(15_000);
+    lab.advance(15_000);
     const rows = table(lab.run('PMX1', 'ls -l /etc/pve /etc/pve/priv').text);
     expect(rows).toContain('-r--r----- root www-data 2074 pve-root-ca.pem');
     expect(rows).toContain('-r-------- root www-data 3272 pve-root-ca.key');
@@ -174,7 +174,7 @@ describe('two clusters whose rings have the same number', () => {
   it('keep their files apart', () => {
     const lab = new Console('empty-pair');
     for (const host of ['PMX1', 'PMX2']) lab.run(host, `pvecm create of-${host}`);
-    lab.pass(10_000);
+    lab.advance(10_000);
     lab.run('PMX1', 'touch /etc/pve/mine');
     expect(lab.run('PMX2', 'ls /etc/pve/mine').exitCode).toBe(2);
     expect(lab.run('PMX2', 'ls /etc/pve/nodes').text).toBe('PMX2\n');

@@ -4,7 +4,7 @@ import { Console } from './console.ts';
 
 const on = new Console('pair-qdevice');
 
-function words(line: string): string[] {
+function completions(line: string): string[] {
   return completeLine(on.world, on.world.shell.sessions.PMX1, line).candidates.map(
     (candidate) => candidate.text,
   );
@@ -24,6 +24,6 @@ describe('tab completion', () => {
     ['man timed', ['timedatectl']],
     ['help jour', ['journalctl']],
   ])('%s', (line, expected) => {
-    expect(words(line).sort()).toEqual(expected);
+    expect(completions(line).sort()).toEqual(expected);
   });
 });

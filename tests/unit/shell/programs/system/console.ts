@@ -6,10 +6,10 @@ import type { ShellWorld } from '../../../../../src/shell/types.ts';
 import type { Fault } from '../../../../../src/simulator/hardware/types.ts';
 import type { Simulation } from '../../../../../src/simulator/kernel/simulation.ts';
 
-const PATIENCE_MS = 600_000;
+const TIMEOUT_MS = 600_000;
 const STEP_MS = 200;
 
-export interface Answer {
+export interface ConsoleResult {
   /** Standard output and standard error, without echo and prompts. */
   readonly text: string;
   readonly exitCode: number;
@@ -39,20 +39,20 @@ export class Console {
     this.simulation.apply({ kind: 'hardware.fault', fault });
   }
 
-  pass(ms: number): void {
+  advance(ms: number): void {
     this.simulation.apply({ kind: 'advance', ms });
   }
 
-  press(host: string, key: ControlKey): Answer {
+  press(host: string, key: ControlKey): ConsoleResult {
     return this.#watch(
       host,
       () => this.simulation.apply({ kind: 'shell.key', session: host, key }),
-      PATIENCE_MS,
+      TIMEOUT_MS,
     );
   }
 
   /** Types each line as soon as the terminal is ready for input. Waits at most `limitMs` of simulated time per line. */
-  run(host: string, lines: string | readonly string[], limitMs = PATIENCE_MS): Answer {
+  run(host: string, lines: string | readonly string[], limitMs = TIMEOUT_MS): ConsoleResult {
     const all = typeof lines === 'string' ? [lines] : lines;
     return this.#watch(
       host,
@@ -78,11 +78,11 @@ export class Console {
   #settle(host: string, limitMs: number): void {
     const untilMs = this.simulation.nowMs + limitMs;
     while (this.world.shell.sessions[host]?.mode === 'busy' && this.simulation.nowMs < untilMs) {
-      this.pass(Math.min(STEP_MS, untilMs - this.simulation.nowMs));
+      this.advance(Math.min(STEP_MS, untilMs - this.simulation.nowMs));
     }
   }
 
-  #watch(host: string, act: () => void, limitMs: number): Answer {
+  #watch(host: string, act: () => void, limitMs: number): ConsoleResult {
     const from = this.world.output.length;
     const startMs = this.simulation.nowMs;
     act();

@@ -4,7 +4,7 @@ import { presets } from '../../../../../src/simulator/scenarios/presets.ts';
 import { Console } from './console.ts';
 
 /** Runs `explain` on PMX1 after PMX3, which hosts two HA guests, has lost power. */
-function explained(lang: 'de' | 'en', columns: number, words = '', seconds = 200) {
+function runExplain(lang: 'de' | 'en', columns: number, args = '', seconds = 200) {
   const pveFiles = {
     'nodes/PMX3/qemu-server/100.conf': 'memory: 2048\nname: web1\n',
     'nodes/PMX3/qemu-server/101.conf': 'memory: 2048\nname: mail1\n',
@@ -15,7 +15,7 @@ function explained(lang: 'de' | 'en', columns: number, words = '', seconds = 200
   simulation.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX3' } });
   simulation.apply({ kind: 'advance', ms: seconds * 1000 });
   const from = simulation.world.output.length;
-  simulation.apply({ kind: 'shell.line', session: 'reader', text: `explain ${words}` });
+  simulation.apply({ kind: 'shell.line', session: 'reader', text: `explain ${args}` });
   const text = simulation.world.output
     .slice(from)
     .filter(({ stream }) => stream === 'stdout' || stream === 'stderr')
@@ -26,32 +26,32 @@ function explained(lang: 'de' | 'en', columns: number, words = '', seconds = 200
 
 describe('explain', () => {
   it("describes the last fault in the reader's language and number format", () => {
-    const german = explained('de', 80).text;
+    const german = runExplain('de', 80).text;
     expect(german).toContain('+0:00   PMX3 ist ohne Strom.\n');
     expect(german).toMatch(/Gewartet: Token-Timeout von \d,\d\ss\./);
-    const english = explained('en', 80).text;
+    const english = runExplain('en', 80).text;
     expect(english).toContain('+0:00   PMX3 has lost power.\n');
     expect(english).toMatch(/Waited: token timeout of \d\.\d\ss\./);
   });
 
   it('says what a guest that is still down is waiting for', () => {
-    const { text } = explained('en', 80, '100', 100);
+    const { text } = runExplain('en', 80, '100', 100);
     expect(text).toMatch(
       /VM 100 {11}web1: since \d\d:\d\d:\d\d, 100\ss so far\n.*PMX3 is being fenced\. Its lock expires at/,
     );
   });
 
   it('limits the output to the given guest', () => {
-    expect(explained('en', 80).text).toMatch(/^VM 101 {11}mail1: /m);
-    expect(explained('en', 80, 'web1').text).not.toMatch(/^VM 101 /m);
+    expect(runExplain('en', 80).text).toMatch(/^VM 101 {11}mail1: /m);
+    expect(runExplain('en', 80, 'web1').text).not.toMatch(/^VM 101 /m);
   });
 
   it('reports a guest that runs but is unreachable for clients', () => {
     const lab = new Console('pair');
     lab.run('PMX1', 'qm create 100 --name web1 --start');
-    lab.pass(60_000);
+    lab.advance(60_000);
     lab.run('PMX1', 'ip link set eno1 down');
-    lab.pass(10_000);
+    lab.advance(10_000);
     expect(lab.run('PMX2', 'explain web1').text).toMatch(
       /^VM 100 {11}web1: since \d\d:\d\d:\d\d, 10\ss so far$/m,
     );
@@ -64,9 +64,9 @@ describe('explain', () => {
       'pvesm add zfspool tank --pool tank; qm create 100 --scsi0 tank:4 --start; ha-manager add vm:100',
       "pvesr create-local-job 100-0 PMX2 --schedule '*/5'",
     ]);
-    lab.pass(400_000);
+    lab.advance(400_000);
     lab.fault({ kind: 'power-off', host: 'PMX1' });
-    lab.pass(300_000);
+    lab.advance(300_000);
     expect(lab.run('PMX2', 'explain 100').text).toMatch(
       /Data written from 09:05:00 to 09:06:\d\d is lost: 10\d\ss\./,
     );
@@ -74,7 +74,7 @@ describe('explain', () => {
 
   it.each([30, 40, 80, 200])('fits a terminal of %i columns', (columns) => {
     const widest = Math.max(
-      ...explained('de', columns)
+      ...runExplain('de', columns)
         .text.split('\n')
         .map((row) => row.length),
     );
@@ -82,10 +82,10 @@ describe('explain', () => {
   });
 
   it('rejects an unknown fault number or guest', () => {
-    expect(explained('de', 80, '9')).toEqual({
+    expect(runExplain('de', 80, '9')).toEqual({
       text: 'explain: So viele Ausfälle gab es noch nicht: bisher 1.\n',
       exitCode: 1,
     });
-    expect(explained('en', 80, 'mail')).toMatchObject({ exitCode: 1 });
+    expect(runExplain('en', 80, 'mail')).toMatchObject({ exitCode: 1 });
   });
 });

@@ -86,7 +86,7 @@ describe('the state of a link', () => {
     const counters = (name: string) => on.run('PMX1', `ip -s link show ${name}`).text;
     on.fault({ kind: 'unplug', host: 'PMX1', nic: 'eno2' });
     const [linked, unplugged] = [counters('eno1'), counters('eno2')];
-    on.pass(10_000);
+    on.advance(10_000);
     expect(counters('eno1')).not.toBe(linked);
     expect(counters('eno2')).toBe(unplugged);
   });
@@ -112,8 +112,8 @@ describe('nc', () => {
     ['-z PMX2', 'no port[s] to connect to\n', 1],
     ['-z PMX2 111', 'nc to port 111: not simulated yet\n', 1],
     ['-lp 99', 'nc -l: not simulated yet\n', 1],
-  ])('%s', (words, text, exitCode) => {
-    expect(on.run('PMX1', `nc ${words}`)).toMatchObject({ text, exitCode });
+  ])('%s', (args, text, exitCode) => {
+    expect(on.run('PMX1', `nc ${args}`)).toMatchObject({ text, exitCode });
   });
 
   it('is refused once the service has stopped', () => {

@@ -36,7 +36,7 @@ describe('dmesg', () => {
   it('shows what the kernel wrote to the journal in this boot', () => {
     const on = new Console('pair');
     on.fault({ kind: 'unplug', host: 'PMX1', nic: 'eno2' });
-    on.pass(5_000);
+    on.advance(5_000);
     const lines = on.run('PMX1', 'dmesg').text.trim().split('\n');
     expect(lines[0]).toMatch(/^\[ {4}0\.000000\] Linux version 6\.17/);
     expect(lines.at(-1)).toMatch(/^\[ {2}1\d\d\.\d{6}\] ixgbe 0000:03:00\.1 eno2: NIC Link is Down$/);

@@ -5,7 +5,7 @@ import { partialNote, unlistedNote } from '../../../../../src/shell/not-simulate
 import { programs } from '../../../../../src/shell/programs/index.ts';
 import { agoText, spanText } from '../../../../../src/shell/programs/systemd/span.ts';
 import { builtins } from '../../../../../src/shell/session/builtins/index.ts';
-import { breakDown, isTimezone, stampText } from '../../../../../src/simulator/os/wall-clock.ts';
+import { isTimezone, systemdTimestamp, toWallTime } from '../../../../../src/simulator/os/wall-clock.ts';
 import { Console } from './console.ts';
 
 describe('poweroff and reboot', () => {
@@ -13,7 +13,7 @@ describe('poweroff and reboot', () => {
     const on = new Console('pair');
     expect(on.run('PMX2', 'poweroff').mode).toBe('closed');
     expect(on.shown('PMX2')).toContain('PMX2 is shutting down.');
-    on.pass(20_000);
+    on.advance(20_000);
     expect(on.world.hardware.hosts.PMX2?.power).toBe('off');
     expect(on.run('PMX1', 'journalctl -u corosync -n 20').text).toContain('Members left: 2');
   });
@@ -21,14 +21,14 @@ describe('poweroff and reboot', () => {
   it.each(['reboot', 'systemctl reboot', 'shutdown -r now'])('%s starts the host again', (line) => {
     const on = new Console('pair');
     on.run('PMX2', line);
-    on.pass(90_000);
+    on.advance(90_000);
     expect(on.world.os.PMX2).toMatchObject({ boot: 'up', bootCount: 2 });
   });
 
   it('uptime and the journal agree on the boot time', () => {
     const on = new Console('pair');
     on.fault({ kind: 'reset', host: 'PMX2' });
-    on.pass(120_000);
+    on.advance(120_000);
     on.open('PMX2');
     expect(on.run('PMX2', 'uptime').text).toContain(' up 2 min, ');
     const first = on.run('PMX2', 'journalctl -b -n 1000 -o short-iso | head -1').text;
@@ -42,10 +42,10 @@ describe('poweroff and reboot', () => {
       "Shutdown scheduled for Mon 2026-03-02 09:02:00 CET, use 'shutdown -c' to cancel.\n",
     );
     expect(on.press('PMX2', 'ctrl-c').mode).toBe('prompt');
-    on.pass(300_000);
+    on.advance(300_000);
     expect(on.world.os.PMX2?.boot).toBe('up');
     on.run('PMX2', 'shutdown -h 09:10', 1_000);
-    on.pass(600_000);
+    on.advance(600_000);
     expect(on.world.hardware.hosts.PMX2?.power).toBe('off');
   });
 
@@ -99,7 +99,7 @@ describe('watch', () => {
     const on = new Console('pair');
     on.run('PMX1', 'watch -n1 pvecm status', 2_500);
     on.fault({ kind: 'power-off', host: 'PMX2' });
-    on.pass(8_000);
+    on.advance(8_000);
     const screens = on.shown('PMX1').split('\u001b[H\u001b[2J').slice(1);
     expect(screens.length).toBeGreaterThanOrEqual(10);
     expect(screens[0]).toMatch(/^Every 1\.0s: pvecm status +PMX1: Mon Mar {2}2 09:00:00 2026\n\n/);
@@ -232,11 +232,11 @@ describe('formatting of times and durations', () => {
   });
 
   it('handles daylight saving time and zones without an abbreviation', () => {
-    expect(stampText(breakDown(Date.UTC(2026, 6, 1, 12), 'Europe/Berlin'))).toBe(
+    expect(systemdTimestamp(toWallTime(Date.UTC(2026, 6, 1, 12), 'Europe/Berlin'))).toBe(
       'Wed 2026-07-01 14:00:00 CEST',
     );
-    expect(breakDown(Date.UTC(2026, 0, 1), 'Asia/Kolkata').offsetMinutes).toBe(330);
-    expect(breakDown(0, 'UTC').zone).toBe('UTC');
+    expect(toWallTime(Date.UTC(2026, 0, 1), 'Asia/Kolkata').offsetMinutes).toBe(330);
+    expect(toWallTime(0, 'UTC').zone).toBe('UTC');
     expect(isTimezone('Europe/Atlantis')).toBe(false);
   });
 });

@@ -1,6 +1,6 @@
 /** Compares the journal around the loss of a node with the sample in the command reference. */
 import { expect, it } from 'vitest';
-import { referenceCluster, timeless } from '../reference-cluster.ts';
+import { maskVolatileValues, referenceCluster } from '../reference-cluster.ts';
 
 const LOSS = `corosync[1302]:   [KNET  ] link: host: 2 link: 0 is down
 corosync[1302]:   [KNET  ] host: host: 2 (passive) best link: 0 (pri: 1)
@@ -26,7 +26,7 @@ pmxcfs[1150]: [status] notice: node has quorum
 `;
 
 function linesOf(text: string): string[] {
-  return timeless(text)
+  return maskVolatileValues(text)
     .split('\n')
     .flatMap((line) => /(?:corosync|pmxcfs)\[.*\S/.exec(line)?.[0] ?? []);
 }

@@ -41,7 +41,7 @@ describe('journalctl', () => {
 
   it('filters by time', () => {
     const on = new Console('pair');
-    on.pass(60_000);
+    on.advance(60_000);
     on.run('PMX1', 'systemctl restart cron');
     const late = lines(on.run('PMX1', 'journalctl --since "30 s ago"').text);
     expect(late.length).toBeGreaterThan(0);
@@ -63,7 +63,7 @@ describe('journalctl', () => {
   it('marks each boot, and selects the log of an earlier one', () => {
     const on = new Console('pair');
     on.fault({ kind: 'reset', host: 'PMX1' });
-    on.pass(60_000);
+    on.advance(60_000);
     on.open('PMX1');
     expect(on.run('PMX1', 'journalctl').text).toMatch(/^-- Boot [0-9a-f]{32} --$/m);
     const before = lines(on.run('PMX1', 'journalctl -b -1').text);
@@ -79,7 +79,7 @@ describe('journalctl', () => {
     on.run('PMX1', 'journalctl -n 0 -fu corosync', 1_000);
     expect(on.shown('PMX1')).not.toContain('corosync[');
     on.fault({ kind: 'power-off', host: 'PMX2' });
-    on.pass(10_000);
+    on.advance(10_000);
     const shown = on.shown('PMX1');
     expect(shown).toContain(
       'This node is within the non-primary component and will NOT provide any services.',

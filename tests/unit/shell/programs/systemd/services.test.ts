@@ -32,7 +32,7 @@ describe('systemctl status', () => {
 
   it('distinguishes a killed unit from a stopped one', () => {
     const on = new Console('pair');
-    on.pass(5_000);
+    on.advance(5_000);
     on.run('PMX1', 'systemctl kill -s KILL corosync; systemctl stop cron');
     const killed = on.run('PMX1', 'systemctl status corosync');
     expect(killed.exitCode).toBe(3);
@@ -63,10 +63,10 @@ describe('systemctl start, stop, restart', () => {
     const pid = on.world.os.PMX2?.units.corosync?.pid;
     expect(on.run('PMX2', 'systemctl stop corosync')).toMatchObject({ text: '', exitCode: 0 });
     expect(on.run('PMX2', 'systemctl is-active corosync')).toMatchObject({ text: 'inactive\n', exitCode: 3 });
-    on.pass(5_000);
+    on.advance(5_000);
     expect(on.run('PMX1', 'pvecm status').text).toContain('Activity blocked');
     expect(on.run('PMX2', 'systemctl start corosync').exitCode).toBe(0);
-    on.pass(5_000);
+    on.advance(5_000);
     expect(on.run('PMX1', 'pvecm status').exitCode).toBe(0);
     expect(on.world.os.PMX2?.units.corosync?.pid).not.toBe(pid);
   });
@@ -129,7 +129,7 @@ describe('systemctl enable, disable, mask', () => {
     );
     expect(on.run('PMX1', 'systemctl is-enabled cron')).toMatchObject({ text: 'disabled\n', exitCode: 1 });
     on.fault({ kind: 'reset', host: 'PMX1' });
-    on.pass(60_000);
+    on.advance(60_000);
     expect(on.world.os.PMX1?.boot).toBe('up');
     expect(on.world.os.PMX1?.units.cron?.active).toBe('inactive');
     on.open('PMX1');
@@ -166,7 +166,7 @@ describe('systemctl enable, disable, mask', () => {
       const on = new Console('pair-qdevice');
       on.run('PMX1', line);
       on.fault({ kind: 'reset', host: 'PMX1' });
-      on.pass(120_000);
+      on.advance(120_000);
       expect(on.world.os.PMX1).toMatchObject({
         boot: 'up',
         units: { corosync: { active: 'inactive' }, 'corosync-qdevice': { active: 'inactive' } },
@@ -188,14 +188,14 @@ describe('systemctl enable, disable, mask', () => {
     const on = new Console('pair');
     on.run('PMX1', 'systemctl mask pve-cluster');
     on.fault({ kind: 'kill-unit', host: 'PMX1', unit: 'pve-cluster' });
-    on.pass(10_000);
+    on.advance(10_000);
     expect(on.world.os.PMX1?.units['pve-cluster']?.active).toBe('failed');
   });
 
   it('does not keep the program of a masked unit from being run by hand', () => {
     const on = new Console('pair');
     on.run('PMX1', 'systemctl mask --now corosync; corosync -f &');
-    on.pass(20_000);
+    on.advance(20_000);
     expect(on.run('PMX1', 'pvecm status').text).toMatch(/Quorate: +Yes/);
   });
 });

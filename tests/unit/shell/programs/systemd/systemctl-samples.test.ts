@@ -11,7 +11,7 @@ const STATUS = `● corosync.service - Corosync Cluster Engine
    Main PID: 1302 (corosync)
 `;
 
-function withoutChance(text: string): string {
+function maskVolatileValues(text: string): string {
   return text.replace(/since .*/g, 'since').replace(/PID: \d+/g, 'PID');
 }
 
@@ -23,6 +23,6 @@ it.each([
   const { shown } = referenceCluster({ nodes: 2, release });
   const status = shown('systemctl status corosync --no-pager').replace(/ Invocation: .*\n/, '');
   const sample = STATUS.replace(/\(\/.*\)/, `(${loaded})`);
-  expect(withoutChance(status).startsWith(withoutChance(sample))).toBe(true);
+  expect(maskVolatileValues(status).startsWith(maskVolatileValues(sample))).toBe(true);
   expect(shown('systemctl stop corosync; systemctl status corosync > /dev/null; echo $?')).toBe('3\n');
 });

@@ -12,23 +12,26 @@ function withCopy(options = ''): Console {
   return on;
 }
 
-const sendOn = (on: Console) => on.run('PMX1', 'zfs send -i @1 tank/fs@2 | zfs recv tank/copy');
+const sendIncrement = (on: Console) => on.run('PMX1', 'zfs send -i @1 tank/fs@2 | zfs recv tank/copy');
 
 describe('atime', () => {
-  it.each(['ls /tank/copy', 'cat /tank/copy/a'])('marks the destination as modified after %s', (look) => {
-    const on = withCopy();
-    on.run('PMX1', look);
-    expect(sendOn(on)).toMatchObject({ text: MODIFIED, exitCode: 1 });
-  });
+  it.each(['ls /tank/copy', 'cat /tank/copy/a'])(
+    'marks the destination as modified after %s',
+    (readCommand) => {
+      const on = withCopy();
+      on.run('PMX1', readCommand);
+      expect(sendIncrement(on)).toMatchObject({ text: MODIFIED, exitCode: 1 });
+    },
+  );
 
   it.each([
     ['the destination was not read', '', 'ls /tank/fs'],
     ['it keeps no such times', '-O atime=off', 'ls /tank/copy'],
     ['it was read-only', '', 'zfs set readonly=on tank; ls /tank/copy; zfs inherit readonly tank'],
-  ])('does not modify the destination if %s', (_, options, look) => {
+  ])('does not modify the destination if %s', (_, options, readCommand) => {
     const on = withCopy(options);
-    on.run('PMX1', look);
-    expect(sendOn(on)).toMatchObject({ text: '', exitCode: 0 });
+    on.run('PMX1', readCommand);
+    expect(sendIncrement(on)).toMatchObject({ text: '', exitCode: 0 });
   });
 
   it('is updated once after a change, or on every access without relatime', () => {

@@ -8,7 +8,7 @@ function withSnapshot(before = 'mkdir /tank/d; echo 1 > /tank/a; echo 2 > /tank/
   return on;
 }
 
-const diff = (on: Console, words: string) => on.run('PMX1', `zfs diff ${words}`);
+const diff = (on: Console, args: string) => on.run('PMX1', `zfs diff ${args}`);
 
 describe('zfs diff', () => {
   it('lists modified, renamed, removed and added files in object number order', () => {
@@ -53,8 +53,8 @@ describe('zfs diff', () => {
   it('rejects invalid snapshots and pairs', () => {
     const on = withSnapshot();
     on.run('PMX1', 'zfs snapshot tank@s2; zfs create tank/other');
-    const refused = (words: string) => {
-      const { text, exitCode } = diff(on, words);
+    const refused = (args: string) => {
+      const { text, exitCode } = diff(on, args);
       expect(exitCode).toBe(1);
       return text;
     };

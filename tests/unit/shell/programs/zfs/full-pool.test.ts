@@ -52,7 +52,7 @@ describe('a full pool', () => {
       expect(again).toMatchObject({ exitCode: 1, text: expect.stringContaining('No space left on device') });
       const before = on.run('PMX1', 'sha256sum /tank/big').text;
       on.fault({ kind: 'reset', host: 'PMX1' });
-      on.pass(120_000);
+      on.advance(120_000);
       on.open('PMX1');
       on.run('PMX1', 'zpool import -f -d /root tank');
       expect(on.run('PMX1', 'sha256sum /tank/big').text).toContain(before.split(' ')[0]);

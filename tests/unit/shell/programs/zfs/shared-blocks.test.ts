@@ -35,7 +35,7 @@ describe('cp within a pool', () => {
     on.run('PMX1', 'zpool create tank mirror sda sdb; echo hello > /tank/a; cp /tank/a /tank/b');
     expect(on.run('PMX1', 'cat /tank/b').text).toBe('hello\n');
     on.fault({ kind: 'reset', host: 'PMX1' });
-    on.pass(120_000);
+    on.advance(120_000);
     on.open('PMX1');
     on.run('PMX1', 'zpool import -f tank');
     expect(on.run('PMX1', 'cat /tank/a').text).toContain('hello');

@@ -8,7 +8,7 @@ it.each([
   const on = new Console('pair');
   on.run('PMX1', `zpool create tank sda; echo kept > /tank/a; ${command}`);
   on.fault({ kind: 'reset', host: 'PMX1' });
-  on.pass(120_000);
+  on.advance(120_000);
   on.open('PMX1');
   on.run('PMX1', 'zpool import -f tank');
   expect(on.run('PMX1', 'cat /tank/a').text).toBe(text);

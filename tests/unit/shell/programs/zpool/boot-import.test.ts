@@ -5,7 +5,7 @@ function booted(before: string): Console {
   const on = new Console('pair');
   on.run('PMX1', `truncate -s 1G /root/d0; ${before}; sync`);
   on.fault({ kind: 'reset', host: 'PMX1' });
-  on.pass(120_000);
+  on.advance(120_000);
   on.open('PMX1');
   return on;
 }
@@ -58,7 +58,7 @@ describe('after a boot', () => {
     on.fault({ kind: 'power-off', host: 'PMX1' });
     on.fault({ kind: 'pull-disk', host: 'PMX1', disk: 'sda' });
     on.fault({ kind: 'power-on', host: 'PMX1' });
-    on.pass(120_000);
+    on.advance(120_000);
     on.open('PMX1');
     expect(unit(on)).toBe('failed\n');
     on.fault({ kind: 'plug-disk', host: 'PMX1', disk: 'sda' });

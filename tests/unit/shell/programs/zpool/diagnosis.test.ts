@@ -42,7 +42,7 @@ describe('checksum errors on a device', () => {
   it('do not degrade it if they are more than ten minutes apart', () => {
     const on = damaged('mirror sda sdb');
     on.run('PMX1', read(6));
-    on.pass(601_000);
+    on.advance(601_000);
     on.run('PMX1', read(12));
     expect(stateOf(on, 'sda')).toBe('ONLINE 0 0 12');
   });

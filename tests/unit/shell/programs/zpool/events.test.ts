@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 
 /** Returns the event classes from `zpool events -H`, without the common `.fs.zfs.`, and clears the events. */
-function toldOf(on: Console): string[] {
+function takeEventClasses(on: Console): string[] {
   const rows = on.run('PMX1', 'zpool events -H; zpool events -c').text.split('\n');
   return rows.flatMap((row) => row.split('\t')[1]?.replace('.fs.zfs.', ' ') ?? []);
 }
@@ -20,22 +20,22 @@ it.each<[string, ...string[]]>([
   ['zpool export tank', 'sysevent pool_export', 'sysevent config_sync'],
   ['zpool destroy tank', 'sysevent pool_destroy', 'sysevent config_sync'],
   ['zpool status'],
-])('%s posts the expected events', (command, ...told) => {
+])('%s posts the expected events', (command, ...expected) => {
   const on = new Console('pair');
   on.run('PMX1', 'zpool create tank mirror sda sdb; zpool events -c');
   on.run('PMX1', command);
-  expect(toldOf(on)).toEqual(told);
+  expect(takeEventClasses(on)).toEqual(expected);
 });
 
 it.each<[string, string, ...string[]]>([
   ['zpool export tank', 'zpool import tank', 'sysevent config_sync', 'sysevent pool_import'],
   ['zpool add tank cache sdc', 'zpool remove tank sdc', 'sysevent vdev_remove_aux', 'sysevent config_sync'],
   ['zpool add tank log sdc', 'zpool remove tank sdc', 'sysevent vdev_remove_dev', 'sysevent config_sync'],
-])('after %s, %s posts the expected events', (before, command, ...told) => {
+])('after %s, %s posts the expected events', (before, command, ...expected) => {
   const on = new Console('pair');
   on.run('PMX1', `zpool create tank mirror sda sdb; ${before}; zpool events -c`);
   on.run('PMX1', command);
-  expect(toldOf(on)).toEqual(told);
+  expect(takeEventClasses(on)).toEqual(expected);
 });
 
 it('prints all fields of an event with -v', () => {
@@ -77,9 +77,9 @@ it('discards events at boot, and follows new ones with -f', () => {
   const on = new Console('pair');
   on.run('PMX1', 'zpool create tank sda');
   on.fault({ kind: 'reset', host: 'PMX1' });
-  on.pass(120_000);
+  on.advance(120_000);
   on.open('PMX1');
-  expect(toldOf(on)).toEqual(['sysevent config_sync', 'sysevent pool_import']);
+  expect(takeEventClasses(on)).toEqual(['sysevent config_sync', 'sysevent pool_import']);
   expect(on.run('PMX1', '(sleep 2; zpool create other sdb) & timeout 5 zpool events -f').text).toMatch(
     /pool_create\n.*config_sync/,
   );

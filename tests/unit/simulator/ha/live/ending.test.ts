@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { shellRooms, shellWorld } from '../../../../../src/shell/simulation.ts';
+import { shellSubsystems, shellWorld } from '../../../../../src/shell/simulation.ts';
 import { createEngine } from '../../../../../src/simulator/kernel/engine.ts';
 import { presets } from '../../../../../src/simulator/scenarios/presets.ts';
 
@@ -7,14 +7,14 @@ const MINUTE_MS = 60_000;
 const groups = [['PMX2'], ['PMX1', 'PMX3']];
 
 /** Creates three nodes with an HA guest on PMX2, for restarting that node's local resource manager (LRM). */
-function restartLrm() {
+function clusterWithHaGuest() {
   const pveFiles = {
     'nodes/PMX2/qemu-server/100.conf': 'memory: 2048\nname: web1\n',
     'ha/resources.cfg': 'vm: 100\n\tstate started\n\n',
   };
   const engine = createEngine(
     shellWorld({ ...presets.trio, pveFiles, runningForMs: 240_000 }, 1),
-    shellRooms.map((make) => make()),
+    shellSubsystems.map((make) => make()),
   );
   const { world } = engine;
   return {
@@ -31,7 +31,7 @@ function restartLrm() {
 
 describe('systemctl restart pve-ha-lrm', () => {
   it('waits until the manager has frozen its services, whose guests keep running', () => {
-    const { world, type, wait, runsOn } = restartLrm();
+    const { world, type, wait, runsOn } = clusterWithHaGuest();
     type('systemctl restart pve-ha-lrm');
     wait(1000);
     expect(world.shell.sessions.x?.mode).toBe('busy');
@@ -44,7 +44,7 @@ describe('systemctl restart pve-ha-lrm', () => {
   });
 
   it.each([0, 3, 10, 25, 40])('lets no guest run twice when the node was cut off %i s before', (seconds) => {
-    const { world, type, wait, cutOff, runsOn } = restartLrm();
+    const { world, type, wait, cutOff, runsOn } = clusterWithHaGuest();
     cutOff();
     wait(seconds * 1000);
     type('systemctl restart pve-ha-lrm');
@@ -58,7 +58,7 @@ describe('systemctl restart pve-ha-lrm', () => {
   // The round in between is not tested: there the services are unfrozen, but the LRM has neither lock nor watchdog
   // yet (as in LRM.pm).
   it.each([1, 5, 30])('lets no guest run twice when the node is cut off %i s later', (seconds) => {
-    const { type, wait, cutOff, runsOn } = restartLrm();
+    const { type, wait, cutOff, runsOn } = clusterWithHaGuest();
     type('systemctl restart pve-ha-lrm');
     wait(seconds * 1000);
     cutOff();

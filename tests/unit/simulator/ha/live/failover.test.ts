@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { clusterRooms, type World } from '../../../../../src/simulator/cluster.ts';
+import { clusterSubsystems, type World } from '../../../../../src/simulator/cluster.ts';
 import { measureFailover, type Victim } from '../../../../../src/simulator/experiments/failover.ts';
 import { createEngine, type Engine } from '../../../../../src/simulator/kernel/engine.ts';
 import { type ClusterSpec, createWorld } from '../../../../../src/simulator/scenario.ts';
@@ -15,7 +15,7 @@ function start(spec: ClusterSpec, node: string, seed = 1): Engine<World> {
   const world = createWorld({ ...spec, pveFiles, runningForMs: 240_000 }, seed);
   return createEngine(
     world,
-    clusterRooms.map((make) => make()),
+    clusterSubsystems.map((make) => make()),
   );
 }
 
@@ -36,11 +36,11 @@ function runsOn(world: World): string[] {
 }
 
 /** Advances the time by `ms`, calling `check` after every second. */
-function watch(engine: Engine<World>, ms: number, look: () => void): void {
+function watch(engine: Engine<World>, ms: number, check: () => void): void {
   const untilMs = engine.world.kernel.nowMs + ms;
   while (engine.world.kernel.nowMs < untilMs) {
     engine.runUntil(engine.world.kernel.nowMs + 1000);
-    look();
+    check();
   }
 }
 
@@ -113,7 +113,8 @@ describe('a node that is cut off for half a minute', () => {
 describe('a node that returns with outdated cluster files', () => {
   const power = (engine: Engine<World>, host: string, state: 'on' | 'off') =>
     engine.apply({ kind: 'hardware.fault', fault: { kind: `power-${state}`, host } });
-  const once = (engine: Engine<World>) => () => expect(runsOn(engine.world).length).toBeLessThanOrEqual(1);
+  const expectSingleInstance = (engine: Engine<World>) => () =>
+    expect(runsOn(engine.world).length).toBeLessThanOrEqual(1);
 
   it.each([1, 2, 3, 4, 5, 6])('starts no guest before it rejoins the node that took over (%i)', (seed) => {
     const engine = start(presets['pair-qdevice'], 'PMX1', seed);
@@ -123,20 +124,20 @@ describe('a node that returns with outdated cluster files', () => {
     power(engine, 'zeuge', 'off');
     engine.runUntil(14 * MINUTE_MS);
     power(engine, 'PMX1', 'on');
-    watch(engine, 15 * MINUTE_MS, once(engine));
+    watch(engine, 15 * MINUTE_MS, expectSingleInstance(engine));
     expect(runsOn(engine.world)).toEqual(['PMX2']);
   });
 
   it('gives up a guest that it started from those files when the other node returns', () => {
     const engine = start(presets['pair-qdevice'], 'PMX1');
     power(engine, 'PMX1', 'off');
-    watch(engine, 60 * MINUTE_MS, once(engine));
+    watch(engine, 60 * MINUTE_MS, expectSingleInstance(engine));
     power(engine, 'PMX2', 'off');
     power(engine, 'PMX1', 'on');
-    watch(engine, 10 * MINUTE_MS, once(engine));
+    watch(engine, 10 * MINUTE_MS, expectSingleInstance(engine));
     expect(runsOn(engine.world)).toEqual(['PMX1']);
     power(engine, 'PMX2', 'on');
-    watch(engine, 10 * MINUTE_MS, once(engine));
+    watch(engine, 10 * MINUTE_MS, expectSingleInstance(engine));
     expect(runsOn(engine.world)).toEqual(['PMX2']);
   });
 });

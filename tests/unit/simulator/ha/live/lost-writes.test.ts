@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 import { shellDefinition } from '../../../../../src/shell/simulation.ts';
 import type { EventMap, SimEvent } from '../../../../../src/simulator/kernel/types.ts';
-import { copyWatcher } from '../../../../../tools/storm/lost-writes.ts';
+import { createLostWriteChecker } from '../../../../../tools/storm/lost-writes.ts';
 
 const world = shellDefinition('trio', 1).start();
 const COPY = { job: '100-0', guest: '100' };
@@ -21,7 +21,7 @@ function event<K extends 'replication.started' | 'replication.ended' | 'guests.d
 
 /** The guest wrote on PMX1 for 200 seconds; its disk was copied to PMX2 after 100. */
 function watchedGuest() {
-  const watch = copyWatcher({ sent: new Map(), copies: new Map() });
+  const watch = createLostWriteChecker({ sent: new Map(), copies: new Map() });
   world.guests.answering['100'] = [{ host: 'PMX1', sinceMs: 0 }];
   watch(world, event(100_000, 'PMX1', 'replication.started', { ...COPY, target: 'PMX2' }));
   watch(world, event(102_000, 'PMX1', 'replication.ended', { ...COPY, target: 'PMX2' }));

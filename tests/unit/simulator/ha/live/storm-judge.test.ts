@@ -1,6 +1,6 @@
 /** The invariant checker of the fault storms (random fault sequences) must not excuse real violations. */
 import { describe, expect, it } from 'vitest';
-import { shellRooms } from '../../../../../src/shell/simulation.ts';
+import { shellSubsystems } from '../../../../../src/shell/simulation.ts';
 import type { Fault } from '../../../../../src/simulator/hardware/types.ts';
 import { createEngine } from '../../../../../src/simulator/kernel/engine.ts';
 import { clusterOf, startWorld } from '../../../../../tools/storm/cluster.ts';
@@ -13,7 +13,7 @@ const [THREE_NODES, WITH_CEPH] = [1, 5];
 function judged(seed: number) {
   const world = startWorld(seed);
   const judge = new Judge(world, clusterOf(seed).nodes);
-  const engine = createEngine(world, [...shellRooms.map((make) => make()), judge.room]);
+  const engine = createEngine(world, [...shellSubsystems.map((make) => make()), judge.subsystem]);
   const wait = (seconds: number) => {
     for (let second = 0; second < seconds; second++) {
       engine.runUntil(world.kernel.nowMs + 1000);

@@ -1,16 +1,16 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  aligned,
+  alignSector,
   firstFreeNumber,
-  freeStretches,
+  freeSectorRanges,
   largestFree,
   lastInFree,
   lastSectorOf,
   type PartitionDraft,
-  sorted,
   withoutPartition,
   withPartition,
+  withSortedPartitions,
 } from '../../../../../src/simulator/os/disks/partition-edit.ts';
 import { usableSectors } from '../../../../../src/simulator/os/disks/partition-tables.ts';
 
@@ -61,7 +61,7 @@ describe('a partition table that is edited', () => {
       fc.property(drafts, (draft) => {
         const { first, last } = usableSectors(disk);
         const used = draft.partitions.reduce((sum, { sectors }) => sum + sectors, 0);
-        const free = freeStretches(draft).reduce((sum, each) => sum + each.last - each.first + 1, 0);
+        const free = freeSectorRanges(draft).reduce((sum, each) => sum + each.last - each.first + 1, 0);
         expect(used + free).toBe(last - first + 1);
       }),
     );
@@ -84,7 +84,7 @@ describe('a partition table that is edited', () => {
   it('aligns a sector or leaves it unchanged, and never moves it past a partition', () => {
     fc.assert(
       fc.property(drafts, fc.integer({ min: 34, max: 2_000_000 }), (draft, sector) => {
-        const moved = aligned(draft, sector, 2048);
+        const moved = alignSector(draft, sector, 2048);
         expect(moved === sector || moved % 2048 === 0).toBe(true);
         expect(Math.abs(moved - sector)).toBeLessThan(2048);
         const crossed = draft.partitions.some(
@@ -98,7 +98,7 @@ describe('a partition table that is edited', () => {
   it('is renumbered by start sector without losing a partition', () => {
     fc.assert(
       fc.property(drafts, (draft) => {
-        const { partitions } = sorted(draft);
+        const { partitions } = withSortedPartitions(draft);
         expect(partitions.map(({ number }) => number)).toEqual(partitions.map((_, at) => at + 1));
         const starts = partitions.map(({ firstSector }) => firstSector);
         expect(starts).toEqual([...starts].sort((a, b) => a - b));

@@ -5,7 +5,7 @@ import { puzzleNames, puzzles } from '../../../../../src/course/models/pool-plan
 import { taskOf } from '../../../../../src/course/models/pool-planner/model.ts';
 import { planPool } from '../../../../../src/simulator/zfs/planner/plan.ts';
 import type { PlanDisk, PlanTask, PlanVdev } from '../../../../../src/simulator/zfs/planner/task.ts';
-import { vdevWords } from '../../../../../src/simulator/zfs/planner/words.ts';
+import { formatVdevSpec } from '../../../../../src/simulator/zfs/planner/words.ts';
 import { poolByName } from '../../../../../src/simulator/zfs/pool-state.ts';
 import type { Layout } from '../../../../../src/simulator/zfs/vdev/layout.ts';
 import { layoutOf, leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
@@ -28,7 +28,7 @@ function machineWith(disks: readonly PlanDisk[], version: PlanTask['version']): 
 /** Describes each vdev by type and disk sizes, such as `mirror 4000787030016 4000787030016`, and sorts the result. */
 function shape(vdevs: readonly { readonly layout: Layout; readonly sizes: readonly number[] }[]): string[] {
   return vdevs
-    .map(({ layout, sizes }) => vdevWords(layout, [...sizes].sort((a, b) => a - b).map(String)))
+    .map(({ layout, sizes }) => formatVdevSpec(layout, [...sizes].sort((a, b) => a - b).map(String)))
     .sort();
 }
 
@@ -54,7 +54,7 @@ function typePlan(task: PlanTask): { readonly made: string[]; readonly wanted: s
   if (!answer.ok) return undefined;
   const on = machineWith([...task.start.flatMap(({ disks }) => disks), ...task.free], task.version);
   const start = task.start.map(({ layout, disks }) =>
-    vdevWords(
+    formatVdevSpec(
       layout,
       disks.map(({ name }) => name),
     ),
@@ -67,7 +67,7 @@ function typePlan(task: PlanTask): { readonly made: string[]; readonly wanted: s
   for (const { command } of answer.steps) {
     expect(on.run(HOST, command), command).toMatchObject({ text: '', exitCode: 0 });
     on.run(HOST, 'zpool wait tank');
-    on.pass(2000);
+    on.advance(2000);
   }
   return { made: madeShape(on), wanted: shape(task.wanted) };
 }

@@ -1,9 +1,9 @@
 /** Test fixture: a simulated host with 26 disks, for calling pool operations without a shell. */
 import * as z from 'zod/mini';
-import { clusterRooms, type World } from '../../../../../src/simulator/cluster.ts';
+import { clusterSubsystems, type World } from '../../../../../src/simulator/cluster.ts';
 import { plugDisk, pullDisk } from '../../../../../src/simulator/hardware/disks.ts';
 import { createEngine } from '../../../../../src/simulator/kernel/engine.ts';
-import type { Context, Room } from '../../../../../src/simulator/kernel/types.ts';
+import type { Context, Subsystem } from '../../../../../src/simulator/kernel/types.ts';
 import { createWorld } from '../../../../../src/simulator/scenario.ts';
 import { newFeatures } from '../../../../../src/simulator/zfs/features.ts';
 import { addVdevs } from '../../../../../src/simulator/zfs/pool/add.ts';
@@ -38,7 +38,7 @@ function disk(name: string) {
 const LETTERS = [...'abcdefghijklmnopqrstuvwxyz'];
 
 /** Parses vdev arguments such as `mirror sda sdb`, `sda`, `raidz2 …`, `log sda`, `special mirror …` or `spare …`. */
-export function spec(text: string): VdevSpec[] {
+export function parseVdevSpecs(text: string): VdevSpec[] {
   const words = text.split(' ');
   const specs: VdevSpec[] = [];
   let purpose: VdevSpec['purpose'] = 'normal';
@@ -75,7 +75,7 @@ export function deviceSpec(name: string) {
   return { path: `/dev/${name}`, isWholeDisk: !/\d$/.test(name) };
 }
 
-export class Bench {
+export class ZfsTestHost {
   readonly world: World;
   readonly #engine;
   readonly #waiting: ((ctx: Ctx) => void)[] = [];
@@ -91,11 +91,14 @@ export class Bench {
       1,
     );
     this.world.hardware.hosts[HOST]?.disks.push(...LETTERS.map((letter) => disk(`sd${letter}`)));
-    const hands: Room<World> = {
+    const testSubsystem: Subsystem<World> = {
       name: 'bench',
       inputs: { 'bench.act': { schema: z.object({}), apply: (ctx) => this.#waiting.shift()?.(ctx) } },
     };
-    this.#engine = createEngine<World>(this.world, [...clusterRooms.map((make) => make()), hands]);
+    this.#engine = createEngine<World>(this.world, [
+      ...clusterSubsystems.map((make) => make()),
+      testSubsystem,
+    ]);
   }
 
   do<T>(act: (ctx: Ctx) => T): T {
@@ -126,7 +129,7 @@ export class Bench {
     return this.do((ctx) =>
       createPool(ctx, HOST, {
         name: 'tank',
-        vdevs: spec(vdevs),
+        vdevs: parseVdevSpecs(vdevs),
         properties,
         features: newFeatures(version, (name) => !off.includes(name)),
         rootProperties: {},
@@ -135,7 +138,7 @@ export class Bench {
   }
 
   add(vdevs: string, ashift = 0, mayMixAshift = false): PoolResult {
-    return this.do((ctx) => addVdevs(ctx, HOST, this.pool, spec(vdevs), { ashift, mayMixAshift }));
+    return this.do((ctx) => addVdevs(ctx, HOST, this.pool, parseVdevSpecs(vdevs), { ashift, mayMixAshift }));
   }
 
   attach(name: string, device: string, ashift = 0): PoolResult {
@@ -157,7 +160,7 @@ export class Bench {
   }
 
   /** Removes all pools, labels and partition tables. */
-  forget(): void {
+  reset(): void {
     const zfs = this.world.zfs[HOST];
     if (zfs) Object.assign(zfs, { pools: {}, labels: {} });
     for (const disk of this.world.hardware.hosts[HOST]?.disks ?? []) {

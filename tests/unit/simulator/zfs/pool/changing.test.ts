@@ -4,24 +4,24 @@ import { detachDevice } from '../../../../../src/simulator/zfs/pool/detach.ts';
 import { bringOnline, forceFault, takeOffline } from '../../../../../src/simulator/zfs/pool/device-states.ts';
 import { removeDevice } from '../../../../../src/simulator/zfs/pool/remove.ts';
 import { livePoolSpace } from '../../../../../src/simulator/zfs/space/space.ts';
-import { Bench, HOST, ruleOf } from './bench.ts';
+import { HOST, ruleOf, ZfsTestHost } from './bench.ts';
 
-function bench(vdevs: string, properties?: Record<string, string>): Bench {
-  const made = new Bench();
-  expect(ruleOf(made.create(vdevs, properties))).toBe('ok');
-  return made;
+function hostWithPool(vdevs: string, properties?: Record<string, string>): ZfsTestHost {
+  const fixture = new ZfsTestHost();
+  expect(ruleOf(fixture.create(vdevs, properties))).toBe('ok');
+  return fixture;
 }
 
-const size = (made: Bench) => livePoolSpace(made.pool).sizeBytes;
+const size = (fixture: ZfsTestHost) => livePoolSpace(fixture.pool).sizeBytes;
 
 describe('attach', () => {
   it('turns a single disk into a mirror, and widens a mirror', () => {
-    const made = bench('sda sdb');
-    expect(ruleOf(made.attach('sdb', 'sdc'))).toBe('ok');
-    expect(made.tree).toBe('sda mirror-1[sdb sdc]');
-    made.wait(5000);
-    expect(ruleOf(made.attach('sdc', 'sdd'))).toBe('ok');
-    expect(made.tree).toBe('sda mirror-1[sdb sdc sdd]');
+    const fixture = hostWithPool('sda sdb');
+    expect(ruleOf(fixture.attach('sdb', 'sdc'))).toBe('ok');
+    expect(fixture.tree).toBe('sda mirror-1[sdb sdc]');
+    fixture.wait(5000);
+    expect(ruleOf(fixture.attach('sdc', 'sdd'))).toBe('ok');
+    expect(fixture.tree).toBe('sda mirror-1[sdb sdc sdd]');
   });
 
   it.each([
@@ -33,28 +33,28 @@ describe('attach', () => {
     ['mirror sda sdb', 'mirror-0', 'sdc', 'attach.not-attachable'],
     ['mirror sda sdb', 'sda', 'sdb', 'device.busy'],
   ])('in %s, attaching a disk to %s', (vdevs, name, device, rule) => {
-    expect(ruleOf(bench(vdevs).attach(name, device))).toBe(rule);
+    expect(ruleOf(hostWithPool(vdevs).attach(name, device))).toBe(rule);
   });
 
   it('expands a raidz vdev, which grows once the reflow ends and is then scrubbed', () => {
-    const made = bench('raidz1 sda sdb sdc');
-    const before = size(made);
-    expect(ruleOf(made.attach('raidz1-0', 'sdd'))).toBe('ok');
-    expect(made.tree).toBe('raidz1-0[sda sdb sdc sdd]');
-    expect(size(made)).toBe(before);
-    expect(ruleOf(made.attach('raidz1-0', 'sde'))).toBe('attach.expansion-running');
-    made.wait(60_000);
-    expect(size(made)).toBe(3_831_110_828_032);
-    expect(made.pool.expansion?.state).toBe('finished');
-    expect(made.pool.scan).toMatchObject({ function: 'scrub', state: 'finished' });
-    expect(made.pool.features.raidz_expansion).toBe('active');
+    const fixture = hostWithPool('raidz1 sda sdb sdc');
+    const before = size(fixture);
+    expect(ruleOf(fixture.attach('raidz1-0', 'sdd'))).toBe('ok');
+    expect(fixture.tree).toBe('raidz1-0[sda sdb sdc sdd]');
+    expect(size(fixture)).toBe(before);
+    expect(ruleOf(fixture.attach('raidz1-0', 'sde'))).toBe('attach.expansion-running');
+    fixture.wait(60_000);
+    expect(size(fixture)).toBe(3_831_110_828_032);
+    expect(fixture.pool.expansion?.state).toBe('finished');
+    expect(fixture.pool.scan).toMatchObject({ function: 'scrub', state: 'finished' });
+    expect(fixture.pool.features.raidz_expansion).toBe('active');
   });
 
   it('to a raidz vdev needs the raidz_expansion feature and a version that supports it', () => {
-    const made = new Bench();
-    made.create('raidz1 sda sdb sdc', { ashift: '12' }, ['raidz_expansion']);
-    expect(ruleOf(made.attach('raidz1-0', 'sdd'))).toBe('attach.expansion-feature-off');
-    const old = new Bench('2.2');
+    const fixture = new ZfsTestHost();
+    fixture.create('raidz1 sda sdb sdc', { ashift: '12' }, ['raidz_expansion']);
+    expect(ruleOf(fixture.attach('raidz1-0', 'sdd'))).toBe('attach.expansion-feature-off');
+    const old = new ZfsTestHost('2.2');
     old.create('raidz1 sda sdb sdc');
     expect(ruleOf(old.attach('raidz1-0', 'sdd'))).toBe('attach.not-attachable');
   });
@@ -62,25 +62,25 @@ describe('attach', () => {
 
 describe('replace', () => {
   it('attaches the new disk, and detaches the old one after the resilver', () => {
-    const made = bench('raidz1 sda sdb sdc');
-    expect(ruleOf(made.replace('sdc', 'sdd'))).toBe('ok');
-    expect(made.tree).toBe('raidz1-0[sda sdb replacing-2[sdc sdd]]');
-    made.wait(10_000);
-    expect(made.tree).toBe('raidz1-0[sda sdb sdd]');
-    expect(ruleOf(made.add('sdc', 0, true))).toBe('ok');
+    const fixture = hostWithPool('raidz1 sda sdb sdc');
+    expect(ruleOf(fixture.replace('sdc', 'sdd'))).toBe('ok');
+    expect(fixture.tree).toBe('raidz1-0[sda sdb replacing-2[sdc sdd]]');
+    fixture.wait(10_000);
+    expect(fixture.tree).toBe('raidz1-0[sda sdb sdd]');
+    expect(ruleOf(fixture.add('sdc', 0, true))).toBe('ok');
   });
 
   it('with larger disks grows the pool at once with autoexpand, otherwise after online -e', () => {
-    const made = bench('mirror sda sdb', { ashift: '12', autoexpand: 'on' });
+    const fixture = hostWithPool('mirror sda sdb', { ashift: '12', autoexpand: 'on' });
     for (const [old, fresh] of [
       ['sda', 'sdm'],
       ['sdb', 'sdn'],
     ] as const) {
-      made.replace(old, fresh);
-      made.wait(10_000);
+      fixture.replace(old, fresh);
+      fixture.wait(10_000);
     }
-    expect(size(made)).toBeGreaterThan(3_900_000_000_000);
-    const off = bench('sda');
+    expect(size(fixture)).toBeGreaterThan(3_900_000_000_000);
+    const off = hostWithPool('sda');
     off.replace('sda', 'sdm');
     off.wait(10_000);
     expect(size(off)).toBe(953_482_739_712);
@@ -89,37 +89,37 @@ describe('replace', () => {
   });
 
   it('of a raidz vdev is an expansion', () => {
-    const made = bench('raidz1 sda sdb sdc');
-    expect(ruleOf(made.replace('raidz1-0', 'sdd'))).toBe('ok');
-    made.wait(60_000);
-    expect(made.tree).toBe('raidz1-0[sda sdb sdc sdd]');
+    const fixture = hostWithPool('raidz1 sda sdb sdc');
+    expect(ruleOf(fixture.replace('raidz1-0', 'sdd'))).toBe('ok');
+    fixture.wait(60_000);
+    expect(fixture.tree).toBe('raidz1-0[sda sdb sdc sdd]');
   });
 });
 
 describe('detach', () => {
   it('turns a two-way mirror into a single disk at the same position', () => {
-    const made = bench('mirror sda sdb mirror sdc sdd');
-    const detach = (name: string) => ruleOf(made.do((ctx) => detachDevice(ctx, HOST, made.pool, name)));
+    const fixture = hostWithPool('mirror sda sdb mirror sdc sdd');
+    const detach = (name: string) => ruleOf(fixture.do((ctx) => detachDevice(ctx, HOST, fixture.pool, name)));
     expect(detach('sdd')).toBe('ok');
     expect(detach('sdc')).toBe('detach.not-mirrored');
     expect(detach('mirror-0')).toBe('detach.not-mirrored');
-    expect(made.tree).toBe('mirror-0[sda sdb] sdc');
+    expect(fixture.tree).toBe('mirror-0[sda sdb] sdc');
   });
 });
 
 describe('remove', () => {
-  const remove = (made: Bench, name: string) =>
-    ruleOf(made.do((ctx) => removeDevice(ctx, HOST, made.pool, name)));
+  const remove = (fixture: ZfsTestHost, name: string) =>
+    ruleOf(fixture.do((ctx) => removeDevice(ctx, HOST, fixture.pool, name)));
 
   it('evacuates a mirror, leaving an indirect vdev', () => {
-    const made = bench('mirror sda sdb mirror sdc sdd');
-    expect(remove(made, 'mirror-1')).toBe('ok');
-    expect(remove(made, 'mirror-1')).toBe('remove.already-running');
-    made.wait(60_000);
-    expect(made.tree).toBe('mirror-0[sda sdb] indirect-1');
-    expect(ruleOf(made.add('mirror sdc sdd'))).toBe('ok');
-    expect(made.tree).toBe('mirror-0[sda sdb] indirect-1 mirror-2[sdc sdd]');
-    expect(ruleOf(made.add('raidz1 sde sdf sdg'))).toBe('add.parity-after-removal');
+    const fixture = hostWithPool('mirror sda sdb mirror sdc sdd');
+    expect(remove(fixture, 'mirror-1')).toBe('ok');
+    expect(remove(fixture, 'mirror-1')).toBe('remove.already-running');
+    fixture.wait(60_000);
+    expect(fixture.tree).toBe('mirror-0[sda sdb] indirect-1');
+    expect(ruleOf(fixture.add('mirror sdc sdd'))).toBe('ok');
+    expect(fixture.tree).toBe('mirror-0[sda sdb] indirect-1 mirror-2[sdc sdd]');
+    expect(ruleOf(fixture.add('raidz1 sde sdf sdg'))).toBe('add.parity-after-removal');
   });
 
   it.each([
@@ -134,68 +134,70 @@ describe('remove', () => {
     ['sda spare sdb', 'sdb', 'ok'],
     ['sda cache sdb', 'sdb', 'ok'],
   ])('in %s, removing %s', (vdevs, name, rule) => {
-    expect(remove(bench(vdevs), name)).toBe(rule);
+    expect(remove(hostWithPool(vdevs), name)).toBe(rule);
   });
 });
 
 describe('a device', () => {
   it('cannot go offline if it is required, and is resilvered when it comes back online', () => {
-    const made = bench('raidz1 sda sdb sdc');
+    const fixture = hostWithPool('raidz1 sda sdb sdc');
     const offline = (name: string) =>
-      ruleOf(made.do((ctx) => takeOffline(ctx, HOST, made.pool, name, false)));
+      ruleOf(fixture.do((ctx) => takeOffline(ctx, HOST, fixture.pool, name, false)));
     expect(offline('sda')).toBe('ok');
-    expect(made.tree).toBe('raidz1-0:degraded[sda:offline sdb sdc]');
+    expect(fixture.tree).toBe('raidz1-0:degraded[sda:offline sdb sdc]');
     expect(offline('sdb')).toBe('vdev.is-required');
     expect(offline('raidz1-0')).toBe('vdev.is-group');
-    expect(made.do((ctx) => bringOnline(ctx, HOST, made.pool, 'sda', false))).toEqual({
+    expect(fixture.do((ctx) => bringOnline(ctx, HOST, fixture.pool, 'sda', false))).toEqual({
       ok: true,
       state: 'online',
     });
-    made.wait(10_000);
-    expect(made.pool.scan).toMatchObject({ function: 'resilver', state: 'finished' });
+    fixture.wait(10_000);
+    expect(fixture.pool.scan).toMatchObject({ function: 'resilver', state: 'finished' });
   });
 
   it('stays faulted after a forced fault until it is cleared', () => {
-    const made = bench('mirror sda sdb');
-    made.do((ctx) => forceFault(ctx, HOST, made.pool, 'sdb'));
-    expect(made.tree).toBe('mirror-0:degraded[sda sdb:faulted]');
-    expect(made.do((ctx) => bringOnline(ctx, HOST, made.pool, 'sdb', false))).toEqual({
+    const fixture = hostWithPool('mirror sda sdb');
+    fixture.do((ctx) => forceFault(ctx, HOST, fixture.pool, 'sdb'));
+    expect(fixture.tree).toBe('mirror-0:degraded[sda sdb:faulted]');
+    expect(fixture.do((ctx) => bringOnline(ctx, HOST, fixture.pool, 'sdb', false))).toEqual({
       ok: true,
       state: 'faulted',
     });
-    made.do((ctx) => clearErrors(ctx, HOST, made.pool));
-    expect(made.tree).toBe('mirror-0[sda sdb]');
+    fixture.do((ctx) => clearErrors(ctx, HOST, fixture.pool));
+    expect(fixture.tree).toBe('mirror-0[sda sdb]');
   });
 
   it('that is pulled is covered by a spare, which is free again after a replacement', () => {
-    const made = bench('mirror sda sdb spare sdc');
-    made.pull('sda');
-    made.wait(10_000);
-    expect(made.tree).toBe('mirror-0:degraded[spare-0:degraded[sda:removed sdc] sdb] spare sdc');
-    expect(ruleOf(made.do((ctx) => removeDevice(ctx, HOST, made.pool, 'sdc')))).toBe('remove.spare-in-use');
-    expect(ruleOf(made.replace('sda', 'sdd'))).toBe('ok');
-    made.wait(10_000);
-    expect(made.tree).toBe('mirror-0[sdd sdb] spare sdc');
+    const fixture = hostWithPool('mirror sda sdb spare sdc');
+    fixture.pull('sda');
+    fixture.wait(10_000);
+    expect(fixture.tree).toBe('mirror-0:degraded[spare-0:degraded[sda:removed sdc] sdb] spare sdc');
+    expect(ruleOf(fixture.do((ctx) => removeDevice(ctx, HOST, fixture.pool, 'sdc')))).toBe(
+      'remove.spare-in-use',
+    );
+    expect(ruleOf(fixture.replace('sda', 'sdd'))).toBe('ok');
+    fixture.wait(10_000);
+    expect(fixture.tree).toBe('mirror-0[sdd sdb] spare sdc');
   });
 
   it('that is plugged back in comes online automatically', () => {
-    const made = bench('raidz1 sda sdb sdc');
-    made.pull('sdb');
-    made.wait(3000);
-    expect(made.tree).toBe('raidz1-0:degraded[sda sdb:removed sdc]');
-    made.plug('sdb');
-    made.wait(5000);
-    expect(made.tree).toBe('raidz1-0[sda sdb sdc]');
+    const fixture = hostWithPool('raidz1 sda sdb sdc');
+    fixture.pull('sdb');
+    fixture.wait(3000);
+    expect(fixture.tree).toBe('raidz1-0:degraded[sda sdb:removed sdc]');
+    fixture.plug('sdb');
+    fixture.wait(5000);
+    expect(fixture.tree).toBe('raidz1-0[sda sdb sdc]');
   });
 
   it('that is pulled without redundancy suspends the pool', () => {
-    const made = bench('sda');
-    made.pull('sda');
-    made.wait(2000);
-    expect(made.pool.isSuspended).toBe(true);
-    expect(ruleOf(made.do((ctx) => clearErrors(ctx, HOST, made.pool)))).toBe('pool.io-error');
-    made.plug('sda');
-    expect(ruleOf(made.do((ctx) => clearErrors(ctx, HOST, made.pool)))).toBe('ok');
-    expect(made.pool.isSuspended).toBe(false);
+    const fixture = hostWithPool('sda');
+    fixture.pull('sda');
+    fixture.wait(2000);
+    expect(fixture.pool.isSuspended).toBe(true);
+    expect(ruleOf(fixture.do((ctx) => clearErrors(ctx, HOST, fixture.pool)))).toBe('pool.io-error');
+    fixture.plug('sda');
+    expect(ruleOf(fixture.do((ctx) => clearErrors(ctx, HOST, fixture.pool)))).toBe('ok');
+    expect(fixture.pool.isSuspended).toBe(false);
   });
 });

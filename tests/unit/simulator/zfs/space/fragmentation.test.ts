@@ -2,20 +2,20 @@ import { expect, test } from 'vitest';
 import { meanFragmentation } from '../../../../../src/simulator/zfs/space/fragmentation.ts';
 import { poolRawSpace, topLevelSpace } from '../../../../../src/simulator/zfs/space/space.ts';
 import { liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
-import { PoolBench } from '../pool-bench.ts';
+import { PoolFixture } from '../pool-bench.ts';
 
 const KIB = 1024;
 
 test('metaslabs are weighted by their free space, and those never written to count as 0', () => {
-  const crumbs = [{ from: 0, to: 512 }];
+  const fragmented = [{ from: 0, to: 512 }];
   const whole = [{ from: 0, to: 512 * KIB * KIB }];
-  expect(meanFragmentation([crumbs], 0)).toBe(100);
-  expect(meanFragmentation([crumbs, whole], 0)).toBe(0);
-  expect(meanFragmentation([crumbs], 3 * 512)).toBe(25);
+  expect(meanFragmentation([fragmented], 0)).toBe(100);
+  expect(meanFragmentation([fragmented, whole], 0)).toBe(0);
+  expect(meanFragmentation([fragmented], 3 * 512)).toBe(25);
 });
 
 test('small metaslabs that hold nothing do not make a new vdev fragmented', () => {
-  const bench = new PoolBench(['disk']);
+  const bench = new PoolFixture(['disk']);
   bench.pool.features = { spacemap_histogram: 'active' };
   const [top] = liveTopLevels(bench.pool);
   if (!top) throw new Error('no vdev');
@@ -25,7 +25,7 @@ test('small metaslabs that hold nothing do not make a new vdev fragmented', () =
 });
 
 test('fragmentation is undefined without the spacemap_histogram feature', () => {
-  const bench = new PoolBench(['disk']);
+  const bench = new PoolFixture(['disk']);
   bench.pool.features = { spacemap_histogram: 'disabled' };
   const [top] = liveTopLevels(bench.pool);
   expect(top && topLevelSpace(bench.pool, top).fragmentation).toBeUndefined();

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { fragmentation, meanFragmentation } from '../../../../../src/simulator/zfs/space/fragmentation.ts';
 import {
   isHeavier,
-  isWornOut,
   segmentWeight,
+  shouldSwitchMetaslab,
 } from '../../../../../src/simulator/zfs/space/metaslab-weight.ts';
 import { MIB } from '../vdevs.ts';
 
@@ -33,17 +33,17 @@ describe('the weight of a metaslab', () => {
 
   it('counts as exhausted once it has dropped by two size classes', () => {
     const taken = segmentWeight(free(16 * MIB));
-    expect(isWornOut(taken, segmentWeight(free(8 * MIB)))).toBe(false);
-    expect(isWornOut(taken, segmentWeight(free(8 * MIB - 1)))).toBe(true);
+    expect(shouldSwitchMetaslab(taken, segmentWeight(free(8 * MIB)))).toBe(false);
+    expect(shouldSwitchMetaslab(taken, segmentWeight(free(8 * MIB - 1)))).toBe(true);
   });
 });
 
 describe('FRAG of a vdev', () => {
   it('is the mean of its metaslabs, weighted by their free space, and those never written to count as 0', () => {
-    const [torn, whole] = [free(MIB, MIB), free(15 * MIB)];
-    expect(fragmentation(torn)).toBe(43);
+    const [fragmented, whole] = [free(MIB, MIB), free(15 * MIB)];
+    expect(fragmentation(fragmented)).toBe(43);
     expect(fragmentation(whole)).toBe(23);
-    expect(meanFragmentation([torn, whole], 0)).toBe(25);
+    expect(meanFragmentation([fragmented, whole], 0)).toBe(25);
     expect(meanFragmentation([whole, whole, whole, whole, whole, whole], 54 * 16 * MIB)).toBe(2);
     expect(meanFragmentation([], 0)).toBe(0);
   });

@@ -4,13 +4,13 @@ import { datasetSpace } from '../../../../../src/simulator/zfs/space/dataset-spa
 import { livePoolSpace, poolRawSpace, topLevelSpace } from '../../../../../src/simulator/zfs/space/space.ts';
 import { snapshotUsed } from '../../../../../src/simulator/zfs/space/tree-space.ts';
 import { usedSpace } from '../../../../../src/simulator/zfs/space/used-space.ts';
-import { loseOpenGroup } from '../../../../../src/simulator/zfs/txg.ts';
+import { discardOpenGroup } from '../../../../../src/simulator/zfs/txg.ts';
 import { liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
-import { PoolBench, type Shape } from '../pool-bench.ts';
+import { PoolFixture, type VdevShapeName } from '../pool-bench.ts';
 
 const MIB = 1024 * 1024;
 
-const shapes = fc.array(fc.constantFrom<Shape>('disk', 'mirror2', 'raidz1', 'raidz2'), {
+const shapes = fc.array(fc.constantFrom<VdevShapeName>('disk', 'mirror2', 'raidz1', 'raidz2'), {
   minLength: 1,
   maxLength: 3,
 });
@@ -21,7 +21,7 @@ const act = fc.oneof(
 );
 
 function play(
-  bench: PoolBench,
+  bench: PoolFixture,
   acts: readonly (typeof act extends fc.Arbitrary<infer T> ? T : never)[],
 ): void {
   acts.forEach((step, index) => {
@@ -35,7 +35,7 @@ describe('pool space', () => {
   it('adds up at every level, whatever was written, removed and snapshotted', () => {
     fc.assert(
       fc.property(shapes, fc.array(act, { maxLength: 12 }), (layout, acts) => {
-        const bench = new PoolBench(layout);
+        const bench = new PoolFixture(layout);
         play(bench, acts);
         const pool = poolRawSpace(bench.pool);
         expect(pool.allocatedBytes + pool.freeBytes).toBe(pool.sizeBytes);
@@ -54,7 +54,7 @@ describe('pool space', () => {
   it('is as fragmented in the pool as in its data vdevs, weighted by their size', () => {
     fc.assert(
       fc.property(shapes, fc.array(act, { maxLength: 12 }), (layout, acts) => {
-        const bench = new PoolBench(layout);
+        const bench = new PoolFixture(layout);
         bench.pool.features = { spacemap_histogram: 'active' };
         play(bench, acts);
         const tops = liveTopLevels(bench.pool).map((top) => topLevelSpace(bench.pool, top));
@@ -72,7 +72,7 @@ describe('pool space', () => {
   it('is never allocated twice', () => {
     fc.assert(
       fc.property(shapes, fc.array(act, { maxLength: 12 }), (layout, acts) => {
-        const bench = new PoolBench(layout);
+        const bench = new PoolFixture(layout);
         play(bench, acts);
         const content = bench.pool.content;
         const runs = new Set(content.tables);
@@ -101,7 +101,7 @@ describe('pool space', () => {
   });
 
   it('of a removed file stays allocated while a snapshot references it', () => {
-    const bench = new PoolBench(['mirror2']);
+    const bench = new PoolFixture(['mirror2']);
     const empty = poolRawSpace(bench.pool).allocatedBytes;
     bench.write('f', 2, 100 * MIB);
     bench.snapshot('before');
@@ -115,7 +115,7 @@ describe('pool space', () => {
   });
 
   it('is allocated evenly across vdevs with equal free space', () => {
-    const bench = new PoolBench(['mirror2', 'mirror2']);
+    const bench = new PoolFixture(['mirror2', 'mirror2']);
     bench.write('f', 2, 100 * MIB);
     const shares = liveTopLevels(bench.pool).map((top) => topLevelSpace(bench.pool, top).allocatedBytes);
     expect(Math.abs((shares[0] ?? 0) - (shares[1] ?? 0))).toBeLessThanOrEqual(4 * MIB);
@@ -124,14 +124,14 @@ describe('pool space', () => {
 
 describe('a transaction group', () => {
   it('is synced after five seconds, and lost in a power failure before that', () => {
-    const bench = new PoolBench(['disk']);
+    const bench = new PoolFixture(['disk']);
     bench.write('kept', 2, MIB);
     bench.write('lost', 3, MIB, false);
-    loseOpenGroup(bench.ctx, bench.pool);
+    discardOpenGroup(bench.ctx, bench.pool);
     expect(Object.keys(bench.pool.content.datasets.tank?.head.objects ?? {})).toEqual(['kept']);
     bench.write('late', 4, MIB, false);
     bench.advance(5000);
-    loseOpenGroup(bench.ctx, bench.pool);
+    discardOpenGroup(bench.ctx, bench.pool);
     expect(Object.keys(bench.pool.content.datasets.tank?.head.objects ?? {})).toEqual(['kept', 'late']);
   });
 });

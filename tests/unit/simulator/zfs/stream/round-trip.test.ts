@@ -18,7 +18,7 @@ import { type ReceiveRequest, receiveStream } from '../../../../../src/simulator
 import { resumedSend } from '../../../../../src/simulator/zfs/stream/resume.ts';
 import { type SendSource, sendSnapshot } from '../../../../../src/simulator/zfs/stream/send.ts';
 import { syncPool } from '../../../../../src/simulator/zfs/txg.ts';
-import { dataset, HOST, PoolBench } from '../pool-bench.ts';
+import { dataset, HOST, PoolFixture } from '../pool-bench.ts';
 
 const KIB = 1024;
 const OPTIONS = { isCompressed: false, isRaw: false, hasLargeBlocks: false };
@@ -39,7 +39,7 @@ const change = fc.oneof(
 type Change = typeof change extends fc.Arbitrary<infer T> ? T : never;
 
 class Bench {
-  readonly #bench = new PoolBench(['mirror2']);
+  readonly #bench = new PoolFixture(['mirror2']);
   #seed = 1;
 
   constructor() {

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { overridableText, specText } from '../../../../../src/shell/programs/zpool/spec-text.ts';
 import { replicationRefusals } from '../../../../../src/simulator/zfs/vdev/replication-level.ts';
-import { readSpecWords } from '../../../../../src/simulator/zfs/vdev/spec-words.ts';
+import { parseVdevSpecs } from '../../../../../src/simulator/zfs/vdev/spec-words.ts';
 
 interface Step {
   readonly cmd: string;
@@ -27,8 +27,8 @@ function specOf(cmd: string): { readonly words: readonly string[]; readonly isFo
 }
 
 /** Returns the simulator's error output for the vdev arguments, or an empty string if they are valid. */
-function answer(words: readonly string[], isForced: boolean, { needs }: Recording): string {
-  const read = readSpecWords(words);
+function errorOutput(words: readonly string[], isForced: boolean, { needs }: Recording): string {
+  const read = parseVdevSpecs(words);
   if (!read.ok) return specText(read.refusal);
   const sizeOf = (device: string) => needs.find(({ dev }) => dev === device)?.size ?? 0;
   const groups = read.groups
@@ -39,27 +39,28 @@ function answer(words: readonly string[], isForced: boolean, { needs }: Recordin
 }
 
 /** Errors about the use or names of devices rather than the layout. */
-const OTHER = /is in use|cannot open|cannot resolve|same device|pool already exists|at least one general/;
+const UNRELATED_ERRORS =
+  /is in use|cannot open|cannot resolve|same device|pool already exists|at least one general/;
 
 describe('recorded OpenZFS responses to vdev layouts', () => {
   const rows = ['create-mixed--a', 'create-mixed--b', 'create-errors-disks--b'].flatMap((name) => {
     const recorded = recording(name);
     return recorded.steps.flatMap(({ cmd, stderr }) => {
       const spec = specOf(cmd);
-      return spec && !OTHER.test(stderr) ? [{ name, cmd, stderr, spec, recorded }] : [];
+      return spec && !UNRELATED_ERRORS.test(stderr) ? [{ name, cmd, stderr, spec, recorded }] : [];
     });
   });
 
   it('cover more than 60 commands', () => expect(rows.length).toBeGreaterThan(60));
 
   it.each(rows)('$name: $cmd', ({ stderr, spec, recorded }) => {
-    expect(answer(spec.words, spec.isForced, recorded)).toBe(stderr.trim());
+    expect(errorOutput(spec.words, spec.isForced, recorded)).toBe(stderr.trim());
   });
 });
 
 describe('vdev arguments', () => {
   it('are parsed into groups, classes and single devices', () => {
-    const read = readSpecWords('sda mirror sdb sdc log mirror sdd sde cache sdf spare sdg sdh'.split(' '));
+    const read = parseVdevSpecs('sda mirror sdb sdc log mirror sdd sde cache sdf spare sdg sdh'.split(' '));
     expect(read).toEqual({
       ok: true,
       groups: [
@@ -78,7 +79,7 @@ describe('vdev arguments', () => {
     ['draid:1s a b c d e f g h i j k l', { parity: 1, data: 8, spares: 1 }],
     ['draid3:2s a b c d e f g h', { parity: 3, data: 3, spares: 2 }],
   ])('%s', (words, layout) => {
-    const read = readSpecWords(words.split(' '));
+    const read = parseVdevSpecs(words.split(' '));
     expect(read.ok && read.groups[0]?.layout).toEqual({ type: 'draid', ...layout });
   });
 
@@ -92,7 +93,7 @@ describe('vdev arguments', () => {
     ['cache a cache b', 'spec.only-once'],
     [`raidz3 ${'a '.repeat(256).trim()}`, 'spec.too-many-devices'],
   ])('%s is refused: %s', (words, rule) => {
-    const read = readSpecWords(words.split(' '));
+    const read = parseVdevSpecs(words.split(' '));
     expect(!read.ok && read.refusal.rule).toBe(rule);
   });
 
@@ -111,7 +112,7 @@ describe('vdev arguments', () => {
     );
     fc.assert(
       fc.property(fc.array(word, { maxLength: 12 }), (words) => {
-        const read = readSpecWords(words);
+        const read = parseVdevSpecs(words);
         if (!read.ok) return;
         const devices = read.groups.flatMap((group) => group.devices);
         expect(devices).toEqual(words.filter((one) => one.length === 1));

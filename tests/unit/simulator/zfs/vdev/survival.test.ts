@@ -71,7 +71,7 @@ const anyPool = fc
   .filter((vdevs) => vdevs.reduce((sum, { disks }) => sum + disks, 0) <= 12);
 
 /** Tries every set of failed disks. */
-function counted(vdevs: readonly Tolerance[], failures: number): readonly [number, number] {
+function countByBruteForce(vdevs: readonly Tolerance[], failures: number): readonly [number, number] {
   const owner = vdevs.flatMap(({ disks }, vdev) => Array.from({ length: disks }, () => vdev));
   let [survived, ways] = [0, 0];
   for (let set = 0; set < 2 ** owner.length; set++) {
@@ -91,7 +91,7 @@ describe('the survival probability of any pool', () => {
     fc.assert(
       fc.property(anyPool, (vdevs) => {
         for (const { failures, survived, ways } of survivalChances(vdevs))
-          expect([Number(survived), Number(ways)]).toEqual(counted(vdevs, failures));
+          expect([Number(survived), Number(ways)]).toEqual(countByBruteForce(vdevs, failures));
       }),
       { numRuns: 40 },
     );

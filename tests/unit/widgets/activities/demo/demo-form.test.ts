@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import {
-  initialForm,
-  rememberTalkForm,
-  talkForm,
+  initialInputMode,
+  saveTalkInputMode,
+  talkInputMode,
 } from '../../../../../src/widgets/activities/demo/demo-form.ts';
 import { chooseInputMode, inputMode } from '../../../../../src/widgets/workbench/input-mode.ts';
 
@@ -22,9 +22,9 @@ it.each([
   'the demo follows the preferred input mode %s, which a link or a talk in mode %s does not change',
   (preferred, other, link) => {
     chooseInputMode(preferred);
-    expect(talkForm()).toBe('type');
-    rememberTalkForm(other);
-    expect([initialForm(link), talkForm()]).toEqual([other, other]);
-    expect([initialForm(), inputMode.value]).toEqual([preferred, preferred]);
+    expect(talkInputMode()).toBe('type');
+    saveTalkInputMode(other);
+    expect([initialInputMode(link), talkInputMode()]).toEqual([other, other]);
+    expect([initialInputMode(), inputMode.value]).toEqual([preferred, preferred]);
   },
 );

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import {
-  ASLEEP,
+  NOT_LOADED_STATUS,
   noticeOf,
-  type Play,
+  type PlaybackStatus,
   typingDelayMs,
 } from '../../../../../src/widgets/activities/demo/model.ts';
 import { demoTexts } from '../../../../../src/widgets/activities/demo/texts.ts';
 
-const play = (change: Partial<Play>): Play => ({ ...ASLEEP, ...change });
+const play = (change: Partial<PlaybackStatus>): PlaybackStatus => ({ ...NOT_LOADED_STATUS, ...change });
 
 describe('the notice', () => {
   it.each([
@@ -21,9 +21,9 @@ describe('the notice', () => {
     ['a host', { kind: 'no-terminal', session: 'zeuge' }, 'zeuge'],
   ] as const)('names %s that failed, in both languages', (_, failure, part) => {
     for (const lang of ['de', 'en'] as const) {
-      const said = noticeOf(demoTexts(lang), lang, play({ state: { kind: 'failed', failure } }));
-      expect(said).toContain(part);
-      expect(said).not.toMatch(/[{}]/);
+      const notice = noticeOf(demoTexts(lang), lang, play({ state: { kind: 'failed', failure } }));
+      expect(notice).toContain(part);
+      expect(notice).not.toMatch(/[{}]/);
     }
   });
 });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { chosenIndexes } from '../../../../../src/course/demo/plan.ts';
 import { loadExercise } from '../../../../../src/site/exercises/index.ts';
-import { ASLEEP } from '../../../../../src/widgets/activities/demo/model.ts';
+import { NOT_LOADED_STATUS } from '../../../../../src/widgets/activities/demo/model.ts';
 import {
   openingFields,
   openingOf,
@@ -45,7 +45,7 @@ it('opens a link at the step and phase at which it was created', () => {
       { stepIndex: index, phase: 'ready' },
       { stepIndex: index + 1, phase: 'done' },
     ] as const) {
-      const fields = openingFields(outline, { ...ASLEEP, ...opening }, 'whole');
+      const fields = openingFields(outline, { ...NOT_LOADED_STATUS, ...opening }, 'whole');
       expect([openingOf(outline, fields), versionOf(outline, fields)]).toEqual([opening, 'whole']);
     }
 });

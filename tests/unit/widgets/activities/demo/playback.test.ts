@@ -1,40 +1,44 @@
 import { expect, it } from 'vitest';
 import { loadExercise } from '../../../../../src/site/exercises/index.ts';
 import { isLoading, shownIndex } from '../../../../../src/widgets/activities/demo/model.ts';
-import { Performer } from '../../../../../src/widgets/activities/demo/performer.ts';
-import { Playback } from '../../../../../src/widgets/activities/demo/playback.ts';
-import { nextTurn } from '../../../../../src/widgets/workbench/scene/scene-stage.ts';
-import { Desk } from '../../../../../src/widgets/workbench/terminal/desk.ts';
+import { DemoPlayback } from '../../../../../src/widgets/activities/demo/performer.ts';
+import { PlaybackControls } from '../../../../../src/widgets/activities/demo/playback.ts';
+import { yieldToPage } from '../../../../../src/widgets/workbench/scene/scene-stage.ts';
+import { TerminalController } from '../../../../../src/widgets/workbench/terminal/desk.ts';
 import { openScene } from '../../workbench/scene/open-scene.ts';
 
 const steps = (await loadExercise('live-demo', 'de')).steps.slice(0, 6);
 const SHORT = ['create', 'alone', 'two-of-two'];
 const TICK_MS = 50;
 
-async function setUp(playback = new Playback()) {
+async function setUp(controls = new PlaybackControls()) {
   const scene = openScene('demo', { scenario: 'empty-pair', lang: 'de', pace: 'paused' });
-  const desk = new Desk(scene, ['PMX1', 'PMX2', 'zeuge']);
+  const terminals = new TerminalController(scene, ['PMX1', 'PMX2', 'zeuge']);
   await scene.wake();
-  const performer = new Performer(steps, scene, desk, { lang: 'de', isCalm: true, chosen: SHORT });
-  void performer.begin();
-  playback.attach(performer);
+  const playback = new DemoPlayback(steps, scene, terminals, {
+    lang: 'de',
+    prefersReducedMotion: true,
+    chosen: SHORT,
+  });
+  void playback.begin();
+  controls.attach(playback);
   const status = async (): Promise<string> => {
-    do await nextTurn();
-    while (isLoading(performer.play.value));
-    const play = performer.play.value;
+    do await yieldToPage();
+    while (isLoading(playback.play.value));
+    const play = playback.play.value;
     return `${steps[shownIndex(play)]?.id} ${play.phase} ${play.state.kind}`;
   };
   await status();
-  return { desk, performer, playback, status };
+  return { terminals, playback, controls, status };
 }
 
 it('plays only the chosen steps, with time to read each caption, and then starts again', async () => {
-  const { performer, playback, status } = await setUp();
+  const { playback, controls, status } = await setUp();
   const shownMs: Record<string, number> = {};
-  playback.toggle();
+  controls.toggle();
   for (let now = await status(); now.endsWith('playing'); now = await status()) {
     shownMs[now] = (shownMs[now] ?? 0) + TICK_MS;
-    performer.tick(TICK_MS);
+    playback.tick(TICK_MS);
   }
   expect([...new Set(Object.keys(shownMs).map((key) => key.split(' ')[0]))]).toEqual(SHORT);
   for (const [id, phase] of [
@@ -46,51 +50,51 @@ it('plays only the chosen steps, with time to read each caption, and then starts
     const caption = steps.find((step) => step.id === id)?.[phase === 'done' ? 'done' : 'task'] ?? '';
     expect(shownMs[`${id} ${phase} playing`]).toBeGreaterThanOrEqual((caption.length / 15) * 1000);
   }
-  expect([await status(), playback.isContinuous.value]).toEqual(['two-of-two done finished', false]);
-  playback.toggle();
+  expect([await status(), controls.isContinuous.value]).toEqual(['two-of-two done finished', false]);
+  controls.toggle();
   expect(await status()).toBe('create ready playing');
 });
 
 it('keeps playing, or stays paused, across a seek', async () => {
-  const { playback, status } = await setUp();
-  playback.toggle();
-  playback.seek(4);
+  const { controls, status } = await setUp();
+  controls.toggle();
+  controls.seek(4);
   expect(await status()).toBe('two-of-two ready playing');
-  playback.seek(2);
-  playback.toggle();
+  controls.seek(2);
+  controls.toggle();
   expect(await status()).toBe('alone ready paused');
 });
 
 it('applies the requests made before the demo had loaded', async () => {
-  const early = new Playback();
+  const early = new PlaybackControls();
   early.seek(2);
   early.toggle();
   expect(await (await setUp(early)).status()).toBe('alone ready playing');
 });
 
 it('stops when the viewer takes over, and returns to the script', async () => {
-  const { desk, performer, playback, status } = await setUp();
-  playback.toggle();
-  performer.tick(TICK_MS, () => desk.line('PMX1').text !== 'pve');
-  desk.type('PMX1', 'qm');
-  expect([await status(), desk.line('PMX1').text]).toEqual(['create running taken-over', 'qm']);
-  playback.toggle();
+  const { terminals, playback, controls, status } = await setUp();
+  controls.toggle();
+  playback.tick(TICK_MS, () => terminals.line('PMX1').text !== 'pve');
+  terminals.type('PMX1', 'qm');
+  expect([await status(), terminals.line('PMX1').text]).toEqual(['create running taken-over', 'qm']);
+  controls.toggle();
   expect(await status()).toBe('create ready playing');
 });
 
 it('keeps its position when the version changes', async () => {
-  const { playback, status } = await setUp();
-  playback.switchSteps(undefined);
+  const { controls, status } = await setUp();
+  controls.switchSteps(undefined);
   expect(await status()).toBe('look-around ready paused');
   for (const [index, expected] of [
     [3, 'ready paused'],
     [6, 'done finished'],
   ] as const) {
-    playback.seek(index);
+    controls.seek(index);
     await status();
-    playback.switchSteps(SHORT);
+    controls.switchSteps(SHORT);
     expect(await status()).toBe(`two-of-two ${expected}`);
-    playback.switchSteps(undefined);
+    controls.switchSteps(undefined);
     expect(await status()).toBe('two-of-two ready paused');
   }
 });

@@ -4,13 +4,13 @@ import { loadExercise } from '../../../../../src/site/exercises/index.ts';
 import { preparedDemo } from '../../../../../src/site/worlds/demo-steps.ts';
 import '../../../../../src/widgets/activities/demo/clicked-form.tsx';
 import { planOfVersion, VERSIONS, type Version } from '../../../../../src/widgets/activities/demo/opening.ts';
-import { Performer } from '../../../../../src/widgets/activities/demo/performer.ts';
+import { DemoPlayback } from '../../../../../src/widgets/activities/demo/performer.ts';
 import { START_FILE, type StepFiles } from '../../../../../src/widgets/activities/demo/step-files.ts';
 import '../../../../../src/widgets/workbench/browser-view/index.ts';
 import type { InputMode } from '../../../../../src/widgets/workbench/input-mode.ts';
 import { onLearnerInput } from '../../../../../src/widgets/workbench/scene/inputs.ts';
-import { nextTurn } from '../../../../../src/widgets/workbench/scene/scene-stage.ts';
-import { Desk } from '../../../../../src/widgets/workbench/terminal/desk.ts';
+import { yieldToPage } from '../../../../../src/widgets/workbench/scene/scene-stage.ts';
+import { TerminalController } from '../../../../../src/widgets/workbench/terminal/desk.ts';
 import { openScene } from '../../workbench/scene/open-scene.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -23,22 +23,27 @@ const indexOf = (step: string): number => steps.findIndex(({ id }) => id === ste
 async function setUp(form: InputMode, files?: StepFiles, version: Version = 'whole') {
   const loadWorld = files === fromBuild ? () => fromBuild(START_FILE) : undefined;
   const scene = openScene('demo', { scenario: 'empty-pair', lang: 'en', pace: 'paused', loadWorld });
-  const desk = new Desk(scene, ['PMX1', 'PMX2', 'zeuge']);
+  const terminals = new TerminalController(scene, ['PMX1', 'PMX2', 'zeuge']);
   await scene.wake();
   const chosen = planOfVersion(version).steps;
-  const performer = new Performer(steps, scene, desk, { lang: 'en', isCalm: false, files, chosen });
-  await performer.begin(undefined, form);
+  const playback = new DemoPlayback(steps, scene, terminals, {
+    lang: 'en',
+    prefersReducedMotion: false,
+    files,
+    chosen,
+  });
+  await playback.begin(undefined, form);
   return {
     scene,
-    performer,
+    playback,
     state: (): string => fingerprintOf([scene.world, scene.run]),
     playStep(): void {
-      performer.next();
-      while (performer.play.value.state.kind === 'playing') performer.tick(250);
+      playback.next();
+      while (playback.play.value.state.kind === 'playing') playback.tick(250);
     },
     async takeOver(): Promise<void> {
-      desk.run('PMX2', 'touch note');
-      await nextTurn();
+      terminals.run('PMX2', 'touch note');
+      await yieldToPage();
     },
   };
 }
@@ -62,21 +67,18 @@ describe.each(['type', 'click'] as const)('seeking gives the same World as playi
   it.each(VERSIONS)(
     'forwards and backwards in the %s version, and continues identically',
     async (version) => {
-      const { performer, scene, state, playStep, takeOver } = await setUp(form, fromBuild, version);
+      const { playback, scene, state, playStep, takeOver } = await setUp(form, fromBuild, version);
       const apply = vi.spyOn(scene, 'apply');
-      for (const index of performer.chosen) {
-        await performer.seek(index);
+      for (const index of playback.chosen) {
+        await playback.seek(index);
         expect(state(), steps[index].id).toBe(states[index]);
       }
       expect(apply).not.toHaveBeenCalled();
-      await performer.seek(steps.length);
-      expect([state(), performer.play.value.state.kind]).toEqual([
-        states[performer.steps.length],
-        'finished',
-      ]);
-      for (const index of performer.chosen.toReversed()) {
+      await playback.seek(steps.length);
+      expect([state(), playback.play.value.state.kind]).toEqual([states[playback.steps.length], 'finished']);
+      for (const index of playback.chosen.toReversed()) {
         await takeOver();
-        await performer.seek(index);
+        await playback.seek(index);
         expect(state(), steps[index].id).toBe(states[index]);
         playStep();
         expect(state(), `after ${steps[index].id}`).toBe(states[index + 1]);
@@ -87,7 +89,7 @@ describe.each(['type', 'click'] as const)('seeking gives the same World as playi
   it('in a link, after an undo and in the audience’s window', async () => {
     const [sought, linked, audience] = [await setUp(form, fromBuild), await setUp(form), await setUp(form)];
     for (const index of [indexOf('boot'), indexOf('recovery')]) {
-      await sought.performer.seek(index);
+      await sought.playback.seek(index);
       audience.scene.follow(sought.scene.shown);
       expect(audience.state()).toBe(states[index]);
     }
@@ -95,8 +97,8 @@ describe.each(['type', 'click'] as const)('seeking gives the same World as playi
     expect([linked.state(), linked.scene.notice.value]).toEqual([sought.state(), undefined]);
     for (const { scene } of [sought, linked]) scene.undo();
     expect(sought.state()).toBe(linked.state());
-    await nextTurn();
-    await sought.performer.returnToStep();
+    await yieldToPage();
+    await sought.playback.returnToStep();
     expect(sought.state()).toBe(states[indexOf('recovery')]);
   });
 });
@@ -107,35 +109,35 @@ describe.each<[string, StepFiles | undefined]>([
   ['without them', undefined],
 ])('%s', (_name, files) => {
   it("the user's changes survive skipped steps, but not a seek", async () => {
-    const { performer, scene, state, playStep, takeOver } = await setUp('type', files, 'short');
+    const { playback, scene, state, playStep, takeOver } = await setUp('type', files, 'short');
     await takeOver();
-    performer.handBack();
+    playback.handBack();
     playStep();
-    await performer.jump(indexOf('qdevice'));
+    await playback.jump(indexOf('qdevice'));
     expect(scene.world.os.PMX2.files).toHaveProperty(['/root/note']);
-    await performer.seek(indexOf('qdevice'));
+    await playback.seek(indexOf('qdevice'));
     expect(state()).toBe(played.type[indexOf('qdevice')]);
   });
 
   it('a seek after a change of input mode gives the World of the new mode', async () => {
-    const { performer, state } = await setUp('type', files);
-    await performer.seek(3);
-    await performer.chooseForm('click');
-    await Promise.all([performer.seek(9), performer.seek(4)]);
+    const { playback, state } = await setUp('type', files);
+    await playback.seek(3);
+    await playback.chooseInputMode('click');
+    await Promise.all([playback.seek(9), playback.seek(4)]);
     expect(state()).toBe(played.click[4]);
   });
 });
 
 it('replays when a download stalls', async () => {
-  const { performer, state } = await setUp('type', () => new Promise(() => undefined));
-  await performer.seek(2);
+  const { playback, state } = await setUp('type', () => new Promise(() => undefined));
+  await playback.seek(2);
   expect(state()).toBe(played.type[2]);
 });
 
 it('does not report the inputs of a prepared step as the learner’s', async () => {
-  const { performer, scene } = await setUp('click', fromBuild);
+  const { playback, scene } = await setUp('click', fromBuild);
   const listener = vi.fn();
   onLearnerInput(scene, listener);
-  await performer.seek(4);
+  await playback.seek(4);
   expect(listener).not.toHaveBeenCalled();
 });

@@ -29,7 +29,7 @@ describe('the guide of a lab', () => {
   });
 
   it('starts in the terminal of a running node', async () => {
-    expect((await openLab(askOtherNode)).desk.active.value).toBe('PMX2');
+    expect((await openLab(askOtherNode)).terminals.active.value).toBe('PMX2');
   });
 
   it('explains a near miss and accepts any way to the goal', async () => {
@@ -50,7 +50,7 @@ describe('the guide of a lab', () => {
     guide.showMistake();
     expect([view().aside, view().stepIndex]).toEqual(['mistake', 1]);
     expect(link()).toEqual(before[1]);
-    await guide.returnToMine();
+    await guide.restoreLearnerRun();
     expect([view().aside, view().stepIndex]).toEqual([undefined, 1]);
     expect([JSON.stringify(scene.world), link()]).toEqual(before);
   });
@@ -59,9 +59,9 @@ describe('the guide of a lab', () => {
     const { guide, view, stage } = await openLab(joinCluster, (await withCluster()).link());
     guide.showMistake();
     expect(memberCount(stage.world, 'PMX1')).toBe(1);
-    guide.showWayBack();
+    guide.showRecovery();
     expect(memberCount(stage.world, 'PMX1')).toBe(2);
-    await guide.returnToMine();
+    await guide.restoreLearnerRun();
     expect([view().stepIndex, view().hasFailed]).toEqual([1, undefined]);
   });
 
@@ -114,9 +114,9 @@ describe('the clock of a lab', () => {
   });
 
   it('keeps running for the learner until a goal is reached', async () => {
-    const { scene, desk, view, type } = await openLab(healBitRot);
+    const { scene, terminals, view, type } = await openLab(healBitRot);
     scene.setPace('60');
-    desk.run('PMX1', 'ls');
+    terminals.run('PMX1', 'ls');
     scene.advance(100_000);
     expect(scene.pace.value).toBe('60');
     type('PMX1', WRITE);

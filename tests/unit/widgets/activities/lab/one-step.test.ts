@@ -67,7 +67,7 @@ describe('the view', () => {
     expect(learner.browser().front).toBe('PMX2');
     expect(tabOf(learner.browser(), 'PMX2').task).toContain('clusterjoin');
     learner.guide.next();
-    expect([learner.browser().front, learner.desk.active.value]).toEqual([undefined, 'PMX1']);
+    expect([learner.browser().front, learner.terminals.active.value]).toEqual([undefined, 'PMX1']);
     expect(tabOf(learner.browser(), 'PMX2').task).toBeUndefined();
   });
 

@@ -14,7 +14,7 @@ import { withGuestNames } from '../../../../../src/widgets/activities/my-cluster
 import { builderFields, plannerFields } from '../../../../../src/widgets/activities/my-cluster/pool-links.ts';
 import { decodeCluster, encodeCluster } from '../../../../../src/widgets/activities/my-cluster/share-link.ts';
 import { myClusterTexts } from '../../../../../src/widgets/activities/my-cluster/texts.ts';
-import { journeyCodec } from '../../../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
+import { planRequestCodec } from '../../../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
 import { builderCodec } from '../../../../../src/widgets/explorables/zfs/vdev-builder/settings.ts';
 import { clusterView } from '../../../../../src/widgets/workbench/picture/model/index.ts';
 import { clusterOf, rowsOf } from '../../../my-cluster/support.ts';
@@ -96,7 +96,7 @@ it('opens a lone zpool status in the vdev tools', () => {
       { layout: { type: 'raidz', parity: 1 }, disks: [0, 1, 2] },
     ],
   });
-  expect(journeyCodec('id', puzzles.grow).decode(plannerFields(pool, 4000) ?? {})?.start).toEqual([
+  expect(planRequestCodec('id', puzzles.grow).decode(plannerFields(pool, 4000) ?? {})?.start).toEqual([
     { kind: 'raidz1', count: 3, sizes: [4e12] },
     { kind: 'stripe', count: 1, sizes: [4e12] },
   ]);
@@ -105,7 +105,7 @@ it('opens a lone zpool status in the vdev tools', () => {
 it('plans a mirror for each single disk', () => {
   const [pool] = clusterOf('tank ONLINE 0 0 0\n sda ONLINE 0 0 0\n sdb ONLINE 0 0 0\n').inventory.pools;
   if (!pool) throw new Error('The pool was not read.');
-  expect(journeyCodec('id', puzzles.grow).decode(plannerFields(pool, 4000) ?? {})).toMatchObject({
+  expect(planRequestCodec('id', puzzles.grow).decode(plannerFields(pool, 4000) ?? {})).toMatchObject({
     wanted: Array(2).fill({ kind: 'mirror', count: 2, sizes: [4e12] }),
     free: Array(2).fill({ count: 1, sizes: [4e12] }),
   });

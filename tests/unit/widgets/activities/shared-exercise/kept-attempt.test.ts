@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { runStatusOf, runWorkOf } from '../../../../../src/course/assignment/run-work.ts';
 import { runSync } from '../../../../../src/course/base/task.ts';
-import { bindPassed, readPassedExercise } from '../../../../../src/course/maker/shared-file.ts';
+import { bindStandalone, readStandaloneExercise } from '../../../../../src/course/maker/shared-file.ts';
 import { NO_HELP } from '../../../../../src/course/record/help.ts';
 import { runAtOnce } from '../../../../../src/course/script/run.ts';
 import { loadExercise } from '../../../../../src/site/exercises/index.ts';
@@ -13,18 +13,18 @@ import {
 } from '../../../../../src/widgets/activities/shared-exercise/kept-attempt.ts';
 import { openScene } from '../../../../../src/widgets/workbench/scene/page-scenes.ts';
 import { quickSave } from '../../../../../src/widgets/workbench/scene/quick-save.ts';
-import { stageOf } from '../../../../../src/widgets/workbench/scene/scene-stage.ts';
+import { scriptTargetOf } from '../../../../../src/widgets/workbench/scene/scene-stage.ts';
 import { grade, labTask, openDrill } from '../../../course/assignment/grading.ts';
-import { PASSED_DRILL, PASSED_PAPER } from '../../../course/exercise/passed-files.ts';
+import { SHARED_DRILL, SHARED_PAPER_LAB } from '../../../course/exercise/passed-files.ts';
 
-import { browser, KEY } from './task-page.ts';
+import { ATTEMPT_KEY, fakeBrowser } from './task-page.ts';
 
-const bound = (text: string) => bindPassed(readPassedExercise(text).file, 'en', {});
+const bound = (text: string) => bindStandalone(readStandaloneExercise(text).file, 'en', {});
 
 describe('the work on a lab', { timeout: 120_000 }, () => {
   it.each(['LAB-02', 'L0.1'])('passes for %s, with a reload after each step', async (id) => {
     const lab = await loadExercise(id, 'de');
-    const { store, visit, fields, work } = browser();
+    const { store, visit, fields, work } = fakeBrowser();
     for (const _ of lab.steps) (await visit(lab)).finishStep();
     const asked = lab.steps.flatMap((step) => step.questions.map((one) => `${step.id}/${one.id}`));
     expect(asked.length).toBeGreaterThan(1);
@@ -34,12 +34,12 @@ describe('the work on a lab', { timeout: 120_000 }, () => {
     const [whole, unanswered] = await grade(labTask(lab), work(), { ...work(), answers: {} });
     expect([whole.status, unanswered.status]).toEqual(['passed', 'cannot-tell']);
     expect(Object.keys(store.record.sections)).toEqual(['runs']);
-    expect(Object.keys(store.record.sections.runs)).toEqual([KEY]);
+    expect(Object.keys(store.record.sections.runs)).toEqual([ATTEMPT_KEY]);
   });
 
   it('keeps the help and drops the answers when the lab begins again', async () => {
     const lab = await loadExercise('LAB-02');
-    const { visit, fields, work } = browser();
+    const { visit, fields, work } = fakeBrowser();
     const page = await visit(lab);
     while (Object.keys(fields() ? work().answers : {}).length === 0) page.finishStep();
     page.guide.showHint();
@@ -52,8 +52,8 @@ describe('the work on a lab', { timeout: 120_000 }, () => {
   });
 
   it('passes for a paper exercise without a cluster', async () => {
-    const paper = bound(PASSED_PAPER);
-    const { attempt, work } = browser();
+    const paper = bound(SHARED_PAPER_LAB);
+    const { attempt, work } = fakeBrowser();
     const steps = new StepsStore(attempt, paper);
     steps.report({
       kind: 'done',
@@ -62,7 +62,7 @@ describe('the work on a lab', { timeout: 120_000 }, () => {
       answer: { kind: 'number', typed: '3' },
     });
     steps.write({ step: '_end' });
-    expect(await grade({ kind: 'exercise', file: PASSED_PAPER }, work())).toMatchObject([
+    expect(await grade({ kind: 'exercise', file: SHARED_PAPER_LAB }, work())).toMatchObject([
       { status: 'passed' },
     ]);
   });
@@ -77,29 +77,29 @@ describe('the work on a lab', { timeout: 120_000 }, () => {
 
 describe('the work on a drill', { timeout: 120_000 }, () => {
   it('is judged where a recorded drill was solved, and may include any job on offer', async () => {
-    const { visit, work } = browser();
-    const page = await visit(bound(PASSED_DRILL));
+    const { visit, work } = fakeBrowser();
+    const page = await visit(bound(SHARED_DRILL));
     page.scene.apply({ kind: 'hardware.fault', fault: { kind: 'heal' } });
     page.finishStep();
     const { journal } = work();
     page.type('PMX1', 'pvecm expected 1');
     page.save();
     expect(work().journal.entries.length).toBeGreaterThan(journal.entries.length);
-    expect(await grade({ kind: 'exercise', file: PASSED_DRILL }, work())).toMatchObject([
+    expect(await grade({ kind: 'exercise', file: SHARED_DRILL }, work())).toMatchObject([
       { status: 'passed', harms: [] },
     ]);
   });
 
   it('ends at the closing of a ticket, and counts the debrief as help for the next attempt', async () => {
     const { task, incident } = await openDrill('space-2');
-    const { store, attempt, fields, work } = browser();
+    const { store, attempt, fields, work } = fakeBrowser();
     const scene = openScene('drill', { scenario: incident.start, lang: 'en' });
     const ticket = new TicketWork(task.case, incident, scene, ticketStore(attempt));
     scene.onTakeBack((kind) => ticket.count(kind));
     await scene.wake();
     const save = () => ticket.fields() && ticket.write({ run: quickSave(scene), ...ticket.fields() });
     ticket.showHint();
-    runAtOnce(incident.step.solution, stageOf(scene), { goals: incident.step.goals });
+    runAtOnce(incident.step.solution, scriptTargetOf(scene), { goals: incident.step.goals });
     ticket.close();
     save();
     const { journal } = work();

@@ -3,24 +3,24 @@ import { runWorkOf } from '../../../../../src/course/assignment/run-work.ts';
 import { runSync } from '../../../../../src/course/base/task.ts';
 import { rightAnswer } from '../../../../../src/course/quiz/right-answer.ts';
 import {
-  KeptAttempt,
+  SavedAttempt,
   StepsStore,
 } from '../../../../../src/widgets/activities/shared-exercise/kept-attempt.ts';
 import { RecordStore } from '../../../../../src/widgets/ui/record/store.ts';
 import { quickSave } from '../../../../../src/widgets/workbench/scene/quick-save.ts';
 import { openLab } from '../../../labs/learner.ts';
 
-export const KEY = 'assignment:a/t1';
+export const ATTEMPT_KEY = 'assignment:a/t1';
 
-export function browser() {
+export function fakeBrowser() {
   let stored = null;
   const keep = (text) => {
     stored = text;
     return true;
   };
   const store = new RecordStore(() => ({ load: () => stored, save: keep, subscribe: () => () => {} }));
-  const attempt = new KeptAttempt(store, KEY);
-  const fields = () => store.get('runs', KEY);
+  const attempt = new SavedAttempt(store, ATTEMPT_KEY);
+  const fields = () => store.get('runs', ATTEMPT_KEY);
 
   /** Opens the page. It saves its state as `useExercise` does. */
   async function visit(lab) {

@@ -3,18 +3,23 @@ import { describe, expect, it } from 'vitest';
 import { runStatusOf } from '../../../../../src/course/assignment/run-work.ts';
 import { runAsync } from '../../../../../src/course/base/task.ts';
 import { rightAnswer } from '../../../../../src/course/quiz/right-answer.ts';
-import { ownVerdict } from '../../../../../src/widgets/activities/shared-exercise/own-verdict.ts';
+import { gradeOwnWork } from '../../../../../src/widgets/activities/shared-exercise/own-verdict.ts';
 import { grade } from '../../../course/assignment/grading.ts';
-import { back, OFF, off, own } from '../../../course/assignment/own-exercise.ts';
-import { browser } from './task-page.ts';
+import {
+  customExercise,
+  POWER_OFF_SCRIPT,
+  powerOffStep,
+  recoverStep,
+} from '../../../course/assignment/own-exercise.ts';
+import { fakeBrowser } from './task-page.ts';
 
 const options = { yes: { quorate: 'PMX1' }, no: { not: { quorate: 'PMX1' } } };
-const up = { ...back, goals: back.goals.slice(0, 1) };
+const up = { ...recoverStep, goals: recoverStep.goals.slice(0, 1) };
 const POWER_OFF = { kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX2' } };
 
 async function open(steps: readonly object[], more: object = {}) {
-  const { task, exercise } = own(steps, more);
-  const { visit, fields, work } = browser();
+  const { task, exercise } = customExercise(steps, more);
+  const { visit, fields, work } = fakeBrowser();
   const page = await visit(exercise);
   return {
     ...page,
@@ -34,7 +39,7 @@ const PASSED = { shown: 'done', status: 'passed', note: undefined };
 const OPEN = { shown: 'started', status: 'not-passed', note: undefined };
 
 describe('an answer', () => {
-  const asking = { ...off, questions: ['first', 'second'].map((id) => ({ id, options })) };
+  const asking = { ...powerOffStep, questions: ['first', 'second'].map((id) => ({ id, options })) };
 
   it('counts when it comes long after the goals, and the right one has changed', async () => {
     const page = await open([asking]);
@@ -59,7 +64,7 @@ describe('an answer', () => {
   });
 
   it('counts when it is given while the timeline shows an earlier step', async () => {
-    const lost = { ...off, goals: [{ id: 'lost', not: { quorate: 'PMX1' } }] };
+    const lost = { ...powerOffStep, goals: [{ id: 'lost', not: { quorate: 'PMX1' } }] };
     const page = await open([lost, { id: 'look', questions: [{ id: 'quorum', options }] }]);
     page.solve();
     page.scene.rewindTo(page.scene.startMs.peek() + 7);
@@ -71,7 +76,7 @@ describe('an answer', () => {
 
 describe('a step', () => {
   it('that was reset, or rewound and done differently, passes', async () => {
-    const page = await open([off, up]);
+    const page = await open([powerOffStep, up]);
     page.solve();
     page.type('PMX1', 'poweroff');
     page.guide.resetStep();
@@ -84,7 +89,7 @@ describe('a step', () => {
 
   it('that needs nothing but waiting passes', async () => {
     const wait = { id: 'wait', solution: '@ advance 1m', goals: [{ id: 'lost', not: { quorate: 'PMX1' } }] };
-    const page = await open([wait], { start: { cluster: 'pair', setup: OFF } });
+    const page = await open([wait], { start: { cluster: 'pair', setup: POWER_OFF_SCRIPT } });
     expect(page.view().stepIndex).toBe(0);
     page.guide.clock.wait();
     page.untilPaused();
@@ -92,7 +97,10 @@ describe('a step', () => {
   });
 
   it('whose setup only waits passes', async () => {
-    const page = await open([off, { id: 'look', setup: '@ advance 1h', questions: [{ id: 'q', options }] }]);
+    const page = await open([
+      powerOffStep,
+      { id: 'look', setup: '@ advance 1h', questions: [{ id: 'q', options }] },
+    ]);
     page.solve();
     page.answer('q');
     expect(await page.handIn()).toMatchObject(PASSED);
@@ -130,6 +138,6 @@ it.each([
   const { lab } = page.guide;
   expect(result).toMatchObject({ shown: 'done', status: count ? 'not-passed' : 'passed' });
   expect(result.harms).toHaveLength(count);
-  const { status, harms } = await runAsync(ownVerdict(lab, lab.start, page.steps.finished));
+  const { status, harms } = await runAsync(gradeOwnWork(lab, lab.start, page.steps.finished));
   expect(result).toMatchObject({ status, harms });
 });

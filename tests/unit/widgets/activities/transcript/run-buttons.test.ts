@@ -4,19 +4,19 @@ import { commandTranscript } from '../../../../../src/site/sessions/command-tran
 import { playSession, type SessionSpec } from '../../../../../src/site/sessions/play-session.ts';
 import { sessionStart } from '../../../../../src/site/sessions/session-start.ts';
 import { TranscriptPlayer } from '../../../../../src/widgets/activities/transcript/player.ts';
-import { deskOf } from '../../../../../src/widgets/workbench/terminal/desk.ts';
+import { terminalControllerOf } from '../../../../../src/widgets/workbench/terminal/desk.ts';
 import { openScene } from '../../workbench/scene/open-scene.ts';
 import { LESSONS } from './lesson-sessions.ts';
 
 function dock(lang: 'de' | 'en' = 'en') {
   const scene = openScene('transcript', { scenario: 'pair', lang, pace: 'paused' });
-  const desk = deskOf(scene, []);
+  const terminals = terminalControllerOf(scene, []);
   const screen = () => {
-    const chunks = scene.world?.output.filter(({ session }) => session === desk.active.value) ?? [];
+    const chunks = scene.world?.output.filter(({ session }) => session === terminals.active.value) ?? [];
     const text = stripVTControlCharacters(chunks.map((chunk) => chunk.text).join(''));
     return text.replace(/root@[\w-]+:\S*# $/, '').trimEnd();
   };
-  return { scene, desk, screen, player: new TranscriptPlayer(scene, desk) };
+  return { scene, terminals, screen, player: new TranscriptPlayer(scene, terminals) };
 }
 
 function recorded(spec: SessionSpec, lang: 'de' | 'en' = 'en') {
@@ -32,7 +32,7 @@ test('the transcripts of the course are found', () => {
 test.each(LESSONS)(
   'every Run button of $slug prints what the page shows',
   async ({ lang, sessions, demoCommands }) => {
-    const { scene, desk, screen, player } = dock(lang);
+    const { scene, terminals, screen, player } = dock(lang);
     for (const spec of sessions) {
       const transcript = recorded(spec, lang);
       const steps = [...transcript.steps.entries()];
@@ -42,7 +42,7 @@ test.each(LESSONS)(
         await player.play(transcript, index, false);
         const expected =
           `${line.kind === 'command' && !output.includes(line.text) ? `${line.text}\n` : ''}${output}`.trimEnd();
-        expect(desk.active.value).toBe(host);
+        expect(terminals.active.value).toBe(host);
         expect(screen().slice(screen().length - expected.length), JSON.stringify(line)).toBe(expected);
       }
     }
@@ -61,10 +61,10 @@ const OUTAGE = {
 };
 
 test('what the reader typed in between does not change the next step', async () => {
-  const { desk, screen, player } = dock();
+  const { terminals, screen, player } = dock();
   const transcript = recorded(OUTAGE);
   await player.play(transcript, 2, false);
-  desk.run('PMX1', 'pvecm expected 1');
+  terminals.run('PMX1', 'pvecm expected 1');
   await player.play(transcript, 3, false);
   expect(screen()).toContain('Activity blocked');
 });

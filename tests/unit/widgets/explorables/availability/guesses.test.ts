@@ -18,7 +18,7 @@ import { builderTexts } from '../../../../../src/widgets/explorables/availabilit
 import { answerOf } from '../../../../../src/widgets/explorables/availability/failure-points/guess.ts';
 import {
   codecFor,
-  toggled,
+  withPartToggled,
 } from '../../../../../src/widgets/explorables/availability/failure-points/settings.ts';
 import { allowedDowntime } from '../../../../../src/widgets/explorables/availability/nines-ruler/guess.ts';
 import { rulerCodec } from '../../../../../src/widgets/explorables/availability/nines-ruler/settings.ts';
@@ -28,7 +28,7 @@ import {
   requestOf,
   yearsCodec,
 } from '../../../../../src/widgets/explorables/availability/thousand-years/settings.ts';
-import { soonerBack } from '../../../../../src/widgets/explorables/availability/three-worlds/guess.ts';
+import { fasterToRecover } from '../../../../../src/widgets/explorables/availability/three-worlds/guess.ts';
 import {
   NO_FAULT,
   presetOf,
@@ -66,15 +66,17 @@ describe('a guess has no outcome initially, and the right one after the action',
   it('the VM stays down while the QDevice runs on the failed node', () => {
     const { opening } = codecFor('stages');
     expect(answerOf('stages', opening)).toBeUndefined();
-    expect(answerOf('stages', toggled(opening, 'node1'))).toBe('staysDown');
-    expect(answerOf('stages', toggled({ ...opening, qdevice: 'external' }, 'node1'))).toBe('takesOver');
+    expect(answerOf('stages', withPartToggled(opening, 'node1'))).toBe('staysDown');
+    expect(answerOf('stages', withPartToggled({ ...opening, qdevice: 'external' }, 'node1'))).toBe(
+      'takesOver',
+    );
   });
 
   it('only the switch stops the finished dual node', () => {
     const { opening } = codecFor('dual-node');
     expect(answerOf('dual-node', opening)).toBeUndefined();
-    expect(answerOf('dual-node', toggled(opening, 'node1'))).toBeUndefined();
-    expect(answerOf('dual-node', toggled(opening, 'switch1'))).toBe('switch1');
+    expect(answerOf('dual-node', withPartToggled(opening, 'node1'))).toBeUndefined();
+    expect(answerOf('dual-node', withPartToggled(opening, 'switch1'))).toBe('switch1');
   });
 
   it('replication misses an RPO of one minute', () => {
@@ -87,8 +89,9 @@ describe('a guess has no outcome initially, and the right one after the action',
   });
 
   it('both clusters are back at about the same time', () => {
-    expect(soonerBack(presetOf(NO_FAULT), {})).toBeUndefined();
-    for (const preset of ['F3', 'F4']) expect(soonerBack(preset, faultResults(preset, 'en'))).toBe('same');
+    expect(fasterToRecover(presetOf(NO_FAULT), {})).toBeUndefined();
+    for (const preset of ['F3', 'F4'])
+      expect(fasterToRecover(preset, faultResults(preset, 'en'))).toBe('same');
   }, 60_000);
 
   it('about seven years in ten have no outage', () => {

@@ -3,18 +3,18 @@ import { BOOT_SECONDS, HA_TIMEOUTS } from '../../../../../src/site/figures/worke
 import { failureAnswerOf, writeAnswerOf } from '../../../../../src/widgets/explorables/cluster/ceph/guess.ts';
 import * as ceph from '../../../../../src/widgets/explorables/cluster/ceph/settings.ts';
 import {
-  causedAt,
   answerOf as failoverAnswerOf,
+  sliderTimeAfterFailure,
 } from '../../../../../src/widgets/explorables/cluster/failover/guess.ts';
 import * as failover from '../../../../../src/widgets/explorables/cluster/failover/settings.ts';
 import { answerOf as migrationAnswerOf } from '../../../../../src/widgets/explorables/cluster/migration/model.ts';
 import * as migration from '../../../../../src/widgets/explorables/cluster/migration/settings.ts';
 import { answerOf, isOffTrack } from '../../../../../src/widgets/explorables/cluster/quorum/guess.ts';
-import { changed, outcomeOf } from '../../../../../src/widgets/explorables/cluster/quorum/model.ts';
+import { outcomeOf, withChanges } from '../../../../../src/widgets/explorables/cluster/quorum/model.ts';
 import { codecFor, TOPICS } from '../../../../../src/widgets/explorables/cluster/quorum/settings.ts';
 import {
-  hourOf,
   answerOf as replicationAnswerOf,
+  simulateHour,
 } from '../../../../../src/widgets/explorables/cluster/replication/model.ts';
 import * as replication from '../../../../../src/widgets/explorables/cluster/replication/settings.ts';
 
@@ -30,28 +30,28 @@ describe('the quorum explorer', () => {
   );
 
   it('blocks both halves of four nodes, and gives no answer for another cut', () => {
-    const cut = (cuts: number[]) => answerOf('majority', changed(TOPICS.majority.opening, { cuts }));
+    const cut = (cuts: number[]) => answerOf('majority', withChanges(TOPICS.majority.opening, { cuts }));
     expect(cut([2])).toBe('neither');
     expect(cut([1])).toBeUndefined();
   });
 
   it('asks for a reset only after another cut than the one in the question', () => {
-    const cut = (cuts: number[]) => isOffTrack('majority', changed(TOPICS.majority.opening, { cuts }));
+    const cut = (cuts: number[]) => isOffTrack('majority', withChanges(TOPICS.majority.opening, { cuts }));
     expect([[], [2], [1], [1, 2]].map(cut)).toEqual([false, false, true, true]);
   });
 
   it('gives the vote of the QDevice to PMX1', () => {
-    expect(answerOf('qdevice', changed(TOPICS.qdevice.opening, { cuts: [1] }))).toBe('first');
+    expect(answerOf('qdevice', withChanges(TOPICS.qdevice.opening, { cuts: [1] }))).toBe('first');
   });
 
   it('answers only once both nodes have forced quorum', () => {
-    const split = changed(TOPICS.override.opening, { cuts: [1] });
-    expect(answerOf('override', changed(split, { forced: [1] }))).toBeUndefined();
-    expect(answerOf('override', changed(split, { forced: [1, 2] }))).toBe('both');
+    const split = withChanges(TOPICS.override.opening, { cuts: [1] });
+    expect(answerOf('override', withChanges(split, { forced: [1] }))).toBeUndefined();
+    expect(answerOf('override', withChanges(split, { forced: [1, 2] }))).toBe('both');
   });
 
   it('rejects an edit on an isolated node', () => {
-    const split = changed(TOPICS.files.opening, { cuts: [2] });
+    const split = withChanges(TOPICS.files.opening, { cuts: [2] });
     expect(answerOf('files', split)).toBeUndefined();
     expect(answerOf('files', split, 3)).toBe('rejected');
   });
@@ -71,7 +71,7 @@ it.each([
   const setup = { topic, timeouts: HA_TIMEOUTS, bootS: BOOT_SECONDS };
   const { opening } = failover.codecFor(setup);
   expect(failoverAnswerOf(setup, opening)).toBeUndefined();
-  expect(failoverAnswerOf(setup, { ...opening, at: causedAt(setup, opening) })).toBe(answer);
+  expect(failoverAnswerOf(setup, { ...opening, at: sliderTimeAfterFailure(setup, opening) })).toBe(answer);
 });
 
 it('fencing gives no answer while the isolated VM still runs', () => {
@@ -81,8 +81,8 @@ it('fencing gives no answer while the isolated VM still runs', () => {
 
 it('a crash during a run loses more than the interval, and half an hour after three failed runs', () => {
   expect(replicationAnswerOf(replication.codec.opening)).toBeUndefined();
-  expect(replicationAnswerOf(replication.ASKED)).toBe('more');
-  expect(hourOf({ ...replication.ASKED, failures: 3 }).lostS).toBeGreaterThan(1800);
+  expect(replicationAnswerOf(replication.QUESTION_SETTINGS)).toBe('more');
+  expect(simulateHour({ ...replication.QUESTION_SETTINGS, failures: 3 }).lostS).toBeGreaterThan(1800);
 });
 
 describe('the Ceph explorer', () => {

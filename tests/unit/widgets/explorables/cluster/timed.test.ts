@@ -2,15 +2,15 @@ import { describe, expect, it } from 'vitest';
 import { planMigration } from '../../../../../src/course/models/cluster/migration-plan.ts';
 import { precopy } from '../../../../../src/simulator/migration/memory.ts';
 import { BOOT_SECONDS, HA_TIMEOUTS } from '../../../../../src/site/figures/worked/failover-plan.ts';
-import { storyOf } from '../../../../../src/widgets/explorables/cluster/failover/model.ts';
+import { failoverTimelineOf } from '../../../../../src/widgets/explorables/cluster/failover/model.ts';
 import { codecFor, presetsFor } from '../../../../../src/widgets/explorables/cluster/failover/settings.ts';
 import {
-  momentAt,
+  migrationStateAt,
   planOf,
   positionAt,
 } from '../../../../../src/widgets/explorables/cluster/migration/model.ts';
 import * as migration from '../../../../../src/widgets/explorables/cluster/migration/settings.ts';
-import { hourOf } from '../../../../../src/widgets/explorables/cluster/replication/model.ts';
+import { simulateHour } from '../../../../../src/widgets/explorables/cluster/replication/model.ts';
 import * as replication from '../../../../../src/widgets/explorables/cluster/replication/settings.ts';
 import { describeLoss } from '../../../../../src/widgets/explorables/cluster/replication/texts.ts';
 
@@ -46,12 +46,12 @@ describe('the migration explorer', () => {
   it('draws as many dirty pages as the next round sends, and a complete target at the end', () => {
     const plan = planMigration({ ramGiB: 16, bandwidthGiBPerS: 1, dirtyGiBPerS: 0.5 }, false);
     const share = (position: number, state: string) => {
-      const { target } = momentAt(plan, 16, position);
+      const { target } = migrationStateAt(plan, 16, position);
       return target.filter((page) => page === state).length / target.length;
     };
     expect(share(0, 'missing')).toBe(1);
     expect(share(positionAt(plan, 16), 'dirty')).toBeCloseTo(0.5, 1);
-    expect(momentAt(plan, 16, 95).phase).toBe('pause');
+    expect(migrationStateAt(plan, 16, 95).phase).toBe('pause');
     expect(share(100, 'current')).toBe(1);
   });
 });
@@ -65,20 +65,20 @@ describe('the failover explorer', () => {
     ['shortLock', -30],
     ['longWatchdog', -40],
   ] as const)('%s leaves a margin of %i s', (name, marginS) => {
-    const story = storyOf(fencing, presets[name]);
+    const story = failoverTimelineOf(fencing, presets[name]);
     expect(story.marginS).toBe(marginS);
     // A preset with two copies opens at a moment at which both run.
     expect(story.startedS <= presets[name].at && presets[name].at < story.resetS).toBe(marginS < 0);
   });
 
   it('adds the boot to the downtime', () => {
-    expect(storyOf(mttr, presets.powerCut).answeredS).toBe(175);
-    expect(storyOf(mttr, presets.fastBoot).answeredS).toBe(145);
+    expect(failoverTimelineOf(mttr, presets.powerCut).answeredS).toBe(175);
+    expect(failoverTimelineOf(mttr, presets.fastBoot).answeredS).toBe(145);
   });
 });
 
 it('the replication explorer shows the loss of the lesson’s opening example', () => {
-  expect(describeLoss('en', hourOf(replication.PRESETS.failing))).toMatch(
+  expect(describeLoss('en', simulateHour(replication.PRESETS.failing))).toMatch(
     /^3 runs have failed.*08:05:00, so 36\smin /,
   );
 });

@@ -11,11 +11,11 @@ import {
   quotient,
   sum,
 } from '../../../../../src/availability/expression.ts';
-import { bindingOf } from '../../../../../src/widgets/ui/formula/binding.ts';
+import { precedenceOf } from '../../../../../src/widgets/ui/formula/binding.ts';
 import { binomialTerms, chunksOf } from '../../../../../src/widgets/ui/formula/chunks.ts';
 
 /** Writes the chunks as an arithmetic expression that `evaluateArithmetic` can evaluate. */
-function written(expression: Expression): string {
+function toArithmetic(expression: Expression): string {
   return chunksOf(expression)
     .map(({ operator, open, expression: inner, close }) => {
       const sign = { '·': '*', '−': '-' }[operator] ?? operator;
@@ -38,7 +38,7 @@ const { expression } = fc.letrec<{ expression: Expression; parts: Expression[] }
 }));
 
 /** Evaluates `+ - * ( )` and numbers with the usual precedence. */
-function readLine(line: string): number {
+function evaluateArithmetic(line: string): number {
   const tokens = line.match(/[-+*()]|[\d.e]+(?:e-\d+)?/gu) ?? [];
   let at = 0;
   const factor = (): number => {
@@ -72,19 +72,19 @@ describe('a formula in chunks', () => {
         const expected = evaluateExpression(tree);
         // The rounding error of terms that cancel depends on the order of evaluation.
         const size = Math.max(1, Math.abs(expected));
-        expect(readLine(written(tree)) / size).toBeCloseTo(expected / size, 6);
+        expect(evaluateArithmetic(toArithmetic(tree)) / size).toBeCloseTo(expected / size, 6);
       }),
     );
   });
 
   it('breaks 1 − (a + b·c) before each operator', () => {
     const tree = complement(sum(number(2), product(number(3), number(4))));
-    expect(written(tree)).toBe('(1) -((2) +(3) *(4))');
+    expect(toArithmetic(tree)).toBe('(1) -((2) +(3) *(4))');
   });
 
   it('does not bracket what binds tightly', () => {
-    expect(bindingOf(product(sum(number(1), number(2))))).toBe(1);
-    expect(written(product(number(2), complement(number(1))))).toBe('(2) *((1) -(1))');
+    expect(precedenceOf(product(sum(number(1), number(2))))).toBe(1);
+    expect(toArithmetic(product(number(2), complement(number(1))))).toBe('(2) *((1) -(1))');
   });
 
   it('expands k of n into terms with the same sum', () => {

@@ -1,7 +1,7 @@
 import { options } from 'preact';
 import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
-import { ErrorBoundary, guarded } from '../../../../../src/widgets/ui/frame/ErrorBoundary.tsx';
+import { ErrorBoundary, withErrorBoundary } from '../../../../../src/widgets/ui/frame/ErrorBoundary.tsx';
 import { WidgetFrame } from '../../../../../src/widgets/ui/frame/WidgetFrame.tsx';
 
 // The server renderer needs this option. In the browser, error boundaries are always on.
@@ -13,7 +13,7 @@ function Broken(): never {
 
 describe('the error boundary', () => {
   it('renders its children when nothing throws', () => {
-    const Widget = guarded(({ lang }: { lang: 'de' | 'en' }) => <p>{lang}</p>);
+    const Widget = withErrorBoundary(({ lang }: { lang: 'de' | 'en' }) => <p>{lang}</p>);
     expect(render(<Widget lang="en" />)).toBe('<p>en</p>');
   });
 
@@ -37,7 +37,7 @@ describe('the error boundary', () => {
         title="T"
         question="Q?"
         stage={<Broken />}
-        happened=""
+        summary=""
         onReset={() => {}}
       />,
     );
@@ -60,7 +60,7 @@ describe('the frame', () => {
       title="Titel"
       question="Was passiert?"
       stage={<svg />}
-      happened="Nichts."
+      summary="Nichts."
       isDamaged
     />
   );
@@ -85,7 +85,7 @@ describe('the frame', () => {
         title=""
         question=""
         stage=""
-        happened=""
+        summary=""
         onReset={() => {}}
         link={() => ''}
       />,

@@ -55,7 +55,7 @@ describe('a cluster from the form', () => {
   it('has no guests without a storage for them', () => {
     const start = startOf({
       nodes: 2,
-      bond: 'cluster',
+      topology: 'cluster',
       ceph: 'none',
       pool: 'none',
       hasGuests: true,

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { parseFault } from '../../../../../src/course/script/directives.ts';
 import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../../../src/course/start/simulation.ts';
-import { isAnswering } from '../../../../../src/course/web-interface/press.ts';
+import { isWebInterfaceUp } from '../../../../../src/course/web-interface/press.ts';
 import { clusterView } from '../../../../../src/widgets/workbench/picture/model/index.ts';
 
 function open(cluster: string) {
@@ -15,7 +15,7 @@ function open(cluster: string) {
     const { nodes, networks, replication, summary } = clusterView(simulation.world, 'en');
     return {
       isLanCut: [networks[0], networks[0].cables[0]].some(({ tone }) => tone === 'failed'),
-      isWebDown: !isAnswering(simulation.world, 'PMX1'),
+      isWebDown: !isWebInterfaceUp(simulation.world, 'PMX1'),
       isGuestDown: nodes[0].guests[0].tone === 'failed',
       downtimeMs: summary.counters[0].ms,
       arrow: replication?.tone,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { corruptInputs, toggleInputs } from '../../../../../src/course/models/faults/inputs.ts';
 import {
+  type FailureKind,
+  type FailureMode,
   findPart,
-  type Harm,
-  type HarmKind,
   keyOf,
   type Part,
   partsOf,
@@ -27,7 +27,7 @@ function clusterOf(scenario: string) {
     if (!found) throw new Error(`There is no part '${key}'.`);
     return found;
   };
-  const harm = (key: string, kind: HarmKind, name?: string): Harm => {
+  const harm = (key: string, kind: FailureKind, name?: string): FailureMode => {
     const found = part(key).harms.find(
       (one) => one.kind === kind && (name === undefined || one.name === name),
     );
@@ -40,9 +40,9 @@ function clusterOf(scenario: string) {
     view,
     part,
     harm,
-    wait: (ms: number) => terminal.pass(ms),
+    wait: (ms: number) => terminal.advance(ms),
     type: (node: string, line: string) => terminal.run(node, line).text,
-    toggle(key: string, kind: HarmKind, name?: string) {
+    toggle(key: string, kind: FailureKind, name?: string) {
       const inputs = toggleInputs(world, part(key), harm(key, kind, name));
       for (const input of inputs) simulation.apply(input);
       return inputs.length;
@@ -50,7 +50,7 @@ function clusterOf(scenario: string) {
     corrupt(key: string) {
       for (const input of corruptInputs(world, part(key))) simulation.apply(input);
     },
-    said: () => view().truths.map(({ text }) => text),
+    said: () => view().sentences.map(({ text }) => text),
   };
 }
 
@@ -69,8 +69,8 @@ describe('the fault model', () => {
     expect(ways.filter(({ isDone }) => isDone)).toEqual([]);
     expect(new Set(ways.map(({ kind }) => kind)).size).toBe(12);
     // A guest needs quorum to start, so faults that break quorum come later, and power faults last.
-    const LATE: readonly HarmKind[] = ['service', 'power', 'feed'];
-    const turn = ({ kind }: { readonly kind: HarmKind }) => LATE.indexOf(kind);
+    const LATE: readonly FailureKind[] = ['service', 'power', 'feed'];
+    const turn = ({ kind }: { readonly kind: FailureKind }) => LATE.indexOf(kind);
     for (const { key, kind, name } of ways.toSorted((a, b) => turn(a) - turn(b))) {
       toggle(key, kind, name);
       expect(harm(key, kind, name).isDone, `${key} fails by ${kind} ${name}`).toBe(true);
@@ -197,18 +197,18 @@ describe('the description', () => {
     wait(120_000);
     toggle(host('PMX1'), 'power');
     wait(20_000);
-    expect(view().away).toEqual(['100']);
+    expect(view().downGuests).toEqual(['100']);
     const back = { atMs: world.kernel.nowMs + 90_000, host: 'PMX3' };
-    const said = describeCluster(world, 'en', new Map([['100', back]])).truths.map(({ text }) => text);
+    const said = describeCluster(world, 'en', new Map([['100', back]])).sentences.map(({ text }) => text);
     expect(said).toContain('VM 100 has been unreachable for 20\u00a0s.');
     expect(said).toContainEqual(expect.stringMatching(/^The CRM master|^No node is the CRM master yet/));
     expect(said).toContain('Without intervention, VM 100 will be reachable on PMX3 in 90\u00a0s.');
-    expect(describeCluster(world, 'en', new Map()).truths.map(({ text }) => text)).toContain(
+    expect(describeCluster(world, 'en', new Map()).sentences.map(({ text }) => text)).toContain(
       'Without intervention, VM 100 stays down for at least 15\u00a0minutes.',
     );
     wait(280_000);
-    expect(view().away).toEqual([]);
-    expect(view().truths.map(({ text }) => text)).toContainEqual(
+    expect(view().downGuests).toEqual([]);
+    expect(view().sentences.map(({ text }) => text)).toContainEqual(
       expect.stringMatching(/^VM 100 is reachable again after \d\smin\s\d+\ss of downtime\.$/),
     );
   });

@@ -47,11 +47,11 @@ async function eagerRun(scenario: string | Start): Promise<ClusterScene> {
   return scene;
 }
 
-const PATIENT = { timeout: 60_000 };
+const LONG_TIMEOUT = { timeout: 60_000 };
 
 afterAll(() => void vi.resetModules());
 
-describe('programs on demand', PATIENT, () => {
+describe('programs on demand', LONG_TIMEOUT, () => {
   it('are all listed in the catalog, under their own family', async () => {
     for (const family of Object.values(catalog)) {
       expect(new ProgramTable().add(await family.load()).names).toEqual(new ProgramTable([family]).names);
@@ -66,7 +66,7 @@ describe('programs on demand', PATIENT, () => {
     typeLines(scene);
     expect(scene.pending.value).toHaveLength(LINES.length);
     expect(JSON.stringify(scene.world)).toBe(before);
-    await vi.waitUntil(() => !scene.pending.value, PATIENT);
+    await vi.waitUntil(() => !scene.pending.value, LONG_TIMEOUT);
     expect(scene.world).toEqual(eager.world);
     expect(scene.save()).toBe(eager.save());
   });
@@ -83,16 +83,16 @@ describe('programs on demand', PATIENT, () => {
 
   it('complete a line after their download, and never run a line from before a reset', async () => {
     const { scene, registry } = await lazyPage('pair');
-    const { deskOf } = await import('../../../../../src/widgets/workbench/terminal/desk.ts');
-    const desk = deskOf(scene, ['PMX1']);
-    desk.insert('PMX1', 'zpool scr');
-    desk.press('PMX1', { name: 'Tab', ctrl: false, alt: false });
-    await expect.poll(() => desk.line('PMX1').text, PATIENT).toBe('zpool scrub ');
-    desk.run('PMX1', 'ls');
+    const { terminalControllerOf } = await import('../../../../../src/widgets/workbench/terminal/desk.ts');
+    const terminals = terminalControllerOf(scene, ['PMX1']);
+    terminals.insert('PMX1', 'zpool scr');
+    terminals.press('PMX1', { name: 'Tab', ctrl: false, alt: false });
+    await expect.poll(() => terminals.line('PMX1').text, LONG_TIMEOUT).toBe('zpool scrub ');
+    terminals.run('PMX1', 'ls');
     await scene.reset();
-    desk.run('PMX1', 'cat /etc/hostname');
+    terminals.run('PMX1', 'cat /etc/hostname');
     await registry.load(['ls']);
-    await vi.waitUntil(() => !scene.pending.value, PATIENT);
+    await vi.waitUntil(() => !scene.pending.value, LONG_TIMEOUT);
     expect(scene.world?.shell.sessions.PMX1?.history).toEqual(['cat /etc/hostname']);
   });
 });

@@ -3,7 +3,7 @@ import { replayRun } from '../../../../../src/course/run/replay.ts';
 import { encodeRun, type UncheckedRun } from '../../../../../src/course/run/saved-run.ts';
 import { NotLoaded } from '../../../../../src/simulator/kernel/not-loaded.ts';
 import { Simulation } from '../../../../../src/simulator/kernel/simulation.ts';
-import type { Room } from '../../../../../src/simulator/kernel/types.ts';
+import type { Subsystem } from '../../../../../src/simulator/kernel/types.ts';
 import { type ToyWorld, toyDefinition } from '../../../simulator/kernel/toy-room.ts';
 import { toyScene } from './toy-scene.ts';
 
@@ -36,7 +36,7 @@ describe('opening a run', () => {
   });
 
   it('stops before a rule that throws, without its half-done changes', async () => {
-    const trap: Room<ToyWorld> = {
+    const trap: Subsystem<ToyWorld> = {
       name: 'trap',
       listeners: {
         'toy.echoed': () => {
@@ -45,7 +45,7 @@ describe('opening a run', () => {
       },
     };
     const scene = toyScene(
-      () => new Simulation({ ...toyDefinition, rooms: [...toyDefinition.rooms, () => trap] }),
+      () => new Simulation({ ...toyDefinition, subsystems: [...toyDefinition.subsystems, () => trap] }),
     );
     await scene.open(link());
     scene.apply({ kind: 'toy.count', name: 'b' });
@@ -107,11 +107,14 @@ describe('a replay that is interrupted', () => {
   /** Replays the run. Returns the result and the largest number of inputs applied between two pauses. */
   async function replay(onInput: (count: number) => void, isCancelled = (_count: number) => false) {
     const applied = vi.fn(onInput);
-    const spy: Room<ToyWorld> = {
+    const spy: Subsystem<ToyWorld> = {
       name: 'spy',
       listeners: { 'toy.counted': ({ world }) => applied(world.counters.a) },
     };
-    const simulation = new Simulation({ ...toyDefinition, rooms: [...toyDefinition.rooms, () => spy] });
+    const simulation = new Simulation({
+      ...toyDefinition,
+      subsystems: [...toyDefinition.subsystems, () => spy],
+    });
     const task = replayRun(simulation, { entries: many, endMs: 12_000 }, () =>
       isCancelled(simulation.position),
     );

@@ -6,10 +6,10 @@ import { presetDesigns } from '../../../../../src/course/models/pool-design/pres
 import { OPENZFS_VERSIONS } from '../../../../../src/simulator/zfs/features.ts';
 import { fragmentTo, parseFragment, readPart } from '../../../../../src/widgets/ui/frame/fragment.ts';
 import {
-  type BenchStart,
-  decodeBenchStart,
-  encodeBenchStart,
-  startWithBench,
+  decodeZfsSandboxStart,
+  encodeZfsSandboxStart,
+  startWithZfsSandbox,
+  type ZfsSandboxStart,
 } from '../../../../../src/widgets/workbench/scene/bench-link.ts';
 import { openScene } from '../scene/open-scene.ts';
 
@@ -17,7 +17,7 @@ const disk = 4_000_787_030_016;
 const bench = { version: '2.4', disks: Array.from({ length: 6 }, () => disk) } as const;
 const create = 'zpool create -o ashift=12 tank raidz2 sda sdb sdc sdd sde sdf';
 
-const starts: fc.Arbitrary<BenchStart> = fc.record({
+const starts: fc.Arbitrary<ZfsSandboxStart> = fc.record({
   bench: fc.record({
     version: fc.constantFrom(...OPENZFS_VERSIONS),
     disks: fc.array(fc.constantFrom(0, disk, 960_197_124_096), { maxLength: 100 }),
@@ -31,16 +31,16 @@ describe('the link to a terminal with a ZFS sandbox', () => {
   it('round-trips through the URL', () => {
     fc.assert(
       fc.property(starts, (start) => {
-        const hash = fragmentTo('terminal', encodeBenchStart(start));
+        const hash = fragmentTo('terminal', encodeZfsSandboxStart(start));
         const part = readPart(parseFragment(hash), 'terminal');
-        expect(part.kind === 'fields' && decodeBenchStart(part.fields)).toEqual({ ok: true, start });
+        expect(part.kind === 'fields' && decodeZfsSandboxStart(part.fields)).toEqual({ ok: true, start });
       }),
     );
   });
 
   it.each(Object.keys(presetDesigns))('accepts the command of the builder’s example %s', (name) => {
     const line = writeCommand(presetDesigns[name]);
-    const { ok } = decodeBenchStart(encodeBenchStart({ bench, lines: [line] }));
+    const { ok } = decodeZfsSandboxStart(encodeZfsSandboxStart({ bench, lines: [line] }));
     expect(ok).toBe(true);
   });
 
@@ -55,13 +55,13 @@ describe('the link to a terminal with a ZFS sandbox', () => {
     [{ bench: '2.4', type: `zpool create tank ${'sda '.repeat(600)}` }, 'lines'],
     [{ bench: '2.4', type: Array.from({ length: 9 }, () => create).join('\n') }, 'lines'],
   ])('refuses %j because of its %s', (fields, problem) => {
-    expect(decodeBenchStart(fields)).toEqual({ ok: false, problem });
+    expect(decodeZfsSandboxStart(fields)).toEqual({ ok: false, problem });
   });
 
   it('decodes any fields without throwing', () => {
     fc.assert(
       fc.property(fc.string(), fc.string(), (text, type) => {
-        const read = decodeBenchStart({ bench: text, type });
+        const read = decodeZfsSandboxStart({ bench: text, type });
         if (!read.ok) expect(['version', 'disks', 'lines']).toContain(read.problem);
       }),
     );
@@ -72,7 +72,7 @@ function labScene() {
   return openScene('test', { scenario: 'empty-pair', lang: 'en' });
 }
 
-const begin = startWithBench({ cluster: 'empty-pair' }, 'PMX1', { bench, lines: [create] });
+const begin = startWithZfsSandbox({ cluster: 'empty-pair' }, 'PMX1', { bench, lines: [create] });
 
 describe('a terminal that starts with a ZFS sandbox', () => {
   it("has the sandbox's disks and creates the pool by running the command", async () => {

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { loadCompletion } from '../../../../../src/widgets/workbench/terminal/completer.ts';
-import { Desk } from '../../../../../src/widgets/workbench/terminal/desk.ts';
+import { TerminalController } from '../../../../../src/widgets/workbench/terminal/desk.ts';
 import { screenOf, transcript } from '../../../../../src/widgets/workbench/terminal/screen.ts';
 import { type ClusterScene, openScene } from '../scene/open-scene.ts';
 
@@ -13,33 +13,33 @@ function clusterScene(scenario: string) {
 
 describe('the terminal controller', () => {
   let scene: ClusterScene;
-  let desk: Desk;
+  let controller: TerminalController;
   const shown = (host: string) => transcript(screenOf(scene.world?.output ?? [], host));
-  const type = (host: string, line: string) => desk.type(host, `${line}\r`);
+  const type = (host: string, line: string) => controller.type(host, `${line}\r`);
 
   beforeEach(async () => {
     scene = clusterScene('pair-qdevice');
-    desk = new Desk(scene, HOSTS);
+    controller = new TerminalController(scene, HOSTS);
     await scene.wake();
-    desk.choose('PMX1');
+    controller.choose('PMX1');
   });
 
   it('passes each key to a pager, including text typed in the plain input field before Enter', () => {
     const last = () => shown('PMX1').split('\n').slice(-2);
     type('PMX1', 'seq 100 | less');
     expect(last()).toEqual(['23', ':']);
-    desk.type('PMX1', ' ');
+    controller.type('PMX1', ' ');
     expect(last()).toEqual(['46', ':']);
-    for (const letter of '/88') desk.type('PMX1', letter);
+    for (const letter of '/88') controller.type('PMX1', letter);
     expect(last()).toEqual(['46', '/88']);
-    desk.type('PMX1', '\r');
+    controller.type('PMX1', '\r');
     expect(last()).toEqual(['100', '(END)']);
-    desk.type('PMX1', 'g');
+    controller.type('PMX1', 'g');
     expect(last()).toEqual(['23', ':']);
-    desk.type('PMX1', '\r');
+    controller.type('PMX1', '\r');
     expect(last()).toEqual(['24', ':']);
-    desk.setLine('PMX1', 'q', 1);
-    desk.submit('PMX1');
+    controller.setLine('PMX1', 'q', 1);
+    controller.submit('PMX1');
     expect(last()).toEqual(['24', 'root@PMX1:~#']);
   });
 
@@ -52,12 +52,12 @@ describe('the terminal controller', () => {
     scene.advance(5_000);
     expect(shown('PMX1')).toContain('root@PMX1:~# pvecm status');
     expect(shown('PMX1')).toMatch(/Total votes:\s+3/);
-    expect(desk.line('PMX1').text).toBe('');
+    expect(controller.line('PMX1').text).toBe('');
   });
 
   it('queues lines typed before the simulator has loaded', async () => {
     const late = clusterScene('pair');
-    const early = new Desk(late, HOSTS);
+    const early = new TerminalController(late, HOSTS);
     early.type('PMX2', 'echo here\r');
     await late.wake();
     await Promise.resolve();
@@ -66,66 +66,69 @@ describe('the terminal controller', () => {
   });
 
   it('runs several pasted lines one after the other and leaves the last one for Enter', () => {
-    desk.paste('PMX1', 'echo one\necho two\necho three');
+    controller.paste('PMX1', 'echo one\necho two\necho three');
     scene.advance(1_000);
     expect(shown('PMX1')).toMatch(/one\n.*echo two\ntwo\n/);
-    expect(desk.line('PMX1').text).toBe('echo three');
+    expect(controller.line('PMX1').text).toBe('echo three');
   });
 
   it('keeps a separate input line for each host', () => {
-    desk.insert('PMX1', 'first');
-    desk.choose('PMX2');
-    desk.insert('PMX2', 'second');
-    expect([desk.line('PMX1').text, desk.line('PMX2').text]).toEqual(['first', 'second']);
+    controller.insert('PMX1', 'first');
+    controller.choose('PMX2');
+    controller.insert('PMX2', 'second');
+    expect([controller.line('PMX1').text, controller.line('PMX2').text]).toEqual(['first', 'second']);
   });
 
   it('runs a command programmatically without changing the line being typed', () => {
-    desk.insert('PMX1', 'half a line');
-    desk.run('PMX1', 'echo here');
+    controller.insert('PMX1', 'half a line');
+    controller.run('PMX1', 'echo here');
     scene.advance(1_000);
     expect(shown('PMX1')).toContain('echo here\nhere\n');
-    expect(desk.line('PMX1').text).toBe('half a line');
+    expect(controller.line('PMX1').text).toBe('half a line');
   });
 
   it('walks through the history and searches it', () => {
     type('PMX1', 'echo alpha');
     type('PMX1', 'echo beta');
     scene.advance(1_000);
-    desk.press('PMX1', key('ArrowUp'));
-    desk.press('PMX1', key('ArrowUp'));
-    expect(desk.line('PMX1').text).toBe('echo alpha');
-    desk.press('PMX1', key('c', true));
-    desk.press('PMX1', key('r', true));
-    desk.insert('PMX1', 'bet');
-    expect(desk.line('PMX1').text).toBe('echo beta');
-    expect(desk.shownLine('PMX1')).toMatchObject({ replacesPrompt: true });
-    desk.press('PMX1', key('Escape'));
-    expect(desk.isSearching('PMX1')).toBe(false);
+    controller.press('PMX1', key('ArrowUp'));
+    controller.press('PMX1', key('ArrowUp'));
+    expect(controller.line('PMX1').text).toBe('echo alpha');
+    controller.press('PMX1', key('c', true));
+    controller.press('PMX1', key('r', true));
+    controller.insert('PMX1', 'bet');
+    expect(controller.line('PMX1').text).toBe('echo beta');
+    expect(controller.shownLine('PMX1')).toMatchObject({ replacesPrompt: true });
+    controller.press('PMX1', key('Escape'));
+    expect(controller.isSearching('PMX1')).toBe(false);
   });
 
   it('completes a word, and lists the candidates', async () => {
     await loadCompletion();
-    desk.insert('PMX1', 'pvever');
-    desk.press('PMX1', key('Tab'));
-    expect(desk.line('PMX1').text).toBe('pveversion ');
-    desk.press('PMX1', key('u', true));
-    desk.insert('PMX1', 'cat /etc/host');
-    desk.press('PMX1', key('Tab'));
-    expect(desk.hint.value).toMatchObject({ kind: 'candidates', words: expect.arrayContaining(['hosts']) });
+    controller.insert('PMX1', 'pvever');
+    controller.press('PMX1', key('Tab'));
+    expect(controller.line('PMX1').text).toBe('pveversion ');
+    controller.press('PMX1', key('u', true));
+    controller.insert('PMX1', 'cat /etc/host');
+    controller.press('PMX1', key('Tab'));
+    expect(controller.hint.value).toMatchObject({
+      kind: 'candidates',
+      words: expect.arrayContaining(['hosts']),
+    });
   });
 
   it('lets Tab move the focus out after Escape, until another key is pressed', () => {
-    desk.press('PMX1', key('Escape'));
-    expect(desk.isLeaving.value).toBe(true);
-    desk.insert('PMX1', 'x');
-    expect(desk.isLeaving.value).toBe(false);
+    controller.press('PMX1', key('Escape'));
+    expect(controller.isLeaving.value).toBe(true);
+    controller.insert('PMX1', 'x');
+    expect(controller.isLeaving.value).toBe(false);
   });
 
   it('interrupts a running program', () => {
     type('PMX1', 'ping 10.10.10.12');
     scene.advance(3_000);
     expect(scene.world?.shell.sessions.PMX1?.mode).toBe('busy');
-    desk.press('PMX1', key('c', true));
+    controller.press('PMX1', key('c', true));
     scene.advance(100);
     expect(scene.world?.shell.sessions.PMX1?.mode).toBe('prompt');
   });
@@ -133,27 +136,27 @@ describe('the terminal controller', () => {
   it('clears the screen', () => {
     type('PMX1', 'echo here');
     scene.advance(1_000);
-    desk.press('PMX1', key('l', true));
+    controller.press('PMX1', key('l', true));
     expect(shown('PMX1')).toBe('root@PMX1:~#');
   });
 
   it('logs out and, with Enter, in again', () => {
-    desk.press('PMX1', key('d', true));
+    controller.press('PMX1', key('d', true));
     expect(scene.world?.shell.sessions.PMX1?.mode).toBe('closed');
-    desk.press('PMX1', key('Enter'));
+    controller.press('PMX1', key('Enter'));
     scene.advance(1_000);
     expect(scene.world?.shell.sessions.PMX1?.mode).toBe('prompt');
   });
 
   it('runs a command that was typed while logged out, after the login', () => {
-    desk.press('PMX1', key('d', true));
+    controller.press('PMX1', key('d', true));
     type('PMX1', 'echo $((6 * 7))');
     scene.advance(1_000);
     expect(shown('PMX1')).toContain('\n42\n');
   });
 
   it('sends a new size to the session only with the next line', () => {
-    desk.resize(61, 8);
+    controller.resize(61, 8);
     expect(scene.world?.shell.sessions.PMX1?.columns).not.toBe(61);
     type('PMX1', 'true');
     expect(scene.world?.shell.sessions.PMX1?.columns).toBe(61);
@@ -172,16 +175,16 @@ describe('the terminal controller', () => {
 describe('a password prompt', () => {
   it('does not echo what is typed', async () => {
     const scene = clusterScene('empty-pair');
-    const desk = new Desk(scene, HOSTS);
+    const controller = new TerminalController(scene, HOSTS);
     await scene.wake();
-    desk.type('PMX1', 'pvecm create pve-cluster --link0 10.10.10.11\r');
+    controller.type('PMX1', 'pvecm create pve-cluster --link0 10.10.10.11\r');
     scene.advance(60_000);
-    desk.type('PMX2', 'pvecm add 192.0.2.11 --link0 10.10.10.12\r');
+    controller.type('PMX2', 'pvecm add 192.0.2.11 --link0 10.10.10.12\r');
     scene.advance(5_000);
     expect(scene.world?.shell.sessions.PMX2?.mode).toBe('secret');
-    desk.type('PMX2', 'proxmox');
-    expect(desk.shownLine('PMX2').text).toBe('');
-    desk.press('PMX2', key('Enter'));
+    controller.type('PMX2', 'proxmox');
+    expect(controller.shownLine('PMX2').text).toBe('');
+    controller.press('PMX2', key('Enter'));
     scene.advance(5_000);
     expect(transcript(screenOf(scene.world?.output ?? [], 'PMX2'))).not.toContain(': proxmox');
   });

@@ -1,6 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { leave, redraw, type ShownLine } from '../../../../../src/widgets/workbench/terminal/edit-line.ts';
+import {
+  moveToLineEnd,
+  redraw,
+  type ShownLine,
+} from '../../../../../src/widgets/workbench/terminal/edit-line.ts';
 
 const ESC = String.fromCharCode(27);
 const TOKEN = new RegExp(`${ESC}\\[(\\d*)([ACJ])|[\\s\\S]`, 'g');
@@ -81,7 +85,7 @@ describe('redraw', () => {
     const grid = new Grid(20);
     grid.write('> ');
     grid.write(redraw(2, 20, { text: '', cursor: 0 }, { text: 'pvecm status', cursor: 3 }));
-    grid.write(leave(2, 20, { text: 'pvecm status', cursor: 3 }));
+    grid.write(moveToLineEnd(2, 20, { text: 'pvecm status', cursor: 3 }));
     expect([grid.row, grid.column]).toEqual([0, 14]);
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isKeyForDesk, keyOf } from '../../../../../src/widgets/workbench/terminal/keys.ts';
+import { isShellKey, keyOf } from '../../../../../src/widgets/workbench/terminal/keys.ts';
 
 describe("a key in the terminal's plain input field", () => {
   const event = (name: string, held: Partial<KeyboardEvent> = {}) => ({
@@ -11,23 +11,23 @@ describe("a key in the terminal's plain input field", () => {
     isComposing: false,
     ...held,
   });
-  const calm = { hasSelection: false, isLeaving: false, isSearching: false };
+  const idleField = { hasSelection: false, isLeaving: false, isSearching: false };
 
   it.each([
-    ['letters stay with the browser', event('a'), calm, false],
-    ['letters belong to a search', event('a'), { ...calm, isSearching: true }, true],
-    ['Enter', event('Enter'), calm, true],
-    ['Enter that ends a composition', event('Enter', { isComposing: true }), calm, false],
-    ['Tab completes', event('Tab'), calm, true],
-    ['Tab leaves after Escape', event('Tab'), { ...calm, isLeaving: true }, false],
-    ['Shift-Tab always leaves', event('Tab', { shiftKey: true }), calm, false],
-    ['Ctrl-C interrupts', event('c', { ctrlKey: true }), calm, true],
-    ['Ctrl-C copies a selection', event('c', { ctrlKey: true }), { ...calm, hasSelection: true }, false],
-    ['Ctrl-V pastes', event('v', { ctrlKey: true }), calm, false],
-    ['Ctrl-A selects all', event('a', { ctrlKey: true }), calm, false],
-    ['Cmd-R reloads', event('r', { metaKey: true }), calm, false],
-  ])('%s', (_, pressed, field, isForDesk) => {
-    expect(isKeyForDesk(pressed, field)).toBe(isForDesk);
+    ['letters stay with the browser', event('a'), idleField, false],
+    ['letters belong to a search', event('a'), { ...idleField, isSearching: true }, true],
+    ['Enter', event('Enter'), idleField, true],
+    ['Enter that ends a composition', event('Enter', { isComposing: true }), idleField, false],
+    ['Tab completes', event('Tab'), idleField, true],
+    ['Tab leaves after Escape', event('Tab'), { ...idleField, isLeaving: true }, false],
+    ['Shift-Tab always leaves', event('Tab', { shiftKey: true }), idleField, false],
+    ['Ctrl-C interrupts', event('c', { ctrlKey: true }), idleField, true],
+    ['Ctrl-C copies a selection', event('c', { ctrlKey: true }), { ...idleField, hasSelection: true }, false],
+    ['Ctrl-V pastes', event('v', { ctrlKey: true }), idleField, false],
+    ['Ctrl-A selects all', event('a', { ctrlKey: true }), idleField, false],
+    ['Cmd-R reloads', event('r', { metaKey: true }), idleField, false],
+  ])('%s', (_, pressed, field, isForController) => {
+    expect(isShellKey(pressed, field)).toBe(isForController);
   });
 
   it('keeps its case as text, and is lower-cased in a shortcut', () => {

@@ -1,15 +1,15 @@
 import { beforeEach, expect, it } from 'vitest';
 import type { ClusterScene } from '../../../../../src/widgets/workbench/scene/page-scenes.ts';
-import { Desk } from '../../../../../src/widgets/workbench/terminal/desk.ts';
+import { TerminalController } from '../../../../../src/widgets/workbench/terminal/desk.ts';
 import { openScene } from '../scene/open-scene.ts';
 
 let scene: ClusterScene;
-let desk: Desk;
+let terminals: TerminalController;
 
 beforeEach(async () => {
   scene = openScene('paste', { scenario: 'empty-pair', lang: 'en' });
   await scene.wake();
-  desk = new Desk(scene, ['PMX1']);
+  terminals = new TerminalController(scene, ['PMX1']);
 });
 
 it.each([
@@ -20,10 +20,10 @@ it.each([
   ],
   ['echo "a – “b”" > /root/f\r', 'a – “b”\n'],
 ])('pastes %j as text, without a hint', (pasted, content) => {
-  desk.paste('PMX1', pasted);
+  terminals.paste('PMX1', pasted);
   scene.advance(1000);
   expect(scene.world?.os.PMX1?.files['/root/f']?.content).toBe(content);
-  expect(desk.hint.value).toBeUndefined();
+  expect(terminals.hint.value).toBeUndefined();
 });
 
 it.each([
@@ -37,16 +37,16 @@ it.each([
   ['# hostname', 'comment', '#'],
 ])('runs %j unchanged and names the problem', (line, problem, found) => {
   const hint = { kind: 'paste', problem, found };
-  desk.paste('PMX1', line);
-  expect(desk.hint.value).toEqual(hint);
-  desk.submit('PMX1');
-  expect(desk.hint.value).toEqual(hint);
+  terminals.paste('PMX1', line);
+  expect(terminals.hint.value).toEqual(hint);
+  terminals.submit('PMX1');
+  expect(terminals.hint.value).toEqual(hint);
   expect(scene.run?.entries.at(-1)?.input).toMatchObject({ text: line });
-  desk.type('PMX1', 'true\r');
-  expect(desk.hint.value).toBeUndefined();
+  terminals.type('PMX1', 'true\r');
+  expect(terminals.hint.value).toBeUndefined();
 });
 
 it('keeps the hint about an earlier line of the same paste', () => {
-  desk.paste('PMX1', '$ hostname\ntrue\n');
-  expect(desk.hint.value).toMatchObject({ problem: 'prompt' });
+  terminals.paste('PMX1', '$ hostname\ntrue\n');
+  expect(terminals.hint.value).toMatchObject({ problem: 'prompt' });
 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { saidLine } from '../../../../../src/widgets/workbench/terminal/said-line.ts';
+import { lineToAnnounce } from '../../../../../src/widgets/workbench/terminal/said-line.ts';
 
 it.each([
   ['', 'l', undefined],
@@ -11,6 +11,9 @@ it.each([
   ['pvecm st', 'pvecm status ', 'pvecm status '],
   ['ls', 'df', 'df'],
   ['pvecm status', '', ''],
-])('when the input line changes from "%s" to "%s", screen readers announce %j', (before, now, said) => {
-  expect(saidLine(before, now)).toBe(said);
-});
+])(
+  'when the input line changes from "%s" to "%s", screen readers announce %j',
+  (before, now, announcement) => {
+    expect(lineToAnnounce(before, now)).toBe(announcement);
+  },
+);

@@ -16,27 +16,27 @@ import {
 import { removeView } from '../../../../../src/course/models/remove-check/model.ts';
 import { samplePool } from '../../../../../src/course/models/remove-check/sample-pool.ts';
 import { startSimulation } from '../../../../../src/shell/simulation.ts';
-import { benchName } from '../../../../../src/simulator/scenarios/bench-name.ts';
+import { zfsSandboxName } from '../../../../../src/simulator/scenarios/bench-name.ts';
 import type { Pool } from '../../../../../src/simulator/zfs/types.ts';
 import { wholeDiskBytes } from '../../../../../src/simulator/zfs/vdev/device.ts';
 import { vdevName } from '../../../../../src/simulator/zfs/vdev/names.ts';
 import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
 import { fillStart } from '../../../../../src/widgets/explorables/zfs/fill-level/terminal-start.ts';
-import { journeyStart } from '../../../../../src/widgets/explorables/zfs/pool-planner/terminal-start.ts';
-import { removeStart } from '../../../../../src/widgets/explorables/zfs/remove-check/terminal-start.ts';
+import { plannerSandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-planner/terminal-start.ts';
+import { removalSandboxStart } from '../../../../../src/widgets/explorables/zfs/remove-check/terminal-start.ts';
 import { builderStart } from '../../../../../src/widgets/explorables/zfs/vdev-builder/terminal-start.ts';
 import {
-  type BenchStart,
-  decodeBenchStart,
-  encodeBenchStart,
+  decodeZfsSandboxStart,
+  encodeZfsSandboxStart,
+  type ZfsSandboxStart,
 } from '../../../../../src/widgets/workbench/scene/bench-link.ts';
 import { openSessions } from '../../../../../src/widgets/workbench/scene/cluster-scene.ts';
 
 /** Starts the linked ZFS sandbox and runs the link's commands. Returns the pool, the output and the disks. */
-function begun(start: BenchStart | undefined) {
+function openSandbox(start: ZfsSandboxStart | undefined) {
   if (!start) throw new Error('there is no start');
-  expect(decodeBenchStart(encodeBenchStart(start))).toEqual({ ok: true, start });
-  const simulation = startSimulation(benchName('pair-qdevice', start.bench));
+  expect(decodeZfsSandboxStart(encodeZfsSandboxStart(start))).toEqual({ ok: true, start });
+  const simulation = startSimulation(zfsSandboxName('pair-qdevice', start.bench));
   openSessions(simulation, 'en');
   for (const text of start.lines) simulation.apply({ kind: 'shell.line', session: 'PMX1', text });
   simulation.apply({ kind: 'advance', ms: 120_000 });
@@ -51,7 +51,7 @@ describe('the terminal that a widget links to', () => {
     'has the pool of the builder’s %s',
     (name) => {
       const design = presetDesigns[name];
-      const { pool, said, disks } = begun(builderStart(design));
+      const { pool, said, disks } = openSandbox(builderStart(design));
       expect(disks.map(({ sizeBytes }) => sizeBytes)).toEqual(design.rack.filter((bytes) => bytes > 0));
       if (problemsOf(design).overridable.length > 0 && !design.isForced) {
         expect(pool).toBeUndefined();
@@ -69,7 +69,7 @@ describe('the terminal that a widget links to', () => {
   });
 
   it.each(puzzleNames)('has the starting pool and the free disks of the puzzle %s', (name) => {
-    const { pool, disks } = begun(journeyStart(puzzles[name]));
+    const { pool, disks } = openSandbox(plannerSandboxStart(puzzles[name]));
     const { start, free } = taskOf(puzzles[name]);
     expect(disks).toHaveLength(start.flatMap((vdev) => vdev.disks).length + free.length);
     expect(pool && liveTopLevels(pool).map(({ vdev }) => leavesOf(vdev).map(({ path }) => path))).toEqual(
@@ -79,7 +79,7 @@ describe('the terminal that a widget links to', () => {
 
   it.each(caseNames)('has the pool of the case %s, named as in the widget', (name) => {
     const view = removeView(presets[name]);
-    const { pool, said } = begun(removeStart(presets[name]));
+    const { pool, said } = openSandbox(removalSandboxStart(presets[name]));
     expect(said).not.toContain('invalid vdev');
     expect(pool && liveTopLevels(pool).map(({ vdev, id }) => vdevName(vdev, id))).toEqual(
       view.kind === 'pool' &&
@@ -105,7 +105,7 @@ describe('the terminal that a widget links to', () => {
       .filter((drawn) => removeView(drawn).kind === 'pool');
     fc.assert(
       fc.property(cases, (drawn) => {
-        const { pool, said } = begun(removeStart(drawn));
+        const { pool, said } = openSandbox(removalSandboxStart(drawn));
         const expected = samplePool({ ...drawn, used: 0 });
         const shapes = (of: Pool) =>
           liveTopLevels(of)
@@ -124,11 +124,13 @@ describe('the terminal that a widget links to', () => {
   }, 60_000);
 
   it('has the checkpoint of a case that has one', () => {
-    expect(begun(removeStart({ ...presets.mirrors, trouble: 'checkpoint' })).pool?.checkpoint).toBeDefined();
+    expect(
+      openSandbox(removalSandboxStart({ ...presets.mirrors, trouble: 'checkpoint' })).pool?.checkpoint,
+    ).toBeDefined();
   });
 
   it('has the single disk of the fill-level widget', () => {
-    const { pool, disks } = begun(fillStart);
+    const { pool, disks } = openSandbox(fillStart);
     expect(disks.map(({ sizeBytes }) => wholeDiskBytes(sizeBytes))).toEqual([wholeDiskBytes(100 * 2 ** 30)]);
     expect(pool?.name).toBe('tank');
   });

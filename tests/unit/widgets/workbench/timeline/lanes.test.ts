@@ -1,16 +1,16 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
+  alignTimeRange,
   lanesOf,
-  type Stretch,
-  sameLength,
-  stretchOf,
+  type TimeRange,
   ticksOf,
+  timeRangeOf,
 } from '../../../../../src/widgets/workbench/timeline/lanes.ts';
 import type { StoryView } from '../../../../../src/widgets/workbench/timeline/story-view.ts';
 import { timelineTexts } from '../../../../../src/widgets/workbench/timeline/texts.ts';
 
-const placeOf = (atMs: number, { fromMs, toMs }: Stretch) => (atMs - fromMs) / (toMs - fromMs);
+const placeOf = (atMs: number, { fromMs, toMs }: TimeRange) => (atMs - fromMs) / (toMs - fromMs);
 
 const story = fc
   .record({
@@ -88,8 +88,8 @@ describe('a story drawn to scale', () => {
   it('aligns the faults of two stories and uses the same scale for both', () => {
     fc.assert(
       fc.property(story, story, (one, other) => {
-        const [a, b] = [stretchOf(one), stretchOf(other)];
-        const [x, y] = [sameLength(a, b), sameLength(b, a)];
+        const [a, b] = [timeRangeOf(one), timeRangeOf(other)];
+        const [x, y] = [alignTimeRange(a, b), alignTimeRange(b, a)];
         expect(x.toMs - x.fromMs).toBeCloseTo(y.toMs - y.fromMs, 3);
         expect(placeOf(one.startMs, x)).toBeCloseTo(placeOf(other.startMs, y), 6);
       }),

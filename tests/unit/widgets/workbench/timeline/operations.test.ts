@@ -39,7 +39,7 @@ describe('setting up a cluster', () => {
     on.run('PMX2', 'yes', 0);
     for (let step = 0; step < 120; step++) {
       expect(phases().filter(({ state }) => state !== 'healthy')).toEqual([]);
-      on.pass(500);
+      on.advance(500);
     }
     expect(kinds()).toEqual(['cluster-created', 'cluster-joined']);
     expect(view('de')?.headline).toBe('PMX2 ist dem Cluster beigetreten.');
@@ -112,7 +112,7 @@ describe('work on pools', () => {
 it('shows when Ceph blocks and resumes I/O, and what becomes of an OSD', () => {
   const { on, kinds, texts } = open('trio-ceph');
   on.fault({ kind: 'power-off', host: 'PMX2' });
-  on.pass(700_000);
+  on.advance(700_000);
   expect(kinds()).toEqual(expect.arrayContaining(['power-cut', 'ceph-blocks', 'osd-down', 'ceph-resumes']));
   expect(texts()).toContain('Ceph monitors in quorum: PMX1, PMX3');
 });

@@ -3,29 +3,32 @@ import { NEW_BROWSER, tabOf } from '../../../../../src/course/web-interface/brow
 import { kindOf } from '../../../../../src/course/web-interface/menus.ts';
 import type { PresetName } from '../../../../../src/simulator/scenarios/presets.ts';
 import {
-  existingPart,
+  interfaceModelOf,
   panelOf,
-  pictureOf,
+  withoutStaleReferences,
 } from '../../../../../src/widgets/workbench/web-interface/picture.ts';
 import { clusterViewTexts } from '../../../../../src/widgets/workbench/web-interface/texts.ts';
 import { terminalOf } from '../../../shell/programs/pvecm-terminal.ts';
 
-export function wordsOf({ cells }): string[] {
+export function cellTexts({ cells }): string[] {
   return cells.map((cell) => cell.text ?? cell);
 }
 
-export function browserOn(scenario: PresetName) {
+export function webInterfaceOf(scenario: PresetName) {
   const cluster = terminalOf(scenario);
   const look = ({ host = 'PMX1', lang = 'en', page = 'summary', hasShell = true, ...chosen } = {}) => {
     const wanted = { ...tabOf(NEW_BROWSER, host), ...chosen };
-    const picture = pictureOf({ world: cluster.world, host, text: clusterViewTexts(lang) }, wanted.view);
-    const tab = existingPart(picture, { ...wanted, pages: { [kindOf(wanted.resource)]: page } });
+    const picture = interfaceModelOf(
+      { world: cluster.world, host, text: clusterViewTexts(lang) },
+      wanted.view,
+    );
+    const tab = withoutStaleReferences(picture, { ...wanted, pages: { [kindOf(wanted.resource)]: page } });
     return { ...picture, tab, panel: panelOf(picture, tab, hasShell) };
   };
   /** Returns the cell texts of each row in the table with this title. */
   const rows = (title: string, place) =>
     look(place)
       .panel.parts.find((part) => part.title === title)
-      ?.rows.map(wordsOf);
+      ?.rows.map(cellTexts);
   return { ...cluster, look, rows };
 }

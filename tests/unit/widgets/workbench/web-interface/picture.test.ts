@@ -6,10 +6,10 @@ import {
   clusterTaskTable,
   taskView,
 } from '../../../../../src/widgets/workbench/web-interface/task-log.ts';
-import { browserOn, wordsOf } from './browser.ts';
+import { cellTexts, webInterfaceOf } from './browser.ts';
 
-function pairWithMachine() {
-  const pair = browserOn('pair');
+function pairWithVm() {
+  const pair = webInterfaceOf('pair');
   pair.type('PMX1', 'qm create 100 --name web1');
   pair.type('PMX2', 'true');
   return pair;
@@ -20,7 +20,7 @@ const NO_ROUTE = { kind: 'message', title: 'No route to host (595)', mark: 'erro
 
 describe('the web interface', () => {
   it('has the tree of Server View, with the guest below its node', () => {
-    const { items } = pairWithMachine().look();
+    const { items } = pairWithVm().look();
     expect(items.slice(0, 3).map(({ label, level, mark }) => [label, level, mark])).toEqual([
       [expect.stringMatching(/^Datacenter \(.+\)$/), 1, undefined],
       ['PMX1', 2, 'online'],
@@ -30,7 +30,7 @@ describe('the web interface', () => {
   });
 
   it('distinguishes a disabled button from one that is not simulated', () => {
-    const { buttons } = pairWithMachine().look(machine).panel;
+    const { buttons } = pairWithVm().look(machine).panel;
     const stateOf = (name) => {
       const { gesture, isEnabled } = buttons.find(({ label }) => label === name);
       return [gesture !== undefined, isEnabled];
@@ -43,7 +43,7 @@ describe('the web interface', () => {
   });
 
   it('offers the Shell of a node only where there is a terminal', () => {
-    const { look } = pairWithMachine();
+    const { look } = pairWithVm();
     const place = { resource: 'node/PMX2', page: 'shell' };
     expect(look(place).panel.page).toBe('shell');
     expect(contextMenuOf(look(), 'node/PMX2', true).at(-1)).toMatchObject([{ gesture: { page: 'shell' } }]);
@@ -54,7 +54,7 @@ describe('the web interface', () => {
 
   it('has the menu of its release', () => {
     const belowHa = (scenario) =>
-      browserOn(scenario)
+      webInterfaceOf(scenario)
         .look()
         .panel.menu.flatMap(({ id, parent }) => (parent === 'ha' ? [id] : []));
     expect(belowHa('pair')).toEqual(['ha-rules', 'fencing']);
@@ -62,7 +62,7 @@ describe('the web interface', () => {
   });
 
   it('shows a failed node only as unreachable', () => {
-    const { fault, wait, look } = pairWithMachine();
+    const { fault, wait, look } = pairWithVm();
     const { upid } = clusterTaskTable(look()).rows[0];
     expect(look().panel.parts[0].tiles[0]).toMatchObject({
       mark: 'online',
@@ -84,7 +84,7 @@ describe('the web interface', () => {
   });
 
   it('drops a selection, a dialog and a task that no longer exist', () => {
-    const { type, look } = pairWithMachine();
+    const { type, look } = pairWithVm();
     const dialog = { ...machine, action: 'guest.notes' };
     expect(look({ ...machine, dialog }).tab).toMatchObject({ ...machine, dialog });
     type('PMX1', 'qm destroy 100');
@@ -98,7 +98,7 @@ describe('the web interface', () => {
   });
 
   it('renders a page whose resources were removed from the World since the last repaint', () => {
-    const { type, look } = pairWithMachine();
+    const { type, look } = pairWithVm();
     type('PMX1', 'pvesm add dir spare --path /mnt/spare --content images');
     const before = look();
     const menus = ['qemu/100', 'storage/PMX1/spare', 'datacenter'].map((resource) => look({ resource }));
@@ -113,7 +113,7 @@ describe('the web interface', () => {
   it.each(['empty-pair', 'pair-7.3', 'trio-ceph', 'talk-screenshot'] as const)(
     '%s has content on every simulated page',
     (scenario) => {
-      const { look } = browserOn(scenario);
+      const { look } = webInterfaceOf(scenario);
       for (const { id: resource } of look().items) {
         for (const { id: page, isSimulated } of look({ resource, hasShell: false }).panel.menu) {
           if (!isSimulated) continue;
@@ -128,22 +128,22 @@ describe('the web interface', () => {
 
 describe('tasks', () => {
   it('are listed, logged and shown with their output', () => {
-    const { type, wait, look } = pairWithMachine();
+    const { type, wait, look } = pairWithVm();
     wait(2000);
     type('PMX1', 'qm start 100');
     const [latest] = clusterTaskTable(look({ host: 'PMX2' })).rows;
-    expect(wordsOf(latest).slice(2)).toEqual(['PMX1', 'root@pam', 'VM 100 - Start', 'OK']);
-    expect(wordsOf(clusterLogTable(look()).rows[0]).slice(-2)).toEqual([
+    expect(cellTexts(latest).slice(2)).toEqual(['PMX1', 'root@pam', 'VM 100 - Start', 'OK']);
+    expect(cellTexts(clusterLogTable(look()).rows[0]).slice(-2)).toEqual([
       'info',
       `end task ${latest.upid} OK`,
     ]);
     const { title, output, status } = taskView(look(), latest.upid);
     expect([title, output.lines.at(-1)]).toEqual(['Task viewer: VM 100 - Start', 'TASK OK']);
-    expect(wordsOf(status.rows[0])).toEqual(['Status', 'stopped: OK']);
+    expect(cellTexts(status.rows[0])).toEqual(['Status', 'stopped: OK']);
   });
 
   it('have the descriptions of Proxmox VE', () => {
-    const viewer = browserOn('pair').look();
+    const viewer = webInterfaceOf('pair').look();
     const expected = {
       'qmigrate 100': 'VM 100 - Migrate',
       'qmdelsnapshot 100': 'VM 100 - Delete Snapshot',

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { TreeItem } from '../../../../../src/widgets/workbench/web-interface/tree/item.ts';
 import {
   moveInTree,
-  typedTo,
+  typeAheadTarget,
   visibleItems,
 } from '../../../../../src/widgets/workbench/web-interface/tree/keys.ts';
 
@@ -57,6 +57,6 @@ describe('keyboard navigation in the tree', () => {
     ['or lead there', 'root', 'A1', 'a1'],
     ['what nobody is called leads nowhere', 'a', 'x', undefined],
   ] as const)('type-ahead: %s', (_, from, typed, to) => {
-    expect(typedTo(typed, items, from)).toBe(to);
+    expect(typeAheadTarget(typed, items, from)).toBe(to);
   });
 });

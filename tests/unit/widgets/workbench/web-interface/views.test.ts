@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { browserOn } from './browser.ts';
+import { webInterfaceOf } from './browser.ts';
 
 /** A pair with two VMs, one of them with tags and in a pool. */
 function tagged(scenario: 'pair' | 'pair-7.3' = 'pair') {
-  const browser = browserOn(scenario);
+  const browser = webInterfaceOf(scenario);
   browser.type('PMX1', 'qm create 100 --name web1 --tags "prod;web"');
   browser.type('PMX1', 'qm create 102');
   browser.type('PMX1', 'echo "pool:shop::100:local:" >> /etc/pve/user.cfg');

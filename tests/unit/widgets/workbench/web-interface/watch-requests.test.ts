@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
 import { tabOf } from '../../../../../src/course/web-interface/browser.ts';
 import { makeGesture } from '../../../../../src/course/web-interface/make-gesture.ts';
-import { clickStageOf } from '../../../../../src/widgets/workbench/web-interface/click-stage.ts';
+import { clickTargetOf } from '../../../../../src/widgets/workbench/web-interface/click-stage.ts';
 import { watchRequests } from '../../../../../src/widgets/workbench/web-interface/watch-requests.ts';
 import { openScene } from '../scene/open-scene.ts';
 
@@ -10,7 +10,7 @@ import { openScene } from '../scene/open-scene.ts';
 async function withOpenRequest() {
   const scene = openScene('test', { scenario: DUAL_NODE, lang: 'en' });
   await scene.wake();
-  const stage = clickStageOf(scene, 'en');
+  const stage = clickTargetOf(scene, 'en');
   watchRequests(scene, stage.text);
   makeGesture(stage, { kind: 'tab', host: 'PMX1' });
   const sent = { number: 1, action: 'replication.add' };

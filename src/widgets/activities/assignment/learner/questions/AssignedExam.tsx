@@ -2,10 +2,10 @@
 import { Written } from '../../../exam/Written.tsx';
 import { assignmentTexts } from '../../texts.ts';
 import { Outcome } from './Outcome.tsx';
-import { attemptOf, type Sheet } from './sheet.ts';
+import { attemptOf, type QuestionSheet } from './sheet.ts';
 import '../../../exam/parts.css';
 
-export function AssignedExam(sheet: Sheet) {
+export function AssignedExam(sheet: QuestionSheet) {
   const { lang, questions, work, change } = sheet;
   if (work.isFinished) return <Outcome {...sheet} isExam />;
   return (

@@ -1,6 +1,6 @@
 /** The quiz of an assignment: one attempt per question, with immediate feedback. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { fits } from '../../../../../course/quiz/grade.ts';
+import { matchesQuestionType } from '../../../../../course/quiz/grade.ts';
 import { withFirstAnswer } from '../../../../../course/quiz/question-work.ts';
 import { PASS_PERCENT } from '../../../../../course/record/progress.ts';
 import { QuestionForm } from '../../../../study/quiz/QuestionForm.tsx';
@@ -8,9 +8,9 @@ import { quizTexts } from '../../../../study/quiz/texts.ts';
 import { Button } from '../../../../ui/controls/Button.tsx';
 import { assignmentTexts } from '../../texts.ts';
 import { Outcome } from './Outcome.tsx';
-import type { Sheet } from './sheet.ts';
+import type { QuestionSheet } from './sheet.ts';
 
-export function AssignedQuiz(sheet: Sheet) {
+export function AssignedQuiz(sheet: QuestionSheet) {
   const { lang, keys, questions, seed, work, change } = sheet;
   const text = quizTexts(lang);
   const firstOpen = keys.findIndex((key) => !(key in work.answers));
@@ -28,7 +28,7 @@ export function AssignedQuiz(sheet: Sheet) {
         {...{ lang, question, seed }}
         id={`quiz-${at}`}
         label={text('progress', { at: at + 1, count: keys.length })}
-        settled={given && fits(question, given) ? given : undefined}
+        settled={given && matchesQuestionType(question, given) ? given : undefined}
         onSettle={(answer) => change((latest) => withFirstAnswer(latest, keys, question, answer))}
       >
         <Button isPrimary onClick={() => change((latest) => ({ ...latest, at: at + 1 }))}>

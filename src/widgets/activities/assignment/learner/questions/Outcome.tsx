@@ -7,9 +7,9 @@ import '../../../exam/exam.css';
 import { AnswerReview } from '../../../../study/quiz/AnswerReview.tsx';
 import { WrittenResult } from '../../../exam/WrittenResult.tsx';
 import { assignmentTexts } from '../../texts.ts';
-import type { Sheet } from './sheet.ts';
+import type { QuestionSheet } from './sheet.ts';
 
-export function Outcome(sheet: Sheet & { readonly isExam: boolean }) {
+export function Outcome(sheet: QuestionSheet & { readonly isExam: boolean }) {
   const { lang, keys, questions, work, backHref, isExam } = sheet;
   const text = assignmentTexts(lang);
   const missed = keys.filter((key) => {

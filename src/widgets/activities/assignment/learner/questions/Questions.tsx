@@ -5,23 +5,23 @@ import { readQuestionWork, writeQuestionWork } from '../../../../../course/quiz/
 import { readEntry, withEntry } from '../../../../../course/record/record.ts';
 import { WithQuestions } from '../../../../study/quiz/WithQuestions.tsx';
 import { recordStore } from '../../../../ui/record/store.ts';
-import { keptFragment } from '../../links.ts';
+import { savedAssignmentFragment } from '../../links.ts';
 import { assignmentTexts } from '../../texts.ts';
-import type { Kept } from '../task-rows.ts';
+import type { AssignmentContext } from '../task-rows.ts';
 import { AssignedExam } from './AssignedExam.tsx';
 import { AssignedQuiz } from './AssignedQuiz.tsx';
-import type { Sheet } from './sheet.ts';
+import type { QuestionSheet } from './sheet.ts';
 
 interface Props {
-  readonly kept: Kept;
+  readonly context: AssignmentContext;
   readonly task: TaskOf<'quiz' | 'exam'>;
 }
 
-export function Questions({ kept: { lang, syllabus, record, id }, task }: Props) {
+export function Questions({ context: { lang, syllabus, record, id }, task }: Props) {
   const text = assignmentTexts(lang);
   const key = workKey(id, task.id);
   const work = readQuestionWork(readEntry(record, 'runs', key));
-  const change: Sheet['change'] = (edit) =>
+  const change: QuestionSheet['change'] = (edit) =>
     recordStore.update((latest) => {
       const changed = edit(readQuestionWork(readEntry(latest, 'runs', key)));
       return withEntry(latest, 'runs', key, writeQuestionWork(changed), Date.now());
@@ -44,7 +44,7 @@ export function Questions({ kept: { lang, syllabus, record, id }, task }: Props)
               {...{ lang, keys, questions, work, change }}
               modules={syllabus.modules}
               seed={task.seed}
-              backHref={keptFragment(id)}
+              backHref={savedAssignmentFragment(id)}
             />
           </>
         );

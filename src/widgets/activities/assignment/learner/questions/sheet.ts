@@ -5,7 +5,7 @@ import type { Lang } from '../../../../../i18n/texts.ts';
 import type { ModuleTitles } from '../../../exam/module-names.ts';
 
 /** The props shared by an assigned quiz and an assigned exam: the questions and the learner's answers. */
-export interface Sheet {
+export interface QuestionSheet {
   readonly lang: Lang;
   /** The assigned questions that this version of the course has. */
   readonly keys: readonly string[];
@@ -20,6 +20,6 @@ export interface Sheet {
 }
 
 /** Converts the work to the `Attempt` that the exam components expect. The result is never stored. */
-export function attemptOf({ keys, seed }: Sheet, { answers, at, flagged }: QuestionWork): Attempt {
+export function attemptOf({ keys, seed }: QuestionSheet, { answers, at, flagged }: QuestionWork): Attempt {
   return { version: 2, startedAt: 0, questions: keys, seed, answers, at, flagged };
 }

@@ -1,9 +1,9 @@
 import type { Viewer } from '../../../../../course/web-interface/action.ts';
 import {
-  answeringCluster,
   configuredCluster,
+  reachableCluster,
 } from '../../../../../course/web-interface/actions/ceph/state.ts';
-import { healthChecks, healthWord } from '../../../../../simulator/ceph/health.ts';
+import { healthChecks, healthStatus } from '../../../../../simulator/ceph/health.ts';
 import type { HealthCheck } from '../../../../../simulator/ceph/types.ts';
 import type { Mark } from '../../marks.ts';
 import type { Tile } from '../../panel.ts';
@@ -11,14 +11,14 @@ import type { Tile } from '../../panel.ts';
 const MARKS: Readonly<Record<string, Mark>> = { HEALTH_OK: 'online', HEALTH_WARN: 'warning' };
 
 export function healthTile(title: string, checks: readonly HealthCheck[]): Tile {
-  const word = healthWord(checks);
+  const word = healthStatus(checks);
   return { title, mark: MARKS[word] ?? 'error', text: word };
 }
 
 /** The part of Datacenter > Summary that only clusters with Ceph have. */
 export function cephTile({ world, host }: Viewer): Tile | undefined {
   if (!configuredCluster({ world, node: host })) return undefined;
-  const cluster = answeringCluster({ world, node: host });
+  const cluster = reachableCluster({ world, node: host });
   return cluster
     ? healthTile('Ceph', healthChecks(world, cluster))
     : { title: 'Ceph', mark: 'unknown', text: 'HEALTH_UNKNOWN' };

@@ -2,9 +2,9 @@
 import type { Context } from '../../../../../course/web-interface/action.ts';
 import { configureCeph } from '../../../../../course/web-interface/actions/ceph/setup.ts';
 import {
-  answeringCluster,
   configuredCluster,
   isCephInstalled,
+  reachableCluster,
 } from '../../../../../course/web-interface/actions/ceph/state.ts';
 import { cephConfigText } from '../../../../../simulator/ceph/config.ts';
 import type { CephCluster } from '../../../../../simulator/ceph/types.ts';
@@ -27,7 +27,7 @@ function cephPage(page: (context: Context, cluster: CephCluster) => readonly Par
     const cluster = configuredCluster(context);
     if (!cluster) return [setupMessage(context)];
     const hasMonitors = cluster.monitors.length > 0;
-    if (answeringCluster(context) || (!hasMonitors && page === monitorPage)) return page(context, cluster);
+    if (reachableCluster(context) || (!hasMonitors && page === monitorPage)) return page(context, cluster);
     const error = hasMonitors ? 'got timeout' : 'rados_connect failed - No such file or directory';
     return [{ kind: 'message', title: `${error} (500)`, mark: 'error' }];
   };

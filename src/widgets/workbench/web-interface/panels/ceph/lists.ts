@@ -11,19 +11,19 @@ import {
 } from '../../../../../course/web-interface/actions/ceph/osds.ts';
 import { createCephPool, editCephPool } from '../../../../../course/web-interface/actions/ceph/pools.ts';
 import { createManager, createMonitor } from '../../../../../course/web-interface/actions/ceph/setup.ts';
-import { heardHosts } from '../../../../../simulator/ceph/reach.ts';
+import { reachableHosts } from '../../../../../simulator/ceph/reach.ts';
 import { usedBytes, usedBytesByOsd } from '../../../../../simulator/ceph/space.ts';
 import type { CephCluster, Osd } from '../../../../../simulator/ceph/types.ts';
 import { bytesText } from '../../../../../simulator/os/amounts.ts';
 import type { Part, Row, Value } from '../../panel.ts';
-import { shareCell, yesCell } from '../../values.ts';
+import { shareCell, yesNoCell } from '../../values.ts';
 
 export function monitorPage({ world, text }: Context, cluster: CephCluster): Part[] {
   const { monitors, quorum, managers } = cluster;
   const disabled = (['start', 'stop', 'restart'] as const).map((label) => ({ label: text(label) }));
   const destroy = { label: text('destroy') };
-  const heard = heardHosts(world, cluster, managers);
-  const managerStatus = (host: string) => ['unknown', 'active'][heard.indexOf(host) + 1] ?? 'standby';
+  const reachable = reachableHosts(world, cluster, managers);
+  const managerStatus = (host: string) => ['unknown', 'active'][reachable.indexOf(host) + 1] ?? 'standby';
   return [
     {
       kind: 'table',
@@ -34,7 +34,7 @@ export function monitorPage({ world, text }: Context, cluster: CephCluster): Par
       rows: monitors.map(({ host, address }) => {
         const isQuorate = quorum.includes(host);
         const status = isQuorate ? 'running' : 'stopped';
-        const cells = [`mon.${host}`, host, status, `${address}:6789/0`, yesCell(isQuorate, text)];
+        const cells = [`mon.${host}`, host, status, `${address}:6789/0`, yesNoCell(isQuorate, text)];
         return { id: `mon.${host}`, cells };
       }),
     },

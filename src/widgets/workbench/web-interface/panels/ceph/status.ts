@@ -1,14 +1,14 @@
 /** The status page of Ceph: health, OSDs, placement groups and services. */
 import type { Context } from '../../../../../course/web-interface/action.ts';
-import { answeringCluster } from '../../../../../course/web-interface/actions/ceph/state.ts';
+import { reachableCluster } from '../../../../../course/web-interface/actions/ceph/state.ts';
 import { groupStates } from '../../../../../simulator/ceph/groups.ts';
 import { healthChecks } from '../../../../../simulator/ceph/health.ts';
-import { heardHosts } from '../../../../../simulator/ceph/reach.ts';
+import { reachableHosts } from '../../../../../simulator/ceph/reach.ts';
 import { totalBytes, usedBytes } from '../../../../../simulator/ceph/space.ts';
 import type { CephCluster } from '../../../../../simulator/ceph/types.ts';
 import type { Mark } from '../../marks.ts';
 import type { Part, Table, Tile } from '../../panel.ts';
-import { ofText } from '../../values.ts';
+import { usedOfTotalText } from '../../values.ts';
 import { healthTile } from './health-tile.ts';
 
 function osdTile({ osds }: CephCluster): Tile {
@@ -44,7 +44,7 @@ function groupTile(cluster: CephCluster): Tile {
 
 function serviceTable({ world, text }: Context, cluster: CephCluster): Table {
   const { monitors, quorum, managers, metadataServers } = cluster;
-  const rows = (kind: string, hosts: readonly string[], running = heardHosts(world, cluster, hosts)) =>
+  const rows = (kind: string, hosts: readonly string[], running = reachableHosts(world, cluster, hosts)) =>
     hosts.map((host) => {
       const mark = running.includes(host) ? ('online' as const) : ('offline' as const);
       return { id: `${kind}.${host}`, cells: [`${kind}.${host}`, { text: text(`mark.${mark}`), mark }] };
@@ -60,13 +60,13 @@ function serviceTable({ world, text }: Context, cluster: CephCluster): Table {
 
 export function statusPage(context: Context): Part[] {
   const { world, text } = context;
-  const cluster = answeringCluster(context);
+  const cluster = reachableCluster(context);
   if (!cluster) return [];
   const checks = healthChecks(world, cluster);
   const [used, total] = [usedBytes(cluster, world.kernel.nowMs), totalBytes(cluster)];
   const usage = {
     title: text('usage'),
-    text: ofText(used, total, text),
+    text: usedOfTotalText(used, total, text),
     share: total > 0 ? used / total : 0,
   };
   const tiles = [healthTile(text('status'), checks), osdTile(cluster), groupTile(cluster), usage];

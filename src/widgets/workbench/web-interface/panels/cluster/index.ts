@@ -3,7 +3,7 @@ import type { Context } from '../../../../../course/web-interface/action.ts';
 import { CLUSTER_ACTIONS } from '../../../../../course/web-interface/actions/cluster/index.ts';
 import { configuredNodes, corosyncConfig } from '../../../../../shell/api/cluster-config.ts';
 import { type Area, factsTable, type Part } from '../../panel.ts';
-import { NOTHING } from '../../values.ts';
+import { NO_VALUE } from '../../values.ts';
 
 function clusterPage({ world, host, text }: Context): Part[] {
   const config = corosyncConfig(world, host);
@@ -24,7 +24,7 @@ function clusterPage({ world, host, text }: Context): Part[] {
       head: [text('nodename'), 'ID', 'Votes', ...links.map((link) => `Link ${link}`)],
       rows: nodes.map(({ name, nodeId, votes, addresses }) => ({
         id: name,
-        cells: [name, String(nodeId), String(votes), ...links.map((link) => addresses[link] ?? NOTHING)],
+        cells: [name, String(nodeId), String(votes), ...links.map((link) => addresses[link] ?? NO_VALUE)],
       })),
     },
   ];

@@ -6,7 +6,7 @@ import { editNotes } from '../../../../../course/web-interface/actions/guests/se
 import { bytesText } from '../../../../../simulator/os/amounts.ts';
 import { factsTable, type Part } from '../../panel.ts';
 import { markOf } from '../../tree/item.ts';
-import { cpuText, NOTHING, shareText, uptimeText } from '../../values.ts';
+import { cpuText, NO_VALUE, shareText, uptimeText } from '../../values.ts';
 
 export function summaryPage(context: Context): Part[] {
   const { text } = context;
@@ -27,7 +27,7 @@ export function summaryPage(context: Context): Part[] {
         text('memoryUsage'),
         { text: shareText(mem, maxmem, text), ...(maxmem ? { share: (mem ?? 0) / maxmem } : {}) },
       ],
-      [text('bootdiskSize'), maxdisk ? bytesText(maxdisk) : NOTHING],
+      [text('bootdiskSize'), maxdisk ? bytesText(maxdisk) : NO_VALUE],
     ]),
     {
       kind: 'table',

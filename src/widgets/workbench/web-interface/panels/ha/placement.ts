@@ -12,7 +12,7 @@ import { compileRules } from '../../../../../simulator/ha/rules/compile.ts';
 import { readRules } from '../../../../../simulator/ha/rules/parse.ts';
 import { isSet } from '../../../../../simulator/pmxcfs/section-config.ts';
 import type { Cell, Part, Row } from '../../panel.ts';
-import { yesCell } from '../../values.ts';
+import { yesNoCell } from '../../values.ts';
 
 export function ruleParts({ world, host, text, resources }: Context): Part[] {
   const nodes = resources.flatMap((row) => (row.type === 'node' ? [row.node] : []));
@@ -28,7 +28,7 @@ export function ruleParts({ world, host, text, resources }: Context): Part[] {
       .filter((rule) => rule.type === type)
       .map((rule) => {
         const { rule: id = '', disable, comment = '' } = rule;
-        return { id, cells: [yesCell(!isSet(disable), text), stateCell(id), ...cells(rule), comment] };
+        return { id, cells: [yesNoCell(!isSet(disable), text), stateCell(id), ...cells(rule), comment] };
       });
   const head = (...own: string[]) => [text('enabled'), text('state'), ...own, text('comment')];
   return [

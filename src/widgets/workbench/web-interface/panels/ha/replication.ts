@@ -14,17 +14,17 @@ import {
   replicationJobRows,
   replicationStatusRows,
 } from '../../../../../shell/api/replication.ts';
-import { breakDown, clockText, dateText, timezoneOf } from '../../../../../simulator/os/wall-clock.ts';
+import { clockText, dateText, timezoneOf, toWallTime } from '../../../../../simulator/os/wall-clock.ts';
 import { DEFAULT_SCHEDULE } from '../../../../../simulator/replication/jobs.ts';
 import { jobLogPath } from '../../../../../simulator/replication/state.ts';
 import type { Cell, Part, Row, Table, WindowContent } from '../../panel.ts';
-import { NOTHING, yesCell } from '../../values.ts';
+import { NO_VALUE, yesNoCell } from '../../values.ts';
 
 function jobRow({ text }: Context, job: ReplicationJobRow, status: readonly Cell[] = []): Row {
   const { id, disable, guest, jobnum, target, schedule = DEFAULT_SCHEDULE, comment = '' } = job;
   return {
     id,
-    cells: [yesCell(!disable, text), String(guest), String(jobnum), target, ...status, schedule, comment],
+    cells: [yesNoCell(!disable, text), String(guest), String(jobnum), target, ...status, schedule, comment],
   };
 }
 
@@ -64,14 +64,14 @@ function stateCell({ text }: Context, { error, remove_job, pid }: ReplicationSta
 }
 
 function timeText({ world, host }: Context, seconds: number): string {
-  if (seconds === 0) return NOTHING;
-  const time = breakDown(seconds * 1000, timezoneOf(world, host));
+  if (seconds === 0) return NO_VALUE;
+  const time = toWallTime(seconds * 1000, timezoneOf(world, host));
   return `${dateText(time)} ${clockText(time)}`;
 }
 
 function nextSyncText(context: Context, { next_sync, disable }: ReplicationStatusRow): string {
   const { kernel } = context.world;
-  if (disable || next_sync === 0) return NOTHING;
+  if (disable || next_sync === 0) return NO_VALUE;
   const isDue = next_sync * 1000 <= kernel.startEpochMs + kernel.nowMs;
   return isDue ? context.text('pending') : timeText(context, next_sync);
 }
@@ -86,7 +86,7 @@ export function nodeJobs(context: Context): Part[] {
       jobRow(context, job, [
         stateCell(context, job),
         timeText(context, job.last_sync),
-        job.duration === undefined ? NOTHING : `${job.duration.toFixed(1)}s`,
+        job.duration === undefined ? NO_VALUE : `${job.duration.toFixed(1)}s`,
         nextSyncText(context, job),
       ]),
     );

@@ -10,7 +10,7 @@ import {
 import { type HaStatusRow, haResourceRows, haStatusRows } from '../../../../../shell/api/ha.ts';
 import { isSet } from '../../../../../simulator/pmxcfs/section-config.ts';
 import type { Part, Table } from '../../panel.ts';
-import { NOTHING } from '../../values.ts';
+import { NO_VALUE } from '../../values.ts';
 
 function statusTable({ text }: Context, status: readonly HaStatusRow[]): Table {
   return {
@@ -51,8 +51,8 @@ function resourceTable(context: Context, status: readonly HaStatusRow[]): Table 
         id: sid,
         cells: [
           sid,
-          state === 'error' ? { text: state, mark: 'error' } : (state ?? NOTHING),
-          ...[node, names.get(sid), max_restart, max_relocate].map((value) => String(value ?? NOTHING)),
+          state === 'error' ? { text: state, mark: 'error' } : (state ?? NO_VALUE),
+          ...[node, names.get(sid), max_restart, max_relocate].map((value) => String(value ?? NO_VALUE)),
           hasRules
             ? text(isSet(String(resource?.failback ?? 1)) ? 'yes' : 'no')
             : String(resource?.group ?? ''),

@@ -3,7 +3,7 @@ import type { ResourceRow } from '../../../../../shell/api/resources.ts';
 import { readList } from '../../../../../simulator/pmxcfs/section-config.ts';
 import type { Table } from '../../panel.ts';
 import { isGuest, markOf, nameOf } from '../../tree/item.ts';
-import { NOTHING, shareCell, uptimeText } from '../../values.ts';
+import { NO_VALUE, shareCell, uptimeText } from '../../values.ts';
 import type { Viewer } from '../../viewer.ts';
 
 type Load = Partial<Record<'cpu' | 'mem' | 'maxmem' | 'disk' | 'maxdisk' | 'uptime', number>>;
@@ -36,7 +36,7 @@ export function objectsTable({ text }: Viewer, rows: readonly ResourceRow[], tit
           shareCell(mem, maxmem),
           shareCell(cpu, 1),
           uptimeText({ uptime }, text),
-          isGuest(row) && row.tags ? readList(row.tags).join(' ') : NOTHING,
+          isGuest(row) && row.tags ? readList(row.tags).join(' ') : NO_VALUE,
         ],
       };
     }),

@@ -4,7 +4,7 @@ import { type ClusterStatusRow, clusterStatus } from '../../../../../shell/api/c
 import type { GuestResourceRow, NodeResourceRow, ResourceRow } from '../../../../../shell/api/resources.ts';
 import type { Part, Table, Tile, Tiles } from '../../panel.ts';
 import { isGuest } from '../../tree/item.ts';
-import { NOTHING, ofText, shareCell, uptimeText, yesCell } from '../../values.ts';
+import { NO_VALUE, shareCell, uptimeText, usedOfTotalText, yesNoCell } from '../../values.ts';
 import type { Viewer } from '../../viewer.ts';
 import { cephTile } from '../ceph/health-tile.ts';
 
@@ -13,7 +13,7 @@ type MemberRow = Extract<ClusterStatusRow, { type: 'node' }>;
 function health(viewer: Viewer, status: readonly ClusterStatusRow[], members: readonly MemberRow[]): Tiles {
   const { text } = viewer;
   const cluster = status.find((row) => row.type === 'cluster');
-  const isSound = cluster === undefined || cluster.quorate === 1;
+  const isHealthy = cluster === undefined || cluster.quorate === 1;
   const sentence = cluster
     ? text('quorate', { name: cluster.name, answer: text(cluster.quorate ? 'yes' : 'no') })
     : text('standalone');
@@ -30,7 +30,7 @@ function health(viewer: Viewer, status: readonly ClusterStatusRow[], members: re
     kind: 'tiles',
     title: text('health'),
     tiles: [
-      { title: text('status'), mark: isSound ? 'online' : 'offline', text: sentence },
+      { title: text('status'), mark: isHealthy ? 'online' : 'offline', text: sentence },
       nodes,
       ...(ceph ? [ceph] : []),
     ],
@@ -91,14 +91,16 @@ function resources({ text }: Viewer, rows: readonly ResourceRow[], nodes: readon
   const storage = storageSpace(rows);
   const busy = sum(({ cpu = 0, maxcpu = 0 }) => cpu * maxcpu);
   const part = (title: string, { used, total }: { used: number; total: number }): Tile =>
-    total > 0 ? { title, share: used / total, text: ofText(used, total, text) } : { title, text: NOTHING };
+    total > 0
+      ? { title, share: used / total, text: usedOfTotalText(used, total, text) }
+      : { title, text: NO_VALUE };
   return {
     kind: 'tiles',
     title: text('resources'),
     tiles: [
       cpus > 0
         ? { title: 'CPU', share: busy / cpus, text: text('ofAllCpus', { count: cpus }) }
-        : { title: 'CPU', text: NOTHING },
+        : { title: 'CPU', text: NO_VALUE },
       part(text('memory'), memory),
       part(text('storage'), storage),
     ],
@@ -122,14 +124,14 @@ function nodesTable(
       text('memoryUsage'),
       text('uptime'),
     ],
-    rows: members.map(({ id, name, nodeid, online, ip = NOTHING }) => {
+    rows: members.map(({ id, name, nodeid, online, ip = NO_VALUE }) => {
       const { cpu, mem, maxmem, uptime = 0 } = nodes.find((row) => row.node === name) ?? {};
       return {
         id,
         cells: [
           name,
           String(nodeid),
-          yesCell(online === 1, text),
+          yesNoCell(online === 1, text),
           ip,
           shareCell(cpu, 1),
           shareCell(mem, maxmem),

@@ -17,7 +17,7 @@ import { isShared } from '../../../../../simulator/storage/plugins.ts';
 import type { Content, Storage } from '../../../../../simulator/storage/types.ts';
 import { volumesOf } from '../../../../../simulator/storage/volumes.ts';
 import { factsTable, type Part, type Tool } from '../../panel.ts';
-import { shareText, yesCell } from '../../values.ts';
+import { shareText, yesNoCell } from '../../values.ts';
 
 /** A storage has one of these pages only if it holds that content. */
 export const CONTENT_PAGES: Partial<Readonly<Record<PageId, Content>>> = {
@@ -59,7 +59,7 @@ export function storageListPage(context: Context): Part[] {
           contentText(context, storage),
           storage.properties.path ?? storage.properties.target ?? '',
           text(isShared(storage) ? 'yes' : 'no'),
-          yesCell(!storage.isDisabled, text),
+          yesNoCell(!storage.isDisabled, text),
         ],
       })),
     },
@@ -80,7 +80,7 @@ export function storageSummary(context: Context): Part[] {
   return [
     factsTable(text('status'), [
       [text('enabled'), text(storage.isDisabled ? 'no' : 'yes')],
-      [text('active'), yesCell(isActive, text)],
+      [text('active'), yesNoCell(isActive, text)],
       [text('content'), contentText(context, storage)],
       [text('type'), storageTypeName(context, storage.type)],
       [text('usage'), shareText(resource.disk, resource.maxdisk, text)],

@@ -1,11 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { evaluateExpression } from '../../../../../../src/availability/expression.ts';
-import { asAvailability, asRepair, build } from '../../../../../../src/course/models/block-diagram/model.ts';
+import {
+  asAvailability,
+  asRepair,
+  buildDiagramView,
+} from '../../../../../../src/course/models/block-diagram/model.ts';
 import { readDiagram, writeDiagram } from '../../../../../../src/course/models/block-diagram/notation.ts';
 import { nameOf } from '../../../../../../src/course/models/block-diagram/tree.ts';
 import {
-  happened,
   selection,
+  summaryText,
 } from '../../../../../../src/widgets/explorables/availability/block-builder/happened.ts';
 import {
   type BuilderPreset,
@@ -25,21 +29,21 @@ describe('presets are the worked examples', () => {
     ['pair', '1.00000', '0.00'],
     ['quorum', '1.00000', '0.00'],
   ] as const)('%s: %s', (name, availability, hoursPerYear) => {
-    const { result, downtimeHours } = build(preset(name));
+    const { result, downtimeHours } = buildDiagramView(preset(name));
     expect(result.availability.toFixed(5)).toBe(availability);
     expect(downtimeHours.toFixed(2)).toBe(hoursPerYear);
   });
 
   it('two servers: 2.9 s a year if independent, 8 min with β = 5 %', () => {
-    expect((build(preset('pair')).downtimeHours * 3_600).toFixed(1)).toBe('2.9');
-    expect((build(preset('pair-beta')).downtimeHours * 60).toFixed(1)).toBe('8.0');
-    expect((1 - build(preset('quorum')).result.unavailability).toFixed(8)).toBe('0.99999972');
+    expect((buildDiagramView(preset('pair')).downtimeHours * 3_600).toFixed(1)).toBe('2.9');
+    expect((buildDiagramView(preset('pair-beta')).downtimeHours * 60).toFixed(1)).toBe('8.0');
+    expect((1 - buildDiagramView(preset('quorum')).result.unavailability).toFixed(8)).toBe('0.99999972');
   });
 });
 
 describe("the builder's description", () => {
   it('names the block whose improvement saves the most downtime', () => {
-    expect(plain(happened('de', build(preset('chain'))))).toBe(
+    expect(plain(summaryText('de', buildDiagramView(preset('chain'))))).toBe(
       'Der Dienst ist zu 99,79 % verfügbar und steht 18,4 h im Jahr. Am meisten lohnt „Gast/App“: Die halbe Ausfallzeit dort spart 4,38 h im Jahr.',
     );
   });
@@ -50,7 +54,7 @@ describe("the builder's description", () => {
   });
 
   it('shows each formula once, the service last, and each gives its value', () => {
-    const { steps } = build(preset('dual-node'));
+    const { steps } = buildDiagramView(preset('dual-node'));
     expect(steps.map(({ name }) => name)).toEqual([
       '2 × Switch',
       'Server',
@@ -62,7 +66,7 @@ describe("the builder's description", () => {
   });
 
   it('does not repeat the formula of a service that is a single group', () => {
-    expect(build(preset('pair')).steps.map(({ name }) => name)).toEqual(['Server', '2 × Server']);
+    expect(buildDiagramView(preset('pair')).steps.map(({ name }) => name)).toEqual(['Server', '2 × Server']);
   });
 
   it('keeps names short enough for a subscript', () => {

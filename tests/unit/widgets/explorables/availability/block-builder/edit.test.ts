@@ -14,7 +14,7 @@ import {
   setRedundant,
 } from '../../../../../../src/course/models/block-diagram/edit.ts';
 import { readDiagram, writeDiagram } from '../../../../../../src/course/models/block-diagram/notation.ts';
-import { type Group, selectable } from '../../../../../../src/course/models/block-diagram/tree.ts';
+import { type Group, selectableId } from '../../../../../../src/course/models/block-diagram/tree.ts';
 import {
   palette,
   paletteBlock,
@@ -112,7 +112,7 @@ describe('any sequence of changes', () => {
         expect(new Set(ids).size).toBe(ids.length);
         expect(validateDiagram(root)).toEqual([]);
         expect(blocksOf(root).length).toBeLessThanOrEqual(blockLimit);
-        expect(ids).toContain(selectable(root, 'n99'));
+        expect(ids).toContain(selectableId(root, 'n99'));
         const back = readDiagram(writeDiagram(root));
         expect(back && writeDiagram(back)).toBe(writeDiagram(root));
       }),

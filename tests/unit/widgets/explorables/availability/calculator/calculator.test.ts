@@ -14,10 +14,10 @@ import {
 } from '../../../../../../src/course/models/calculator.ts';
 import { LANGUAGES } from '../../../../../../src/i18n/language.ts';
 import {
-  compared,
   inputKey,
   OFFERS,
   toggleOffer,
+  withBaseline,
 } from '../../../../../../src/widgets/explorables/availability/calculator/comparison.ts';
 import {
   betterOffer,
@@ -26,8 +26,8 @@ import {
 import {
   adviceText,
   assumptionText,
-  happened,
   questionText,
+  summaryText,
 } from '../../../../../../src/widgets/explorables/availability/calculator/sentences.ts';
 import {
   calculatorCodec,
@@ -55,11 +55,11 @@ describe('the calculator', () => {
   it('computes the availability of a server with an MTBF of 3 years and an MTTR of 8 hours', () => {
     const view = calculate(server);
     expect(view).toMatchObject({ kind: 'result', nines: 3, slideClass: { id: 'raised' } });
-    expect(plain(happened('de', server, view))).toBe(
+    expect(plain(summaryText('de', server, view))).toBe(
       'MTBF 3 a, MTTR 8 h: Der Dienst ist zu 99,9696 % verfügbar und steht im Mittel 2,67 h im Jahr. Klasse: Erhöhte Verfügbarkeit. ' +
         'Für Cluster-Verfügbarkeit (99,99 %) senken Sie die MTTR auf 2,62 Stunden oder erhöhen die MTBF auf 9,14 Jahre.',
     );
-    expect(plain(happened('en', server, view))).toContain(
+    expect(plain(summaryText('en', server, view))).toContain(
       'up 99.9696 % of the time and down 2.67 h per year',
     );
   });
@@ -67,7 +67,7 @@ describe('the calculator', () => {
   it('solves for the MTBF that gives five nines with a failover of 190 s', () => {
     const view = calculate(failover);
     expect(view.kind === 'result' && view.foundHours).toBeCloseTo(5_277.7, 1);
-    expect(plain(happened('de', failover, view))).toBe(
+    expect(plain(summaryText('de', failover, view))).toBe(
       'Für 99,999 % bei einer MTTR von 190 s muss die MTBF mindestens 220 Tage betragen.',
     );
   });
@@ -94,7 +94,7 @@ describe('the calculator', () => {
     const impossible: CalculatorSettings = { ...close, convention: 'cycle', mttr: { value: 200, unit: 'h' } };
     const view = calculate(impossible);
     expect(view).toMatchObject({ kind: 'impossible', issues: [{ field: 'mttrHours' }] });
-    expect(happened('en', impossible, view)).toContain('Correct the marked field');
+    expect(summaryText('en', impossible, view)).toContain('Correct the marked field');
   });
 
   it('solves for a value that reaches the goal', () => {
@@ -151,7 +151,7 @@ describe('the advice', () => {
     [{ ...server, mttr: { value: 1e8, unit: 'h' } }, /cut the MTTR to 5\.5 days\.$/],
     [{ ...close, convention: 'cycle' }, /to 30 minutes or/],
   ])('covers the ends of the scale and exact limits (%#)', (given, says) => {
-    expect(plain(happened('en', given, calculate(given)))).toMatch(says);
+    expect(plain(summaryText('en', given, calculate(given)))).toMatch(says);
   });
 });
 
@@ -173,18 +173,18 @@ describe('the two offers, double MTBF and half MTTR,', () => {
   });
 
   it('start from what the reader has typed since', () => {
-    const typed = compared(doubled, { ...doubled, mttr: { value: 2, unit: 'h' } });
+    const typed = withBaseline(doubled, { ...doubled, mttr: { value: 2, unit: 'h' } });
     expect(toggleOffer(typed, 'mttr')).toMatchObject({ mtbf: { value: 6 }, mttr: { value: 1 } });
   });
 
   it('get a verdict only once each was seen alone', () => {
-    const both = compared(doubled, { ...doubled, mttr: halved.mttr });
+    const both = withBaseline(doubled, { ...doubled, mttr: halved.mttr });
     expect(startOf(server, both)).toBeUndefined();
     expect(startOf(server, { ...server, mttr: { value: 240, unit: 'min' } })).toEqual(server);
     expect(betterOffer(server, new Set([doubled, both].map(inputKey)))).toBeUndefined();
     expect(betterOffer(server, new Set([doubled, halved].map(inputKey)))?.answer).toBe('same');
     for (const state of [doubled, halved])
-      expect(plain(happened('en', state, calculate(state)))).toMatch(/down 1\.33 h.*Before: .* 2\.67 h/);
+      expect(plain(summaryText('en', state, calculate(state)))).toMatch(/down 1\.33 h.*Before: .* 2\.67 h/);
   });
 });
 

@@ -8,7 +8,7 @@ import {
 import { calculate } from '../../../../../../src/course/models/calculator.ts';
 import { CLUSTERS, partsOf } from '../../../../../../src/course/worlds/clusters.ts';
 import { startWorld } from '../../../../../../src/course/worlds/start.ts';
-import type { MasterSeat } from '../../../../../../src/course/worlds/timeline.ts';
+import type { MasterLocation } from '../../../../../../src/course/worlds/timeline.ts';
 import { playEpisode } from '../../../../../../src/course/worlds/years.ts';
 import { mttrValues } from '../../../../../../src/site/figures/worked/mttr-values.ts';
 import { calculatorPresets } from '../../../../../../src/widgets/explorables/availability/calculator/settings.ts';
@@ -31,7 +31,7 @@ describe('the architectures in the calculator', () => {
     ['ceph', 'ceph', 'cluster'],
   ] as const)('%s is within 2 per cent of the simulator', (architecture, preset, reached) => {
     const { nodes } = partsOf(CLUSTERS[architecture]);
-    const play = (hosts: readonly string[], master: MasterSeat, weight: number) => ({
+    const play = (hosts: readonly string[], master: MasterLocation, weight: number) => ({
       weight,
       hours: playEpisode(startWorld(architecture, master), [
         { hosts, fromHours: 0, untilHours: rates.repairHours },

@@ -2,25 +2,25 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { slideClasses } from '../../../../../../src/availability/classes.ts';
 import { fromAvailability } from '../../../../../../src/availability/step.ts';
-import { happened } from '../../../../../../src/widgets/explorables/availability/nines-ruler/happened.ts';
+import { summaryText } from '../../../../../../src/widgets/explorables/availability/nines-ruler/happened.ts';
 import {
-  fill,
-  measure,
+  fillGrid,
   type RulerSettings,
+  rulerViewOf,
 } from '../../../../../../src/widgets/explorables/availability/nines-ruler/model.ts';
 import {
   availabilityAt,
-  placeOf,
   positionOf,
   RESULT_ENDS,
   rulerSteps,
+  sliderStepOf,
 } from '../../../../../../src/widgets/explorables/availability/nines-ruler/scale.ts';
 import { rulerCodec } from '../../../../../../src/widgets/explorables/availability/nines-ruler/settings.ts';
 import type { Fields } from '../../../../../../src/widgets/ui/frame/fragment.ts';
 
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');
 const year = (availability: number): RulerSettings => ({ availability, period: 'year' });
-const area = (field: ReturnType<typeof fill>) =>
+const area = (field: ReturnType<typeof fillGrid>) =>
   field.filled.reduce((total, { width, height }) => total + width * height, 0);
 
 describe('cell grids', () => {
@@ -29,7 +29,7 @@ describe('cell grids', () => {
     fc.assert(
       fc.property(shape, fc.double({ min: 0, max: 1, noNaN: true }), (field, share) => {
         const cells = share * field.columns * field.rows;
-        const filled = fill(field, cells);
+        const filled = fillGrid(field, cells);
         expect(area(filled)).toBeCloseTo(cells, 6);
         for (const { x, y, width, height } of filled.filled) {
           expect(x + width).toBeLessThanOrEqual(field.columns);
@@ -44,24 +44,24 @@ describe('cell grids', () => {
     ['month', 730],
     ['week', 168],
   ] as const)('a %s has %d hours', (period, hours) => {
-    const { columns, rows } = measure({ availability: 0.9, period }).hours;
+    const { columns, rows } = rulerViewOf({ availability: 0.9, period }).hours;
     expect(columns * rows).toBe(hours);
   });
 });
 
 describe('what the ruler shows', () => {
   it('99.99 %: 52.56 minutes', () => {
-    const view = measure(year(0.9999));
+    const view = rulerViewOf(year(0.9999));
     expect(area(view.seconds)).toBeCloseTo(52.56 * 60, 6);
-    expect(plain(happened('de', year(0.9999), view))).toBe(
+    expect(plain(summaryText('de', year(0.9999), view))).toBe(
       '99,99 % erlauben im Jahr 52,6 min Ausfall: 52,6 von 525.600 Minuten.',
     );
   });
 
   it('99.5 % fills the whole hour', () => {
-    const view = measure(year(0.995));
+    const view = rulerViewOf(year(0.995));
     expect(area(view.seconds)).toBe(3_600);
-    expect(plain(happened('en', year(0.995), view))).toBe(
+    expect(plain(summaryText('en', year(0.995), view))).toBe(
       '99.5 % allows 43.8 h of downtime per year: 2,628 of 525,600 minutes.',
     );
   });
@@ -70,17 +70,17 @@ describe('what the ruler shows', () => {
 describe('positions on the ruler', () => {
   it('every class of the slide can be reached', () => {
     for (const { availability } of slideClasses)
-      expect(availabilityAt(placeOf(fromAvailability(availability).unavailability))).toBe(availability);
+      expect(availabilityAt(sliderStepOf(fromAvailability(availability).unavailability))).toBe(availability);
   });
 
   it('every position round-trips through its availability, so that no arrow key gets stuck', () => {
     for (let place = 0; place <= rulerSteps; place++) {
-      expect(placeOf(fromAvailability(availabilityAt(place)).unavailability)).toBe(place);
+      expect(sliderStepOf(fromAvailability(availabilityAt(place)).unavailability)).toBe(place);
     }
   });
 
   it('values out of range are clamped to the ends', () => {
-    expect([placeOf(1), placeOf(0)]).toEqual([0, rulerSteps]);
+    expect([sliderStepOf(1), sliderStepOf(0)]).toEqual([0, rulerSteps]);
     expect([0.1, 0.01, 1e-6, 0].map((value) => positionOf(value, RESULT_ENDS))).toEqual([
       { share: 0, beyond: 'left' },
       { share: 0 },

@@ -2,21 +2,21 @@ import { describe, expect, it } from 'vitest';
 import { presetNames } from '../../../../../../src/course/worlds/timeline.ts';
 import {
   excerptOf,
-  marksOf,
+  ticksOf,
   wholeAxis,
 } from '../../../../../../src/widgets/explorables/availability/three-worlds/axis.ts';
 import { momentText } from '../../../../../../src/widgets/explorables/availability/three-worlds/moment-text.ts';
-import type { WorldResult } from '../../../../../../src/widgets/explorables/availability/three-worlds/result.ts';
+import type { ArchitectureResult } from '../../../../../../src/widgets/explorables/availability/three-worlds/result.ts';
 import {
-  arenaCodec,
+  comparisonCodec,
   presetOf,
   presetSettings,
   timelineOf,
 } from '../../../../../../src/widgets/explorables/availability/three-worlds/settings.ts';
 
-const codec = arenaCodec('arena', presetSettings('F3'));
+const codec = comparisonCodec('arena', presetSettings('F3'));
 
-function withOutage(sinceS: number, untilS: number): WorldResult {
+function withOutage(sinceS: number, untilS: number): ArchitectureResult {
   const outages = [{ sinceS, untilS }];
   const spans = { downtimeS: untilS - sinceS, downtime: '', lostRecords: 0, lostTime: '', outages, lost: [] };
   return { ...spans, isBack: true, steps: [] };
@@ -52,13 +52,13 @@ describe('the time axis of the architecture comparison', () => {
   it('covers all outages, with well-spaced ticks', () => {
     const whole = wholeAxis(timeline, results);
     expect(whole.lengthS).toBeGreaterThan(39_917);
-    expect(marksOf(whole)).toEqual([0, 14_400, 28_800]);
+    expect(ticksOf(whole)).toEqual([0, 14_400, 28_800]);
   });
 
   it('has an excerpt around the first outage if it is long', () => {
     const excerpt = excerptOf(wholeAxis(timeline, results), results);
     expect(excerpt).toEqual({ fromS: 10_500, lengthS: 900 });
-    expect(excerpt && marksOf(excerpt)).toEqual([10_500, 10_800, 11_100]);
+    expect(excerpt && ticksOf(excerpt)).toEqual([10_500, 10_800, 11_100]);
     const short = { 'dual-node': withOutage(240, 402) };
     expect(excerptOf(wholeAxis(timelineOf(presetSettings('F1')), short), short)).toBeUndefined();
     expect(excerptOf(wholeAxis(timeline, {}), {})).toBeUndefined();

@@ -7,12 +7,12 @@ import {
   splitLongest,
 } from '../../../../../../src/course/models/outage-record/edit.ts';
 import {
+  evaluateTimeline,
   maximumOutages,
   snapHours,
   type TimelineSettings,
-  weigh,
 } from '../../../../../../src/course/models/outage-record/model.ts';
-import { happened } from '../../../../../../src/widgets/explorables/availability/timeline-scale/happened.ts';
+import { summaryText } from '../../../../../../src/widgets/explorables/availability/timeline-scale/happened.ts';
 import {
   timelineCodec,
   timelinePresets,
@@ -25,23 +25,23 @@ const hours = (value: number) => ({ value, unit: 'h' }) as const;
 
 describe('the figures derived from a timeline', () => {
   it('10 h down after 100 h: the MTBF convention matters', () => {
-    const { observed, readings } = weigh(tight);
+    const { observed, readings } = evaluateTimeline(tight);
     expect(observed).toMatchObject({ mttfHours: 100, mttrHours: 10, cycleHours: 110, failures: 1 });
     expect(readings?.asMeant.availability).toBeCloseTo(100 / 110, 12);
     expect(readings?.misread?.availability).toBeCloseTo(0.9, 12);
-    expect(plain(happened('de', tight, weigh(tight)))).toBe(
+    expect(plain(summaryText('de', tight, evaluateTimeline(tight)))).toBe(
       '110 h beobachtet, 1 Ausfall: A = 90,91 %, MTTF 100 h, MTTR 10 h.',
     );
   });
 
   it('8 h down after 3 years: the MTBF convention hardly matters', () => {
-    const { readings } = weigh(server);
+    const { readings } = evaluateTimeline(server);
     expect(readings?.asMeant.availability).toBeCloseTo(0.99969568, 8);
     expect(readings?.misread?.availability).toBeCloseTo(0.99969559, 8);
   });
 
   it('a cycle MTBF put into the formula of the slide counts the repair twice', () => {
-    const { readings } = weigh({ ...tight, convention: 'cycle' });
+    const { readings } = evaluateTimeline({ ...tight, convention: 'cycle' });
     expect(readings?.statedMtbfHours).toBe(110);
     expect(readings?.asMeant.availability).toBeCloseTo(100 / 110, 12);
     expect(readings?.misread?.availability).toBeCloseTo(110 / 120, 12);
@@ -49,19 +49,19 @@ describe('the figures derived from a timeline', () => {
 
   it('an MTTF shorter than the MTTR cannot be read as a cycle', () => {
     const mostlyDown = { ...tight, outages: [{ start: hours(0), length: hours(80) }] };
-    expect(weigh(mostlyDown).readings).toMatchObject({ misread: undefined });
+    expect(evaluateTimeline(mostlyDown).readings).toMatchObject({ misread: undefined });
   });
 
   it('without an outage nothing is known about the mean times', () => {
     const quiet = { ...tight, outages: [] };
-    expect(weigh(quiet).readings).toBeUndefined();
-    expect(plain(happened('en', quiet, weigh(quiet)))).toContain('no outage. A = 100 %');
+    expect(evaluateTimeline(quiet).readings).toBeUndefined();
+    expect(plain(summaryText('en', quiet, evaluateTimeline(quiet)))).toContain('no outage. A = 100 %');
   });
 });
 
 describe('drawing', () => {
   it('splitting the longest outage keeps A and halves both mean times', () => {
-    const { observed } = weigh(splitLongest(tight));
+    const { observed } = evaluateTimeline(splitLongest(tight));
     expect(observed.availability).toBeCloseTo(100 / 110, 12);
     expect(observed).toMatchObject({ failures: 2, mttfHours: 50, mttrHours: 5 });
   });
@@ -70,7 +70,7 @@ describe('drawing', () => {
     let settings = tight;
     for (let i = 0; i < 20; i++) {
       settings = splitLongest(settings);
-      expect(weigh(settings).observed.availability).toBeCloseTo(100 / 110, 4);
+      expect(evaluateTimeline(settings).observed.availability).toBeCloseTo(100 / 110, 4);
     }
     expect(settings.outages).toHaveLength(maximumOutages);
     expect(splitLongest(settings)).toBe(settings);
@@ -80,7 +80,7 @@ describe('drawing', () => {
   it('a new outage is placed in the middle of the longest uptime', () => {
     const [, added] = addInLongestUptime(tight).outages;
     expect(added?.start.value).toBeCloseTo(28, 6);
-    expect(weigh(addInLongestUptime(tight)).observed.failures).toBe(2);
+    expect(evaluateTimeline(addInLongestUptime(tight)).observed.failures).toBe(2);
   });
 
   it('outages can be added and changed', () => {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import {
-  changed,
   outcomeOf,
-  resized,
   upTo,
-  written,
+  withChanges,
+  withFileWritten,
+  withNodeCount,
 } from '../../../../../../src/widgets/explorables/cluster/quorum/model.ts';
 import {
   cluster,
@@ -41,7 +41,7 @@ describe('the numbers of the lessons', () => {
   ] as const)('%s: %s', (name, expected) => expect(tones(PRESETS[name])).toBe(expected));
 
   it('blocks four running nodes out of five', () => {
-    expect(describeOutcome('en', outcomeOf(changed(PRESETS.five, { off: [1] })))).toBe(
+    expect(describeOutcome('en', outcomeOf(withChanges(PRESETS.five, { off: [1] })))).toBe(
       'No partition has the 3 votes it needs. PMX2, PMX3, PMX4 and PMX5 cannot change the configuration or start guests.',
     );
   });
@@ -91,22 +91,22 @@ it.each([
 
 describe('changes', () => {
   it('leave the QDevice vote with the active side', () => {
-    expect(tones(changed(changed(PRESETS.split, { off: [1] }), { off: [] }))).toBe('fenced healthy');
+    expect(tones(withChanges(withChanges(PRESETS.split, { off: [1] }), { off: [] }))).toBe('fenced healthy');
   });
 
   it('cause a split-brain only if both sides force quorum, until they reconnect', () => {
-    const one = changed(cluster(2, { cuts: [1] }), { forced: [1] });
+    const one = withChanges(cluster(2, { cuts: [1] }), { forced: [1] });
     expect(tones(one)).toBe('healthy blocked');
-    const both = changed(one, { forced: [1, 2] });
+    const both = withChanges(one, { forced: [1, 2] });
     expect([one, both].map((settings) => outcomeOf(settings).isSplitBrain)).toEqual([false, true]);
-    expect(tones(changed(changed(both, { cuts: [] }), { cuts: [1] }))).toBe('blocked blocked');
+    expect(tones(withChanges(withChanges(both, { cuts: [] }), { cuts: [1] }))).toBe('blocked blocked');
   });
 
   it('replicate a write within the majority, and to the rest after a repair', () => {
-    expect(written(PRESETS.trio, 3)).toBeUndefined();
-    const next = written(PRESETS.trio, 2);
+    expect(withFileWritten(PRESETS.trio, 3)).toBeUndefined();
+    const next = withFileWritten(PRESETS.trio, 2);
     expect(next?.versions).toEqual([2, 2, 1]);
-    expect(next && changed(next, { cuts: [] }).versions).toEqual([2, 2, 2]);
+    expect(next && withChanges(next, { cuts: [] }).versions).toEqual([2, 2, 2]);
   });
 });
 
@@ -114,7 +114,7 @@ describe('links', () => {
   it('restore every preset at every size', () => {
     for (const preset of Object.values(PRESETS))
       for (const nodes of upTo(7)) {
-        const settings = changed(resized(preset, nodes), {});
+        const settings = withChanges(withNodeCount(preset, nodes), {});
         expect(codecFor('majority').decode(codecFor('majority').encode(settings))).toEqual(settings);
       }
   });

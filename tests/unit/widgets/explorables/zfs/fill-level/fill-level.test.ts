@@ -10,12 +10,12 @@ import {
 import { type FillSettings, fillView, runOf } from '../../../../../../src/course/models/fill-level/model.ts';
 import { fileKindNames } from '../../../../../../src/course/models/fill-level/workload.ts';
 import { lengthOf } from '../../../../../../src/simulator/zfs/space/ranges.ts';
-import { happened } from '../../../../../../src/widgets/explorables/zfs/fill-level/happened.ts';
+import { summaryText } from '../../../../../../src/widgets/explorables/zfs/fill-level/happened.ts';
 import { fillCodec, nextSeed } from '../../../../../../src/widgets/explorables/zfs/fill-level/settings.ts';
 
 const codec = fillCodec('fill-level');
 const first = codec.initial;
-const see = (part: Partial<FillSettings>) => {
+const viewWith = (part: Partial<FillSettings>) => {
   const settings = { ...first, ...part };
   return fillView(runOf(settings), settings);
 };
@@ -64,7 +64,7 @@ describe('block allocation', () => {
 
 describe('a pool that fills up', () => {
   it('uses best fit in few metaslabs at 80 %, and in many when full', () => {
-    const [low, high, end] = [see({ level: 60 }), see({ level: 80 }), see({ level: 100 })];
+    const [low, high, end] = [viewWith({ level: 60 }), viewWith({ level: 80 }), viewWith({ level: 100 })];
     expect(low.bySize).toBeLessThan(10);
     expect(high.bySize).toBeGreaterThan(low.bySize);
     expect(high.bySize / high.metaslabs.length).toBeLessThan(0.2);
@@ -73,33 +73,33 @@ describe('a pool that fills up', () => {
   });
 
   it('is reported as full when only slop space is left', () => {
-    const end = see({ level: 100 });
+    const end = viewWith({ level: 100 });
     expect(end.isFull).toBe(true);
     expect(end.availableBytes).toBe(0);
     expect(end.freeBytes).toBeGreaterThan(2 * 2 ** 30);
-    expect(plain(happened('de', end))).toBe(
+    expect(plain(summaryText('de', end))).toBe(
       'Voll: 96 % belegt, der Rest ist Slop. Jedes Schreiben endet mit „No space left on device“.',
     );
-    expect(see({ level: 96 }).isFull).toBe(false);
+    expect(viewWith({ level: 96 }).isFull).toBe(false);
   });
 
   it('frees deleted data unless a snapshot holds it', () => {
     const [gone, held] = [true, false].map((isGone) =>
-      see({ level: 100, deleted: 50, hasSnapshot: !isGone }),
+      viewWith({ level: 100, deleted: 50, hasSnapshot: !isGone }),
     );
     if (!gone || !held) throw new Error('two views');
     expect(gone.isFull).toBe(false);
     expect(gone.snapshotBytes).toBe(0);
     expect(gone.capacity).toBeLessThan(60);
     expect(held.isFull).toBe(true);
-    expect(held.allocatedBytes).toBe(see({ level: 100 }).allocatedBytes);
+    expect(held.allocatedBytes).toBe(viewWith({ level: 100 }).allocatedBytes);
     expect(held.datasetBytes).toBe(gone.allocatedBytes);
-    expect(happened('en', held)).toMatch(/has been deleted but is still held by the snapshot/);
+    expect(summaryText('en', held)).toMatch(/has been deleted but is still held by the snapshot/);
   });
 
   it('is deterministic for the same settings, and differs by seed', () => {
-    expect(see({ level: 70 })).toEqual(see({ level: 70 }));
-    expect(see({ level: 70, seed: 2 }).metaslabs).not.toEqual(see({ level: 70 }).metaslabs);
+    expect(viewWith({ level: 70 })).toEqual(viewWith({ level: 70 }));
+    expect(viewWith({ level: 70, seed: 2 }).metaslabs).not.toEqual(viewWith({ level: 70 }).metaslabs);
     expect(nextSeed(9_999)).toBe(1);
   });
 

@@ -1,38 +1,38 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runSync } from '../../../../../../src/course/base/task.ts';
-import { catalogue, versions } from '../../../../../../src/course/models/pool-design/design.ts';
+import { diskCatalogue, versions } from '../../../../../../src/course/models/pool-design/design.ts';
 import { vdevKinds } from '../../../../../../src/course/models/pool-design/edit.ts';
 import { diskCount } from '../../../../../../src/course/models/pool-design/rows.ts';
 import {
-  type Journey,
   limits,
+  type PlanRequest,
   type PuzzleName,
   puzzleNames,
   puzzles,
 } from '../../../../../../src/course/models/pool-planner/journey.ts';
-import { journeyView as search, taskOf } from '../../../../../../src/course/models/pool-planner/model.ts';
+import { plannerView as search, taskOf } from '../../../../../../src/course/models/pool-planner/model.ts';
 import type { Lang } from '../../../../../../src/i18n/texts.ts';
 import {
-  happened,
   obstacleText,
+  summaryText,
 } from '../../../../../../src/widgets/explorables/zfs/pool-planner/answer-text.ts';
-import { journeyCodec } from '../../../../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
+import { planRequestCodec } from '../../../../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
 import { beginSearch } from '../../../../../../src/widgets/explorables/zfs/pool-planner/useJourneyView.ts';
 
-const journeyView = (journey: Journey) => runSync(search(journey));
+const planView = (request: PlanRequest) => runSync(search(request));
 
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');
 
 /** Returns the plan's commands, or the rules that make it impossible. */
-function outcome(journey: Journey): readonly string[] {
-  const view = journeyView(journey);
+function outcome(request: PlanRequest): readonly string[] {
+  const view = planView(request);
   if (view.kind === 'unclear') return ['unclear'];
   const { answer } = view;
   return answer.ok ? answer.steps.map(({ command }) => command) : answer.obstacles.map(({ rule }) => rule);
 }
 
-const ways: Readonly<Record<PuzzleName, readonly string[]>> = {
+const expectedPlans: Readonly<Record<PuzzleName, readonly string[]>> = {
   grow: ['zpool add tank mirror sdc sdd mirror sde sdf mirror sdg sdh'],
   expand: ['plan.needs-version'],
   'undo-mirror': ['zpool remove tank sdc'],
@@ -43,49 +43,52 @@ const ways: Readonly<Record<PuzzleName, readonly string[]>> = {
 
 describe('the puzzles of the course', () => {
   it.each(puzzleNames)('%s', (name) => {
-    expect(outcome(puzzles[name])).toEqual(ways[name]);
+    expect(outcome(puzzles[name])).toEqual(expectedPlans[name]);
   });
 
   it('the expansion is possible from 2.3 on, and is irreversible', () => {
-    const journey = { ...puzzles.expand, version: '2.3' } as const;
-    expect(outcome(journey)).toEqual(['zpool attach tank raidz1-0 sdd', 'zpool attach tank raidz1-0 sde']);
-    expect(plain(happened('de', journey, journeyView(journey)))).toBe(
+    const request = { ...puzzles.expand, version: '2.3' } as const;
+    expect(outcome(request)).toEqual(['zpool attach tank raidz1-0 sdd', 'zpool attach tank raidz1-0 sde']);
+    expect(plain(summaryText('de', request, planView(request)))).toBe(
       'Aus „RAIDZ1, 3 × 4 TB“ soll „RAIDZ1, 5 × 4 TB“ werden, mit OpenZFS 2.3. Es geht mit 2 Befehlen. Davon nicht umkehrbar: 2.',
     );
   });
 
   it('names the version that an expansion requires', () => {
-    const view = journeyView(puzzles.expand);
-    expect(happened('en', puzzles.expand, view)).toMatch(/This requires at least OpenZFS 2\.3\.$/);
+    const view = planView(puzzles.expand);
+    expect(summaryText('en', puzzles.expand, view)).toMatch(/This requires at least OpenZFS 2\.3\.$/);
   });
 
   it('a vdev is not removed if its data would not fit', () => {
     const full = { ...puzzles['undo-mirror'], used: 95 };
-    expect(outcome(full)).not.toEqual(ways['undo-mirror']);
+    expect(outcome(full)).not.toEqual(expectedPlans['undo-mirror']);
   });
 });
 
 describe('an invalid plan request', () => {
   it('is reported for a pool that is empty, impossible or too large', () => {
-    expect(journeyView({ ...puzzles.grow, wanted: [] }).kind).toBe('unclear');
-    const narrow = journeyView({
+    expect(planView({ ...puzzles.grow, wanted: [] }).kind).toBe('unclear');
+    const narrow = planView({
       ...puzzles.grow,
-      wanted: [{ kind: 'raidz3', count: 2, sizes: [catalogue.hdd4] }],
+      wanted: [{ kind: 'raidz3', count: 2, sizes: [diskCatalogue.hdd4] }],
     });
     expect(narrow.kind === 'unclear' && narrow.problems).toMatchObject([
       { side: 'wanted', row: 0, refusal: { rule: 'spec.too-few-devices' } },
     ]);
-    const free = Array.from({ length: 3 }, () => ({ count: 8, sizes: [catalogue.hdd4] }) as const);
-    expect(journeyView({ ...puzzles.grow, free })).toMatchObject({ kind: 'unclear', isTooLarge: true });
+    const free = Array.from({ length: 3 }, () => ({ count: 8, sizes: [diskCatalogue.hdd4] }) as const);
+    expect(planView({ ...puzzles.grow, free })).toMatchObject({ kind: 'unclear', isTooLarge: true });
   });
 });
 
-const sizes = fc.array(fc.constantFrom(...Object.values(catalogue), 6e12), { minLength: 1, maxLength: 2 });
+const sizes = fc.array(fc.constantFrom(...Object.values(diskCatalogue), 6e12), {
+  minLength: 1,
+  maxLength: 2,
+});
 const count = fc.integer({ min: 1, max: 8 });
 const vdevRows = fc.array(fc.record({ kind: fc.constantFrom(...vdevKinds), count, sizes }), {
   maxLength: 4,
 });
-const anyJourney: fc.Arbitrary<Journey> = fc.record({
+const anyRequest: fc.Arbitrary<PlanRequest> = fc.record({
   version: fc.constantFrom(...versions),
   ashift: fc.constantFrom(9, 12),
   start: vdevRows,
@@ -95,33 +98,33 @@ const anyJourney: fc.Arbitrary<Journey> = fc.record({
 });
 
 describe('any plan request', () => {
-  const codec = journeyCodec('from-a-to-b', puzzles.expand);
+  const codec = planRequestCodec('from-a-to-b', puzzles.expand);
 
   it('round-trips through the link', () => {
     fc.assert(
-      fc.property(anyJourney, (journey) => {
-        expect(codec.decode(codec.encode(journey))).toEqual(journey);
+      fc.property(anyRequest, (request) => {
+        expect(codec.decode(codec.encode(request))).toEqual(request);
       }),
     );
   });
 
   it('names each disk once', () => {
     fc.assert(
-      fc.property(anyJourney, (journey) => {
-        const task = taskOf(journey);
+      fc.property(anyRequest, (request) => {
+        const task = taskOf(request);
         const names = [...task.start.flatMap(({ disks }) => disks), ...task.free].map(({ name }) => name);
         expect(new Set(names).size).toBe(names.length);
-        expect(names).toHaveLength(diskCount([...journey.start, ...journey.free]));
+        expect(names).toHaveLength(diskCount([...request.start, ...request.free]));
       }),
     );
   });
 
   it('has an answer without unfilled placeholders, in both languages', () => {
-    const small = anyJourney.filter(({ start, free }) => diskCount([...start, ...free]) <= 8);
+    const small = anyRequest.filter(({ start, free }) => diskCount([...start, ...free]) <= 8);
     fc.assert(
-      fc.property(small, fc.constantFrom<Lang>('de', 'en'), (journey, lang) => {
-        const view = journeyView(journey);
-        const sentences = [happened(lang, journey, view)];
+      fc.property(small, fc.constantFrom<Lang>('de', 'en'), (request, lang) => {
+        const view = planView(request);
+        const sentences = [summaryText(lang, request, view)];
         if (view.kind === 'answer' && !view.answer.ok)
           sentences.push(...view.answer.obstacles.map((obstacle) => obstacleText(lang, obstacle)));
         expect(sentences.filter((sentence) => /\{\w+\}|undefined/.test(sentence))).toEqual([]);
@@ -148,16 +151,16 @@ describe('any plan request', () => {
 });
 
 it('answers every preset at once, and defers a long search', () => {
-  for (const puzzle of Object.values(puzzles)) expect(beginSearch(puzzle).view).toEqual(journeyView(puzzle));
-  const mirror = { kind: 'mirror', count: 2, sizes: [catalogue.hdd4] } as const;
+  for (const puzzle of Object.values(puzzles)) expect(beginSearch(puzzle).view).toEqual(planView(puzzle));
+  const mirror = { kind: 'mirror', count: 2, sizes: [diskCatalogue.hdd4] } as const;
   const large = beginSearch({
     start: [mirror, mirror, mirror, mirror],
     free: [
-      { count: 4, sizes: [catalogue.hdd4] },
-      { count: 4, sizes: [catalogue.hdd8] },
+      { count: 4, sizes: [diskCatalogue.hdd4] },
+      { count: 4, sizes: [diskCatalogue.hdd8] },
     ],
     wanted: [
-      { ...mirror, count: 3, sizes: [catalogue.hdd8] },
+      { ...mirror, count: 3, sizes: [diskCatalogue.hdd8] },
       { ...mirror, kind: 'raidz2', count: 5 },
     ],
     version: '2.4',

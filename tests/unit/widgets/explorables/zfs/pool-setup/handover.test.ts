@@ -3,7 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { gameAdapter } from '../../../../../../src/course/models/expansion/adapter.ts';
 import { LEVEL_IDS } from '../../../../../../src/course/models/expansion/levels.ts';
 import { builderAdapter } from '../../../../../../src/course/models/pool-design/adapter.ts';
-import { catalogue, diskRange, versions } from '../../../../../../src/course/models/pool-design/design.ts';
+import {
+  diskCatalogue,
+  diskSizeRange,
+  versions,
+} from '../../../../../../src/course/models/pool-design/design.ts';
 import type { PoolAdapter, SharedPool } from '../../../../../../src/course/models/pool-design/handover.ts';
 import { writeVdevs } from '../../../../../../src/course/models/pool-design/notation.ts';
 import { presetDesigns } from '../../../../../../src/course/models/pool-design/presets.ts';
@@ -23,7 +27,7 @@ import { presets } from '../../../../../../src/course/models/remove-check/case.t
 import { removeView } from '../../../../../../src/course/models/remove-check/model.ts';
 import { planPool } from '../../../../../../src/simulator/zfs/planner/plan.ts';
 import { gameCodec } from '../../../../../../src/widgets/explorables/zfs/expansion-game/settings.ts';
-import { journeyCodec } from '../../../../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
+import { planRequestCodec } from '../../../../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
 import { drawnDisks } from '../../../../../../src/widgets/explorables/zfs/pool-setup/drawn-disks.ts';
 import {
   currentPool,
@@ -31,13 +35,13 @@ import {
   encodePool,
 } from '../../../../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
 import { removeCodec } from '../../../../../../src/widgets/explorables/zfs/remove-check/settings.ts';
-import { happened } from '../../../../../../src/widgets/explorables/zfs/remove-check/verdict-text.ts';
+import { summaryText } from '../../../../../../src/widgets/explorables/zfs/remove-check/verdict-text.ts';
 import { builderCodec } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/settings.ts';
 import type { SettingsCodec } from '../../../../../../src/widgets/ui/frame/useLinkedSettings.ts';
 
 const size = fc.oneof(
-  fc.constantFrom(...Object.values(catalogue)),
-  fc.integer({ min: 1e9, max: diskRange.maximum }),
+  fc.constantFrom(...Object.values(diskCatalogue)),
+  fc.integer({ min: 1e9, max: diskSizeRange.maximum }),
 );
 const disks = fc.array(size, { minLength: 1, maxLength: 5 }).map(diskRow);
 const vdev = fc
@@ -94,7 +98,7 @@ function testRoundTrip<Settings extends object>(
 describe('a pool round-trips through', () => {
   testRoundTrip(gameAdapter, gameCodec('the expansion tool', 'free'));
   testRoundTrip(builderAdapter, builderCodec('the builder', presetDesigns['six-raidz2']));
-  testRoundTrip(plannerAdapter, journeyCodec('the planner', puzzles.grow));
+  testRoundTrip(plannerAdapter, planRequestCodec('the planner', puzzles.grow));
   testRoundTrip(removalAdapter, removeCodec('the removal check', presets.mirrors));
 });
 
@@ -146,15 +150,15 @@ it('checks a removal with the real disk sizes', () => {
   expect(removeView({ ...removal, chosen: 'mirror-0' })).toMatchObject({ verdict: { isAllowed: false } });
 });
 
-it.each(Object.values(diskRange))('handles disks of %i bytes', (bytes) => {
+it.each(Object.values(diskSizeRange))('handles disks of %i bytes', (bytes) => {
   const pool = poolOf(`4*${bytes}`, 'mirror.0-1~mirror.2-3');
-  expect(happened('en', removeView(take(removalAdapter, pool)))).toMatch(/not enough space(?!.*NaN)/);
+  expect(summaryText('en', removeView(take(removalAdapter, pool)))).toMatch(/not enough space(?!.*NaN)/);
   expect(gameAdapter.toPool(take(gameAdapter, pool)).used).toBe(pool.used);
 });
 
 it('draws different blocks on the disks of a stripe, and the same on those of a mirror', () => {
   const drawn = drawnDisks(poolOf('4*hdd4', 'stripe.0-1~mirror.2-3'), {
-    largestBytes: catalogue.hdd4,
+    largestBytes: diskCatalogue.hdd4,
     rows: 2,
   });
   expect(drawn.flat().flatMap(({ sectors }) => sectors.map(({ label }) => label))).toEqual([

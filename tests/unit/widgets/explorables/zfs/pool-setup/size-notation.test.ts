@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { catalogue, diskRange } from '../../../../../../src/course/models/pool-design/design.ts';
+import { diskCatalogue, diskSizeRange } from '../../../../../../src/course/models/pool-design/design.ts';
 import { diskRow } from '../../../../../../src/course/models/pool-design/rows.ts';
 import {
   readSizes,
   sizesText,
 } from '../../../../../../src/widgets/explorables/zfs/pool-setup/size-notation.ts';
 
-const { hdd4, hdd8, ssd960 } = catalogue;
+const { hdd4, hdd8, ssd960 } = diskCatalogue;
 
 it.each([
   ['4', [hdd4]],
@@ -29,6 +29,6 @@ it.each(['', '+', '0', '-4', 'big', '4 h', '1 MB', '2 PB', '0 x 4 TB', '4 + x'])
 });
 
 it.each(['de', 'en'] as const)('reads the rounded sizes that it shows as the exact ones in %s', (lang) => {
-  const sizes = [1_920_383_410_176, 4e12, 4e12, 2 ** 41, diskRange.minimum, diskRange.maximum];
+  const sizes = [1_920_383_410_176, 4e12, 4e12, 2 ** 41, diskSizeRange.minimum, diskSizeRange.maximum];
   expect(readSizes(sizesText(lang, diskRow(sizes)), lang, sizes)).toEqual({ ok: true, value: sizes });
 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { catalogue, versions } from '../../../../../../src/course/models/pool-design/design.ts';
+import { diskCatalogue, versions } from '../../../../../../src/course/models/pool-design/design.ts';
 import { KINDS_WITHOUT_DRAID } from '../../../../../../src/course/models/pool-design/rows.ts';
 import {
   limits,
@@ -16,7 +16,7 @@ import { samplePool } from '../../../../../../src/course/models/remove-check/sam
 import type { Lang } from '../../../../../../src/i18n/texts.ts';
 import { poolRawSpace } from '../../../../../../src/simulator/zfs/space/space.ts';
 import { removeCodec } from '../../../../../../src/widgets/explorables/zfs/remove-check/settings.ts';
-import { happened } from '../../../../../../src/widgets/explorables/zfs/remove-check/verdict-text.ts';
+import { summaryText } from '../../../../../../src/widgets/explorables/zfs/remove-check/verdict-text.ts';
 
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');
 
@@ -49,21 +49,22 @@ describe('the vdev removal check', () => {
   });
 
   it('explains its verdict in both languages', () => {
-    const said = (lang: Lang, preset: RemovePreset) => plain(happened(lang, removeView(presets[preset])));
-    expect(said('de', 'mirrors')).toMatch(
+    const summaryIn = (lang: Lang, preset: RemovePreset) =>
+      plain(summaryText(lang, removeView(presets[preset])));
+    expect(summaryIn('de', 'mirrors')).toMatch(
       /^mirror-1 lässt sich entfernen\. ZFS kopiert 266,\d GiB im laufenden Betrieb/,
     );
-    expect(said('en', 'beside-raidz')).toMatch(/^sdd cannot be removed\. The pool contains a RAIDZ/);
-    expect(said('de', 'last')).toMatch(/Es ist der einzige vdev für Daten/);
+    expect(summaryIn('en', 'beside-raidz')).toMatch(/^sdd cannot be removed\. The pool contains a RAIDZ/);
+    expect(summaryIn('de', 'last')).toMatch(/Es ist der einzige vdev für Daten/);
   });
 
   it.each([{ used: 90 }, { trouble: 'checkpoint' }] as const)(
     'names the permanent obstacle despite %o',
     (change) => {
-      expect(happened('en', removeView({ ...presets['beside-raidz'], ...change }))).toMatch(
+      expect(summaryText('en', removeView({ ...presets['beside-raidz'], ...change }))).toMatch(
         /contains a RAIDZ.*first obstacle/,
       );
-      expect(happened('en', removeView({ ...presets['mixed-ashift'], ...change }))).toMatch(
+      expect(summaryText('en', removeView({ ...presets['mixed-ashift'], ...change }))).toMatch(
         /sector sizes.*first obstacle/,
       );
     },
@@ -83,7 +84,7 @@ const anyRow = fc.record({
   purpose: fc.constantFrom(...purposes),
   kind: fc.constantFrom(...KINDS_WITHOUT_DRAID),
   count: fc.integer({ min: 1, max: 8 }),
-  sizes: fc.array(fc.constantFrom(...Object.values(catalogue), 6e12), { minLength: 1, maxLength: 2 }),
+  sizes: fc.array(fc.constantFrom(...Object.values(diskCatalogue), 6e12), { minLength: 1, maxLength: 2 }),
   ashift: fc.constantFrom(9 as const, 12 as const),
 });
 const anyCase: fc.Arbitrary<RemoveCase> = fc.record({
@@ -100,7 +101,7 @@ describe('any case', () => {
   it('has an answer without unfilled placeholders, and round-trips through the link', () => {
     fc.assert(
       fc.property(anyCase, fc.constantFrom<Lang>('de', 'en'), (one, lang) => {
-        expect(happened(lang, removeView(one))).not.toMatch(/\{\w+\}|undefined|NaN/);
+        expect(summaryText(lang, removeView(one))).not.toMatch(/\{\w+\}|undefined|NaN/);
         expect(codec.decode(codec.encode(one))).toEqual(one);
       }),
     );

@@ -124,7 +124,7 @@ describe('the zpool create command', () => {
   });
 });
 
-const rubbish: readonly Fields[] = [
+const invalidFields: readonly Fields[] = [
   { disks: '0*hdd4' },
   { disks: '1000000*hdd4' },
   { disks: '6*-4' },
@@ -183,7 +183,7 @@ describe('the link', () => {
     );
   });
 
-  it.each(rubbish)('is rejected with invalid fields: %o', (fields) => {
+  it.each(invalidFields)('is rejected with invalid fields: %o', (fields) => {
     expect(codec.decode(fields)).toBeNull();
   });
 

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import type { Design } from '../../../../../../src/course/models/pool-design/design.ts';
 import {
-  catalogue,
   catalogueDisks,
-  rackLimit,
+  diskCatalogue,
+  maxRackSlots,
 } from '../../../../../../src/course/models/pool-design/design.ts';
 import {
   addDisks,
@@ -20,10 +20,10 @@ import { presetDesigns } from '../../../../../../src/course/models/pool-design/p
 
 type Change = (design: Design) => Design;
 
-const place = fc.nat(rackLimit - 1);
+const place = fc.nat(maxRackSlots - 1);
 const vdev = fc.nat(6);
 const anyBytes = fc.oneof(
-  fc.constantFrom(...catalogueDisks).map((disk) => catalogue[disk]),
+  fc.constantFrom(...catalogueDisks).map((disk) => diskCatalogue[disk]),
   fc.integer({ min: 70, max: 100_000 }).map((mega) => mega * 1_000_000),
 );
 

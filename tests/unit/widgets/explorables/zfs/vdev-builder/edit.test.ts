@@ -1,6 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { catalogue, freePlaces, rackLimit } from '../../../../../../src/course/models/pool-design/design.ts';
+import {
+  diskCatalogue,
+  maxRackSlots,
+  unassignedSlots,
+} from '../../../../../../src/course/models/pool-design/design.ts';
 import {
   addDisks,
   addVdev,
@@ -18,7 +22,7 @@ const six = presetDesigns['six-raidz2'];
 
 describe('editing a design', () => {
   it('raising the disk count takes free disks of the vdev’s size, and lowering it releases the last ones', () => {
-    const mixed = addDisks(addDisks(six, catalogue.ssd960, 1), catalogue.hdd4, 1);
+    const mixed = addDisks(addDisks(six, diskCatalogue.ssd960, 1), diskCatalogue.hdd4, 1);
     expect(setDiskCount(mixed, 0, 9).vdevs[0]?.disks).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 9]);
     expect(setDiskCount(mixed, 0, 4).vdevs[0]?.disks).toEqual([0, 1, 2, 3]);
   });
@@ -39,8 +43,8 @@ describe('editing a design', () => {
   it('disks in use cannot be removed from the rack, and slots keep their numbers', () => {
     const less = removeDisks(six, [0, 6]);
     expect(less.vdevs).toEqual(six.vdevs);
-    expect(freePlaces(less)).toEqual([7]);
-    expect(freePlaces(addDisks(less, catalogue.hdd8, 1))).toEqual([6, 7]);
+    expect(unassignedSlots(less)).toEqual([7]);
+    expect(unassignedSlots(addDisks(less, diskCatalogue.hdd8, 1))).toEqual([6, 7]);
   });
 
   it('dRAID gets a spare if it has enough disks', () => {
@@ -56,7 +60,7 @@ describe('any sequence of changes', () => {
         const used = vdevs.flatMap(({ disks }) => disks);
         expect(new Set(used).size).toBe(used.length);
         for (const place of used) expect(rack[place]).toBeGreaterThan(0);
-        expect(rack.length).toBeLessThanOrEqual(rackLimit);
+        expect(rack.length).toBeLessThanOrEqual(maxRackSlots);
         expect(vdevs.every(({ disks }) => disks.length > 0)).toBe(true);
         expect(vdevs.slice(1).every(({ layout }) => layout.type !== 'disk')).toBe(true);
       }),

@@ -8,7 +8,7 @@ import {
   presetDesigns,
 } from '../../../../../../src/course/models/pool-design/presets.ts';
 import type { Lang } from '../../../../../../src/i18n/texts.ts';
-import { happened } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/happened.ts';
+import { summaryText } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/happened.ts';
 import { shareText } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/labels.ts';
 import {
   issueSentence,
@@ -16,25 +16,25 @@ import {
   replicationSentence,
 } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/refusal-text.ts';
 import { sectorSentence } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/SectorGrid.tsx';
-import { wayOf } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/way.ts';
+import { capacityStepsOf } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/way.ts';
 import { anyDesign } from './designs.ts';
 
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');
 const six = presetDesigns['six-raidz2'];
-const said = (lang: Lang, preset: BuilderPreset) => {
+const summaryIn = (lang: Lang, preset: BuilderPreset) => {
   const design = presetDesigns[preset];
-  return plain(happened(lang, design, view(design)));
+  return plain(summaryText(lang, design, view(design)));
 };
 
 describe("the builder's texts", () => {
   it('describe valid, empty and invalid pools', () => {
-    expect(said('de', 'six-mirrors')).toBe(
+    expect(summaryIn('de', 'six-mirrors')).toBe(
       '3 × Mirror mit 2 Disks: 10,75 TiB nutzbar. Verkraftete Disk-Ausfälle: 1, bestenfalls 3.',
     );
-    expect(said('en', 'accident')).toMatch(/^stripe: 1 single disk and RAIDZ1 of 3 disks: /);
-    expect(said('en', 'empty')).toBe('The pool is empty. 10 disks are free in the rack.');
+    expect(summaryIn('en', 'accident')).toMatch(/^stripe: 1 single disk and RAIDZ1 of 3 disks: /);
+    expect(summaryIn('en', 'empty')).toBe('The pool is empty. 10 disks are free in the rack.');
     const narrow = { ...six, vdevs: [{ layout: { type: 'raidz', parity: 3 }, disks: [0, 1] } as const] };
-    expect(happened('de', narrow, view(narrow))).toBe(
+    expect(summaryText('de', narrow, view(narrow))).toBe(
       'Dieser Pool ist ungültig: raidz3 braucht mindestens 4 Disks.',
     );
   });
@@ -68,14 +68,14 @@ describe("the builder's texts", () => {
         const shown = view(design);
         const { impossible, overridable } = shown.problems;
         const sentences = [
-          happened(lang, design, shown),
+          summaryText(lang, design, shown),
           ...impossible.map(({ refusal }) => refusalText(lang, refusal)),
           ...overridable.map((refusal) => replicationSentence(lang, refusal)),
         ];
         if (shown.kind === 'result') {
           const sizes = design.vdevs.flatMap(({ disks }) => disks.map((place) => design.rack[place] ?? 0));
           sentences.push(
-            ...wayOf(lang, shown.capacity, sizes).map(({ label, how }) => `${label} ${how}`),
+            ...capacityStepsOf(lang, shown.capacity, sizes).map(({ label, how }) => `${label} ${how}`),
             ...shown.capacity.blocks.map((block) => sectorSentence(lang, block)),
             ...shown.moves.flatMap((move) => [
               moveCommand(design, move, 'NEW'),
