@@ -18,7 +18,7 @@ const SLOW = [
   'unit/labs/click-help',
   'unit/labs/from-hints',
   'unit/labs/releases',
-  'unit/labs/slips/sweep',
+  'unit/labs/mistakes/sweep',
   'unit/shell/damage/any-damage',
   'unit/shell/foreground',
   'unit/shell/random-lines',

@@ -6,7 +6,7 @@ import { spanText } from '../simulator/story/span-text.ts';
 import { demoTexts } from '../widgets/activities/demo/texts.ts';
 import { type GuessKind, guessKinds } from '../widgets/study/bet/model.ts';
 import { betTexts } from '../widgets/study/bet/texts.ts';
-import { usePlacedBet } from '../widgets/study/bet/usePlacedWager.ts';
+import { usePlacedBet } from '../widgets/study/bet/usePlacedBet.ts';
 import { demoResult } from './demo-result.ts';
 
 export interface BetRow extends Readonly<Record<GuessKind, string>> {

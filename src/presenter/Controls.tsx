@@ -3,7 +3,7 @@ import { useLayoutEffect } from 'preact/hooks';
 import type { Lang } from '../i18n/texts.ts';
 import { planOnPage } from '../widgets/activities/demo/page-plan.ts';
 import { AddressCode } from './AddressCode.tsx';
-import { audienceUrlOf } from './address-of.ts';
+import { audienceUrlOf } from './audience-url.ts';
 import styles from './controls.css?inline';
 import { DemoNotes } from './DemoNotes.tsx';
 import { Keys } from './Keys.tsx';
@@ -11,8 +11,8 @@ import type { Command } from './keys.ts';
 import { Overview } from './Overview.tsx';
 import { PrintBar } from './PrintBar.tsx';
 import { SpeakerBar } from './SpeakerBar.tsx';
-import type { SlidePoint } from './show.ts';
 import { type Demos, demoOn } from './slide-demo.ts';
+import type { SlidePoint } from './state.ts';
 import type { Talk } from './talk.ts';
 import { presenterTexts } from './texts.ts';
 

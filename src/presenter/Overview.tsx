@@ -3,7 +3,7 @@ import { useId } from 'preact/hooks';
 import type { Texts } from '../i18n/texts.ts';
 import { Dialog } from '../widgets/ui/frame/Dialog.tsx';
 import { viewAddress } from './place-slides.ts';
-import type { SlideShow } from './show.ts';
+import type { SlideShow } from './state.ts';
 import { Thumbnail } from './Thumbnail.tsx';
 import type { PresenterText } from './texts.ts';
 

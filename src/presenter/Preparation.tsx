@@ -5,8 +5,8 @@
 
 import { useId, useLayoutEffect, useState } from 'preact/hooks';
 import { planOfDeck } from '../course/demo/plan.ts';
-import { saveTalkInputMode, talkInputMode } from '../widgets/activities/demo/demo-form.ts';
-import { importWithRetry } from '../widgets/ui/frame/download.ts';
+import { saveTalkInputMode, talkInputMode } from '../widgets/activities/demo/demo-input-mode.ts';
+import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
 import '../widgets/ui/controls/fields.css';
 import type { Lang, Texts } from '../i18n/texts.ts';
 import { CopyControls } from '../widgets/study/offline/CopyControls.tsx';
@@ -24,9 +24,9 @@ import { useOwnDecks } from './own/useOwnDecks.ts';
 import type { View } from './place-slides.ts';
 import { toChoice } from './slides.ts';
 import './preparation.css';
+import type { DryRunStatus } from './dry-run-demo.ts';
 import { type Presenter, storedPresenter, storePresenter } from './presenter.ts';
-import type { DryRunStatus } from './rehearse-demo.ts';
-import type { Format } from './show.ts';
+import type { Format } from './state.ts';
 import { type PresenterText, presenterTexts } from './texts.ts';
 
 interface Props {
@@ -51,7 +51,7 @@ function DemoCheck({
 }: CheckProps & { readonly form: InputMode; readonly deck: string }) {
   const [dryRun, setDryRun] = useState<DryRunStatus | undefined>(undefined);
   const startDryRun = async () => {
-    const { dryRunDemo } = await importWithRetry(() => import('./rehearse-demo.ts'));
+    const { dryRunDemo } = await importWithRetry(() => import('./dry-run-demo.ts'));
     await dryRunDemo(lang, form, planOfDeck(deck), setDryRun);
   };
   const sentence = () => {

@@ -6,7 +6,7 @@ import { CopyButton } from '../widgets/ui/frame/CopyButton.tsx';
 import { clockText } from '../widgets/workbench/scene/clock-text.ts';
 import type { Command } from './keys.ts';
 import { type View, viewAddress } from './place-slides.ts';
-import type { SlideShow } from './show.ts';
+import type { SlideShow } from './state.ts';
 import type { PresenterText } from './texts.ts';
 import { timingOf } from './timing.ts';
 

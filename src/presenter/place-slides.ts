@@ -2,8 +2,8 @@
 import { computed, effect } from '@preact/signals';
 import { fitNotes } from './fit-text.ts';
 import { revealCount, showRevealed } from './reveals.ts';
-import type { SlideShow } from './show.ts';
 import type { SlideInfo } from './slides.ts';
+import type { SlideShow } from './state.ts';
 
 /** A window's role: the audience's screen, the speaker's, both on one screen, or print. */
 export type View = 'audience' | 'speaker' | 'solo' | 'print';

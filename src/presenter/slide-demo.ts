@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
-import { pageDemoPlaybacks } from '../widgets/activities/demo/page-performers.ts';
-import type { DemoPlayback } from '../widgets/activities/demo/performer.ts';
-import type { SlideShow } from './show.ts';
+import type { DemoPlayback } from '../widgets/activities/demo/demo-playback.ts';
+import { pageDemoPlaybacks } from '../widgets/activities/demo/page-playbacks.ts';
+import type { SlideShow } from './state.ts';
 
 export type Demos = ReadonlyMap<string, DemoPlayback>;
 

@@ -3,15 +3,15 @@ import { effect } from '@preact/signals';
 import type { Lang } from '../i18n/texts.ts';
 import { talkBet } from '../widgets/study/bet/talk-bet.ts';
 import { anchorInAddress, onAddressChange, writeAnchor } from '../widgets/ui/frame/address.ts';
-import { importWithRetry } from '../widgets/ui/frame/download.ts';
+import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
-import { keepScreenAwake } from './awake.ts';
 import { placeSlides, slidesOnPage, toView, type View } from './place-slides.ts';
 import { showPresenterDetails } from './presenter.ts';
-import { SlideShow, toFormat } from './show.ts';
 import { type Choice, chosenSlides, type SlideInfo, slidesOfParts, toChoice } from './slides.ts';
-import { LeaderElection } from './sync/lead.ts';
+import { SlideShow, toFormat } from './state.ts';
+import { LeaderElection } from './sync/leader.ts';
 import { mirror } from './sync/mirror.ts';
+import { keepScreenAwake } from './wake-lock.ts';
 import { hideUnusedPresets, widgetStepsOn } from './widget-steps.ts';
 
 /** Preloads the formula fonts. A hidden slide does not request them, and the network may be gone when it is shown. */

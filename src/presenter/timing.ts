@@ -1,6 +1,7 @@
 /** Compares a talk's elapsed time with its plan. */
-import type { ShowState } from './show.ts';
+
 import { type SlideInfo, totalSeconds } from './slides.ts';
+import type { ShowState } from './state.ts';
 
 export interface Timing {
   /** Since the talk began, in milliseconds. */

@@ -3,7 +3,7 @@
  * the other window and a reload already follow. Presets count only in a widget without a sequence of its own,
  * or where the slide names them.
  */
-import type { WidgetSteps } from './show.ts';
+import type { WidgetSteps } from './state.ts';
 
 const GROUPS = ['[data-steps]:not([data-steps="presets"])', '[data-steps]'];
 const CURRENT = '[aria-current="true"], [aria-current="step"], [aria-pressed="true"]';

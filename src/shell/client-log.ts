@@ -4,7 +4,7 @@ import { localFileSystem } from '../simulator/os/files/filesystem.ts';
 import { placeFile } from '../simulator/os/files/local-space.ts';
 import type { FileSystem } from '../simulator/os/types.ts';
 import { epochSecondsOf } from '../simulator/os/wall-clock.ts';
-import { CLIENT_LOG } from './client-log-place.ts';
+import { CLIENT_LOG } from './client-log-location.ts';
 import { deviceFileSystem } from './devices.ts';
 import type { ShellContext, ShellWorld } from './types.ts';
 

@@ -4,9 +4,9 @@ import { byteLength, randomContent, zeroContent } from '../simulator/os/files/co
 import { release } from '../simulator/os/release.ts';
 import type { DeviceNumber, FileResult, FileStat, FileSystem } from '../simulator/os/types.ts';
 import { zfsOf } from '../simulator/zfs/pool-state.ts';
-import { deviceSource } from './block-devices/content.ts';
 import { blockNodes, withChildren } from './block-devices/nodes.ts';
-import { deviceTarget } from './block-devices/target.ts';
+import { deviceSource } from './block-devices/read.ts';
+import { deviceTarget } from './block-devices/write.ts';
 import { throwNotLoaded } from './missing-code.ts';
 import type { ProcReports } from './proc-reports.ts';
 import type { ShellContext } from './types.ts';

@@ -9,18 +9,18 @@ import { imageFileSystem } from '../simulator/os/disks/image-file-system.ts';
 import { localFileSystem } from '../simulator/os/files/filesystem.ts';
 import { join, normalise } from '../simulator/os/files/paths.ts';
 import type { FileResult, FileStat, FileSystem } from '../simulator/os/types.ts';
-import { runningPmxcfs } from '../simulator/pmxcfs/cluster-link.ts';
+import { runningPmxcfs } from '../simulator/pmxcfs/cluster-status.ts';
 import { clusterFileSystem } from '../simulator/pmxcfs/filesystem.ts';
 import { zfsFileSystem } from '../simulator/zfs/dataset/file-system.ts';
 import { mountAt } from '../simulator/zfs/dataset/mounts.ts';
 import { clientLogFileSystem, isClientLog } from './client-log.ts';
 import { deviceFileSystem } from './devices.ts';
 import { checkAccess, checkChange, checkWrite } from './file-limits.ts';
-import { sysFileSystem } from './kernel-controls.ts';
 import { COST, chargeWork } from './limits.ts';
-import { isUnsimulatedFile } from './missing-files.ts';
 import { PID_DIRECTORY, pidFileSystem } from './pid-files.ts';
+import { sysFileSystem } from './sysfs.ts';
 import type { ContainerView, ShellContext } from './types.ts';
+import { isUnsimulatedFile } from './unsimulated-files.ts';
 
 /** The host, container and working directory that paths are resolved against. A `Process` satisfies this interface. */
 export interface PathContext {

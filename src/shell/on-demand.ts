@@ -6,14 +6,14 @@ import { clusterSubsystems } from '../simulator/cluster.ts';
 import { cloneWorld, Simulation, type SimulationDefinition } from '../simulator/kernel/simulation.ts';
 import type { SubsystemFactory } from '../simulator/kernel/types.ts';
 import { bootWorld, type ClusterSpec, createWorld } from '../simulator/scenario.ts';
-import { zfsSandboxSpec } from '../simulator/scenarios/bench.ts';
-import { readZfsSandbox, splitName } from '../simulator/scenarios/bench-name.ts';
 import { ownCluster } from '../simulator/scenarios/own-cluster.ts';
 import { readOwnCluster } from '../simulator/scenarios/own-cluster-name.ts';
 import { presets } from '../simulator/scenarios/presets.ts';
 import { atRelease, splitRelease } from '../simulator/scenarios/releases.ts';
+import { zfsSandboxSpec } from '../simulator/scenarios/zfs-sandbox.ts';
+import { readZfsSandbox, splitName } from '../simulator/scenarios/zfs-sandbox-name.ts';
 import { registry } from './programs/registry.ts';
-import { emptyShellState, shellSubsystem } from './session/room.ts';
+import { emptyShellState, shellSubsystem } from './session/subsystem.ts';
 import type { ShellWorld } from './types.ts';
 
 /** All subsystems of a cluster with shells, lower layers first. */

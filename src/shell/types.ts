@@ -5,7 +5,7 @@ import type { Context } from '../simulator/kernel/types.ts';
 import type { BindMount } from '../simulator/os/types.ts';
 import type { Frame, FrameSlot } from './frames.ts';
 import type { Command } from './language/syntax.ts';
-import type { ProgramState, ProgramStateKind, ProgramStateOf } from './memory.ts';
+import type { ProgramState, ProgramStateKind, ProgramStateOf } from './program-state.ts';
 
 export type ShellContext = Context<ShellWorld>;
 

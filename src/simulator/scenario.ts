@@ -4,8 +4,8 @@ import { CEPH_CONF } from './ceph/config.ts';
 import { addOsdUnit } from './ceph/osd-units.ts';
 import { buildCephCluster, type CephSpec, cephConfigOf } from './ceph/spec.ts';
 import { clusterSubsystems, type World } from './cluster.ts';
-import { emptyGuestsState } from './guests/room.ts';
-import { emptyHaState } from './ha/live/room.ts';
+import { emptyGuestsState } from './guests/subsystem.ts';
+import { emptyHaState } from './ha/live/subsystem.ts';
 import type { Disk, Host, HostRole, Nic } from './hardware/types.ts';
 import { shiftInstants } from './instants.ts';
 import { createEngine, emptyKernelWorld } from './kernel/engine.ts';
@@ -16,7 +16,7 @@ import type { PveRelease } from './os/pve-releases.ts';
 import type { FileNode } from './os/types.ts';
 import { DEFAULT_TIMEZONE } from './os/wall-clock.ts';
 import { copyDatabase, emptyDatabase, isDirectory, putEntry } from './pmxcfs/database.ts';
-import { emptyPmxcfsState } from './pmxcfs/room.ts';
+import { emptyPmxcfsState } from './pmxcfs/subsystem.ts';
 import type { PmxcfsState } from './pmxcfs/types.ts';
 import { formatCorosyncConfig } from './quorum/config.ts';
 import { AUTHKEY_PATH, authkeyText, CONFIG_PATH } from './quorum/config-check.ts';
@@ -24,7 +24,7 @@ import { CERTIFICATES } from './quorum/qdevice-requirements.ts';
 import { emptyQuorumState } from './quorum/state.ts';
 import type { CorosyncConfig } from './quorum/types.ts';
 import { ROOT_PASSWORD } from './scenarios/root-password.ts';
-import { emptyZfsHost } from './zfs/room.ts';
+import { emptyZfsHost } from './zfs/subsystem.ts';
 import type { OpenZfsVersion, ZfsHost } from './zfs/types.ts';
 
 export interface NetworkSpec {

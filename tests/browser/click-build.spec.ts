@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { Admin, PATIENT } from './support/admin.ts';
-import { collectPageErrors } from './support/complaints.ts';
-import { keyboard, mouse } from './support/hands.ts';
+import { keyboard, mouse } from './support/input-device.ts';
+import { collectPageErrors } from './support/page-errors.ts';
 import { waitForWidget } from './support/widgets.ts';
 
 const DATACENTER = /^Datacenter/;

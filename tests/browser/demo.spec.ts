@@ -1,9 +1,9 @@
 import { expect, type Page } from '@playwright/test';
 import { loadExercise } from '../../src/site/exercises/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { collectPageErrors } from './support/complaints.ts';
 import { expectResultOnScreen, expectStep, finishStep, jumpToStep } from './support/demo.ts';
 import { test } from './support/network.ts';
+import { collectPageErrors } from './support/page-errors.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 

@@ -1,8 +1,8 @@
 import { expect, type Page, test } from '@playwright/test';
 import { loadExercise } from '../../src/site/exercises/index.ts';
 import { expectNoViolations } from './support/accessibility.ts';
-import { collectPageErrors } from './support/complaints.ts';
 import { expectFewButtons, goToNextStep } from './support/guide.ts';
+import { collectPageErrors } from './support/page-errors.ts';
 
 const PATIENT = { timeout: 60_000 };
 

@@ -1,9 +1,9 @@
 import { expect, test } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { Admin, PATIENT } from './support/admin.ts';
-import { collectPageErrors } from './support/complaints.ts';
 import { goToNextStep } from './support/guide.ts';
-import { keyboard, mouse } from './support/hands.ts';
+import { keyboard, mouse } from './support/input-device.ts';
+import { collectPageErrors } from './support/page-errors.ts';
 import { changeLanguage, speedUp } from './support/workbench.ts';
 
 const DESKTOP = { width: 1366, height: 768 };

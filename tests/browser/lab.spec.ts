@@ -1,10 +1,10 @@
 import { expect, type Page } from '@playwright/test';
 import { labIds, loadExercise } from '../../src/site/exercises/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { collectPageErrors } from './support/complaints.ts';
 import { goToNextStep } from './support/guide.ts';
-import { LabDriver } from './support/lab-hands.ts';
+import { LabDriver } from './support/lab-driver.ts';
 import { test } from './support/network.ts';
+import { collectPageErrors } from './support/page-errors.ts';
 import { changeLanguage } from './support/workbench.ts';
 
 const PATIENT = { timeout: 60_000 };

@@ -2,7 +2,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { WEBINAR_SLIDES } from '../../src/presenter/slides.ts';
 import { LANGUAGES } from './support/accessibility.ts';
 import { expectStep, finishStep } from './support/demo.ts';
-import { textSizesIn } from './support/letters.ts';
+import { textSizesIn } from './support/text-sizes.ts';
 
 const PATIENT = { timeout: 30_000 };
 

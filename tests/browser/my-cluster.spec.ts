@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { EXAMPLE } from '../../src/widgets/activities/my-cluster/example.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { collectPageErrors } from './support/complaints.ts';
+import { collectPageErrors } from './support/page-errors.ts';
 
 const PATIENT = { timeout: 60_000 };
 

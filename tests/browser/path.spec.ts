@@ -2,7 +2,7 @@ import { expect, test } from '@playwright/test';
 import { formatRecord } from '../../src/course/record/format.ts';
 import { EMPTY_RECORD, withEntry } from '../../src/course/record/record.ts';
 import { expectNoViolations } from './support/accessibility.ts';
-import { collectPageErrors } from './support/complaints.ts';
+import { collectPageErrors } from './support/page-errors.ts';
 
 test('one button leads from the finished first hour through module 0 into module 1 @main', async ({
   page,

@@ -4,7 +4,7 @@ import { shownOrder } from '../../src/course/quiz/shuffle.ts';
 import { parseRecord } from '../../src/course/record/format.ts';
 import { readEntry } from '../../src/course/record/record.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { collectPageErrors } from './support/complaints.ts';
+import { collectPageErrors } from './support/page-errors.ts';
 
 /** The keys to press for someone who knows modules 0 and 2, and nothing else. */
 async function keysOf(page: Page): Promise<string[]> {

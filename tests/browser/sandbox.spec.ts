@@ -6,8 +6,8 @@ import { decodeRun, encodeRun } from '../../src/course/run/saved-run.ts';
 import { startSimulation } from '../../src/shell/simulation.ts';
 import { explorationRun } from '../unit/course/run/long-runs.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
-import { collectPageErrors } from './support/complaints.ts';
 import { type Network, test } from './support/network.ts';
+import { collectPageErrors } from './support/page-errors.ts';
 import { openWidget, tabTo, waitForWidget } from './support/widgets.ts';
 import { chooseInMenu, expectPictureReady } from './support/workbench.ts';
 

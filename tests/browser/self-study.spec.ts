@@ -3,9 +3,9 @@ import { chromium, expect, type Page, test } from '@playwright/test';
 import { loadExercise } from '../../src/site/exercises/index.ts';
 import { CHROMIUM_FLAGS, findChromium } from '../../tools/browser/chromium.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { collectPageErrors } from './support/complaints.ts';
 import { nearlyPassedExam } from './support/exam.ts';
-import { LabDriver } from './support/lab-hands.ts';
+import { LabDriver } from './support/lab-driver.ts';
+import { collectPageErrors } from './support/page-errors.ts';
 
 const joinCluster = await loadExercise('LAB-01', 'de');
 

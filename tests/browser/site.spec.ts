@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { COURSE, lessonSlug } from '../../src/site/course/course-map.ts';
 import { expectNoViolations, LANGUAGES } from './support/accessibility.ts';
-import { collectPageErrors } from './support/complaints.ts';
+import { collectPageErrors } from './support/page-errors.ts';
 
 const LESSON = 'availability/formula/';
 

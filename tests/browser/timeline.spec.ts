@@ -2,7 +2,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { encodeRun } from '../../src/course/run/saved-run.ts';
 import { startSimulation } from '../../src/shell/simulation.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
-import { collectPageErrors } from './support/complaints.ts';
+import { collectPageErrors } from './support/page-errors.ts';
 import { openWidget, tabTo, waitForWidget } from './support/widgets.ts';
 import { openMenu } from './support/workbench.ts';
 

@@ -2,7 +2,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { packFile } from '../../src/course/files/packed.ts';
 import { CHROMIUM_FLAGS, findChromium } from '../../tools/browser/chromium.ts';
-import { SHARED_DRILL, SHARED_PAPER_LAB } from '../unit/course/exercise/passed-files.ts';
+import { SHARED_DRILL, SHARED_PAPER_LAB } from '../unit/course/exercise/shared-files.ts';
 import { compose, share, tasksOf } from './support/assignment.ts';
 import { nearlyPassedExam } from './support/exam.ts';
 

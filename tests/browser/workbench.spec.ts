@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { LESSONS } from '../unit/widgets/activities/transcript/lesson-sessions.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { collectPageErrors } from './support/complaints.ts';
+import { collectPageErrors } from './support/page-errors.ts';
 import { tabTo } from './support/widgets.ts';
 import { chooseInMenu, expectPanesInViewport, expectPictureReady } from './support/workbench.ts';
 

@@ -3,7 +3,7 @@
  * fail.
  */
 import { describe, expect, it } from 'vitest';
-import { isUncomparedZfsStep } from '../../tools/conformance/left-out.ts';
+import { isUncomparedZfsStep } from '../../tools/conformance/exclusions.ts';
 import type { ZfsStep } from '../../tools/conformance/recording.ts';
 import { compareStep } from '../../tools/conformance/zfs/compare-step.ts';
 import { GuidPairs } from '../../tools/conformance/zfs/guid-pairs.ts';

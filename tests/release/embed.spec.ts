@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { readSite } from '../../src/site/build/site-files.ts';
 import { expectNoViolations } from '../browser/support/accessibility.ts';
-import { collectPageErrors } from '../browser/support/complaints.ts';
+import { collectPageErrors } from '../browser/support/page-errors.ts';
 import { test } from './support/servers.ts';
 
 test('copied code shows the calculator on another site, with its settings and its height', async ({

@@ -9,7 +9,7 @@ import { expect, type Page } from '@playwright/test';
 import manifest from '../../package.json' with { type: 'json' };
 import { readSite } from '../../src/site/build/site-files.ts';
 import { USER_ENV as env } from '../../tools/test/user-env.ts';
-import { collectPageErrors } from '../browser/support/complaints.ts';
+import { collectPageErrors } from '../browser/support/page-errors.ts';
 import { docExample } from '../unit/support/doc-examples.ts';
 import { LESSON, useLessonTerminal } from './support/journeys.ts';
 import { portOf, test, waitForServer } from './support/servers.ts';

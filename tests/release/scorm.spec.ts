@@ -3,8 +3,8 @@ import { type BrowserContext, expect, type Frame } from '@playwright/test';
 import { formatRecord } from '../../src/course/record/format.ts';
 import { EMPTY_RECORD, withEntry } from '../../src/course/record/record.ts';
 import { LESSONS } from '../../src/site/course/course-map.ts';
-import { collectPageErrors } from '../browser/support/complaints.ts';
 import { nearlyPassedExam } from '../browser/support/exam.ts';
+import { collectPageErrors } from '../browser/support/page-errors.ts';
 import { asksBeforeLeaving, blockStorage, exportFrom } from '../browser/support/storage.ts';
 import { moodleRuntime } from '../unit/site/lms/moodle-runtime.ts';
 import {

@@ -1,7 +1,7 @@
 /** Benchmarks `zpool status`, the pool planner and the capacity calculation in Node.js. */
 import fc from 'fast-check';
-import { puzzleNames, puzzles } from '../../src/course/models/pool-planner/journey.ts';
 import { taskOf } from '../../src/course/models/pool-planner/model.ts';
+import { puzzleNames, puzzles } from '../../src/course/models/pool-planner/plan-request.ts';
 import { startSimulation } from '../../src/shell/simulation.ts';
 import { LAB, labNode } from '../../src/simulator/scenarios/lab-world.ts';
 import { planPool } from '../../src/simulator/zfs/planner/plan.ts';

@@ -2,7 +2,7 @@
  * Extracts the recorded and simulated times at which one node formed memberships and lost or gained quorum after an
  * event.
  */
-import { QUORUM_OFFSETS } from './left-out.ts';
+import { QUORUM_OFFSETS } from './exclusions.ts';
 import type { QuorumStep } from './recording.ts';
 import type { ShellLab } from './shell-lab.ts';
 

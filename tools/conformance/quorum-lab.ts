@@ -10,10 +10,10 @@ import { killNode, reloadConfig, setExpectedVotes } from '../../src/simulator/qu
 import { parseLinkKey } from '../../src/simulator/quorum/paths.ts';
 import { quorumView } from '../../src/simulator/quorum/views.ts';
 import { type ClusterSpec, createWorld } from '../../src/simulator/scenario.ts';
-import { createWorldDriver, type WorldDriver } from './actor.ts';
-import { type MissedLink, missedLinks } from './quorum-lab-paths.ts';
 import { labSpec } from './quorum-lab-spec.ts';
+import { type MissedLink, missedLinks } from './quorum-missed-links.ts';
 import type { ObservedNode, QuorumRecording, QuorumStep } from './recording.ts';
+import { createWorldDriver, type WorldDriver } from './world-driver.ts';
 
 export interface QuorumLab {
   readonly actor: WorldDriver;

@@ -2,7 +2,7 @@
 import { type Comparison, QuorumComparator } from './compare-quorum.ts';
 import { compareTimes } from './compare-times.ts';
 import { type EventTimes, hasNoChanges, recordedTimes, timesSince } from './event-times.ts';
-import { FOREGROUND_DAEMON, isExcludedCommand } from './left-out.ts';
+import { FOREGROUND_DAEMON, isExcludedCommand } from './exclusions.ts';
 import { parseStatus } from './parse-status.ts';
 import { executeStep } from './quorum-lab.ts';
 import type { ObservedNode, QuorumRecording, QuorumStep } from './recording.ts';

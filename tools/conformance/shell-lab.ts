@@ -2,7 +2,7 @@
 
 import * as z from 'zod/mini';
 import { programs } from '../../src/shell/programs/index.ts';
-import { emptyShellState, shellSubsystem } from '../../src/shell/session/room.ts';
+import { emptyShellState, shellSubsystem } from '../../src/shell/session/subsystem.ts';
 import type { OutputChunk, ShellWorld } from '../../src/shell/types.ts';
 import { clusterSubsystems } from '../../src/simulator/cluster.ts';
 import { createEngine } from '../../src/simulator/kernel/engine.ts';
@@ -10,11 +10,11 @@ import type { Subsystem } from '../../src/simulator/kernel/types.ts';
 import { dropFile, placeFile } from '../../src/simulator/os/files/local-space.ts';
 import { AUTHKEY_PATH, CONFIG_PATH } from '../../src/simulator/quorum/config-check.ts';
 import { createWorld } from '../../src/simulator/scenario.ts';
-import type { WorldDriver } from './actor.ts';
 import { createQuorumLab, type QuorumLab } from './quorum-lab.ts';
 import { labSpec } from './quorum-lab-spec.ts';
 import type { QuorumRecording } from './recording.ts';
 import { recordingTools } from './recording-tools.ts';
+import type { WorldDriver } from './world-driver.ts';
 
 /** A command's output and exit status. */
 export interface ReplayOutput {

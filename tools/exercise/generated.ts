@@ -4,7 +4,7 @@ import sentences from '../../content/i18n/checks.en.json' with { type: 'json' };
 import { CHECKS } from '../../src/course/exercise/checks/index.ts';
 import { exerciseSchema } from '../../src/course/exercise/schema.ts';
 import { textsSchema } from '../../src/course/exercise/texts-schema.ts';
-import { SHOWN_CHECKS } from '../../src/my-cluster/lab-check/shown.ts';
+import { SHOWN_CHECKS } from '../../src/my-cluster/lab-check/observable-checks.ts';
 
 /** For editors. `#/$defs/texts` describes a language file. */
 function jsonSchema(): string {

@@ -1,8 +1,8 @@
 /** Loads a handout document in a browser page, with the styles and images of the built site. */
 import { existsSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { mergePages } from './arrange.ts';
 import { replaceDropDowns } from './choices.ts';
+import { mergePages } from './merge-pages.ts';
 import { fitOutputs } from './outputs.ts';
 import { SITE } from './pages.ts';
 import { moveSolutions } from './solutions.ts';

@@ -1,7 +1,7 @@
 /** Situations in which a real cluster breaks an invariant too. Each covers one node or guest and expires. */
 import type { ShellWorld } from '../../src/shell/types.ts';
 import { findGuest } from '../../src/simulator/guests/config.ts';
-import { processGroupOf } from '../../src/simulator/pmxcfs/cluster-link.ts';
+import { processGroupOf } from '../../src/simulator/pmxcfs/cluster-status.ts';
 import { quorumView } from '../../src/simulator/quorum/views.ts';
 import type { Breach } from './invariants.ts';
 

@@ -2,7 +2,7 @@
 
 import type { ShellWorld } from '../../src/shell/types.ts';
 import type { SimEvent } from '../../src/simulator/kernel/types.ts';
-import { isWritable } from '../../src/simulator/pmxcfs/cluster-link.ts';
+import { isWritable } from '../../src/simulator/pmxcfs/cluster-status.ts';
 import { LOCK_LIFETIME_MS } from '../../src/simulator/pmxcfs/locks.ts';
 import { GUESTS } from './cluster.ts';
 

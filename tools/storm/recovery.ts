@@ -9,7 +9,7 @@ import { findGuest } from '../../src/simulator/guests/config.ts';
 import { readManagerStatus } from '../../src/simulator/ha/live/files.ts';
 import { resourcesOf } from '../../src/simulator/ha/live/resources.ts';
 import { isUnitActive } from '../../src/simulator/os/units.ts';
-import { isWritable, processGroupOf } from '../../src/simulator/pmxcfs/cluster-link.ts';
+import { isWritable, processGroupOf } from '../../src/simulator/pmxcfs/cluster-status.ts';
 import { poolByName } from '../../src/simulator/zfs/pool-state.ts';
 import { GUESTS, type StormCluster, VMID_WITH_DISK } from './cluster.ts';
 import { strayNodes } from './excuses.ts';

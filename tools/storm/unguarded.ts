@@ -5,7 +5,7 @@
 import type { ShellWorld } from '../../src/shell/types.ts';
 import { readManagerStatus } from '../../src/simulator/ha/live/files.ts';
 import type { SimEvent } from '../../src/simulator/kernel/types.ts';
-import { isWritable } from '../../src/simulator/pmxcfs/cluster-link.ts';
+import { isWritable } from '../../src/simulator/pmxcfs/cluster-status.ts';
 import { isTokenLost } from '../../src/simulator/pmxcfs/token.ts';
 import { type Breach, isEvent } from './invariants.ts';
 

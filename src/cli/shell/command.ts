@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import { decodeFile } from '../../course/files/decode-file.ts';
 import type { Start } from '../../course/start/start.ts';
 import { startSimulation } from '../../shell/simulation.ts';
-import { runInteractiveShell } from './conversation.ts';
+import { runInteractiveShell } from './interactive.ts';
 import { playScript } from './script.ts';
 
 async function clusterOf(lab: string): Promise<Start['cluster']> {

@@ -12,8 +12,8 @@ import { Description } from '../../widgets/workbench/picture/Description.tsx';
 import type { ClusterView } from '../../widgets/workbench/picture/view.ts';
 import { workbenchTexts } from '../../widgets/workbench/texts.ts';
 import '../../widgets/activities/living-cluster/living-cluster.css';
-import { Remount } from '../../widgets/workbench/scene/Anew.tsx';
 import { openScene } from '../../widgets/workbench/scene/page-scenes.ts';
+import { Remount } from '../../widgets/workbench/scene/Remount.tsx';
 
 interface FaultsProps {
   readonly lang: Lang;

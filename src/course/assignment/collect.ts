@@ -5,8 +5,8 @@ import { readAnswers } from '../quiz/question-work.ts';
 import { type LearnerRecord, readEntry } from '../record/record.ts';
 import { type AssignedTask, type Assignment, assignmentId } from './assignment.ts';
 import type { HandIn, TaskWork } from './hand-in.ts';
-import { workKey } from './kept.ts';
 import { runWorkOf } from './run-work.ts';
+import { workKey } from './saved.ts';
 
 export interface CollectedHandIn {
   readonly handIn: HandIn;

@@ -3,8 +3,8 @@
 import { readQuestionWork } from '../quiz/question-work.ts';
 import { type LearnerRecord, readEntry } from '../record/record.ts';
 import type { AssignedTask } from './assignment.ts';
-import { workKey } from './kept.ts';
 import { failureKey, runStatusOf } from './run-work.ts';
+import { workKey } from './saved.ts';
 
 export type TaskProgress = 'new' | 'started' | 'done';
 

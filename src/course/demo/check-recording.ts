@@ -2,11 +2,11 @@
 import { isRequestSession } from '../../shell/requests.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
-import { isOf } from '../../simulator/story/readings.ts';
+import { isOf } from '../../simulator/story/event-steps.ts';
 import { fingerprintOf } from '../base/fingerprint.ts';
 import type { Task } from '../base/task.ts';
 import { hostStates } from '../run/outcome.ts';
-import { simulationTarget } from '../script/stage.ts';
+import { simulationTarget } from '../script/target.ts';
 import { highlightPattern, markableLines } from './highlight.ts';
 import { DemoPlayer } from './player.ts';
 import { printedWords, progressOf } from './recorded-state.ts';

@@ -2,7 +2,7 @@
 
 import type { Step } from '../exercise/exercise.ts';
 import { type Pause, runScript, type ScriptFailure, type Wait } from '../script/run.ts';
-import type { ScriptTarget } from '../script/stage.ts';
+import type { ScriptTarget } from '../script/target.ts';
 import type { ShellReason } from '../web-interface/shell-reasons.ts';
 
 /** Something for the audience to see. No virtual time passes meanwhile. */

@@ -4,9 +4,9 @@
  */
 
 import type { Step } from '../exercise/exercise.ts';
+import { resetSession } from '../script/reset-session.ts';
 import type { ScriptFailure } from '../script/run.ts';
-import type { RunMark, ScriptTarget } from '../script/stage.ts';
-import { resetSession } from '../script/tidy.ts';
+import type { RunMark, ScriptTarget } from '../script/target.ts';
 import { type Instruction, type Instructions, instructionsOf } from './instruction.ts';
 import { typedCommands } from './typed-commands.ts';
 

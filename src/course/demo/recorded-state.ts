@@ -4,7 +4,7 @@ import { isAnswering } from '../../simulator/guests/heartbeat.ts';
 import { haStatus } from '../../simulator/ha/live/status.ts';
 import { quorumView } from '../../simulator/quorum/views.ts';
 import { localJobs } from '../../simulator/replication/due.ts';
-import { isOf } from '../../simulator/story/readings.ts';
+import { isOf } from '../../simulator/story/event-steps.ts';
 import { fingerprintOf } from '../base/fingerprint.ts';
 
 /** Ceph's health, and whether each pool's latest scrub or resilver has ended. */

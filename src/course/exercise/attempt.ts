@@ -1,7 +1,7 @@
 /** Tracks a learner's progress through the steps of an exercise, and the point in the run at which each step began. */
 import type { LocalQuestion } from '../quiz/local-question.ts';
 import type { ScriptFailure } from '../script/run.ts';
-import type { RunMark, ScriptTarget } from '../script/stage.ts';
+import type { RunMark, ScriptTarget } from '../script/target.ts';
 import type { Exercise, Step } from './exercise.ts';
 import { playSetup, playStep } from './play.ts';
 

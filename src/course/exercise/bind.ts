@@ -1,5 +1,5 @@
 /** Makes a compiled exercise playable: fills its placeholders, parses its scripts and connects its checks. */
-import { memoize } from '../../simulator/kernel/remembering.ts';
+import { memoize } from '../../simulator/kernel/memoize.ts';
 import type { Input } from '../../simulator/kernel/types.ts';
 import { isObject } from '../record/sections.ts';
 import { formatFault, parseFault, parseSpan } from '../script/directives.ts';

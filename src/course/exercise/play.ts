@@ -1,7 +1,7 @@
 /** Plays the scripts of an exercise. */
 import { runAtOnce, type ScriptFailure } from '../script/run.ts';
 import type { ScriptLine } from '../script/script.ts';
-import type { ScriptTarget } from '../script/stage.ts';
+import type { ScriptTarget } from '../script/target.ts';
 import type { StepsReference } from '../start/start.ts';
 import type { Exercise, Step } from './exercise.ts';
 

@@ -1,5 +1,5 @@
 /** Encodes a learner's progress as link fields. Steps are named by id; older released links use their positions. */
-import type { RunMark } from '../script/stage.ts';
+import type { RunMark } from '../script/target.ts';
 
 type Fields = Readonly<Record<string, string>>;
 

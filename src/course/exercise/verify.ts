@@ -4,7 +4,7 @@ import type { Simulation } from '../../simulator/kernel/simulation.ts';
 import type { Task } from '../base/task.ts';
 import type { SavedRun } from '../run/saved-run.ts';
 import { commandsOf } from '../script/script.ts';
-import { type RunMark, simulationTarget } from '../script/stage.ts';
+import { type RunMark, simulationTarget } from '../script/target.ts';
 import { hasSetup, toStart } from '../start/start.ts';
 import { Attempt, type History } from './attempt.ts';
 import type { Exercise } from './exercise.ts';

@@ -1,5 +1,5 @@
 /** The baseline of an exercise with steps. It has no layout, so its harms follow from the cluster at its start. */
-import { isOf } from '../../simulator/story/readings.ts';
+import { isOf } from '../../simulator/story/event-steps.ts';
 import { bindGoals } from '../exercise/bind.ts';
 import { vmidOf } from '../exercise/checks/define.ts';
 import type { Exercise, World } from '../exercise/exercise.ts';

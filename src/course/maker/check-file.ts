@@ -1,15 +1,15 @@
 /** Plays an exercise to find its problems: for `exercise check`, and for the worker of the page that makes exercises. */
 import type { Lang } from '../../i18n/language.ts';
-import { dryRunTicket } from '../drill/rehearse.ts';
+import { dryRunTicket } from '../drill/dry-run.ts';
 import { bindExercise } from '../exercise/bind.ts';
 import { type CompiledExercise, compileExercise } from '../exercise/compile.ts';
+import { dryRun } from '../exercise/dry-run.ts';
 import type { ExerciseCode } from '../exercise/exercise.ts';
 import { type Problem, problemOf } from '../exercise/problem.ts';
 import { readYaml } from '../exercise/read.ts';
-import { dryRun } from '../exercise/rehearse.ts';
 import type { ExerciseFile } from '../exercise/schema.ts';
 import type { Wording } from '../exercise/sentence.ts';
-import { readStandaloneExercise, type StandaloneProblem } from './shared-file.ts';
+import { readStandaloneExercise, type StandaloneProblem } from './standalone-exercise.ts';
 
 export interface CheckRequest extends Wording {
   /** The texts of exercise files. */

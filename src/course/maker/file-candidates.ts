@@ -2,7 +2,7 @@
 import { locateGuest } from '../../simulator/guests/config.ts';
 import { printable } from '../../simulator/os/files/content-text.ts';
 import { normalise } from '../../simulator/os/files/paths.ts';
-import { isMounted } from '../../simulator/pmxcfs/cluster-link.ts';
+import { isMounted } from '../../simulator/pmxcfs/cluster-status.ts';
 import { guestOfPath } from '../../simulator/pmxcfs/guests.ts';
 import { fileContent } from '../exercise/checks/hosts.ts';
 import { type Candidate, candidate, distinct, type Survey } from './candidate.ts';

@@ -1,5 +1,5 @@
 /** Writes the recorded inputs between two marks as a script. */
-import { isOf } from '../../simulator/story/readings.ts';
+import { isOf } from '../../simulator/story/event-steps.ts';
 import { type Gap, sessionOf, type TimedInput, trimmedMs } from '../demo/record-steps.ts';
 import type { RecordedInput } from '../demo/recording.ts';
 import type { World } from '../exercise/exercise.ts';

@@ -1,7 +1,7 @@
 /** The result of a run, without wording and exact timing: a saved run has changed only if this differs. */
 import type { ShellWorld } from '../../shell/types.ts';
 import { quorumView } from '../../simulator/quorum/views.ts';
-import { isOf } from '../../simulator/story/readings.ts';
+import { isOf } from '../../simulator/story/event-steps.ts';
 import { poolStateName } from '../../simulator/zfs/views/pool-tree.ts';
 import { fingerprintOf } from '../base/fingerprint.ts';
 

@@ -3,9 +3,9 @@ import type { ShellWorld } from '../../shell/types.ts';
 import { runSync } from '../../simulator/kernel/run-sync.ts';
 import { applyDirective, ensureSession } from './directives.ts';
 import { isEndless } from './endless.ts';
+import { resetSession } from './reset-session.ts';
 import type { Command, Condition, ScriptLine } from './script.ts';
-import type { ScriptTarget } from './stage.ts';
-import { resetSession } from './tidy.ts';
+import type { ScriptTarget } from './target.ts';
 
 type Target = Pick<ScriptTarget, 'world' | 'apply'>;
 

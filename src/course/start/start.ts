@@ -4,8 +4,8 @@
  */
 import type { PveRelease } from '../../simulator/os/pve-releases.ts';
 import type { ClusterSpec } from '../../simulator/scenario.ts';
-import { splitName } from '../../simulator/scenarios/bench-name.ts';
 import { splitRelease, withRelease } from '../../simulator/scenarios/releases.ts';
+import { splitName } from '../../simulator/scenarios/zfs-sandbox-name.ts';
 import { fingerprintOf } from '../base/fingerprint.ts';
 
 export const DEFAULT_SEED = 1;

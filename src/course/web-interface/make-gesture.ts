@@ -3,7 +3,7 @@
  * runner.
  */
 import { nextRequestNumber } from '../../shell/requests.ts';
-import type { ScriptTarget } from '../script/stage.ts';
+import type { ScriptTarget } from '../script/target.ts';
 import type { Browser, Gesture } from './browser.ts';
 import type { LabelText } from './labels.ts';
 import { press, withResponses } from './press.ts';

@@ -5,8 +5,8 @@ import type { Command, Condition, ScriptLine } from '../script/script.ts';
 import type { Click } from './action.ts';
 import { ACTIONS, findAction } from './actions/index.ts';
 import { type ParsedCommand, type Statement, statementsOf } from './command-line.ts';
-import { type MissingInfo, type QueryClick, recognizeQuery } from './looks.ts';
 import { DATACENTER } from './menus.ts';
+import { type MissingInfo, type QueryClick, recognizeQuery } from './queries.ts';
 import { type ShellReason, shellReason } from './shell-reasons.ts';
 
 export type ClickPathMove =

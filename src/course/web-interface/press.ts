@@ -3,7 +3,7 @@ import { proxyFailure } from '../../shell/api/proxy.ts';
 import { findRequest, nextRequestNumber, requestError } from '../../shell/requests.ts';
 import type { Request, ShellWorld } from '../../shell/types.ts';
 import { isReachedByClients } from '../../simulator/guests/client-reach.ts';
-import { isMounted } from '../../simulator/pmxcfs/cluster-link.ts';
+import { isMounted } from '../../simulator/pmxcfs/cluster-status.ts';
 import {
   type Action,
   type Context,

@@ -7,8 +7,8 @@ import type { Engine } from '../../simulator/kernel/engine.ts';
 import { type Obstacle, obstacleOf } from '../../simulator/story/outages.ts';
 import type { Architecture } from './architectures.ts';
 import { CLUSTERS, partsOf } from './clusters.ts';
-import { type TimelineAction, timedInputsOf } from './deeds.ts';
 import { createShellEngine, GUEST, startWorld, typeLine } from './start.ts';
+import { type TimelineAction, timedInputsOf } from './timed-inputs.ts';
 import type { Timeline } from './timeline.ts';
 
 /** The time to settle after the last input. A guest that is still down gets up to `GIVE_UP_MS`. */

@@ -17,9 +17,9 @@ import { shellDefinition } from '../../shell/simulation.ts';
 import type { Inventory } from '../inventory.ts';
 import { copyStart } from './copy.ts';
 import { namesIn, valuesOf } from './names.ts';
+import { type Arguments, SHOWN_CHECKS } from './observable-checks.ts';
+import { type Blind, NEVER_OBSERVABLE } from './observation.ts';
 import { type Task, type TaskGoal, tasksOf } from './result.ts';
-import { type Arguments, SHOWN_CHECKS } from './shown.ts';
-import { type Blind, NEVER_OBSERVABLE } from './sight.ts';
 
 export interface LabRequest {
   readonly exercise: CompiledExercise;

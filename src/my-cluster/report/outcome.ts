@@ -1,10 +1,10 @@
 /** Builds a row of the failure table: the outcome of one failure for each guest. */
 import type { Guest } from '../inventory.ts';
 import { isRead } from '../topics.ts';
+import { type ReportContext, storagesIn } from './context.ts';
+import { networkObstacle, type Obstacle, storageObstacle, worstOf } from './obstacles.ts';
 import { hasOnlyCopy, recoverGuests } from './recovery.ts';
 import { hasUnknownStorage } from './running.ts';
-import { type ReportContext, storagesIn } from './setting.ts';
-import { networkObstacle, type Obstacle, storageObstacle, worstOf } from './start-on.ts';
 import type { Failure, Impact, Outcome, Row } from './types.ts';
 
 function poolObstacle(

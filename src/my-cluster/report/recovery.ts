@@ -2,11 +2,11 @@
 import { startToAnswerMs } from '../../simulator/guests/lifecycle.ts';
 import type { Guest } from '../inventory.ts';
 import { isRead } from '../topics.ts';
+import { type ReportContext, storagesIn } from './context.ts';
+import { type Obstacle, obstacleOn, worstOf } from './obstacles.ts';
 import { type Placement, placeGuests } from './placement.ts';
 import { hasData } from './running.ts';
 import { longestGap } from './schedule-gap.ts';
-import { type ReportContext, storagesIn } from './setting.ts';
-import { type Obstacle, obstacleOn, worstOf } from './start-on.ts';
 import type { Failure, Impact, Outcome } from './types.ts';
 
 /** Two failed starts and a relocation, with HA's default `max_restart` and `max_relocate`. */

@@ -1,9 +1,9 @@
 /** Computes the failure table. */
 import type { Cluster } from '../inventory.ts';
+import { reportContextOf } from './context.ts';
 import { failuresOf } from './failures.ts';
 import { impactsOf } from './impact.ts';
 import { rowOf } from './outcome.ts';
-import { reportContextOf } from './setting.ts';
 import type { ReportPart } from './types.ts';
 
 /** Yields the number of rows, then each row. Never throws. */

@@ -3,7 +3,7 @@ import { useMemo } from 'preact/hooks';
 import { caseNumberOf } from '../../course/drill/case-number.ts';
 import type { TicketSummary } from '../../course/drill/tickets.ts';
 import { INCIDENT_MINUTES } from '../../course/exam/blueprint.ts';
-import { ownExercises } from '../../widgets/ui/files/shelf.ts';
+import { ownExercises } from '../../widgets/ui/files/document-store.ts';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import { useModule } from '../../widgets/ui/frame/useModule.ts';
 import { type ExerciseTarget, LIMITS } from '../own/deck.ts';

@@ -3,8 +3,8 @@ import { useEffect, useId, useState } from 'preact/hooks';
 import type { BankQuestion } from '../../course/quiz/local-bank.ts';
 import { loadBank } from '../../widgets/study/quiz/load-bank.ts';
 import { Select } from '../../widgets/ui/controls/Select.tsx';
-import { loadWithRetry } from '../../widgets/ui/frame/download.ts';
-import { InlineMarkdown } from '../../widgets/ui/text/Words.tsx';
+import { loadWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
+import { InlineMarkdown } from '../../widgets/ui/text/InlineMarkdown.tsx';
 import type { Props } from './context.ts';
 import { newSlideId, withoutSlide } from './edit.ts';
 

@@ -1,7 +1,7 @@
 /** The deck being edited. Every change is saved at once and can be undone. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { FileProblem } from '../../course/files/problem.ts';
-import { onStorageChange, readStorage, writeStorage } from '../../widgets/ui/browser/browser-memory.ts';
+import { onStorageChange, readStorage, writeStorage } from '../../widgets/ui/browser/web-storage.ts';
 import { refusedEntries } from '../../widgets/ui/frame/unsaved.ts';
 import { DECK_FILE, EMPTY_DECK, type OwnDeck, parseDeck, serializeDeck } from '../own/deck.ts';
 import { loadDeck, newDeckId, saveDeck } from '../own/saved-deck.ts';

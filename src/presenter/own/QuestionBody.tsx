@@ -3,7 +3,7 @@ import type { LocalQuestion } from '../../course/quiz/local-question.ts';
 import { shownOrder } from '../../course/quiz/shuffle.ts';
 import type { Lang } from '../../i18n/texts.ts';
 import { valueText } from '../../widgets/study/quiz/model.ts';
-import { InlineMarkdown } from '../../widgets/ui/text/Words.tsx';
+import { InlineMarkdown } from '../../widgets/ui/text/InlineMarkdown.tsx';
 import { deckTexts } from './texts.ts';
 
 const letter = (index: number) => String.fromCharCode(65 + index);

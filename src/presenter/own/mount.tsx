@@ -2,7 +2,7 @@
 import { render } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Lang } from '../../i18n/texts.ts';
-import { importWithRetry } from '../../widgets/ui/frame/download.ts';
+import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
 import type { OwnDeck, SlideOf } from './deck.ts';
 import { registerDeckDemos } from './demo-plan.ts';
 import { exercisePath } from './exercise-path.ts';

@@ -4,7 +4,7 @@
  */
 import { parseJson } from '../../course/base/json.ts';
 import { isObject } from '../../course/record/sections.ts';
-import { DocumentStore } from '../../widgets/ui/files/shelf.ts';
+import { DocumentStore } from '../../widgets/ui/files/document-store.ts';
 
 export const DECK_LIST_KEY = 'quorate.presenter.decks';
 

@@ -1,7 +1,7 @@
 /** Runs work on the simulator in slices, with progress and cancel. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { type Task, waitFor } from '../../course/base/task.ts';
-import { importWithRetry } from '../../widgets/ui/frame/download.ts';
+import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
 import { messageOf } from '../../widgets/workbench/scene/notice.ts';
 import { TaskRunner } from '../../widgets/workbench/scene/task-runner.ts';
 

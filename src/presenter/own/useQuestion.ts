@@ -3,7 +3,7 @@ import { moduleOfKey } from '../../course/quiz/key.ts';
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
 import type { Lang } from '../../i18n/texts.ts';
 import { loadQuestions } from '../../widgets/study/quiz/load-bank.ts';
-import { loadWithRetry } from '../../widgets/ui/frame/download.ts';
+import { loadWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
 
 const MODULE = /^M(?:\d|1[01])$/;
 

@@ -3,7 +3,7 @@ import { batch } from '@preact/signals';
 import type { Browser } from '../../course/web-interface/browser.ts';
 import { browserOf } from '../../widgets/workbench/browser.ts';
 import type { ClusterScene } from '../../widgets/workbench/scene/page-scenes.ts';
-import type { LeaderElection } from './lead.ts';
+import type { LeaderElection } from './leader.ts';
 import { mirror } from './mirror.ts';
 
 /** Password fields are recognised by name, because the dialogs' definitions load later. */

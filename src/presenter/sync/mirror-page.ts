@@ -3,13 +3,13 @@
  * demo.
  */
 import { effect } from '@preact/signals';
-import { pageDemoPlaybacks } from '../../widgets/activities/demo/page-performers.ts';
+import { pageDemoPlaybacks } from '../../widgets/activities/demo/page-playbacks.ts';
 import { adoptParts, followAddress, partsInAddress } from '../../widgets/ui/frame/address.ts';
 import { type ClusterScene, pageScenes } from '../../widgets/workbench/scene/page-scenes.ts';
 import { speedOf } from '../../widgets/workbench/speed.ts';
-import { pageTerminalControllers } from '../../widgets/workbench/terminal/desk.ts';
+import { pageTerminalControllers } from '../../widgets/workbench/terminal/terminal-controller.ts';
 import { demoResult } from '../demo-result.ts';
-import type { LeaderElection } from './lead.ts';
+import type { LeaderElection } from './leader.ts';
 import { mirror } from './mirror.ts';
 import { mirrorBrowser } from './mirror-browser.ts';
 

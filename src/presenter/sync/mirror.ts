@@ -1,6 +1,6 @@
 /** Keeps one value in sync across all windows of a talk, and restores it after a reload. */
 import { effect, untracked } from '@preact/signals';
-import type { LeaderElection } from './lead.ts';
+import type { LeaderElection } from './leader.ts';
 
 interface Mirrored<Value> {
   /** Reads the value from its signals, as plain data. */

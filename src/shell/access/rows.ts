@@ -3,7 +3,7 @@ import type { World } from '../../simulator/cluster.ts';
 import { readText } from '../../simulator/ha/live/files.ts';
 import type { Section } from '../../simulator/pmxcfs/section-config.ts';
 import type { ApiObject } from '../api/schema.ts';
-import { fail } from '../pve-cli/failure.ts';
+import { fail } from '../pve-cli/errors.ts';
 import { realmsOf } from './realms.ts';
 import { specialRoles } from './roles.ts';
 import { readUserConfig, USER_CFG, type User, type UserConfig } from './user-config.ts';

@@ -2,7 +2,7 @@
 import type { World } from '../../simulator/cluster.ts';
 import { contentSha256 } from '../../simulator/os/hashes/sha256.ts';
 import { epochSecondsOf } from '../../simulator/os/wall-clock.ts';
-import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-link.ts';
+import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
 import { entryAt } from '../../simulator/pmxcfs/database.ts';
 import type { DatabaseEntry } from '../../simulator/pmxcfs/types.ts';
 import { webFingerprint } from '../programs/pvecm/certificate.ts';

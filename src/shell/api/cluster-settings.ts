@@ -3,7 +3,7 @@ import type { World } from '../../simulator/cluster.ts';
 import { parseDeviceOptions } from '../../simulator/guests/disks.ts';
 import { readText } from '../../simulator/ha/live/files.ts';
 import { isPveAtLeast } from '../../simulator/os/version-order.ts';
-import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-link.ts';
+import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
 import { datacenterConfig } from '../../simulator/pmxcfs/datacenter.ts';
 import { renderGeneratedFile } from '../../simulator/pmxcfs/generated-files.ts';
 import { readSections } from '../../simulator/pmxcfs/section-config.ts';

@@ -1,5 +1,5 @@
 import type { World } from '../../simulator/cluster.ts';
-import { isWritable, runningPmxcfs } from '../../simulator/pmxcfs/cluster-link.ts';
+import { isWritable, runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
 import { hostAddress } from '../../simulator/pmxcfs/host-address.ts';
 import { nodesSeenBy } from './membership.ts';
 

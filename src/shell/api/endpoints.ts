@@ -9,7 +9,7 @@ import { realmRows } from '../access/realms.ts';
 import { groupOf, groupRows, permissionRows, roleOf, roleRows, userOf, userRows } from '../access/rows.ts';
 import * as access from '../access/schemas.ts';
 import { enumValidator, type OptionDeclaration } from '../pve-cli/declaration.ts';
-import { fail, failParameter } from '../pve-cli/failure.ts';
+import { fail, failParameter } from '../pve-cli/errors.ts';
 import { CERTIFICATE_PROPERTIES, certificateRows } from './certificates.ts';
 import {
   backupJobRows,

@@ -3,7 +3,7 @@ import type { World } from '../../simulator/cluster.ts';
 import { guestConfigFile, guestDigest } from '../../simulator/guests/config.ts';
 import type { GuestConfig } from '../../simulator/guests/config-text.ts';
 import type { GuestFile } from '../../simulator/pmxcfs/guests.ts';
-import { fail } from '../pve-cli/failure.ts';
+import { fail } from '../pve-cli/errors.ts';
 import { guestRow } from './guests.ts';
 import type { ApiObject } from './schema.ts';
 

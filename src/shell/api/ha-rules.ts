@@ -3,7 +3,7 @@ import type { World } from '../../simulator/cluster.ts';
 import { GROUPS, RULES, readText } from '../../simulator/ha/live/files.ts';
 import { isPveAtLeast } from '../../simulator/os/version-order.ts';
 import { readSections, type Section } from '../../simulator/pmxcfs/section-config.ts';
-import { fail } from '../pve-cli/failure.ts';
+import { fail } from '../pve-cli/errors.ts';
 
 /** The sections of the groups file. */
 export function groupSections(world: World, host: string): Section[] {

@@ -5,7 +5,7 @@ import { contentSha1 } from '../../simulator/os/hashes/sha1.ts';
 import { epochSecondsOf, timezoneOf, wallTime } from '../../simulator/os/wall-clock.ts';
 import { type InterfaceView, interfacesOf } from '../programs/network/interfaces.ts';
 import { allUnits } from '../programs/systemd/unit-view.ts';
-import { failParameter } from '../pve-cli/failure.ts';
+import { failParameter } from '../pve-cli/errors.ts';
 import type { ApiObject } from './schema.ts';
 
 function fileText(world: World, host: string, path: string): string {

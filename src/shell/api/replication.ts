@@ -2,7 +2,7 @@ import type { World } from '../../simulator/cluster.ts';
 import { type LocalJob, listedJobs } from '../../simulator/replication/due.ts';
 import { findJob, jobsOf } from '../../simulator/replication/jobs.ts';
 import type { ReplicationJob } from '../../simulator/replication/types.ts';
-import { fail } from '../pve-cli/failure.ts';
+import { fail } from '../pve-cli/errors.ts';
 
 /** `/cluster/replication`: a job as configured. */
 export type ReplicationJobRow = {

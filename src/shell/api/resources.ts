@@ -6,7 +6,7 @@ import type { GuestFile } from '../../simulator/pmxcfs/guests.ts';
 import { isForNode, storagesOf } from '../../simulator/storage/config.ts';
 import { isShared } from '../../simulator/storage/plugins.ts';
 import { storageStatus } from '../../simulator/storage/status.ts';
-import { fail } from '../pve-cli/failure.ts';
+import { fail } from '../pve-cli/errors.ts';
 import { guestRow } from './guests.ts';
 import { isReportingStatus, nodesSeenBy } from './membership.ts';
 import { type NodeRow, nodeRows } from './nodes.ts';

@@ -5,7 +5,7 @@ import { type StorageStatus, storageStatuses } from '../../simulator/storage/sta
 import { storageRefusalText } from '../../simulator/storage/texts.ts';
 import type { Storage } from '../../simulator/storage/types.ts';
 import { volumesOf } from '../../simulator/storage/volumes.ts';
-import { fail } from '../pve-cli/failure.ts';
+import { fail } from '../pve-cli/errors.ts';
 import type { ApiObject } from './schema.ts';
 
 /** A storage's content types, such as `images,rootdir`. */

@@ -1,9 +1,9 @@
 import type { World } from '../../simulator/cluster.ts';
-import { processGroupOf } from '../../simulator/pmxcfs/cluster-link.ts';
+import { processGroupOf } from '../../simulator/pmxcfs/cluster-status.ts';
 import { activeTasks } from '../../simulator/tasks/task-files.ts';
 import { type TaskView, tasksOf } from '../../simulator/tasks/tasks.ts';
 import { parseUpid, taskLogPath } from '../../simulator/tasks/upid.ts';
-import { failParameter } from '../pve-cli/failure.ts';
+import { failParameter } from '../pve-cli/errors.ts';
 
 /** `/cluster/tasks` and `/nodes/NODE/tasks`: times in seconds since 1970. */
 export type TaskRow = {

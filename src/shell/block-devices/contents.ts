@@ -5,7 +5,7 @@ import type { InstalledPart } from '../../simulator/hardware/types.ts';
 import type { BlockDevice } from '../../simulator/os/disks/block-devices.ts';
 import { fileSystemOn } from '../../simulator/os/disks/disk-file-systems.ts';
 import { groupAt } from '../../simulator/os/disks/logical-volumes.ts';
-import { labelOn } from '../../simulator/zfs/pool/label-places.ts';
+import { labelOn } from '../../simulator/zfs/pool/label-copies.ts';
 
 export interface Contents {
   readonly type: 'zfs_member' | 'ceph_bluestore' | InstalledPart['type'];

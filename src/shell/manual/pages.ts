@@ -1,14 +1,14 @@
 /** Manual pages by program name. Programs that define their own `manual` are not listed. */
 import { blockPages } from './block.ts';
+import { courseProgramPages } from './course-programs.ts';
 import { filePages } from './files.ts';
 import { lvmChangePages } from './lvm-changes.ts';
 import { networkPages } from './network.ts';
-import { courseProgramPages } from './own.ts';
 import { packagePages } from './packages.ts';
 import type { ManualPage } from './page.ts';
 import { processPages } from './processes.ts';
 import { servicePages } from './services.ts';
-import { shellUtilityPages } from './shell-words.ts';
+import { shellUtilityPages } from './shell-utilities.ts';
 import { zfsPages } from './zfs.ts';
 
 export const manualPages: Readonly<Record<string, ManualPage>> = {

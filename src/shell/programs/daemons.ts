@@ -1,8 +1,8 @@
 /** The command-line interface of Proxmox VE daemons such as `pvestatd`, `pvedaemon` and `pveproxy`. */
 import { isUnitActive } from '../../simulator/os/units.ts';
-import { syncProgram } from '../immediate.ts';
 import type { CommandDeclaration } from '../pve-cli/declaration.ts';
 import { type ToolProgram, toolProgram } from '../pve-cli/tool.ts';
+import { syncProgram } from '../sync-program.ts';
 import type { Process, ProgramRun } from '../types.ts';
 import { runJobs } from './systemd/systemctl-change.ts';
 

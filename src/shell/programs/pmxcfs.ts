@@ -3,8 +3,8 @@
 import { allocatePid } from '../../simulator/os/units.ts';
 import { startPmxcfs } from '../../simulator/pmxcfs/daemon.ts';
 import { renderPmxcfsLog } from '../../simulator/pmxcfs/log.ts';
-import { isOf } from '../../simulator/story/readings.ts';
-import { syncProgram } from '../immediate.ts';
+import { isOf } from '../../simulator/story/event-steps.ts';
+import { syncProgram } from '../sync-program.ts';
 import type { Process, Program } from '../types.ts';
 import { declareOptions, parseOptions } from './options.ts';
 

@@ -4,10 +4,10 @@ import { isUnitActive } from '../../simulator/os/units.ts';
 import { hostAddress } from '../../simulator/pmxcfs/host-address.ts';
 import { configuredNodes } from '../api/cluster-config.ts';
 import { networkRows } from '../api/node-settings.ts';
-import { syncProgram } from '../immediate.ts';
 import type { CommandDeclaration } from '../pve-cli/declaration.ts';
-import { unsimulatedCommand } from '../pve-cli/pending.ts';
 import { toolProgram } from '../pve-cli/tool.ts';
+import { unsimulatedCommand } from '../pve-cli/unsimulated.ts';
+import { syncProgram } from '../sync-program.ts';
 import type { Process } from '../types.ts';
 import { daemonCommands } from './daemons.ts';
 

@@ -1,10 +1,10 @@
 /** `pvesubscription`: the subscription of this node. */
 import { subscriptionOf } from '../api/node-settings.ts';
-import { syncProgram } from '../immediate.ts';
 import type { CommandDeclaration } from '../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../pve-cli/failure.ts';
-import { unsimulatedCommand } from '../pve-cli/pending.ts';
+import { catchPveError, fail } from '../pve-cli/errors.ts';
 import { toolProgram } from '../pve-cli/tool.ts';
+import { unsimulatedCommand } from '../pve-cli/unsimulated.ts';
+import { syncProgram } from '../sync-program.ts';
 
 const KEY = /^\s*pve([1248])([cbsp])-[0-9a-f]{10}\s*$/;
 

@@ -1,6 +1,6 @@
 import { release } from '../../simulator/os/release.ts';
 import { versionInfo } from '../api/version.ts';
-import { syncProgram } from '../immediate.ts';
+import { syncProgram } from '../sync-program.ts';
 import type { Process, Program } from '../types.ts';
 
 function packageLines(process: Process, kernel: string): string {

@@ -1,7 +1,7 @@
 /** Cluster-wide locks, held while changing files under /etc/pve. */
-import { isWritable } from '../../simulator/pmxcfs/cluster-link.ts';
+import { isWritable } from '../../simulator/pmxcfs/cluster-status.ts';
 import type { Process } from '../types.ts';
-import { fail, PveError } from './failure.ts';
+import { fail, PveError } from './errors.ts';
 
 /**
  * Runs `act` while holding a lock and returns exit status 0.

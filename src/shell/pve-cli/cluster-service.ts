@@ -1,6 +1,6 @@
 /** The Proxmox VE tools load the access control list from pmxcfs before they run a command. */
 
-import { isMounted } from '../../simulator/pmxcfs/cluster-link.ts';
+import { isMounted } from '../../simulator/pmxcfs/cluster-status.ts';
 import type { Process } from '../types.ts';
 import type { CommandDeclaration } from './declaration.ts';
 

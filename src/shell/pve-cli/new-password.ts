@@ -1,6 +1,6 @@
 /** Asks for a new password, twice and without showing it (`PVE::PTY::get_confirmed_password`). */
 import type { Process, Resume, Wait } from '../types.ts';
-import { fail } from './failure.ts';
+import { fail } from './errors.ts';
 
 /** @throws Failure if the two entries differ */
 export function* askNewPassword(process: Process): Generator<Wait, string, Resume> {

@@ -1,7 +1,7 @@
 /** Builds shell programs from the declarations of Proxmox VE tools. */
 
 import { ClusterFileError } from '../../simulator/ha/cluster-error.ts';
-import { syncProgram } from '../immediate.ts';
+import { syncProgram } from '../sync-program.ts';
 import type { Completion, Process, Program, ProgramRun } from '../types.ts';
 import { reportMissingPmxcfs } from './cluster-service.ts';
 import {
@@ -13,10 +13,10 @@ import {
   type ToolDeclaration,
   toolForHost,
 } from './declaration.ts';
-import { PveParameterError } from './failure.ts';
-import { rejectUnsimulatedOptions } from './missing-options.ts';
+import { PveParameterError } from './errors.ts';
 import { parseParameters } from './parameters.ts';
 import { findCommand } from './subcommand.ts';
+import { rejectUnsimulatedOptions } from './unsimulated-options.ts';
 import { synopsis, usageInFull, usageListing } from './usage.ts';
 
 /** Exit status for any command-line error. */

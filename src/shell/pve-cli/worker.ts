@@ -2,7 +2,7 @@
 import { allocatePid } from '../../simulator/os/units.ts';
 import { endTask, startTask, type TaskSpec, writeTaskLog } from '../../simulator/tasks/tasks.ts';
 import type { Process, ProgramRun } from '../types.ts';
-import { PveError } from './failure.ts';
+import { PveError } from './errors.ts';
 
 /** The task's type and id, and the name of the tool that starts it. */
 interface WorkerSpec extends Pick<TaskSpec, 'type' | 'id'> {

@@ -6,9 +6,9 @@ import { matches } from '../language/patterns.ts';
 import type { Command, List } from '../language/syntax.ts';
 import type { ProgramRun, Resume, Wait } from '../types.ts';
 import { evaluateTest } from './conditions.ts';
+import { expansionContextOf } from './expansion-context.ts';
 import { Jump, type Shell } from './shell.ts';
 import { runInSubshell } from './subshell.ts';
-import { expansionContextOf } from './surroundings.ts';
 
 declare module '../frames.ts' {
   interface FrameMap {

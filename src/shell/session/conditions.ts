@@ -10,10 +10,10 @@ import { matches } from '../language/patterns.ts';
 import type { TestExpression } from '../language/syntax.ts';
 import { NotSimulated } from '../not-simulated.ts';
 import type { Resume, Wait } from '../types.ts';
-import { pathContextOf } from './place.ts';
+import { expansionContextOf } from './expansion-context.ts';
+import { pathContextOf } from './path-context.ts';
 import { matchRegex } from './regex-test.ts';
 import type { Shell } from './shell.ts';
-import { expansionContextOf } from './surroundings.ts';
 
 /** `-f FILE`, `-z TEXT` and so on; undefined when there is no such operator. */
 export function unaryTest(shell: Shell, operator: string, operand: string): boolean | undefined {

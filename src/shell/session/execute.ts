@@ -9,14 +9,14 @@ import { LimitExceeded } from '../limits.ts';
 import type { ProgramRun } from '../types.ts';
 import { startBackground } from './background.ts';
 import { executeCompound } from './compound.ts';
+import { DEPTH_MAX } from './expansion-context.ts';
 import { stopAtLimit } from './fork.ts';
+import { executeStages } from './pipeline.ts';
 import { flushOutput } from './process.ts';
 import { type OpenedRedirects, openRedirects, streamsOf } from './redirects.ts';
 import { InvalidRegex } from './regex-test.ts';
 import { printError, type Shell, ShellExit } from './shell.ts';
 import { executeSimple } from './simple.ts';
-import { executeStages } from './stages.ts';
-import { DEPTH_MAX } from './surroundings.ts';
 import { printTimes } from './timing.ts';
 
 declare module '../frames.ts' {

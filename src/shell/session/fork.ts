@@ -2,8 +2,8 @@
 
 import { Interrupted } from '../interrupted.ts';
 import type { LimitExceeded } from '../limits.ts';
+import type { Coroutine, CoroutineOptions } from './coroutine.ts';
 import { printError, type Shell } from './shell.ts';
-import type { Coroutine, CoroutineOptions } from './strand.ts';
 
 /** The maximum number of concurrent processes per command line: ample for real use, and few enough for a browser. */
 const PROCESSES_MAX = 400;

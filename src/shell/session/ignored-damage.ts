@@ -1,7 +1,7 @@
 /** Finds changes that would affect a real node and have no effect here. */
 import { localFileSystem } from '../../simulator/os/files/filesystem.ts';
 import { freeBytes } from '../../simulator/os/files/local-space.ts';
-import { isWritable, runningPmxcfs } from '../../simulator/pmxcfs/cluster-link.ts';
+import { isWritable, runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
 import { expandNames } from '../not-simulated.ts';
 import type { ShellContext } from '../types.ts';
 

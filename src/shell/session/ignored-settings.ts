@@ -2,8 +2,8 @@
 
 import type { World } from '../../simulator/cluster.ts';
 import { readText } from '../../simulator/ha/live/files.ts';
-import { memoize } from '../../simulator/kernel/remembering.ts';
-import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-link.ts';
+import { memoize } from '../../simulator/kernel/memoize.ts';
+import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
 import { datacenterConfig } from '../../simulator/pmxcfs/datacenter.ts';
 import { parameterNames } from '../../simulator/zfs/parameters.ts';
 import { expandNames, ignoredNote } from '../not-simulated.ts';

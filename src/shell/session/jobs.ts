@@ -1,6 +1,6 @@
 /** Commands in the background or stopped, by session. */
 import type { JobState, ShellState } from '../types.ts';
-import type { Coroutine } from './strand.ts';
+import type { Coroutine } from './coroutine.ts';
 
 export interface Job {
   readonly number: number;

@@ -2,9 +2,9 @@
 import { Interrupted } from '../interrupted.ts';
 import type { SessionState } from '../types.ts';
 import { closeSession } from './connection.ts';
+import type { Coroutine } from './coroutine.ts';
 import type { ControlKey } from './inputs.ts';
 import type { ShellRuntime } from './shell.ts';
-import type { Coroutine } from './strand.ts';
 import { showPrompt, typeKeys } from './typing.ts';
 
 /** Clears the screen and the scrollback. */

@@ -3,15 +3,15 @@
 import { residentVms } from '../../simulator/guests/host-memory.ts';
 import { endGuest } from '../../simulator/guests/lifecycle.ts';
 import { killUnit, stopUnit } from '../../simulator/os/units.ts';
-import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-link.ts';
+import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
 import { stopPmxcfs } from '../../simulator/pmxcfs/daemon.ts';
 import { loseTask } from '../../simulator/tasks/tasks.ts';
 import { parseUpid } from '../../simulator/tasks/upid.ts';
 import { NotSimulated } from '../not-simulated.ts';
 import type { BackgroundJob } from '../types.ts';
+import type { Coroutine } from './coroutine.ts';
 import type { Job } from './jobs.ts';
 import { printError, type Shell } from './shell.ts';
-import type { Coroutine } from './strand.ts';
 
 const SIGHUP = 1;
 const SIGINT = 2;

@@ -5,7 +5,12 @@ import { normalise } from '../../simulator/os/files/paths.ts';
 import type { Errno } from '../../simulator/os/types.ts';
 import { detached, enterFrame, type FrameOf, type FrameSlot, waitIn } from '../frames.ts';
 import { limitedText } from '../limits.ts';
-import { isProgramState, type ProgramState, type ProgramStateKind, type ProgramStateOf } from '../memory.ts';
+import {
+  isProgramState,
+  type ProgramState,
+  type ProgramStateKind,
+  type ProgramStateOf,
+} from '../program-state.ts';
 import { strerror } from '../strerror.ts';
 import type { ContainerView, Process, Program, ProgramRun, Resume, Wait } from '../types.ts';
 import { runningJobs, signalProcess } from './kill.ts';

@@ -5,7 +5,8 @@ import { expandToArguments, expandToText } from '../language/expansion.ts';
 import type { Redirect } from '../language/syntax.ts';
 import { strerror } from '../strerror.ts';
 import type { Resume, Wait } from '../types.ts';
-import { pathContextOf } from './place.ts';
+import { expansionContextOf } from './expansion-context.ts';
+import { pathContextOf } from './path-context.ts';
 import { printError, type Shell, terminalStreams } from './shell.ts';
 import type { Streams } from './streams.ts';
 import {
@@ -17,7 +18,6 @@ import {
   type PipeState,
   pipeState,
 } from './streams.ts';
-import { expansionContextOf } from './surroundings.ts';
 
 /** A descriptor's target: one of the shell's own streams, the terminal, or an index into `files`. */
 type Target = 'stdout' | 'stderr' | 'tty' | number;

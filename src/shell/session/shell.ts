@@ -7,7 +7,7 @@ import { COST, chargeWork, countStoredText, LimitExceeded } from '../limits.ts';
 import type { ProgramTable } from '../programs/program-table.ts';
 import type { ProgramRun, SessionState, ShellContext, ShellEnvironment } from '../types.ts';
 import type { Jobs } from './jobs.ts';
-import type { Scheduler } from './strands.ts';
+import type { Scheduler } from './scheduler.ts';
 import type { Output, Streams } from './streams.ts';
 import type { Terminal } from './terminal.ts';
 

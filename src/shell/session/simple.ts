@@ -10,9 +10,9 @@ import type { Assignment, Command } from '../language/syntax.ts';
 import { NotSimulated } from '../not-simulated.ts';
 import { strerror } from '../strerror.ts';
 import type { ProgramRun, Resume, ShellEnvironment, Wait } from '../types.ts';
-import { isUnsimulatedProgram } from './left-out.ts';
+import { DEPTH_MAX, expansionContextOf } from './expansion-context.ts';
 import { findProgram, hasSearchPath } from './lookup.ts';
-import { pathContextOf } from './place.ts';
+import { pathContextOf } from './path-context.ts';
 import { flushOutput, runProgram } from './process.ts';
 import { type OpenedRedirects, openRedirects, streamsOf } from './redirects.ts';
 import { reportError } from './report-error.ts';
@@ -20,7 +20,7 @@ import { Jump, printError, type Shell } from './shell.ts';
 import { substituteNote } from './substitutes.ts';
 import { enterSubstitutionFrame, hasSubstitution } from './substitutions.ts';
 import { suggestionNote } from './suggestions.ts';
-import { DEPTH_MAX, expansionContextOf } from './surroundings.ts';
+import { isUnsimulatedProgram } from './unsimulated-programs.ts';
 
 declare module '../frames.ts' {
   interface FrameMap {

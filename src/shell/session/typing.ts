@@ -3,12 +3,12 @@ import type { FrameOf } from '../frames.ts';
 import { Interrupted } from '../interrupted.ts';
 import type { List } from '../language/syntax.ts';
 import type { ProgramRun, SessionState, Wait } from '../types.ts';
+import type { Coroutine } from './coroutine.ts';
 import { noteIgnoredSettings } from './ignored-settings.ts';
 import { promptOf } from './prompt.ts';
 import { readCommand } from './read-command.ts';
 import { reportError } from './report-error.ts';
 import { isControlFlow, Jump, ShellExit, type ShellRuntime, sessionShell } from './shell.ts';
-import type { Coroutine } from './strand.ts';
 
 declare module '../frames.ts' {
   interface FrameMap {

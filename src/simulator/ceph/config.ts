@@ -1,5 +1,5 @@
 /** Reads and writes `/etc/pve/ceph.conf`, which identifies the Ceph cluster of a node. */
-import { runningPmxcfs } from '../pmxcfs/cluster-link.ts';
+import { runningPmxcfs } from '../pmxcfs/cluster-status.ts';
 import { entryAt } from '../pmxcfs/database.ts';
 import type { CephCluster, CephWorld } from './types.ts';
 

@@ -5,7 +5,7 @@ import { startUnit } from '../os/units.ts';
 import { commitFile } from '../pmxcfs/replicate.ts';
 import { CEPH_CONF, formatCephConfig } from './config.ts';
 import { addOsdUnit, osdUnit } from './osd-units.ts';
-import { reconcile } from './review.ts';
+import { reconcile } from './reconcile.ts';
 import { emptyCephCluster } from './spec.ts';
 import type { CephCluster, CephWorld, Pool, PoolSettings } from './types.ts';
 

@@ -2,7 +2,7 @@
 import type { Context } from '../kernel/types.ts';
 import { commitFile } from '../pmxcfs/replicate.ts';
 import { CEPH_CONF, cephConfigText } from './config.ts';
-import { reconcile } from './review.ts';
+import { reconcile } from './reconcile.ts';
 import type { CephCluster, CephWorld, Monitor } from './types.ts';
 
 /** The monitor's IPv4 address as a number, which determines its rank. */

@@ -5,7 +5,7 @@
  */
 import type { Context } from '../kernel/types.ts';
 import { lastHeartbeatMsIn, withOsInstalled, writtenUntilNow } from '../os/disks/guest-image.ts';
-import { newWorkload, type WorkloadOptions } from '../os/steady-writer.ts';
+import { newWorkload, type WorkloadOptions } from '../os/guest-workload.ts';
 import { putImage } from './images.ts';
 import type { CephCluster, CephWorld, RbdImage } from './types.ts';
 

@@ -1,6 +1,6 @@
 /** RBD images as block devices (`rbd map`). A host maps the images of its containers in order to mount them. */
 
-import { memoize } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/memoize.ts';
 import type { Context } from '../kernel/types.ts';
 import { filesInImage } from '../os/disks/image-file-system.ts';
 import type { FileSystem } from '../os/types.ts';

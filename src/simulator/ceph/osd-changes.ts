@@ -3,7 +3,7 @@ import { findDisk } from '../hardware/disks.ts';
 import type { Context } from '../kernel/types.ts';
 import { removeCopies } from './copies.ts';
 import { removeOsdUnit } from './osd-units.ts';
-import { markIn, reconcile } from './review.ts';
+import { markIn, reconcile } from './reconcile.ts';
 import type { CephCluster, CephWorld, Osd } from './types.ts';
 
 /** `ceph osd out`: the OSD's copies move to other OSDs. It stays out until it is marked in manually. */

@@ -1,6 +1,6 @@
 /** Administrative changes to the flags, pools and file systems of a Ceph cluster. */
 import type { Context } from '../kernel/types.ts';
-import { reconcile } from './review.ts';
+import { reconcile } from './reconcile.ts';
 import type { CephCluster, CephWorld, PoolSettings } from './types.ts';
 
 /** Sets or clears `noout`, which prevents OSDs from being marked out automatically. */

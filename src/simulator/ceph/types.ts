@@ -1,5 +1,5 @@
 /** Ceph: monitors, OSDs and pools, and the maps that the monitors have agreed on. */
-import type { GuestWorkload } from '../os/steady-writer.ts';
+import type { GuestWorkload } from '../os/guest-workload.ts';
 import type { PmxcfsWorld } from '../pmxcfs/types.ts';
 
 /** A monitor; it has the name of its host. */

@@ -1,7 +1,7 @@
 /** Configuration files of guests: `nodes/NODE/qemu-server/VMID.conf`. */
-import { memoize } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/memoize.ts';
 import { contentSha1 } from '../os/hashes/sha1.ts';
-import { runningPmxcfs } from '../pmxcfs/cluster-link.ts';
+import { runningPmxcfs } from '../pmxcfs/cluster-status.ts';
 import { entryAt } from '../pmxcfs/database.ts';
 import { type GuestFile, guestsOf } from '../pmxcfs/guests.ts';
 import { type GuestConfig, type GuestConfigFile, parseGuestConfigFile } from './config-text.ts';

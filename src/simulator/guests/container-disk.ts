@@ -9,7 +9,7 @@ import { usableStorage } from '../storage/config.ts';
 import { pluginOf } from '../storage/plugins.ts';
 import type { StorageResult, Volume, VolumeId } from '../storage/types.ts';
 import { findGuestDisk, findVolume } from '../storage/volumes.ts';
-import { volumeDatasetOf } from '../storage/zfspool/place.ts';
+import { volumeDatasetOf } from '../storage/zfspool/location.ts';
 import { snapshotOf } from '../zfs/dataset/lookup.ts';
 import { type FilesToUnpack, unpackInto } from '../zfs/dataset/unpack.ts';
 import type { GuestsWorld, Vmid } from './types.ts';

@@ -3,7 +3,7 @@
 import { PROCESSORS } from '../hardware/processors.ts';
 import type { Context } from '../kernel/types.ts';
 import { allocatePid } from '../os/units.ts';
-import { isWritable } from '../pmxcfs/cluster-link.ts';
+import { isWritable } from '../pmxcfs/cluster-status.ts';
 import type { GuestFile } from '../pmxcfs/guests.ts';
 import { serverRefusal } from '../storage/activate.ts';
 import type { StorageRefusal } from '../storage/types.ts';

@@ -3,16 +3,16 @@
  * stored on the VM's disk, so they follow it into snapshots, clones and backups and to other nodes.
  */
 
-import { memoize } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/memoize.ts';
 import type { Context } from '../kernel/types.ts';
 import { filesInImage } from '../os/disks/image-file-system.ts';
 import { type ImageTree, imageOf, newImageTree, treeOfImage } from '../os/disks/image-files.ts';
 import { byteLength, piecesOf, randomContent, recordContent, sliceContent } from '../os/files/content.ts';
 import { freshTree } from '../os/files/fresh-tree.ts';
+import { DATA_BYTES, HEARTBEAT_BYTES, HEARTBEAT_FILE } from '../os/guest-workload.ts';
 import { trixie } from '../os/pve-releases.ts';
 import { shadowLine } from '../os/shadow.ts';
-import { guidOf } from '../os/steady-ids.ts';
-import { DATA_BYTES, HEARTBEAT_BYTES, HEARTBEAT_FILE } from '../os/steady-writer.ts';
+import { guidOf } from '../os/stable-ids.ts';
 import type { FileNode, FileSystem } from '../os/types.ts';
 import { findGuestDisk } from '../storage/volumes.ts';
 import { guestConfig } from './config.ts';

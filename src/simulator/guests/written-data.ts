@@ -1,6 +1,6 @@
 /** Starts and stops a guest's synthetic disk writes, and detects lost writes when the guest starts again. */
 import type { Context } from '../kernel/types.ts';
-import { HEARTBEAT_INTERVAL_MS } from '../os/steady-writer.ts';
+import { HEARTBEAT_INTERVAL_MS } from '../os/guest-workload.ts';
 import { lastWriteMs, startGuestWrites, stopGuestWrites } from '../storage/guest-writes.ts';
 import type { VolumeId } from '../storage/types.ts';
 import { guestConfig } from './config.ts';

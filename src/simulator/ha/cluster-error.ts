@@ -1,4 +1,4 @@
-import { memoize } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/memoize.ts';
 
 /** A read or write of the cluster file system that failed, with the reason the file system gave. */
 export class ClusterFileError extends Error {

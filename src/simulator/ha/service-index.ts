@@ -1,5 +1,5 @@
 /** Cached lookups on the manager's service status, which every daemon needs in every round. */
-import { memoize } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/memoize.ts';
 import type { ManagerStatus, Sid } from './types.ts';
 
 type Services = ManagerStatus['service_status'];

@@ -2,7 +2,7 @@
  * Types and constants shared by the HA stack. Property names match the files in `/etc/pve/ha` (manager_status,
  * lrm_status, resources.cfg), so the same data can be stored and displayed. Times are in seconds.
  */
-import { intern } from '../kernel/remembering.ts';
+import { intern } from '../kernel/memoize.ts';
 
 /** A service's id: type and name, as `vm:101`. */
 export type Sid = string;

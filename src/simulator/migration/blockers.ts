@@ -3,7 +3,7 @@
 import { clusterGuests, guestConfig } from '../guests/config.ts';
 import { attachedDisks, guestDisks } from '../guests/disks.ts';
 import type { GuestKind } from '../guests/kinds.ts';
-import { isWritable } from '../pmxcfs/cluster-link.ts';
+import { isWritable } from '../pmxcfs/cluster-status.ts';
 import { jobsOf } from '../replication/jobs.ts';
 import { isReplicating } from '../replication/run.ts';
 import { usableStorage } from '../storage/config.ts';

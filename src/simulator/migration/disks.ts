@@ -6,15 +6,15 @@ import { startRun } from '../replication/run.ts';
 import { pipelineFailure } from '../replication/texts.ts';
 import { usableStorage } from '../storage/config.ts';
 import { openDisk } from '../storage/open-disk.ts';
-import { nextTick, SSH_BYTES_PER_SECOND, type StreamTransfer } from '../storage/pace.ts';
 import { storageRefusalText } from '../storage/texts.ts';
+import { nextTick, SSH_BYTES_PER_SECOND, type StreamTransfer } from '../storage/transfer.ts';
 import { storageOf } from '../storage/volume-id.ts';
 import { abort } from './finish.ts';
 import { diskLimit } from './limits.ts';
 import { releaseVariantsOf } from './release-texts.ts';
-import { logMigration, scheduleStep, updateMigration } from './say.ts';
 import { isCloudInitVolume } from './scan.ts';
 import { diskToCopy, dropSnapshot, onlineDisks, SNAPSHOT } from './snapshot.ts';
+import { logMigration, scheduleStep, updateMigration } from './state.ts';
 import { type Transport, transportOf } from './transport.ts';
 import type { LocalVolume, Migration, MigrationStep, MigrationWorld } from './types.ts';
 

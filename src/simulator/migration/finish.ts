@@ -8,14 +8,14 @@ import { runOomKiller, startGuest } from '../guests/lifecycle.ts';
 import type { Vmid } from '../guests/types.ts';
 import { withRenamedVolumes } from '../guests/volumes.ts';
 import type { Context } from '../kernel/types.ts';
-import { isWritable } from '../pmxcfs/cluster-link.ts';
+import { isWritable } from '../pmxcfs/cluster-status.ts';
 import { commitFile, commitMove } from '../pmxcfs/replicate.ts';
 import { sshCommand } from '../pmxcfs/ssh-command.ts';
 import { jobsOf, switchJobTargets } from '../replication/jobs.ts';
 import { guestStates, saveGuestStates, targetId } from '../replication/state.ts';
 import { freeVolume } from '../storage/allocate.ts';
-import { logMigration, logPlain, migrationOf, updateMigration } from './say.ts';
 import { dropSnapshot } from './snapshot.ts';
+import { logMigration, logPlain, migrationOf, updateMigration } from './state.ts';
 import { clockDuration } from './texts.ts';
 import type { Migration, MigrationWorld } from './types.ts';
 

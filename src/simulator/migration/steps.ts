@@ -17,10 +17,10 @@ import { type MigrationRefusal, migrationBlocker, migrationRefusal } from './blo
 import { copyFailure, copyNextDisk, finishDiskCopy, logCopyProgress, replicate } from './disks.ts';
 import { abort, finish, handOverReplication, lockGuest, moveConfig, unlockGuest } from './finish.ts';
 import { releaseVariantsOf } from './release-texts.ts';
-import { logMigration, migrationOf, scheduleStep, updateMigration } from './say.ts';
 import { scanVolumes } from './scan.ts';
 import { foundLine, scanFailure } from './scan-texts.ts';
-import { copyMemory, switchOver } from './switch.ts';
+import { logMigration, migrationOf, scheduleStep, updateMigration } from './state.ts';
+import { copyMemory, switchOver } from './switchover.ts';
 import { followMirror, mirror, openTunnel, startRemote } from './target.ts';
 import { blockerText } from './texts.ts';
 import type { Migration, MigrationRequest, MigrationStep, MigrationWorld } from './types.ts';

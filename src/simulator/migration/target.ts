@@ -4,7 +4,7 @@ import { guestConfig } from '../guests/config.ts';
 import { hostRefusal } from '../guests/lifecycle.ts';
 import { guestRefusalText } from '../guests/texts.ts';
 import type { Context } from '../kernel/types.ts';
-import { bytesText, durationText } from '../os/amounts.ts';
+import { bytesText, durationText } from '../os/format.ts';
 import { trafficOf } from '../replication/traffic.ts';
 import { allocateVolume } from '../storage/allocate.ts';
 import { hasSpaceForMirror, mirrorLagBytes, mirrorVolume } from '../storage/mirror-volume.ts';
@@ -13,8 +13,8 @@ import { storageOf } from '../storage/volume-id.ts';
 import { abort } from './finish.ts';
 import { diskLimit } from './limits.ts';
 import { type ReleaseVariants, releaseVariantsOf } from './release-texts.ts';
-import { logMigration, logPlain, scheduleStep, updateMigration } from './say.ts';
 import { onlineDisks } from './snapshot.ts';
+import { logMigration, logPlain, scheduleStep, updateMigration } from './state.ts';
 import type { LocalVolume, Migration, MigrationWorld } from './types.ts';
 
 /** The time it takes to start QEMU on the target, and then to open the tunnel. */

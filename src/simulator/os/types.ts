@@ -1,6 +1,6 @@
 /** The operating system of a host as far as the course needs it: units, files, packages, boot. */
 import type { DiskFileSystem, FileNode, HardwareWorld } from '../hardware/types.ts';
-import type { GuestWorkload } from './steady-writer.ts';
+import type { GuestWorkload } from './guest-workload.ts';
 
 export type { FileNode } from '../hardware/types.ts';
 

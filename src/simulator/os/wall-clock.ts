@@ -1,5 +1,5 @@
 /** Converts virtual time to a host's local date and time, and formats it. */
-import { memoize } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/memoize.ts';
 import type { OsWorld } from './types.ts';
 
 export interface WallTime {

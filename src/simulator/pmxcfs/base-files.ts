@@ -6,7 +6,7 @@ import type { Context } from '../kernel/types.ts';
 import type { OsHost } from '../os/types.ts';
 import { isPveAtLeast } from '../os/version-order.ts';
 import { provideCertificates } from './certificates.ts';
-import { isWritable, runningPmxcfs } from './cluster-link.ts';
+import { isWritable, runningPmxcfs } from './cluster-status.ts';
 import { entryAt } from './database.ts';
 import { publishLrmStatus } from './lrm-status.ts';
 import { commitDirectory, commitFile } from './replicate.ts';

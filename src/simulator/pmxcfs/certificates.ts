@@ -1,7 +1,7 @@
 /** Creates the missing keys and certificates in /etc/pve, as `pvecm updatecerts` does. */
 import type { Context } from '../kernel/types.ts';
 import { simulatedPem } from '../os/simulated-pem.ts';
-import { runningPmxcfs } from './cluster-link.ts';
+import { runningPmxcfs } from './cluster-status.ts';
 import { entryAt } from './database.ts';
 import { commitFile } from './replicate.ts';
 import type { PmxcfsWorld } from './types.ts';

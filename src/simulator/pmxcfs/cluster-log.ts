@@ -5,7 +5,7 @@
 
 import type { Context } from '../kernel/types.ts';
 import { epochSecondsOf } from '../os/wall-clock.ts';
-import { processGroupOf, type RunningPmxcfs, runningPmxcfs } from './cluster-link.ts';
+import { processGroupOf, type RunningPmxcfs, runningPmxcfs } from './cluster-status.ts';
 import type { ClusterLogEntry, PmxcfsWorld } from './types.ts';
 
 /** Entries a host keeps (the real ring buffer counts bytes: 128 kB). */

@@ -2,7 +2,7 @@
 
 import type { Context } from '../kernel/types.ts';
 import { placeFile } from '../os/files/local-space.ts';
-import { runningPmxcfs } from './cluster-link.ts';
+import { runningPmxcfs } from './cluster-status.ts';
 import { entryAt } from './database.ts';
 import type { PmxcfsWorld } from './types.ts';
 

@@ -2,8 +2,8 @@
 
 import type { Context } from '../kernel/types.ts';
 import { reportIgnored } from '../os/unit-reports.ts';
-import { isMounted, runningPmxcfs } from './cluster-link.ts';
 import { newEntry } from './cluster-log.ts';
+import { isMounted, runningPmxcfs } from './cluster-status.ts';
 import { acceptCorosyncConf, LOCAL_COROSYNC_CONF } from './corosync-conf.ts';
 import { countReload } from './counters.ts';
 import { emptyDatabase, entryAt, putEntry } from './database.ts';

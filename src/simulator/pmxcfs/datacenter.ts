@@ -1,6 +1,6 @@
 /** Reads `/etc/pve/datacenter.cfg`. */
-import { memoize } from '../kernel/remembering.ts';
-import { runningPmxcfs } from './cluster-link.ts';
+import { memoize } from '../kernel/memoize.ts';
+import { runningPmxcfs } from './cluster-status.ts';
 import { entryAt } from './database.ts';
 import type { PmxcfsWorld } from './types.ts';
 

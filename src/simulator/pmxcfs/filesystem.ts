@@ -8,7 +8,7 @@ import {
   sliceContent,
 } from '../os/files/content.ts';
 import type { Errno, FileResult, FileStat, FileSystem } from '../os/types.ts';
-import { isWritable, type RunningPmxcfs, runningPmxcfs } from './cluster-link.ts';
+import { isWritable, type RunningPmxcfs, runningPmxcfs } from './cluster-status.ts';
 import {
   childNames,
   entryAt,

@@ -1,7 +1,7 @@
 /** Cluster-wide locks: directories below /etc/pve/priv/lock. */
-import { intern } from '../kernel/remembering.ts';
+import { intern } from '../kernel/memoize.ts';
 import type { Context } from '../kernel/types.ts';
-import { isWritable, nodeIdOf, processGroupOf, runningPmxcfs } from './cluster-link.ts';
+import { isWritable, nodeIdOf, processGroupOf, runningPmxcfs } from './cluster-status.ts';
 import { entryAt } from './database.ts';
 import { commitDirectory, commitRemoval } from './replicate.ts';
 import type { PmxcfsWorld } from './types.ts';

@@ -3,7 +3,7 @@
 import type { Context } from '../kernel/types.ts';
 import { isUnitActive } from '../os/units.ts';
 import { epochSecondsOf } from '../os/wall-clock.ts';
-import { isWritable, runningPmxcfs } from './cluster-link.ts';
+import { isWritable, runningPmxcfs } from './cluster-status.ts';
 import { isDirectory } from './database.ts';
 import { commitFile } from './replicate.ts';
 import type { PmxcfsWorld } from './types.ts';

@@ -1,7 +1,7 @@
 /** Keeps pmxcfs in step with corosync: connection, quorum, group members and cluster information. */
 import type { Context, SimEvent } from '../kernel/types.ts';
 import { corosyncConfig, isQuorate as isRingQuorate, nodeName, shownRing } from '../quorum/views.ts';
-import { knownProcessGroupOf, type RunningPmxcfs, runningPmxcfs } from './cluster-link.ts';
+import { knownProcessGroupOf, type RunningPmxcfs, runningPmxcfs } from './cluster-status.ts';
 import { logPmxcfs, memberName, synchroniseGroup } from './synchronise.ts';
 import type { PmxcfsWorld } from './types.ts';
 

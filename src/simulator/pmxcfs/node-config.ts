@@ -1,6 +1,6 @@
 /** Reads and formats `/etc/pve/nodes/NODE/config`: a node's description, wake-on-LAN setting and guest start delay. */
 import { decodeText, encodeText } from '../os/files/encoded-text.ts';
-import { runningPmxcfs } from './cluster-link.ts';
+import { runningPmxcfs } from './cluster-status.ts';
 import { entryAt } from './database.ts';
 import type { PmxcfsWorld } from './types.ts';
 

@@ -1,7 +1,7 @@
 /** Commits a change to /etc/pve, simultaneously on every replica in the writer's partition. */
-import { cacheByTopology } from '../kernel/calm.ts';
+import { cacheByTopology } from '../kernel/topology-cache.ts';
 import type { Context } from '../kernel/types.ts';
-import { nodeIdOf, processGroupOf, type RunningPmxcfs, runningPmxcfs } from './cluster-link.ts';
+import { nodeIdOf, processGroupOf, type RunningPmxcfs, runningPmxcfs } from './cluster-status.ts';
 import { acceptCorosyncConf } from './corosync-conf.ts';
 import { countFileChange, countReload, writesOf } from './counters.ts';
 import { type Change, deleteEntry, isDirectory, isFirstVersion, moveEntry, putEntry } from './database.ts';

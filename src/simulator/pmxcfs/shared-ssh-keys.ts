@@ -5,7 +5,7 @@ import { localText } from '../os/files/config-files.ts';
 import { localFileSystem } from '../os/files/filesystem.ts';
 import { generateKeyPair, publicKeyIn } from '../os/network/ssh-keys.ts';
 import { isPveAtLeast } from '../os/version-order.ts';
-import { runningPmxcfs } from './cluster-link.ts';
+import { runningPmxcfs } from './cluster-status.ts';
 import { entryAt } from './database.ts';
 import { hostAddress } from './host-address.ts';
 import { commitFile } from './replicate.ts';

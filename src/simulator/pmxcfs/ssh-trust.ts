@@ -1,13 +1,13 @@
 /** SSH trust between two hosts: the client checks the host key, the server checks the login. */
 
-import { memoize } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/memoize.ts';
 import type { LoginRefusal } from '../os/events.ts';
 import { localText, matchesPattern } from '../os/files/config-files.ts';
 import { normalise } from '../os/files/paths.ts';
 import { loadPrivateKey, publicKeyIn } from '../os/network/ssh-keys.ts';
 import { hostKeys } from '../os/network/sshd.ts';
 import { isPveAtLeast } from '../os/version-order.ts';
-import { runningPmxcfs } from './cluster-link.ts';
+import { runningPmxcfs } from './cluster-status.ts';
 import { entryAt } from './database.ts';
 import { isBelowMountPoint, relativePath, resolveLinks } from './paths.ts';
 import type { PmxcfsWorld } from './types.ts';

@@ -1,7 +1,7 @@
 /** Synchronises the pmxcfs replicas of a group after a membership change. */
 import type { Context } from '../kernel/types.ts';
-import { nodeIdOf, type RunningPmxcfs, runningPmxcfs } from './cluster-link.ts';
 import { mergeClusterLogs } from './cluster-log.ts';
+import { nodeIdOf, type RunningPmxcfs, runningPmxcfs } from './cluster-status.ts';
 import { acceptCorosyncConf } from './corosync-conf.ts';
 import { countSynchronisation } from './counters.ts';
 import { copyDatabase, countUpdates, isSameDatabase } from './database.ts';

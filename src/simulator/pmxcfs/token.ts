@@ -7,7 +7,7 @@ import type { Context } from '../kernel/types.ts';
 import { isUnitActive } from '../os/units.ts';
 import type { ConfiguredNode } from '../quorum/types.ts';
 import { isRegrouping, shownRing } from '../quorum/views.ts';
-import { runningPmxcfs } from './cluster-link.ts';
+import { runningPmxcfs } from './cluster-status.ts';
 import { refreshMemberships } from './membership.ts';
 import type { PmxcfsWorld } from './types.ts';
 

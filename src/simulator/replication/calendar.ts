@@ -1,5 +1,5 @@
 /** Finds the next occurrence of a calendar event. */
-import { memoize } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/memoize.ts';
 import { type CalendarEvent, type Field, LAST_YEAR, parseCalendarEvent } from './calendar-parser.ts';
 
 /** A memoised `parseCalendarEvent`. */

@@ -2,7 +2,7 @@
 import { clusterGuests } from '../guests/config.ts';
 import { isPveAtLeast } from '../os/version-order.ts';
 import { wallTime } from '../os/wall-clock.ts';
-import { runningPmxcfs } from '../pmxcfs/cluster-link.ts';
+import { runningPmxcfs } from '../pmxcfs/cluster-status.ts';
 import { nextEvent, readCalendarEvent } from './calendar.ts';
 import { DEFAULT_SCHEDULE, jobsOf } from './jobs.ts';
 import { stateOf } from './state.ts';

@@ -1,8 +1,8 @@
 /** Replication jobs: `/etc/pve/replication.cfg`. */
 
-import { memoize } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/memoize.ts';
 import type { Context } from '../kernel/types.ts';
-import { runningPmxcfs } from '../pmxcfs/cluster-link.ts';
+import { runningPmxcfs } from '../pmxcfs/cluster-status.ts';
 import { entryAt } from '../pmxcfs/database.ts';
 import { commitFile } from '../pmxcfs/replicate.ts';
 import { formatSections, isSet, readSections } from '../pmxcfs/section-config.ts';

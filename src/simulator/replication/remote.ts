@@ -1,7 +1,7 @@
 /** The target's side of a replication run: checks that it is ready, and removes stale snapshots and volumes. */
 
 import type { Context } from '../kernel/types.ts';
-import { isWritable } from '../pmxcfs/cluster-link.ts';
+import { isWritable } from '../pmxcfs/cluster-status.ts';
 import { sshFailure } from '../pmxcfs/ssh-command.ts';
 import { freeVolume } from '../storage/allocate.ts';
 import { storagesOf, usableStorage } from '../storage/config.ts';
@@ -11,7 +11,7 @@ import { storageRefusalText } from '../storage/texts.ts';
 import { storageOf } from '../storage/volume-id.ts';
 import { volumesOf } from '../storage/volumes.ts';
 import { jobsOf, writeJobs } from './jobs.ts';
-import { changeRun, logRun } from './say.ts';
+import { changeRun, logRun } from './run-state.ts';
 import { saveState, stateOf } from './state.ts';
 import { noCommonBase, prepareFailure } from './texts.ts';
 import { networkFailure, replicationTraffic } from './traffic.ts';

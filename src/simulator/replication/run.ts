@@ -5,7 +5,7 @@ import type { Context } from '../kernel/types.ts';
 import { allocatePid } from '../os/units.ts';
 import { epochSecondsOf } from '../os/wall-clock.ts';
 import { deleteVolumeSnapshot, hasSnapshot } from '../storage/snapshots.ts';
-import { changeRun, logRun, runOf } from './say.ts';
+import { changeRun, logRun, runOf } from './run-state.ts';
 import { saveState, stateOf } from './state.ts';
 import type { ReplicationJob, ReplicationRun, ReplicationStep, ReplicationWorld } from './types.ts';
 import { snapshotName } from './volumes.ts';

@@ -6,7 +6,7 @@
 import type { Context } from '../kernel/types.ts';
 import { isUnitActive, unitState } from '../os/units.ts';
 import { epochSecondsOf } from '../os/wall-clock.ts';
-import { isWritable } from '../pmxcfs/cluster-link.ts';
+import { isWritable } from '../pmxcfs/cluster-status.ts';
 import { type LocalJob, localJobs, nextJob } from './due.ts';
 import { jobsOf, switchJobTargets, writeJobs } from './jobs.ts';
 import { isLocked, startRun } from './run.ts';

@@ -2,11 +2,11 @@
 import type { Context } from '../kernel/types.ts';
 import { type ConnectionState, connectionState } from '../pmxcfs/connection.ts';
 import { copyVolume, type Export, estimateExport } from '../storage/copy-volume.ts';
-import { nextTick, SSH_BYTES_PER_SECOND, sendProgressLine } from '../storage/pace.ts';
 import { storageRefusalText } from '../storage/texts.ts';
+import { nextTick, SSH_BYTES_PER_SECOND, sendProgressLine } from '../storage/transfer.ts';
 import { datasetOf, findVolume } from '../storage/volumes.ts';
 import { abort, scheduleStep } from './run.ts';
-import { changeRun, logRun } from './say.ts';
+import { changeRun, logRun } from './run-state.ts';
 import { stateOf } from './state.ts';
 import { exportFailure, noCommonBase } from './texts.ts';
 import { connectVia, replicationTraffic } from './traffic.ts';

@@ -1,6 +1,6 @@
 /** Reads and writes `/var/lib/pve-manager/pve-replication-state.json`, a node's job states by guest and target. */
 import * as z from 'zod/mini';
-import { memoize } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/memoize.ts';
 import type { Context } from '../kernel/types.ts';
 import { putFile } from '../os/files/put-file.ts';
 import type { OsWorld } from '../os/types.ts';

@@ -9,7 +9,7 @@ import { deleteVolumeSnapshot, snapshotVolume } from '../storage/snapshots.ts';
 import { storageRefusalText } from '../storage/texts.ts';
 import { prepareTarget, removeCopies } from './remote.ts';
 import { abort, finish, scheduleStep } from './run.ts';
-import { changeRun, logRun, runOf } from './say.ts';
+import { changeRun, logRun, runOf } from './run-state.ts';
 import { CALL_MS, finishTransfer, logTransferProgress, sendVolume } from './sending.ts';
 import { replicationTraffic } from './traffic.ts';
 import type { ReplicationRun, ReplicationStep, ReplicationWorld } from './types.ts';

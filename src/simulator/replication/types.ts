@@ -1,7 +1,7 @@
 /** Types for storage replication, which copies guests' volumes to other nodes with ZFS snapshots. */
 import type { GuestsWorld, Vmid } from '../guests/types.ts';
 import type { Connection } from '../pmxcfs/connection.ts';
-import type { StreamTransfer } from '../storage/pace.ts';
+import type { StreamTransfer } from '../storage/transfer.ts';
 
 /** A job in `/etc/pve/replication.cfg`. */
 export interface ReplicationJob {

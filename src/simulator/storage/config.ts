@@ -1,6 +1,6 @@
 /** `/etc/pve/storage.cfg`: one list for the whole cluster. */
-import { memoize } from '../kernel/remembering.ts';
-import { runningPmxcfs } from '../pmxcfs/cluster-link.ts';
+import { memoize } from '../kernel/memoize.ts';
+import { runningPmxcfs } from '../pmxcfs/cluster-status.ts';
 import { entryAt } from '../pmxcfs/database.ts';
 import { isSet, readList, readSections, type Section } from '../pmxcfs/section-config.ts';
 import type { Storage, StorageResult, StorageWorld } from './types.ts';

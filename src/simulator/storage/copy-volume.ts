@@ -9,7 +9,7 @@ import { progressHeading, sendRefusalLines, streamLine, totalLine } from '../zfs
 import type { Pool } from '../zfs/types.ts';
 import type { StorageResult, StorageWorld, VolumeId } from './types.ts';
 import { findVolume } from './volumes.ts';
-import { volumeDatasetOf } from './zfspool/place.ts';
+import { volumeDatasetOf } from './zfspool/location.ts';
 
 /** The data to send: everything up to `snapshot`, or only the changes since `base`. */
 export interface Export {

@@ -1,7 +1,7 @@
 /** Starts and stops a guest's synthetic write load on a volume, and checks whether its storage is stalled. */
 
 import type { Context } from '../kernel/types.ts';
-import type { WorkloadOptions } from '../os/steady-writer.ts';
+import type { WorkloadOptions } from '../os/guest-workload.ts';
 import { usableStorage } from './config.ts';
 import { pluginOf } from './plugins.ts';
 import type { StorageWorld, VolumeId } from './types.ts';

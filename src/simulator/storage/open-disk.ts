@@ -7,7 +7,7 @@ import { usableStorage } from './config.ts';
 import type { StorageWorld, VolumeId } from './types.ts';
 import { storageOf } from './volume-id.ts';
 import { findGuestDisk } from './volumes.ts';
-import { zfsError } from './zfspool/place.ts';
+import { zfsError } from './zfspool/location.ts';
 
 function cannotOpen(dataset: string): ReturnType<typeof findGuestDisk> {
   return zfsError(`cannot open '${dataset}': dataset does not exist`);

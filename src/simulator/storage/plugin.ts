@@ -3,7 +3,7 @@
  * type-independent functions in this folder instead.
  */
 import type { Context } from '../kernel/types.ts';
-import type { WorkloadOptions } from '../os/steady-writer.ts';
+import type { WorkloadOptions } from '../os/guest-workload.ts';
 import type { Storage, StorageResult, StorageWorld, Volume, VolumeId } from './types.ts';
 
 export type StorageContext = Context<StorageWorld>;

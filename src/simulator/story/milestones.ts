@@ -2,7 +2,7 @@
 import type { World } from '../cluster.ts';
 import { isAnswering } from '../guests/heartbeat.ts';
 import type { SimEvent } from '../kernel/types.ts';
-import { isOf, stepOfEvent } from './readings.ts';
+import { isOf, stepOfEvent } from './event-steps.ts';
 import type { StepKind } from './step.ts';
 
 /** Intermediate steps, each followed by one that shows the result. */

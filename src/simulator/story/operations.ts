@@ -5,7 +5,7 @@
 import type { World } from '../cluster.ts';
 import type { EventType, SimEvent } from '../kernel/types.ts';
 import { type EventScan, incrementally } from './event-scan.ts';
-import { isOf } from './readings.ts';
+import { isOf } from './event-steps.ts';
 import type { TypedLine } from './steps.ts';
 
 export type OperationKind =

@@ -9,7 +9,7 @@ import { ClusterFileError } from '../ha/cluster-error.ts';
 import { readManagerStatus } from '../ha/live/files.ts';
 import { resourcesOf } from '../ha/live/resources.ts';
 import { agentLock, MANAGER_LOCK, OFFLINE_DELAY_S } from '../ha/types.ts';
-import { isWritable } from '../pmxcfs/cluster-link.ts';
+import { isWritable } from '../pmxcfs/cluster-status.ts';
 import { type GuestFile, guestsOf } from '../pmxcfs/guests.ts';
 import { lockExpiryMs, lockedSinceMs } from '../pmxcfs/locks.ts';
 import { quorumView } from '../quorum/views.ts';

@@ -2,7 +2,7 @@
 import type { World } from '../cluster.ts';
 import type { SimEvent } from '../kernel/types.ts';
 import { type EventScan, incrementally } from './event-scan.ts';
-import { type EventContext, isOf, stepOfEvent } from './readings.ts';
+import { type EventContext, isOf, stepOfEvent } from './event-steps.ts';
 import type { StepDraft, StoryStep, Wait } from './step.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** The task lists in `/var/log/pve/tasks`: `active` holds running and recent tasks, `index` all finished ones. */
 
-import { memoize } from '../kernel/remembering.ts';
+import { memoize } from '../kernel/memoize.ts';
 import type { Context } from '../kernel/types.ts';
 import { localFileSystem } from '../os/files/filesystem.ts';
 import type { OsWorld } from '../os/types.ts';

@@ -16,7 +16,7 @@ import {
   VOLUME,
   WITH_BOOKMARKS,
 } from './dataset-property-kinds.ts';
-import { CHECKSUMS, CIPHERS, COMPRESSIONS, DEDUPS } from './dataset-property-words.ts';
+import { CHECKSUMS, CIPHERS, COMPRESSIONS, DEDUPS } from './dataset-property-values.ts';
 
 const RATIO = '<1.00x or higher if compressed>';
 const QUOTA = '<size> | none';

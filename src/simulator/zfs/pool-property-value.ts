@@ -2,8 +2,8 @@
 import { isUserProperty } from './dataset-properties.ts';
 import { isKnownCompatibility } from './features.ts';
 import { FEATURES } from './features-table.ts';
+import { readSize, type SizeProblem } from './parse-size.ts';
 import { findPoolProperty, type PoolProperty } from './pool-properties.ts';
-import { readSize, type SizeProblem } from './size-words.ts';
 
 export type PoolValueProblem =
   | { readonly rule: 'pool-property.unknown' | 'vdev-property.unknown'; readonly name: string }

@@ -1,5 +1,5 @@
 /** The OpenZFS state of each host: pools and device labels. Plain data, no logic. */
-import type { GuestWorkload } from '../os/steady-writer.ts';
+import type { GuestWorkload } from '../os/guest-workload.ts';
 import type { OsWorld } from '../os/types.ts';
 import type { BlockRun } from './blocks/types.ts';
 import type { Dataset } from './dataset-types.ts';

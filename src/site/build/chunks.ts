@@ -27,7 +27,7 @@ export const LAB_RUNTIME = ['src/widgets/activities/lab/guide-parts.ts'];
 
 /** The same for the live demo. */
 export const DEMO_RUNTIME = [
-  'src/widgets/activities/demo/performer.ts',
+  'src/widgets/activities/demo/demo-playback.ts',
   'src/widgets/workbench/exercises.ts',
   'src/widgets/workbench/picture/PoolPicture.tsx',
 ];
@@ -50,7 +50,7 @@ const SIMULATOR = [
 /** Too small to be worth a request each. */
 const WIDGET_BASICS = [
   'ui/frame/ErrorBoundary.tsx',
-  'ui/frame/announced.ts',
+  'ui/frame/observable-list.ts',
   'ui/frame/page-path.ts',
   'ui/frame/useModule.ts',
   'workbench/inbox.ts',
@@ -60,36 +60,36 @@ const WIDGET_BASICS = [
 ].map((path) => `src/widgets/${path}`);
 const SIMULATOR_BASICS = [
   'kernel/not-loaded',
-  'kernel/remembering',
+  'kernel/memoize',
   'kernel/run-sync',
   'hardware/disk-name',
   'story/span-text',
 ].map((name) => `src/simulator/${name}.ts`);
 /** Nearly every widget uses several of these. */
 const WIDGET_FRAME = [
-  'browser/saves-data.ts',
+  'browser/data-saver.ts',
   'controls/Button.tsx',
   'controls/Menu.tsx',
   'frame/CopyButton.tsx',
   'frame/CopyLink.tsx',
-  'frame/kept-part.ts',
+  'frame/saved-part.ts',
   'frame/useScrollStop.ts',
   'frame/ContinueHere.tsx',
   'record/ownership.ts',
   'record/useRecord.ts',
-  'text/Words.tsx',
+  'text/InlineMarkdown.tsx',
 ].map((path) => `src/widgets/ui/${path}`);
 const NUMBER_FORMAT = 'src/availability/notation/format-number.ts';
 /** Modules shared by labs, drills, the demo and the exam. */
 const EXERCISES = [
   'src/course/exercise/facts/power-cut.ts',
   'src/course/exercise/progress.ts',
-  'src/course/script/stage.ts',
+  'src/course/script/target.ts',
   'src/widgets/workbench/exercises.ts',
-  'src/widgets/workbench/scene/scene-stage.ts',
+  'src/widgets/workbench/scene/script-target.ts',
 ];
 /** Modules shared by the demo and a deck's controls. */
-const DEMO_BASICS = ['model', 'texts', 'demo-form', 'page-plan', 'page-performers'].map(
+const DEMO_BASICS = ['model', 'texts', 'demo-input-mode', 'page-plan', 'page-playbacks'].map(
   (name) => `src/widgets/activities/demo/${name}.ts`,
 );
 /**
@@ -109,21 +109,21 @@ const STARTS = [
   'src/shell/lineeditor/paste-problems.ts',
   'src/widgets/workbench/scene/notice.ts',
   'src/widgets/workbench/scene/task-runner.ts',
-  'src/widgets/workbench/scene/bench-link.ts',
+  'src/widgets/workbench/scene/zfs-sandbox-link.ts',
 ];
 const SCHEMAS = 'node_modules/zod/mini/index.js';
 const SAVED_RUNS = ['src/course/run/saved-run.ts', 'src/shell/session/inputs.ts'];
 const SHELL_WORDS = ['lexer', 'braces', 'fields', 'patterns'].map((name) => `src/shell/language/${name}.ts`);
 const ZFS_BASICS = [
   'features',
-  'fragmentation',
-  'metaslab-search',
-  'pool-space',
+  'space/fragmentation',
+  'space/metaslab-search',
+  'space/pool-space',
   'dataset-properties',
   'texts/nicenum',
 ].map((name) => `src/simulator/zfs/${name}.ts`);
 
-const SMALL_MODELS = ['kernel/random', 'os/content', 'os/paths', 'zfs/survival'].map(
+const SMALL_MODELS = ['kernel/random', 'os/files/content', 'os/files/paths', 'zfs/vdev/survival'].map(
   (name) => `src/simulator/${name}.ts`,
 );
 const SMALL_RULES = [
@@ -173,7 +173,7 @@ const LAYERS: readonly Layer[] = [
   { name: 'page-base', roots: [PAGE, ...WIDGET_BASICS, ...SIMULATOR_BASICS] },
   {
     name: 'widget-frame',
-    roots: [...WIDGET_FRAME, NUMBER_FORMAT, 'src/widgets/activities/lab/kept-work.ts'],
+    roots: [...WIDGET_FRAME, NUMBER_FORMAT, 'src/widgets/activities/lab/saved-work.ts'],
   },
   { name: 'icons', roots: ICONS },
   { name: 'zfs-basics', roots: ZFS_BASICS },

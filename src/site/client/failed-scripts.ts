@@ -2,8 +2,9 @@
  * Handles failed downloads of islands, page scripts and style sheets with the same message and retry as dynamic
  * imports.
  */
-import { importWithRetry, isDownloadError } from '../../widgets/ui/frame/download.ts';
+
 import { RETRY_EVENT } from '../../widgets/ui/frame/download-notice.ts';
+import { importWithRetry, isDownloadError } from '../../widgets/ui/frame/import-with-retry.ts';
 
 const downloadScript = (url: string) =>
   importWithRetry(() => import(/* @vite-ignore */ new URL(url, location.href).href));

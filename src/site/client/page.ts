@@ -1,12 +1,12 @@
 /** The script that every page runs: input recovery, URL fragment handling, reading progress, sidebar and search. */
 
 import { followAddress } from '../../widgets/ui/frame/address.ts';
-import { bufferEarlyInput } from './early-entries.ts';
+import { bufferEarlyInput } from './early-input.ts';
 import { recoverFailedScripts } from './failed-scripts.ts';
 import { followInDepthLinks } from './in-depth.ts';
-import { keepFieldsAcrossReload } from './kept-fields.ts';
 import { initCompletionDisplay } from './progress-map.ts';
 import { trackReadingProgress } from './reading-progress.ts';
+import { keepFieldsAcrossReload } from './saved-fields.ts';
 import { loadSearchOnInput } from './search-start.ts';
 import { revealCurrentPage } from './sidebar.ts';
 

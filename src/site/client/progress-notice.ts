@@ -2,8 +2,9 @@
  * The notice, shown on any page, that progress cannot be saved or read. Offers an export, and warns before unsaved
  * work is lost.
  */
-import { readSessionStorage, writeSessionStorage } from '../../widgets/ui/browser/browser-memory.ts';
+
 import { saveJsonFile } from '../../widgets/ui/browser/save-file.ts';
+import { readSessionStorage, writeSessionStorage } from '../../widgets/ui/browser/web-storage.ts';
 import {
   exportRefusedWork,
   REFUSED_EVENT,

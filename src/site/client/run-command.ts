@@ -1,6 +1,6 @@
 /** Run buttons. A transcript's step runs on that transcript's own cluster, a single command in the page's terminal. */
 import type { Transcript } from '../../course/run/transcript.ts';
-import { importWithRetry } from '../../widgets/ui/frame/download.ts';
+import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
 import { sendToTerminal } from '../../widgets/workbench/inbox.ts';
 
 const loadDock = () => importWithRetry(() => import('../../widgets/activities/transcript/mount.tsx'));

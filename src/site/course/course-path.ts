@@ -1,7 +1,7 @@
 /** The steps of the course with their pages and names. */
 
 import { PLACEMENT_QUIZ } from '../../course/advice/placement.ts';
-import type { LearningPath, LearningStep } from '../../course/record/next-step.ts';
+import type { LearningPath, LearningStep } from '../../course/record/learning-path.ts';
 import type { Lang } from '../../i18n/texts.ts';
 import { pathTexts } from '../../widgets/study/progress/path-texts.ts';
 import { FIRST_HOUR_ID } from '../exercises/catalog.ts';

@@ -1,5 +1,5 @@
 /** Runs in the head of an embedded widget's page. It sends the embedding page its height, and nothing else. */
-import { bufferEarlyInput } from '../client/early-entries.ts';
+import { bufferEarlyInput } from '../client/early-input.ts';
 
 const theme = new URLSearchParams(location.search).get('theme');
 if (theme === 'light' || theme === 'dark') document.documentElement.dataset.theme = theme;

@@ -1,5 +1,5 @@
 /** Puts a lab's page and what it preloads into the browser's cache when the reader has come to its card. */
-import { isDataSaverOn } from '../../widgets/ui/browser/saves-data.ts';
+import { isDataSaverOn } from '../../widgets/ui/browser/data-saver.ts';
 
 const FILES = 'link[rel=modulepreload], link[rel=stylesheet]';
 

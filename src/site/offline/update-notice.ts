@@ -1,5 +1,5 @@
 import { outdatedLanguages, siteCopies } from '../../widgets/study/offline/manage.ts';
-import { readSessionStorage, writeSessionStorage } from '../../widgets/ui/browser/browser-memory.ts';
+import { readSessionStorage, writeSessionStorage } from '../../widgets/ui/browser/web-storage.ts';
 
 const DISMISSED = 'quorate-update-dismissed';
 

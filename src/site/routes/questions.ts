@@ -3,7 +3,7 @@ import type { APIRoute } from 'astro';
 import { COURSE } from '../course/course-map.ts';
 import { ROUTE_LOCALES, toLang } from '../lang.ts';
 import { localBank, retiredBank } from '../quizzes/bank.ts';
-import { withLessonSection } from '../quizzes/places.ts';
+import { withLessonSection } from '../quizzes/lesson-sections.ts';
 
 export function getStaticPaths() {
   const files = [...COURSE.map(({ id }) => id), 'retired'];

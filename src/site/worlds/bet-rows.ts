@@ -5,7 +5,7 @@
 import { DemoPlayer } from '../../course/demo/player.ts';
 import { measurePowerCut, type PowerCut } from '../../course/exercise/facts/power-cut.ts';
 import { DEMO_ID } from '../../course/exercise/play.ts';
-import { simulationTarget } from '../../course/script/stage.ts';
+import { simulationTarget } from '../../course/script/target.ts';
 import { simulationOf } from '../../course/start/simulation.ts';
 import { architectures } from '../../course/worlds/architectures.ts';
 import type { Lang } from '../../i18n/texts.ts';

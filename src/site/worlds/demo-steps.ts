@@ -5,7 +5,7 @@ import { DemoPlayer } from '../../course/demo/player.ts';
 import { type PreparedStep, packStep, unpackStep } from '../../course/demo/prepared-step.ts';
 import type { Exercise } from '../../course/exercise/exercise.ts';
 import { DEMO_ID } from '../../course/exercise/play.ts';
-import { simulationTarget } from '../../course/script/stage.ts';
+import { simulationTarget } from '../../course/script/target.ts';
 import { packWorld } from '../../course/start/packed-world.ts';
 import { simulationOf } from '../../course/start/simulation.ts';
 import { NEW_BROWSER } from '../../course/web-interface/browser.ts';

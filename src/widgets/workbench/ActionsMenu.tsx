@@ -8,8 +8,8 @@ import { useModule } from '../ui/frame/useModule.ts';
 import { resetTabs } from './browser.ts';
 import type { WorkbenchProps } from './props.ts';
 import { ReleaseChoice } from './scene/ReleaseChoice.tsx';
-import type { TerminalController } from './terminal/desk.ts';
 import { TerminalActions } from './terminal/TerminalActions.tsx';
+import type { TerminalController } from './terminal/terminal-controller.ts';
 import type { ScreenChoice } from './terminal/useScreenChoice.ts';
 import { workbenchTexts } from './texts.ts';
 

@@ -4,15 +4,15 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { isSameStart, type Start } from '../../course/start/start.ts';
 import { withErrorBoundary } from '../ui/frame/ErrorBoundary.tsx';
-import { initialPart } from '../ui/frame/kept-part.ts';
+import { initialPart } from '../ui/frame/saved-part.ts';
 import { showTab } from './browser.ts';
 import { closeDock, docked, focusTerminal, openDock } from './dock.ts';
 import { type RunRequest, takeRequests } from './inbox.ts';
 import type { WorkbenchProps } from './props.ts';
+import { ReuseRunButtons } from './ReuseRunButtons.tsx';
 import { openScene } from './scene/page-scenes.ts';
 import { applyChosenRelease } from './scene/release.ts';
-import { terminalControllerOf } from './terminal/desk.ts';
-import { ReuseRunButtons } from './UseRun.tsx';
+import { terminalControllerOf } from './terminal/terminal-controller.ts';
 import { useExercise } from './useExercise.ts';
 import { Workbench } from './Workbench.tsx';
 

@@ -8,7 +8,7 @@ import { pickRevision } from '../../course/exercise/revision.ts';
 import type { ScriptLine } from '../../course/script/script.ts';
 import type { StepsReference } from '../../course/start/start.ts';
 import type { Lang } from '../../i18n/language.ts';
-import { importWithRetry } from '../ui/frame/download.ts';
+import { importWithRetry } from '../ui/frame/import-with-retry.ts';
 
 export type ExerciseModule =
   | { readonly compiled: CompiledExercise; readonly code: ExerciseCode }

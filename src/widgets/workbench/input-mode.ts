@@ -1,6 +1,6 @@
 /** Whether the learner works by clicking or by typing. The browser remembers it for all exercises. */
 import { type Signal, signal } from '@preact/signals';
-import { readStorage, writeStorage } from '../ui/browser/browser-memory.ts';
+import { readStorage, writeStorage } from '../ui/browser/web-storage.ts';
 
 export const INPUT_MODES = ['click', 'type'] as const;
 export type InputMode = (typeof INPUT_MODES)[number];

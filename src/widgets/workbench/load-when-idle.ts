@@ -4,7 +4,7 @@ import type { Step } from '../../course/exercise/exercise.ts';
 import { commandsOf } from '../../course/script/script.ts';
 import { catalog } from '../../shell/programs/catalog.ts';
 import { registry, wordsIn } from '../../shell/programs/registry.ts';
-import { isDataSaverOn } from '../ui/browser/saves-data.ts';
+import { isDataSaverOn } from '../ui/browser/data-saver.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 import { FULL_TERMINAL_MEDIA } from './terminal/useScreenChoice.ts';
 

@@ -1,5 +1,5 @@
 import { type Signal, signal } from '@preact/signals';
-import type { ClockSpeed } from './scene/pace.ts';
+import type { ClockSpeed } from './scene/clock-speed.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 
 type RunningSpeed = Exclude<ClockSpeed, 'paused' | 'event'>;

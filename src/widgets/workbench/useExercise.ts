@@ -4,7 +4,7 @@ import type { HelpKind } from '../../course/record/help.ts';
 import { isSameStart } from '../../course/start/start.ts';
 import { linkWith, onAddressChange, partInAddress } from '../ui/frame/address.ts';
 import type { Fields } from '../ui/frame/fragment.ts';
-import { pageWork, savePart } from '../ui/frame/kept-part.ts';
+import { pageWork, savePart } from '../ui/frame/saved-part.ts';
 import { Ownership, type SavedWork } from '../ui/record/ownership.ts';
 import { Autosave, type SaveReason } from './scene/autosave.ts';
 import {

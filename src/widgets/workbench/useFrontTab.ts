@@ -1,7 +1,7 @@
 /** Tracks which of a workbench's browser tabs is in front. */
 import { computed } from '@preact/signals';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
-import { readSessionStorage, writeSessionStorage } from '../ui/browser/browser-memory.ts';
+import { readSessionStorage, writeSessionStorage } from '../ui/browser/web-storage.ts';
 import { browserOf, showTab } from './browser.ts';
 import { inputMode } from './input-mode.ts';
 import type { WorkbenchProps } from './props.ts';

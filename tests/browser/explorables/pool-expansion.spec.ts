@@ -3,7 +3,7 @@ import { applyMove } from '../../../src/course/models/expansion/apply.ts';
 import { initialPool, LEVELS } from '../../../src/course/models/expansion/levels.ts';
 import { formatMove } from '../../../src/course/models/expansion/move.ts';
 import { solve } from '../../../src/course/models/expansion/solver.ts';
-import { vdevName } from '../../../src/simulator/zfs/planner/words.ts';
+import { vdevName } from '../../../src/simulator/zfs/planner/format.ts';
 import { openWidget, waitForWidget } from '../support/widgets.ts';
 
 const TOOL = '/en/tools/vdev-expansion/';

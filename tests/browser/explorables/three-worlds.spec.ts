@@ -1,7 +1,7 @@
 import { expect, type Locator, test } from '@playwright/test';
 import { type Bet, writeBet } from '../../../src/widgets/study/bet/model.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
-import { collectPageErrors } from '../support/complaints.ts';
+import { collectPageErrors } from '../support/page-errors.ts';
 import { expectStageFits, openWidget, showMore, tabTo, typeOver } from '../support/widgets.ts';
 
 const TEXT = {

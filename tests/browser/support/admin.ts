@@ -4,7 +4,7 @@
  */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { expectNoViolations } from './accessibility.ts';
-import { fill, type InputDevice } from './hands.ts';
+import { fill, type InputDevice } from './input-device.ts';
 
 type Name = string | RegExp;
 type Role = Parameters<Page['getByRole']>[0];

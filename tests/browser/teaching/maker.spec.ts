@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
 import { PATIENT } from '../support/admin.ts';
-import { collectPageErrors } from '../support/complaints.ts';
 import { goToNextStep } from '../support/guide.ts';
 import { DRILL, guideOf, recordDrill, typeCommand } from '../support/maker.ts';
+import { collectPageErrors } from '../support/page-errors.ts';
 import { waitForWidget } from '../support/widgets.ts';
 import { chooseInMenu, expectPictureReady } from '../support/workbench.ts';
 

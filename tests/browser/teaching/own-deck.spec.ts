@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { CHROMIUM_FLAGS, findChromium } from '../../../tools/browser/chromium.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
-import { collectPageErrors } from '../support/complaints.ts';
 import { expectStep, finishStep } from '../support/demo.ts';
+import { collectPageErrors } from '../support/page-errors.ts';
 import { chooseInMenu, expectPictureReady } from '../support/workbench.ts';
 
 const HOST = 'intranet.test';

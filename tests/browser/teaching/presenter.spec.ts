@@ -1,8 +1,8 @@
 import { expect, type Page, test } from '@playwright/test';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
-import { collectPageErrors } from '../support/complaints.ts';
 import { expectResultOnScreen, expectStep, finishStep } from '../support/demo.ts';
+import { collectPageErrors } from '../support/page-errors.ts';
 
 const PATIENT = { timeout: 30_000 };
 

@@ -3,10 +3,10 @@ import { expect, type Page } from '@playwright/test';
 import { type Assignment, assignmentId, writeAssignment } from '../../../src/course/assignment/assignment.ts';
 import { type TaskWork, writeHandIn } from '../../../src/course/assignment/hand-in.ts';
 import { handInOf } from '../../unit/course/assignment/class-results.ts';
-import { SHARED_DRILL } from '../../unit/course/exercise/passed-files.ts';
+import { SHARED_DRILL } from '../../unit/course/exercise/shared-files.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
-import { collectPageErrors } from '../support/complaints.ts';
 import { test } from '../support/network.ts';
+import { collectPageErrors } from '../support/page-errors.ts';
 import {
   dropFiles,
   exportCsv,

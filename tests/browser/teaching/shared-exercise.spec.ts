@@ -2,10 +2,10 @@
 
 import { expect, test } from '@playwright/test';
 import { packFile } from '../../../src/course/files/packed.ts';
-import { SHARED_DRILL, SHARED_PAPER_LAB } from '../../unit/course/exercise/passed-files.ts';
+import { SHARED_DRILL, SHARED_PAPER_LAB } from '../../unit/course/exercise/shared-files.ts';
 import { expectNoViolations } from '../support/accessibility.ts';
-import { collectPageErrors } from '../support/complaints.ts';
 import { goToNextStep } from '../support/guide.ts';
+import { collectPageErrors } from '../support/page-errors.ts';
 import { changeLanguage } from '../support/workbench.ts';
 
 const PATIENT = { timeout: 60_000 };

@@ -2,7 +2,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { WEBINAR_SLIDES } from '../../../src/presenter/slides.ts';
 import { slideLayout } from '../../release/support/slide-layout.ts';
 import { expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
-import { collectPageErrors } from '../support/complaints.ts';
+import { collectPageErrors } from '../support/page-errors.ts';
 
 const PATIENT = { timeout: 30_000 };
 

@@ -7,11 +7,11 @@ import { adaptLab } from '../../../src/compat/labs/adapter.ts';
 import { findTypeScriptLabs } from '../../../src/compat/labs/find.ts';
 import { Attempt } from '../../../src/course/exercise/attempt.ts';
 import { referencedSetup } from '../../../src/course/exercise/play.ts';
-import { simulationTarget } from '../../../src/course/script/stage.ts';
+import { simulationTarget } from '../../../src/course/script/target.ts';
 import { loadSimulation } from '../../../src/course/start/simulation.ts';
 import imports from '../../released/lab-imports.json' with { type: 'json' };
 import checkImports from '../../released/lab-imports-17908dc5.json' with { type: 'json' };
-import { expectValidQuestion } from '../labs/sound-question.ts';
+import { expectValidQuestion } from '../labs/valid-question.ts';
 
 const SAMPLES = 'tests/released/labs';
 const root = mkdtempSync(join(tmpdir(), 'released-labs-'));

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { chosenIndexes, planOfDeck, stepsToPlay } from '../../../src/course/demo/plan.ts';
 import { DemoPlayer } from '../../../src/course/demo/player.ts';
 import { measurePowerCut } from '../../../src/course/exercise/facts/power-cut.ts';
-import { simulationTarget } from '../../../src/course/script/stage.ts';
+import { simulationTarget } from '../../../src/course/script/target.ts';
 import { DEFAULT_SEED } from '../../../src/course/start/start.ts';
 import { chosenSlides, totalSeconds, WEBINAR_SLIDES } from '../../../src/presenter/slides.ts';
 import { startSimulation } from '../../../src/shell/simulation.ts';

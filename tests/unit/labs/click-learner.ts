@@ -11,7 +11,7 @@ import { ClickGuide } from '../../../src/widgets/activities/lab/click/click-guid
 import { faultControl, WAIT_CONTROL } from '../../../src/widgets/activities/lab/controls.ts';
 import { browserOf } from '../../../src/widgets/workbench/browser.ts';
 import { TICK_MS } from '../../../src/widgets/workbench/scene/page-clock.ts';
-import { clickTargetOf } from '../../../src/widgets/workbench/web-interface/click-stage.ts';
+import { clickTargetOf } from '../../../src/widgets/workbench/web-interface/click-target.ts';
 import { openLab } from './learner.ts';
 
 const TICKS_MAX = 20_000;

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { Attempt } from '../../../src/course/exercise/attempt.ts';
 import { runAtOnce } from '../../../src/course/script/run.ts';
 import { parseSolution } from '../../../src/course/script/script.ts';
-import { simulationTarget } from '../../../src/course/script/stage.ts';
+import { simulationTarget } from '../../../src/course/script/target.ts';
 import { loadSimulation } from '../../../src/course/start/simulation.ts';
 import type { Start } from '../../../src/course/start/start.ts';
 import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';

@@ -6,7 +6,7 @@ import { isLrmActive } from '../../../src/course/exercise/facts/cluster.ts';
 import { type Command, commandsOf } from '../../../src/course/script/script.ts';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { allLabs, type Learner, clusterLabs as labs, openLab } from './learner.ts';
-import { expectValidQuestion } from './sound-question.ts';
+import { expectValidQuestion } from './valid-question.ts';
 
 const splitCommands = (line: string) => (/^(for|while) /.test(line) ? [line] : line.split('; '));
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { SlideShow } from '../../../src/presenter/show.ts';
 import { chosenSlides, type SlideInfo, toChoice } from '../../../src/presenter/slides.ts';
+import { SlideShow } from '../../../src/presenter/state.ts';
 import { timingOf } from '../../../src/presenter/timing.ts';
 
 const slide = (id: string, more: Partial<SlideInfo> = {}): SlideInfo => ({

@@ -3,12 +3,12 @@ import { parseCase } from '../../../src/course/drill/case-number.ts';
 import { incidentOf } from '../../../src/course/drill/incident.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
-import { isOf } from '../../../src/simulator/story/readings.ts';
+import { isOf } from '../../../src/simulator/story/event-steps.ts';
 import { loadTickets } from '../../../src/site/exercises/tickets.ts';
 import {
   decodeZfsSandboxStart,
   startWithZfsSandbox,
-} from '../../../src/widgets/workbench/scene/bench-link.ts';
+} from '../../../src/widgets/workbench/scene/zfs-sandbox-link.ts';
 import {
   fieldsOf,
   LINKS,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LEVEL_IDS } from '../../../src/course/models/expansion/levels.ts';
 import { presetDesigns } from '../../../src/course/models/pool-design/presets.ts';
-import { puzzles } from '../../../src/course/models/pool-planner/journey.ts';
+import { puzzles } from '../../../src/course/models/pool-planner/plan-request.ts';
 import { presets } from '../../../src/course/models/remove-check/case.ts';
 import { presetDiagrams } from '../../../src/widgets/explorables/availability/block-builder/presets.ts';
 import { builderCodec as blockCodec } from '../../../src/widgets/explorables/availability/block-builder/settings.ts';

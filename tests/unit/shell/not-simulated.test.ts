@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { isUnsimulatedFile } from '../../../src/shell/missing-files.ts';
 import { expandNames } from '../../../src/shell/not-simulated.ts';
 import { smartctl } from '../../../src/shell/programs/block/smartctl.ts';
+import { isUnsimulatedFile } from '../../../src/shell/unsimulated-files.ts';
 import { Console } from './programs/system/console.ts';
 
 describe('what the simulator lacks', () => {

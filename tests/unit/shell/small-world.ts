@@ -1,10 +1,10 @@
 /** Two Proxmox VE hosts and a witness that are up, with files and shells but without a cluster. */
 
 import { programs } from '../../../src/shell/programs/index.ts';
-import { emptyShellState, shellSubsystem } from '../../../src/shell/session/room.ts';
+import { emptyShellState, shellSubsystem } from '../../../src/shell/session/subsystem.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
-import { emptyGuestsState } from '../../../src/simulator/guests/room.ts';
-import { emptyHaState } from '../../../src/simulator/ha/live/room.ts';
+import { emptyGuestsState } from '../../../src/simulator/guests/subsystem.ts';
+import { emptyHaState } from '../../../src/simulator/ha/live/subsystem.ts';
 import type { Host } from '../../../src/simulator/hardware/types.ts';
 import { emptyKernelWorld } from '../../../src/simulator/kernel/engine.ts';
 import { cloneWorld, Simulation } from '../../../src/simulator/kernel/simulation.ts';
@@ -12,9 +12,9 @@ import { newSystemDisk } from '../../../src/simulator/os/disks/system-disk.ts';
 import { freshTree } from '../../../src/simulator/os/files/fresh-tree.ts';
 import { pveReleases, trixie } from '../../../src/simulator/os/pve-releases.ts';
 import type { OsHost } from '../../../src/simulator/os/types.ts';
-import { emptyPmxcfsState } from '../../../src/simulator/pmxcfs/room.ts';
+import { emptyPmxcfsState } from '../../../src/simulator/pmxcfs/subsystem.ts';
 import { emptyQuorumState } from '../../../src/simulator/quorum/state.ts';
-import { emptyZfsHost } from '../../../src/simulator/zfs/room.ts';
+import { emptyZfsHost } from '../../../src/simulator/zfs/subsystem.ts';
 
 /** 22 November 2026, 08:00 UTC. */
 const START_EPOCH_MS = Date.UTC(2026, 10, 22, 8);

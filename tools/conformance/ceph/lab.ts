@@ -1,6 +1,6 @@
 /** The recorded Ceph cluster in the simulator. Each monitor has a host of its own, so that it can fail alone. */
 import { programs } from '../../../src/shell/programs/index.ts';
-import { emptyShellState, shellSubsystem } from '../../../src/shell/session/room.ts';
+import { emptyShellState, shellSubsystem } from '../../../src/shell/session/subsystem.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import { isStalled } from '../../../src/simulator/ceph/clients.ts';
 import { monitorsAnswer } from '../../../src/simulator/ceph/reach.ts';

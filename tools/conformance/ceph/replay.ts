@@ -1,5 +1,5 @@
 /** Replays a Ceph recording at its recorded times and compares each observation. */
-import { isExcludedCommand } from '../left-out.ts';
+import { isExcludedCommand } from '../exclusions.ts';
 import type { ScenarioResult, StepResult } from '../result.ts';
 import { align } from '../zfs/align.ts';
 import { executeCephAction } from './actions.ts';

@@ -1,7 +1,7 @@
 /** Compares one output stream of a recorded ZFS step with the simulator's. */
 import { align } from './align.ts';
+import { classifyOutput } from './classify-output.ts';
 import type { GuidPairs } from './guid-pairs.ts';
-import { classifyOutput } from './meanings.ts';
 import { hasSameGaps, hasSameShape, hasSameTrailingSpace, type LinePair } from './table-shape.ts';
 import { hasSameWords, maskTimestamps, type RecordedLine, wordsOf } from './words.ts';
 

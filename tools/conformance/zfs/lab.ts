@@ -1,14 +1,14 @@
 /** Simulates the machine on which the ZFS scenarios were recorded, with a shell that runs the recorded steps. */
 import * as z from 'zod/mini';
 import { programs } from '../../../src/shell/programs/index.ts';
-import { emptyShellState, shellSubsystem } from '../../../src/shell/session/room.ts';
+import { emptyShellState, shellSubsystem } from '../../../src/shell/session/subsystem.ts';
 import type { ShellContext, ShellWorld } from '../../../src/shell/types.ts';
 import { clusterSubsystems } from '../../../src/simulator/cluster.ts';
 import { createEngine } from '../../../src/simulator/kernel/engine.ts';
 import type { Subsystem } from '../../../src/simulator/kernel/types.ts';
 import { newSystemDisk } from '../../../src/simulator/os/disks/system-disk.ts';
 import { type ClusterSpec, createWorld } from '../../../src/simulator/scenario.ts';
-import { emptyZfsHost } from '../../../src/simulator/zfs/room.ts';
+import { emptyZfsHost } from '../../../src/simulator/zfs/subsystem.ts';
 import type { ZfsRecording } from '../recording.ts';
 import type { ReplayOutput } from '../shell-lab.ts';
 import { labDisks, worldWideName } from './lab-disks.ts';

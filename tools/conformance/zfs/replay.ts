@@ -1,5 +1,5 @@
 /** Replays the steps of a recorded ZFS scenario in the simulator and compares the output. */
-import { isUncomparedZfsStep } from '../left-out.ts';
+import { isUncomparedZfsStep } from '../exclusions.ts';
 import { FREES_SCANS, HOLDS_SCANS } from '../normalise-zfs.ts';
 import type { ZfsRecording } from '../recording.ts';
 import type { ScenarioResult } from '../result.ts';

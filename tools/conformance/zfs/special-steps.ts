@@ -11,7 +11,7 @@ import {
   powerCycle,
   pullDisk,
   slowDown,
-} from './hands.ts';
+} from './faults.ts';
 import type { ZfsLab } from './lab.ts';
 
 interface SpecialStep {

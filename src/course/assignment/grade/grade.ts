@@ -9,12 +9,13 @@ import { referencedId, referencedSetup } from '../../exercise/play.ts';
 import type { Wording } from '../../exercise/sentence.ts';
 import type { Baseline } from '../../judge/baseline.ts';
 import { stepBaseline } from '../../judge/step-baseline.ts';
-import { bindStandalone, standaloneIncident } from '../../maker/shared-file.ts';
+import { bindStandalone, standaloneIncident } from '../../maker/standalone-exercise.ts';
 import type { SetupLoader } from '../../start/setup.ts';
 import { loadSimulation } from '../../start/simulation.ts';
 import type { Start } from '../../start/start.ts';
 import type { TaskWork } from '../hand-in.ts';
 import { gradeDraw, gradePaper } from './answers.ts';
+import { gradeSteps, gradeTicket, type PlayedWork, ticketGoals } from './cluster-tasks.ts';
 import {
   type GradePart,
   type GradeRequest,
@@ -23,7 +24,6 @@ import {
   type TaskMaterial,
   type TaskVerdict,
 } from './material.ts';
-import { gradeSteps, gradeTicket, type PlayedWork, ticketGoals } from './replayed.ts';
 import { unreachedItems } from './step-judge.ts';
 
 /** Returns the `checks.ts` module of a built-in exercise. */

@@ -5,7 +5,7 @@
 import { Attempt, type Warning } from '../../exercise/attempt.ts';
 import type { Exercise, Goal, Question, Step } from '../../exercise/exercise.ts';
 import { isRightAnswer } from '../../quiz/grade.ts';
-import { type RunMark, simulationTarget } from '../../script/stage.ts';
+import { type RunMark, simulationTarget } from '../../script/target.ts';
 import type { TaskWork } from '../hand-in.ts';
 import type { GradedItem } from '../result.ts';
 import type { GradedSimulation } from './replay-journal.ts';

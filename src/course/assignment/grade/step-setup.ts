@@ -2,7 +2,7 @@
 import type { JournalEntry } from '../../../simulator/kernel/simulation.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import { fingerprintOf } from '../../base/fingerprint.ts';
-import type { RunMark } from '../../script/stage.ts';
+import type { RunMark } from '../../script/target.ts';
 
 const isHousekeeping = (entry: JournalEntry | undefined) =>
   entry?.input.kind === 'shell.open' || entry?.input.kind === 'shell.resize';

@@ -4,7 +4,7 @@ import { resourcesOf } from '../../../simulator/ha/live/resources.ts';
 import { findEsps } from '../../../simulator/os/disks/esp.ts';
 import { corosyncConfig } from '../../../simulator/quorum/views.ts';
 import { localJobs } from '../../../simulator/replication/due.ts';
-import { isOf } from '../../../simulator/story/readings.ts';
+import { isOf } from '../../../simulator/story/event-steps.ts';
 import { importedPools, poolByName } from '../../../simulator/zfs/pool-state.ts';
 import type { World } from '../exercise.ts';
 import { hasDeviceVote, isQuorate, isRunning } from '../facts/cluster.ts';

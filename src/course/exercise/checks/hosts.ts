@@ -7,7 +7,7 @@ import { normalise } from '../../../simulator/os/files/paths.ts';
 import { unitName } from '../../../simulator/os/unit-table.ts';
 import { unitState } from '../../../simulator/os/units.ts';
 import { resolveLinks } from '../../../simulator/pmxcfs/paths.ts';
-import { isOf } from '../../../simulator/story/readings.ts';
+import { isOf } from '../../../simulator/story/event-steps.ts';
 import { mountAt } from '../../../simulator/zfs/dataset/mounts.ts';
 import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
 import type { World } from '../exercise.ts';

@@ -1,5 +1,5 @@
 /** Checks of damaged data, error counters and scrubs. */
-import { isOf } from '../../../simulator/story/readings.ts';
+import { isOf } from '../../../simulator/story/event-steps.ts';
 import { allReachableRuns } from '../../../simulator/zfs/blocks/owners.ts';
 import { verifyRuns } from '../../../simulator/zfs/blocks/verify.ts';
 import { poolByName } from '../../../simulator/zfs/pool-state.ts';

@@ -10,7 +10,7 @@ import { readRules } from '../../../simulator/ha/rules/parse.ts';
 import { canReach, latencyMs } from '../../../simulator/hardware/reachability.ts';
 import { isUnitActive } from '../../../simulator/os/units.ts';
 import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
-import { runningPmxcfs } from '../../../simulator/pmxcfs/cluster-link.ts';
+import { runningPmxcfs } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { entryAt } from '../../../simulator/pmxcfs/database.ts';
 import { corosyncConfig, linkViews, quorumView } from '../../../simulator/quorum/views.ts';
 import { nextEvent, readCalendarEvent } from '../../../simulator/replication/calendar.ts';

@@ -2,7 +2,7 @@
 import type { ShellWorld } from '../../../shell/types.ts';
 import { answeredSpans } from '../../../simulator/guests/client-reach.ts';
 import type { SimEvent } from '../../../simulator/kernel/types.ts';
-import { HEARTBEAT_INTERVAL_MS } from '../../../simulator/os/steady-writer.ts';
+import { HEARTBEAT_INTERVAL_MS } from '../../../simulator/os/guest-workload.ts';
 import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
 import type { FailoverTimes } from '../../exam/tasks.ts';
 import type { Measurement } from '../../record/sections.ts';

@@ -1,5 +1,5 @@
 /** The longest time between two runs of a replication schedule. */
-import { memoize } from '../../../simulator/kernel/remembering.ts';
+import { memoize } from '../../../simulator/kernel/memoize.ts';
 import { nextEvent, readCalendarEvent } from '../../../simulator/replication/calendar.ts';
 
 const MINUTE_S = 60;

@@ -1,5 +1,5 @@
 /** Finds the longest gap in a replication schedule. */
-import { memoize } from '../../../simulator/kernel/remembering.ts';
+import { memoize } from '../../../simulator/kernel/memoize.ts';
 import { nextEvent, readCalendarEvent } from '../../../simulator/replication/calendar.ts';
 import { DEFAULT_SCHEDULE } from '../../../simulator/replication/jobs.ts';
 

@@ -3,8 +3,8 @@
 import { addErrorText } from '../../../shell/programs/zpool/pool-refusal-text.ts';
 import { overridableText, poolMismatchText, specText } from '../../../shell/programs/zpool/spec-text.ts';
 import type { PlanVdev } from '../../../simulator/zfs/planner/task.ts';
+import { sizeRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
 import { replicationRefusals } from '../../../simulator/zfs/vdev/replication-level.ts';
-import { sizeRefusal } from '../../../simulator/zfs/vdev/spec-words.ts';
 import { ASHIFT, POOL } from './levels.ts';
 import { type AddMove, LAYOUTS } from './move.ts';
 import { emptyVdev, type Pool } from './pool.ts';

@@ -2,10 +2,10 @@
 
 import { reasonText } from '../../../shell/programs/zpool/refusal-text.ts';
 import { attachRefusal } from '../../../simulator/zfs/next-moves.ts';
+import { vdevName } from '../../../simulator/zfs/planner/format.ts';
 import { removalObstacle } from '../../../simulator/zfs/planner/moves.ts';
 import { smallestOf } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk, PlanTask } from '../../../simulator/zfs/planner/task.ts';
-import { vdevName } from '../../../simulator/zfs/planner/words.ts';
 import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';
 import { applyAdd } from './add.ts';
 import { hasSpaceToRemove, isLargeEnough, vdevBytes } from './capacity.ts';

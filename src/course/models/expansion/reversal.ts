@@ -1,5 +1,5 @@
 /** Finds out whether a move can be reversed by trying the opposite commands. */
-import { vdevName } from '../../../simulator/zfs/planner/words.ts';
+import { vdevName } from '../../../simulator/zfs/planner/format.ts';
 import { applyMove, type Conditions } from './apply.ts';
 import type { Move } from './move.ts';
 import type { Pool } from './pool.ts';

@@ -1,8 +1,8 @@
 /** Finds the fewest moves from a pool to any layout that meets the level's goal. */
 
+import { vdevName } from '../../../simulator/zfs/planner/format.ts';
 import { onePerSize, stateKey } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
-import { vdevName } from '../../../simulator/zfs/planner/words.ts';
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
 import { applyMove } from './apply.ts';
 import { meetsGoal } from './goal.ts';

@@ -5,7 +5,7 @@ import { findGuest, guestConfig } from '../../../simulator/guests/config.ts';
 import { systemVolume } from '../../../simulator/guests/disks.ts';
 import { missingWrites } from '../../../simulator/guests/written-data.ts';
 import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
+import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
 import type { GuestFile } from '../../../simulator/pmxcfs/guests.ts';
 import { canReachNode } from '../../../simulator/pmxcfs/host-address.ts';
 import { localJobs } from '../../../simulator/replication/due.ts';

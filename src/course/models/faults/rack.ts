@@ -6,7 +6,7 @@ import type { World } from '../../../simulator/cluster.ts';
 import { guestKindOf } from '../../../simulator/guests/kinds.ts';
 import { dueReset } from '../../../simulator/ha/live/watchdog.ts';
 import type { Host } from '../../../simulator/hardware/types.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
+import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { type GuestFile, guestsOf } from '../../../simulator/pmxcfs/guests.ts';
 import { CONFIG_PATH } from '../../../simulator/quorum/config-check.ts';
 import { copiesOf } from './copies.ts';

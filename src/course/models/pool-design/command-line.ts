@@ -3,10 +3,10 @@
 import type { Checked } from '../../../availability/issue.ts';
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import { poolNameProblem } from '../../../simulator/zfs/names.ts';
-import { parseVdevSpecs } from '../../../simulator/zfs/vdev/spec-words.ts';
+import { parseVdevSpecs } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
+import { splitCommand, typographyNotes } from './command-arguments.ts';
 import { assignDisks, expandWildcard, isForeignDisk } from './command-disks.ts';
 import { readOptions } from './command-options.ts';
-import { splitCommand, typographyNotes } from './command-words.ts';
 import { type Design, type DesignVdev, vdevKeyword } from './design.ts';
 import { type LineIssue, type LineNote, refused } from './line-issue.ts';
 

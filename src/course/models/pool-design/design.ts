@@ -1,6 +1,6 @@
 /** A ZFS pool design as plain data: a rack of disks, and the vdevs built from them. */
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
-import { zfsSandboxLimits } from '../../../simulator/scenarios/bench-name.ts';
+import { zfsSandboxLimits } from '../../../simulator/scenarios/zfs-sandbox-name.ts';
 import { OPENZFS_VERSIONS } from '../../../simulator/zfs/features.ts';
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';

@@ -1,5 +1,5 @@
 /** Edits a pool design. Each function returns a new design, or the same one if the edit is not possible. */
-import { defaultDraidData } from '../../../simulator/zfs/vdev/draid-words.ts';
+import { defaultDraidData } from '../../../simulator/zfs/vdev/draid-spec.ts';
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 import { type Design, type DesignVdev, maxRackSlots, unassignedSlots } from './design.ts';
 

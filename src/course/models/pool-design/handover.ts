@@ -1,7 +1,7 @@
 /** Types and checks for passing a pool from one pool tool to another. */
 
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
-import { sizeRefusal } from '../../../simulator/zfs/vdev/spec-words.ts';
+import { sizeRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
 import type { PoolSetup } from './setup.ts';
 
 export interface SharedPool extends PoolSetup {

@@ -3,7 +3,7 @@
  * catalogue name, a size in bytes, or 0 for an empty slot). A vdev is its kind and slots, `raidz2.0-5~mirror.6.7`. A
  * dRAID also has its data disks and spares: `draid2_4_1.0-7`.
  */
-import { readRuns, writeRuns } from '../../../simulator/scenarios/runs-text.ts';
+import { readRuns, writeRuns } from '../../../simulator/scenarios/run-length.ts';
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 import { catalogueDisks, type DesignVdev, diskCatalogue, diskSizeRange, maxRackSlots } from './design.ts';
 

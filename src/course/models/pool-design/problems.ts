@@ -1,11 +1,11 @@
 /** Finds the reasons why `zpool create` would reject a design: hard errors, and those that `-f` overrides. */
 
 import { addRefusal, type MoveRefusal } from '../../../simulator/zfs/next-moves.ts';
+import { type SpecRefusal, sizeRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
 import {
   type ReplicationRefusal,
   replicationRefusals,
 } from '../../../simulator/zfs/vdev/replication-level.ts';
-import { type SpecRefusal, sizeRefusal } from '../../../simulator/zfs/vdev/spec-words.ts';
 import type { Design, DesignVdev } from './design.ts';
 
 /** An invalid vdev, by its index in the design. */

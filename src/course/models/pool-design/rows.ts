@@ -1,7 +1,7 @@
 /** A pool as rows of a form: one for each vdev, and one for each run of equal free disks. */
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
-import { sizeRefusal } from '../../../simulator/zfs/vdev/spec-words.ts';
+import { sizeRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
 import { unassignedSlots } from './design.ts';
 import { kindOf, layoutOfKind, type VdevKind } from './edit.ts';
 import type { PoolSetup } from './setup.ts';

@@ -2,7 +2,7 @@
 import { type PoolAdapter, sizeProblem } from '../pool-design/handover.ts';
 import { writeVdevs } from '../pool-design/notation.ts';
 import { fromRows, toRows } from '../pool-design/rows.ts';
-import { limits, type PlanRequest, startSetup } from './journey.ts';
+import { limits, type PlanRequest, startSetup } from './plan-request.ts';
 import { suggestTarget } from './target.ts';
 
 export const plannerAdapter: PoolAdapter<PlanRequest> = {

@@ -6,13 +6,13 @@ import { smallestOf } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanAnswer, PlanTask, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
 import { metaslabsOf } from '../../../simulator/zfs/space/metaslabs.ts';
 import { wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
-import { type SpecRefusal, sizeRefusal } from '../../../simulator/zfs/vdev/spec-words.ts';
+import { type SpecRefusal, sizeRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
 import type { Task } from '../../base/task.ts';
 import { unassignedSlots } from '../pool-design/design.ts';
 import { layoutOfKind } from '../pool-design/edit.ts';
 import { topLevelsOf } from '../pool-design/problems.ts';
 import { diskCount, disksAt, fromRows } from '../pool-design/rows.ts';
-import { limits, type PlanRequest, startSetup } from './journey.ts';
+import { limits, type PlanRequest, startSetup } from './plan-request.ts';
 
 export interface RowProblem {
   readonly side: 'start' | 'wanted';

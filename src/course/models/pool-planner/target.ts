@@ -1,6 +1,6 @@
 /** Suggests an initial target layout for a pool received from another tool. */
 import { diskCount, diskRow, type PoolRows, sizesOf, type VdevRow } from '../pool-design/rows.ts';
-import { limits } from './journey.ts';
+import { limits } from './plan-request.ts';
 
 type Target = readonly VdevRow[];
 

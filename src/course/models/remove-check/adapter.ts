@@ -1,5 +1,5 @@
 /** Converts between the removal check's case and the pool that the tools share. */
-import { vdevName } from '../../../simulator/zfs/planner/words.ts';
+import { vdevName } from '../../../simulator/zfs/planner/format.ts';
 import { unassignedSlots } from '../pool-design/design.ts';
 import { hasDraid, type PoolAdapter, sizeProblem } from '../pool-design/handover.ts';
 import { toRows } from '../pool-design/rows.ts';

@@ -1,7 +1,7 @@
 /** Lists the vdevs and devices of a pool, and checks whether `zpool remove` accepts the chosen one. */
 
 import { featuresOf } from '../../../simulator/zfs/features.ts';
-import { vdevName } from '../../../simulator/zfs/planner/words.ts';
+import { vdevName } from '../../../simulator/zfs/planner/format.ts';
 import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';
 import {
   checkRemove,
@@ -13,7 +13,7 @@ import { usedSpace } from '../../../simulator/zfs/space/used-space.ts';
 import type { OpenZfsVersion, Pool } from '../../../simulator/zfs/types.ts';
 import { findVdev } from '../../../simulator/zfs/vdev/find.ts';
 import { pathName } from '../../../simulator/zfs/vdev/names.ts';
-import { type SpecRefusal, sizeRefusal } from '../../../simulator/zfs/vdev/spec-words.ts';
+import { type SpecRefusal, sizeRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
 import { isUsable } from '../../../simulator/zfs/vdev/state.ts';
 import { leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev/tree.ts';
 import { layoutOfKind } from '../pool-design/edit.ts';

@@ -1,5 +1,5 @@
 /** Compresses texts for links with an arithmetic coder driven by `ContextModel`. */
-import { ContextModel } from './guesser.ts';
+import { ContextModel } from './context-model.ts';
 
 const RANGE_SIZE = 2 ** 32;
 /** Ends the text. Texts may not contain it. */

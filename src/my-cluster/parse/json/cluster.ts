@@ -4,8 +4,8 @@ import { LIMITS } from '../../limits.ts';
 import { addGuest, addHost, addNode, addSettings, markRead, wholeNumber } from '../context.ts';
 import { readInterfaces } from '../interfaces.ts';
 import { splitLines } from '../lines.ts';
-import { type ApiResponse, numberIn } from './answer.ts';
 import type { Row } from './document.ts';
+import { type ApiResponse, numberIn } from './response.ts';
 
 function addMemory({ context }: ApiResponse, node: string | undefined, total?: number, used?: number): void {
   if (!total || used === undefined) return;

@@ -3,7 +3,6 @@ import type { Topic } from '../../topics.ts';
 import { plainCommand } from '../commands.ts';
 import { addFlaw, type Context, markRead, type Reader } from '../context.ts';
 import { markShown } from '../sections.ts';
-import type { ApiResponse } from './answer.ts';
 import {
   readClusterStatus,
   readConfiguredNodes,
@@ -13,6 +12,7 @@ import {
   readResources,
 } from './cluster.ts';
 import { type Document, documentAt, type Row } from './document.ts';
+import type { ApiResponse } from './response.ts';
 import { readConfig, readHaRows, readReplicationRows, sectionsBy } from './settings.ts';
 
 interface Endpoint {

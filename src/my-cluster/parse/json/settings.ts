@@ -8,8 +8,8 @@ import { addHaStatus } from '../ha-status.ts';
 import { noteClock } from '../local-time.ts';
 import { noteDate } from '../node-status.ts';
 import { addSection } from '../section-config.ts';
-import { type ApiResponse, numberIn } from './answer.ts';
 import type { Row } from './document.ts';
+import { type ApiResponse, numberIn } from './response.ts';
 
 /** Reads rows as the sections of a file. `idKey` holds the name of a section. */
 export function sectionsBy(idKey: string, defaultType = ''): (response: ApiResponse) => boolean {

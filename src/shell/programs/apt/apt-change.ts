@@ -8,7 +8,6 @@ import { type AptStyle, reportReading } from './apt-style.ts';
 import { summaryApt3, summaryClassic } from './apt-text.ts';
 import { installAll } from './dpkg-install.ts';
 import { removeAll } from './dpkg-remove.ts';
-import { UNSIMULATED_PACKAGES } from './missing-packages.ts';
 import { packageCatalogue } from './package-catalogue.ts';
 import {
   type InstallPlan,
@@ -19,6 +18,7 @@ import {
   planRemoval,
   unpackOrder,
 } from './package-plan.ts';
+import { UNSIMULATED_PACKAGES } from './unsimulated-packages.ts';
 
 export type ChangeOperation = 'install' | 'reinstall' | 'remove' | 'purge' | 'autoremove' | 'autopurge';
 

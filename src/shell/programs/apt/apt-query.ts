@@ -7,9 +7,9 @@ import type { Process } from '../../types.ts';
 import { archiveOf } from './apt-archive.ts';
 import type { AptStyle } from './apt-style.ts';
 import { aptSize } from './apt-text.ts';
-import { PREINSTALLED_PACKAGES, UNSIMULATED_PACKAGES } from './missing-packages.ts';
 import { packageCatalogue } from './package-catalogue.ts';
 import { installedPackages } from './package-plan.ts';
+import { PREINSTALLED_PACKAGES, UNSIMULATED_PACKAGES } from './unsimulated-packages.ts';
 
 function knownNames(os: OsHost): readonly string[] {
   return [...new Set([...Object.keys(packageCatalogue), ...Object.keys(installedPackages(os))])].sort();

@@ -2,7 +2,7 @@
 
 import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
-import { UNSIMULATED } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/unsimulated-options.ts';
 import { wholeWords } from '../system/whole-words.ts';
 import { aptChange } from './apt-change.ts';
 import { aptList, aptPolicy, aptSearch, aptShow } from './apt-query.ts';

@@ -1,14 +1,14 @@
 /** `dpkg -l` and `-s`: query installed packages. */
 
 import type { OsHost } from '../../../simulator/os/types.ts';
-import { syncProgram } from '../../immediate.ts';
 import { matchesGlob } from '../../language/patterns.ts';
 import { partialNote, rejectIfListed } from '../../not-simulated.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
-import { UNSIMULATED } from '../system/missing-options.ts';
-import { PREINSTALLED_PACKAGES } from './missing-packages.ts';
+import { UNSIMULATED } from '../system/unsimulated-options.ts';
 import { packageCatalogue } from './package-catalogue.ts';
 import { installedPackages } from './package-plan.ts';
+import { PREINSTALLED_PACKAGES } from './unsimulated-packages.ts';
 
 const HELP = `
 Type dpkg --help for help about installing and deinstalling packages [*];

@@ -7,7 +7,7 @@ import { GnuError, gnuProgram } from '../core/gnu.ts';
 import { underBothNames } from './names.ts';
 import { type ArcStatistics, arcStatistics } from './statistics.ts';
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     arcstat: {
       /** Number of lines printed so far. */

@@ -7,7 +7,7 @@ import { storagesOf } from '../../../simulator/storage/config.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { findVolume, volumesOf } from '../../../simulator/storage/volumes.ts';
 import { readFile } from '../../files.ts';
-import { fail } from '../../pve-cli/failure.ts';
+import { fail } from '../../pve-cli/errors.ts';
 import type { Process } from '../../types.ts';
 
 export interface Archive {

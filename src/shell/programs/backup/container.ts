@@ -6,9 +6,9 @@ import { guestDisks } from '../../../simulator/guests/disks.ts';
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
 import { deleteVolumeSnapshot, hasSnapshot, snapshotVolume } from '../../../simulator/storage/snapshots.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
-import { fail } from '../../pve-cli/failure.ts';
+import { fail } from '../../pve-cli/errors.ts';
 import type { Resume, Wait } from '../../types.ts';
-import { shutDownLocalGuest, startLocalGuest } from '../guest/running.ts';
+import { shutDownLocalGuest, startLocalGuest } from '../guest/start-stop.ts';
 import { type BackupJob, includedDisks, logMode, type Mode, rootFirst } from './job.ts';
 
 const MIB = 2 ** 20;

@@ -9,11 +9,11 @@ import { clockText, dateText, wallTime } from '../../../simulator/os/wall-clock.
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { storeFile } from '../../../simulator/storage/directory/files.ts';
 import type { Storage } from '../../../simulator/storage/types.ts';
-import { fail, PveError } from '../../pve-cli/failure.ts';
+import { fail, PveError } from '../../pve-cli/errors.ts';
 import { errorNumber, strerror } from '../../strerror.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { isRunning } from '../guest/running.ts';
-import { isHaStarted, requireUnlocked, writeGuest } from '../guest/words.ts';
+import { isHaStarted, requireUnlocked, writeGuest } from '../guest/guest-helpers.ts';
+import { isRunning } from '../guest/start-stop.ts';
 import { backUpContainer } from './container.ts';
 import type { BackupJob, Mode } from './job.ts';
 import { markBackups, type Retention, retentionText } from './retention.ts';

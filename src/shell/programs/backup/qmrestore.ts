@@ -3,15 +3,15 @@
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError } from '../../pve-cli/failure.ts';
-import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { catchPveError } from '../../pve-cli/errors.ts';
 import { singleCommandProgram } from '../../pve-cli/tool.ts';
+import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
 import { bwlimitOption } from '../guest/bandwidth.ts';
+import { requireQuorum, vmidArgument } from '../guest/guest-helpers.ts';
 import { createInPool, poolOption } from '../guest/pool.ts';
-import { requireQuorum, vmidArgument } from '../guest/words.ts';
-import { storageArgument } from '../pvesm/words.ts';
+import { storageArgument } from '../pvesm/arguments.ts';
 import { archivesOf, checkOverwrite, openArchive } from './archive.ts';
 import { restoreVm } from './vm-restore.ts';
 

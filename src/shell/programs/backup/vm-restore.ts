@@ -17,12 +17,12 @@ import { storageOf } from '../../../simulator/storage/volume-id.ts';
 import { findGuestDisk } from '../../../simulator/storage/volumes.ts';
 import { statFile } from '../../files.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
-import { fail } from '../../pve-cli/failure.ts';
+import { fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { copyLimit } from '../guest/bandwidth.ts';
-import { isRunning, startLocalGuest } from '../guest/running.ts';
-import { requireConfigFile, requireUnlocked, writeConfigFile } from '../guest/words.ts';
-import { printVolumeCreated } from '../pvesm/words.ts';
+import { requireConfigFile, requireUnlocked, writeConfigFile } from '../guest/guest-helpers.ts';
+import { isRunning, startLocalGuest } from '../guest/start-stop.ts';
+import { printVolumeCreated } from '../pvesm/arguments.ts';
 import { rescan } from '../qm/rescan.ts';
 import { type Archive, restoredSettings } from './archive.ts';
 

@@ -5,10 +5,10 @@ import { guestDisks } from '../../../simulator/guests/disks.ts';
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
 import { setPaused } from '../../../simulator/guests/pausing.ts';
 import { randomGuid } from '../../../simulator/hardware/disks.ts';
-import { bytesText, durationText } from '../../../simulator/os/amounts.ts';
-import { fail } from '../../pve-cli/failure.ts';
+import { bytesText, durationText } from '../../../simulator/os/format.ts';
+import { fail } from '../../pve-cli/errors.ts';
 import type { Resume, Wait } from '../../types.ts';
-import { shutDownLocalGuest, startLocalGuest } from '../guest/running.ts';
+import { shutDownLocalGuest, startLocalGuest } from '../guest/start-stop.ts';
 import { type BackupJob, includedDisks, logMode } from './job.ts';
 
 /** Bytes per second for archiving data, and for skipping zeros. */

@@ -2,10 +2,10 @@
 import { hasReadableTable } from '../../../simulator/os/disks/partition-tables.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { type BlockNode, blockNode, blockNodes, withChildren } from '../../block-devices/nodes.ts';
-import { syncProgram } from '../../immediate.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, noteIgnored, type Options, parseOptions } from '../options.ts';
-import { UNSIMULATED } from './missing-options.ts';
+import { UNSIMULATED } from './unsimulated-options.ts';
 
 const OPTIONS = declareOptions(...['-s=', '-o=', '-t=', '-L=', '-U=', '-p', '-c=', '-g', '-k', '-l', '-n=']);
 /** Exit code when no device matches. */

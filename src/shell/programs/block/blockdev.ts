@@ -1,13 +1,13 @@
 /** `blockdev`: queries block devices and rereads partition tables (util-linux 2.41). */
 import { SECTOR } from '../../../simulator/os/disks/block-devices.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
+import { rereadUnlessBusy } from '../../block-devices/busy.ts';
 import { type BlockNode, blockNode, blockNodes, withChildren } from '../../block-devices/nodes.ts';
-import { rereadUnlessBusy } from '../../block-devices/use.ts';
 import { statFile } from '../../files.ts';
-import { syncProgram } from '../../immediate.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
-import { UNSIMULATED } from './missing-options.ts';
+import { UNSIMULATED } from './unsimulated-options.ts';
 
 /** Sectors that are read ahead, and bytes of a block of the page cache. */
 const [READ_AHEAD, BLOCK] = [256, 4096] as const;

@@ -5,13 +5,13 @@ import { discardFileSystemsIn } from '../../../simulator/os/disks/partition-tabl
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { putFile } from '../../../simulator/os/files/put-file.ts';
 import { release } from '../../../simulator/os/release.ts';
-import { fatIdOf } from '../../../simulator/os/steady-ids.ts';
+import { fatIdOf } from '../../../simulator/os/stable-ids.ts';
+import { isBusy } from '../../block-devices/busy.ts';
 import { blockNode } from '../../block-devices/nodes.ts';
-import { isBusy } from '../../block-devices/use.ts';
 import { statFile } from '../../files.ts';
-import { syncProgram } from '../../immediate.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
-import { fail, PveError } from '../../pve-cli/failure.ts';
+import { fail, PveError } from '../../pve-cli/errors.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { announceNamespace, findEsp, forEachEsp, registeredEsps, syncEsps } from './esp-sync.ts';
 import { partitionType } from './partition-type-table.ts';

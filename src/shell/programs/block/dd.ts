@@ -2,8 +2,8 @@
 
 import { ddSummary } from '../../../simulator/os/disks/dd-text.ts';
 import { byteLength, sliceContent } from '../../../simulator/os/files/content.ts';
-import type { ByteSource } from '../../block-devices/content.ts';
-import type { ByteTarget } from '../../block-devices/target.ts';
+import type { ByteSource } from '../../block-devices/read.ts';
+import type { ByteTarget } from '../../block-devices/write.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
 import { GnuError, quoted } from '../core/gnu.ts';
@@ -11,7 +11,7 @@ import { type DdRequest, readOperands } from './dd-operands.ts';
 import { openSource } from './dd-source.ts';
 import { openTarget } from './dd-target.ts';
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     /** Progress of the copy. `seed` determines the bytes read from /dev/urandom. */
     dd: { seed: number; startMs: number; done: number; bytes: number; partIn: number; isOpened: boolean };

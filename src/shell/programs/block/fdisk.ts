@@ -6,13 +6,13 @@ import { SECTOR } from '../../../simulator/os/disks/block-devices.ts';
 import { hasReadableTable } from '../../../simulator/os/disks/partition-tables.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { type BlockNode, blockNode, blockNodes, withChildren } from '../../block-devices/nodes.ts';
-import { syncProgram } from '../../immediate.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, parseOptions } from '../options.ts';
 import { columnsTable } from './columns-table.ts';
 import { longSize, unitSize } from './human-size.ts';
-import { UNSIMULATED } from './missing-options.ts';
 import { partitionType } from './partition-type-table.ts';
+import { UNSIMULATED } from './unsimulated-options.ts';
 
 const COLUMNS = [
   { name: 'Device', leastWidth: 10 },

@@ -1,13 +1,13 @@
 /** `lsblk`: block devices as a tree (util-linux 2.41). */
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { type BlockNode, blockNode, blockNodes, withChildren } from '../../block-devices/nodes.ts';
-import { syncProgram } from '../../immediate.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, type Options, parseOptions } from '../options.ts';
 import { ASCII_TREE, columnsTable, type Row, UTF8_TREE } from './columns-table.ts';
 import { type Cell, type CellStyle, LSBLK_COLUMNS, LSBLK_LISTS } from './lsblk-columns.ts';
-import { UNSIMULATED } from './missing-options.ts';
+import { UNSIMULATED } from './unsimulated-options.ts';
 
 const OPTIONS = declareOptions(
   ...['-a/--all', '-b/--bytes', '-d/--nodeps', '-e/--exclude=', '-f/--fs', '-I/--include=', '-i/--ascii'],

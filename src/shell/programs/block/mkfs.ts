@@ -3,12 +3,12 @@ import { makeFileSystem } from '../../../simulator/os/disks/disk-file-systems.ts
 import { ext4Geometry } from '../../../simulator/os/disks/ext4.ts';
 import { hasReadableTable } from '../../../simulator/os/disks/partition-tables.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
+import { isBusy, rereadUnlessBusy } from '../../block-devices/busy.ts';
 import { type BlockNode, blockNode } from '../../block-devices/nodes.ts';
-import { isBusy, rereadUnlessBusy } from '../../block-devices/use.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
 import { declareOptions, type Options, parseOptions } from '../options.ts';
 import { E2FSPROGS, newFileSystemText } from './ext4-text.ts';
-import { UNSIMULATED } from './missing-options.ts';
+import { UNSIMULATED } from './unsimulated-options.ts';
 
 const NAME = 'mkfs.ext4';
 const VERSION = `mke2fs ${E2FSPROGS}\n`;

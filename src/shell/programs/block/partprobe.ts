@@ -1,8 +1,8 @@
 /** `partprobe`: tells the kernel of changed partition tables (parted 3.6). */
 import { disksOf, readablePartitions } from '../../../simulator/hardware/disks.ts';
 import type { Disk } from '../../../simulator/hardware/types.ts';
-import { probePartitions } from '../../block-devices/use.ts';
-import { syncProgram } from '../../immediate.ts';
+import { probePartitions } from '../../block-devices/busy.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, parseOptions } from '../options.ts';
 import { diskNamed } from './disk-operand.ts';

@@ -14,9 +14,9 @@ import {
 import type { Process } from '../../types.ts';
 import { diskNamed } from './disk-operand.ts';
 import { partitionType } from './partition-type-table.ts';
+import { fieldsOf, numberIn, sectorFrom } from './sgdisk-arguments.ts';
 import { type Draft, destroyTable, saveTable } from './sgdisk-table.ts';
 import { detailsText, tableText, verifiedText } from './sgdisk-text.ts';
-import { fieldsOf, numberIn, sectorFrom } from './sgdisk-words.ts';
 
 /** One run of sgdisk on one disk. */
 export interface SgdiskRun {

@@ -3,7 +3,7 @@ import { randomGuid, writeTable } from '../../../simulator/hardware/disks.ts';
 import type { Disk, PartitionTable } from '../../../simulator/hardware/types.ts';
 import { oversizedPartitions, type PartitionDraft } from '../../../simulator/os/disks/partition-edit.ts';
 import { usableSectors, WHOLE_TABLE } from '../../../simulator/os/disks/partition-tables.ts';
-import { rereadUnlessBusy } from '../../block-devices/use.ts';
+import { rereadUnlessBusy } from '../../block-devices/busy.ts';
 import type { Process } from '../../types.ts';
 
 export interface Draft extends PartitionDraft {

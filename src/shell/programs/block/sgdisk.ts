@@ -1,11 +1,11 @@
 /** `sgdisk`: GUID partition tables from the command line (gdisk 1.0.10). */
-import { syncProgram } from '../../immediate.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { diskNamed } from './disk-operand.ts';
 import { PARTITION_TYPES } from './partition-type-table.ts';
 import { SGDISK_ACTIONS, type SgdiskRun } from './sgdisk-actions.ts';
+import { parseSgdiskArguments, type SgdiskOption } from './sgdisk-arguments.ts';
 import { loadTable, saveTable } from './sgdisk-table.ts';
-import { parseSgdiskArguments, type SgdiskOption } from './sgdisk-words.ts';
 
 const ALIGNMENT = 2048;
 const EXIT = { usage: 1, unreadable: 2, unsaved: 4 } as const;

@@ -3,12 +3,11 @@ import { disksOf } from '../../../simulator/hardware/disks.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { release } from '../../../simulator/os/release.ts';
 import { blockNode } from '../../block-devices/nodes.ts';
-import { syncProgram } from '../../immediate.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { formatDate } from '../core/dates.ts';
 import { declareOptions, type Options, parseOptions } from '../options.ts';
-import { UNSIMULATED } from './missing-options.ts';
 import { selfTestLog, startSelfTest } from './smart-self-test.ts';
 import {
   attributesText,
@@ -18,6 +17,7 @@ import {
   type SmartDisk,
   smartDisk,
 } from './smart-text.ts';
+import { UNSIMULATED } from './unsimulated-options.ts';
 
 const OPTIONS = declareOptions(
   ...[

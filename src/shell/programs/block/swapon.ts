@@ -1,12 +1,12 @@
 /** `swapon --show`: the swap space that is in use (util-linux 2.41). */
 import { swapOf, swapsText } from '../../block-devices/swap.ts';
-import { syncProgram } from '../../immediate.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, parseOptions } from '../options.ts';
 import { swapUsage } from '../processes/memory.ts';
 import { columnsTable } from './columns-table.ts';
 import { unitSize } from './human-size.ts';
-import { UNSIMULATED } from './missing-options.ts';
+import { UNSIMULATED } from './unsimulated-options.ts';
 
 const OPTIONS = declareOptions('-s/--summary', '--show', '--noheadings', '--bytes', '-a/--all');
 const COLUMNS = [

@@ -5,11 +5,11 @@
 import { hasReadableTable } from '../../../simulator/os/disks/partition-tables.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { type BlockNode, blockNode } from '../../block-devices/nodes.ts';
-import { syncProgram } from '../../immediate.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, noteIgnored, type Options, parseOptions } from '../options.ts';
-import { UNSIMULATED } from './missing-options.ts';
+import { UNSIMULATED } from './unsimulated-options.ts';
 
 const OPTIONS: Readonly<Record<string, readonly string[]>> = {
   settle: ['-t/--timeout=', '-E/--exit-if-exists='],

@@ -1,14 +1,14 @@
 /** `wipefs`: shows and erases the signatures of file systems, pools and partition tables (util-linux 2.41). */
 import { emitOverwritten } from '../../../simulator/os/disks/block-devices.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
+import { isBusy, rereadUnlessBusy } from '../../block-devices/busy.ts';
 import { type BlockNode, blockNode } from '../../block-devices/nodes.ts';
-import { isBusy, rereadUnlessBusy } from '../../block-devices/use.ts';
-import { syncProgram } from '../../immediate.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, type Options, parseOptions } from '../options.ts';
 import { columnsTable, type Row } from './columns-table.ts';
-import { type DeviceSignature, signaturesOn } from './marks.ts';
-import { UNSIMULATED } from './missing-options.ts';
+import { type DeviceSignature, signaturesOn } from './signatures.ts';
+import { UNSIMULATED } from './unsimulated-options.ts';
 
 const OPTIONS = declareOptions(
   ...[

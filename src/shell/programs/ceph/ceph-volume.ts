@@ -2,7 +2,7 @@
 import type { World } from '../../../simulator/cluster.ts';
 import { findDisk } from '../../../simulator/hardware/disks.ts';
 import { groupOn } from '../../../simulator/os/disks/logical-volumes.ts';
-import { syncProgram } from '../../immediate.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 
 interface OsdVolume {

@@ -8,7 +8,7 @@ import type { Process, Program, ProgramRun } from '../../types.ts';
 import { connect } from './connect.ts';
 import { spaceText } from './df.ts';
 import { osdDfText } from './osd-df.ts';
-import { markOsds } from './osd-move.ts';
+import { markOsds } from './osd-in-out.ts';
 import { checkOsds } from './osd-safety.ts';
 import { poolsText, treeText } from './osd-tables.ts';
 import { applySetting } from './pool-setting.ts';

@@ -4,7 +4,7 @@ import { monitorsAnswer } from '../../../simulator/ceph/reach.ts';
 import type { CephCluster } from '../../../simulator/ceph/types.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     ceph: { readonly sinceMs: number };
   }

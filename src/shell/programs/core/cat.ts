@@ -3,14 +3,14 @@
 import { isEndless } from '../../devices.ts';
 import { readFile, realPath } from '../../files.ts';
 import { COST, chargeWork } from '../../limits.ts';
-import type { ProgramStateOf } from '../../memory.ts';
 import { charactersOf } from '../../plain-text.ts';
+import type { ProgramStateOf } from '../../program-state.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import type { Options } from '../options.ts';
 import { gnuProgram, warn } from './gnu.ts';
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     cat: {
       /** Index of the current file. */

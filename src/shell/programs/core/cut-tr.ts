@@ -9,7 +9,7 @@ import { unescapeText } from '../printf.ts';
 import { GnuError, gnuProgram, quoted, warn } from './gnu.ts';
 import { linesOf, readInputs } from './input.ts';
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     tr: { held: string; last: string };
   }

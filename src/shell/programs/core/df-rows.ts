@@ -7,7 +7,7 @@ import { vmTree } from '../../../simulator/guests/vm-files.ts';
 import { diskMounts, ext4Space, mountSpace } from '../../../simulator/os/disks/disk-file-systems.ts';
 import { rootSpace } from '../../../simulator/os/files/local-space.ts';
 import type { BindMount, DiskMount } from '../../../simulator/os/types.ts';
-import { isMounted } from '../../../simulator/pmxcfs/cluster-link.ts';
+import { isMounted } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { usedBytes } from '../../../simulator/pmxcfs/database.ts';
 import { isBelowMountPoint } from '../../../simulator/pmxcfs/paths.ts';
 import { mountedDatasetSpace } from '../../../simulator/storage/directory/files.ts';

@@ -8,9 +8,9 @@ import { strerror } from '../../strerror.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
 import { GnuError, quoted, warn } from './gnu.ts';
 import { modeText } from './listing.ts';
-import { UNSIMULATED } from './missing-options.ts';
 import { shellQuoted } from './shell-quote.ts';
 import { parseSize } from './sizes.ts';
+import { UNSIMULATED } from './unsimulated-options.ts';
 
 export interface FoundFile {
   readonly path: string;

@@ -1,10 +1,10 @@
 /** Shared scaffolding for GNU programs: option parsing, `--help`, `--version` and error reporting. */
 
-import { syncProgram } from '../../immediate.ts';
 import { isListed, NotSimulated } from '../../not-simulated.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
 import { declareOptions, noteIgnored, type Options, parseOptions } from '../options.ts';
-import { IGNORED, UNSIMULATED } from './missing-options.ts';
+import { IGNORED, UNSIMULATED } from './unsimulated-options.ts';
 
 export interface GnuDeclaration {
   readonly name: string;

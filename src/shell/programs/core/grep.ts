@@ -1,7 +1,7 @@
 /** `grep` */
 
 import { listDirectory, statFile } from '../../files.ts';
-import type { ProgramStateOf } from '../../memory.ts';
+import type { ProgramStateOf } from '../../program-state.ts';
 import { compileRegex } from '../../regex/compile.ts';
 import { allMatches, replaceMatches } from '../../regex/matches.ts';
 import type { Match, Regex } from '../../regex/types.ts';
@@ -13,7 +13,7 @@ import { linesOf, readInput } from './input.ts';
 const EXIT_TROUBLE = 2;
 const HIGHLIGHT = ['\x1b[01;31m\x1b[K', '\x1b[m\x1b[K'] as const;
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     /** Progress through the input. */
     grep: {

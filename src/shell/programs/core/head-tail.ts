@@ -3,7 +3,7 @@ import { byteLength, sliceContent } from '../../../simulator/os/files/content.ts
 import { bytesOf } from '../../../simulator/os/files/content-bytes.ts';
 import { countLines, splitLines } from '../../../simulator/os/files/content-text.ts';
 import { readFile, statFile } from '../../files.ts';
-import type { ProgramStateOf } from '../../memory.ts';
+import type { ProgramStateOf } from '../../program-state.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process, Program, ProgramRun, Resume, Wait } from '../../types.ts';
 import type { Options } from '../options.ts';
@@ -11,7 +11,7 @@ import { GnuError, gnuProgram, quoted, warn } from './gnu.ts';
 import { readInput } from './input.ts';
 import { parseSize } from './sizes.ts';
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     /** Number of lines or bytes of standard input printed so far. */
     head: { printed: number };

@@ -1,6 +1,7 @@
 /** The pagers `less` and `more`. */
-import type { ProgramStateOf } from '../../memory.ts';
+
 import { rejectIfListed } from '../../not-simulated.ts';
+import type { ProgramStateOf } from '../../program-state.ts';
 import type { Process, Program, Resume, Wait } from '../../types.ts';
 import { nextKeys } from '../guest/raw-keys.ts';
 import type { Options } from '../options.ts';
@@ -18,7 +19,7 @@ interface Position {
   search: string;
 }
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     pager: {
       readonly texts: readonly { readonly text: string; readonly label: string }[];

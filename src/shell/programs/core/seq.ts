@@ -5,7 +5,7 @@ import type { Options } from '../options.ts';
 import { formatPrintf } from '../printf.ts';
 import { GnuError, gnuProgram, missingOperand, quoted } from './gnu.ts';
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     /** Count of numbers and of characters written so far. */
     seq: { written: number; length: number };

@@ -1,11 +1,11 @@
 /** `timeout`: runs a command with a time limit. */
-import type { ProgramStateOf } from '../../memory.ts';
+import type { ProgramStateOf } from '../../program-state.ts';
 import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { parseSleepDuration } from './durations.ts';
 import { GnuError, gnuProgram, missingOperand, quoted } from './gnu.ts';
 import { shellQuoted } from './shell-quote.ts';
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     timeout: { readonly untilMs: number };
   }

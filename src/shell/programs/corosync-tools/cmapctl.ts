@@ -1,8 +1,8 @@
 import { consensusMs, tokenMs } from '../../../simulator/quorum/timing.ts';
 import type { QuorumView } from '../../../simulator/quorum/types.ts';
 import { corosyncConfig, quorumView } from '../../../simulator/quorum/views.ts';
-import { syncProgram } from '../../immediate.ts';
 import { NotSimulated } from '../../not-simulated.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 
 type Config = NonNullable<ReturnType<typeof corosyncConfig>>;

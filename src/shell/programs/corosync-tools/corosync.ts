@@ -5,9 +5,9 @@ import { ignoredCorosyncSettings } from '../../../simulator/quorum/config-keys.t
 import { quorumView } from '../../../simulator/quorum/views.ts';
 import { readFile } from '../../files.ts';
 import { printIgnored } from '../../ignored-settings.ts';
-import { syncProgram } from '../../immediate.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { strerror } from '../../strerror.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
 import { isGiven, lastValue, parseShortOptions } from './short-options.ts';
 

@@ -1,4 +1,4 @@
-import { syncProgram } from '../../immediate.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Program } from '../../types.ts';
 import { runCfgtool } from './cfgtool.ts';
 import { corosyncCmapctl } from './cmapctl.ts';

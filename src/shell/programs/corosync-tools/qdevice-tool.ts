@@ -1,5 +1,5 @@
 import { type QdeviceView, qdeviceView } from '../../../simulator/quorum/views.ts';
-import { syncProgram } from '../../immediate.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { isGiven, parseShortOptions } from './short-options.ts';
 

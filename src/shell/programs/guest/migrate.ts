@@ -2,7 +2,7 @@
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
 import { cancelMigration } from '../../../simulator/migration/finish.ts';
-import { migrationOf } from '../../../simulator/migration/say.ts';
+import { migrationOf } from '../../../simulator/migration/state.ts';
 import { startMigration } from '../../../simulator/migration/steps.ts';
 import { migrationRefusalText } from '../../../simulator/migration/texts.ts';
 import type { MigrationMode, MigrationRequest } from '../../../simulator/migration/types.ts';
@@ -10,12 +10,12 @@ import { addressIn } from '../../../simulator/replication/traffic.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { clusterNodes, validateNodeName } from '../../pve-cli/cluster-nodes.ts';
 import { type CommandDeclaration, enumValidator, type OptionDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail, failParameter } from '../../pve-cli/failure.ts';
-import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
+import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { bwlimitOption } from './bandwidth.ts';
-import { isHaManaged, requireGuest, requireQuorum, runHaManager, vmidArgument } from './words.ts';
+import { isHaManaged, requireGuest, requireQuorum, runHaManager, vmidArgument } from './guest-helpers.ts';
 
 const POLL_MS = 100;
 const KIB = 1024;

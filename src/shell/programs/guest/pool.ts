@@ -4,7 +4,7 @@ import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
 import { userConfigOf } from '../../access/rows.ts';
 import { formatUserConfig, USER_CFG } from '../../access/user-config.ts';
 import type { OptionDeclaration } from '../../pve-cli/declaration.ts';
-import { fail } from '../../pve-cli/failure.ts';
+import { fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 
 export const poolOption: OptionDeclaration = {

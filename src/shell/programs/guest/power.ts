@@ -2,12 +2,10 @@
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import { endTask } from '../../../simulator/tasks/tasks.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
-import { ignoredOption, unsimulatedOption } from '../../pve-cli/pending.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { ignoredOption, unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { detailedStatusOf } from './look.ts';
-import { isRunning, shutDownLocalGuest, startLocalGuest, stopLocalGuest, until } from './running.ts';
 import {
   isHaManaged,
   requireGuest,
@@ -15,7 +13,9 @@ import {
   requireUnlocked,
   runHaManager,
   vmidArgument,
-} from './words.ts';
+} from './guest-helpers.ts';
+import { detailedStatusOf } from './queries.ts';
+import { isRunning, shutDownLocalGuest, startLocalGuest, stopLocalGuest, until } from './start-stop.ts';
 
 /** Default time to wait for a guest to shut down, in seconds. */
 const SHUTDOWN_TIMEOUT_S = 60;

@@ -9,7 +9,7 @@ import { volumesOf } from '../../../simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { localVmids, requireUnlocked, writeGuest } from './words.ts';
+import { localVmids, requireUnlocked, writeGuest } from './guest-helpers.ts';
 
 export interface Rescan {
   readonly kind: GuestKind;

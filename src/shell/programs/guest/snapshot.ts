@@ -15,13 +15,19 @@ import { clockText, dateText, type WallTime, wallTime } from '../../../simulator
 import { jobWithoutSnapshot } from '../../../simulator/replication/volumes.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
-import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
-import { startLocalGuest, stopLocalGuest } from './running.ts';
-import { requireConfigFile, requireGuest, requireUnlocked, vmidArgument, writeConfigFile } from './words.ts';
+import {
+  requireConfigFile,
+  requireGuest,
+  requireUnlocked,
+  vmidArgument,
+  writeConfigFile,
+} from './guest-helpers.ts';
+import { startLocalGuest, stopLocalGuest } from './start-stop.ts';
 
 const SECOND_MS = 1000;
 

@@ -6,12 +6,12 @@ import { makeBase } from '../../../simulator/storage/base-volume.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
-import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { isRunning } from './running.ts';
-import { requireConfigFile, requireUnlocked, vmidArgument, writeGuest } from './words.ts';
+import { requireConfigFile, requireUnlocked, vmidArgument, writeGuest } from './guest-helpers.ts';
+import { isRunning } from './start-stop.ts';
 
 function* convert(worker: Process, kind: GuestKind, vmid: string): ProgramRun {
   yield* waitForDelivery(worker.ctx, worker.host);

@@ -2,9 +2,9 @@
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError } from '../../pve-cli/failure.ts';
+import { catchPveError } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { requireGuest, vmidArgument, writeGuest } from './words.ts';
+import { requireGuest, vmidArgument, writeGuest } from './guest-helpers.ts';
 
 function* unlock(process: Process, kind: GuestKind, vmid: string): ProgramRun {
   yield* waitForDelivery(process.ctx, process.host);

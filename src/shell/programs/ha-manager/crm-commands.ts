@@ -6,11 +6,11 @@ import type { MoveKind } from '../../../simulator/ha/types.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { clusterNodes, validateNodeName } from '../../pve-cli/cluster-nodes.ts';
 import { type CommandDeclaration, enumValidator } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { withHaLock } from './ha-lock.ts';
-import { knownSids, requireManaged, requireNoErrorState, resolveSid } from './resource-words.ts';
-import { allRules } from './rule-words.ts';
+import { knownSids, requireManaged, requireNoErrorState, resolveSid } from './resource-config.ts';
+import { allRules } from './rule-config.ts';
 
 const API_MODULE = 'PVE::API2::HA::Resources';
 

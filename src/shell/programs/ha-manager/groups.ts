@@ -3,18 +3,18 @@
  */
 import { GROUPS, writeText } from '../../../simulator/ha/live/files.ts';
 import { formatRuleSections } from '../../../simulator/ha/live/rules-text.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
+import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
 import type { Section } from '../../../simulator/pmxcfs/section-config.ts';
 import { groupSections, requireGroups } from '../../api/ha-rules.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
-import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { withHaLock } from './ha-lock.ts';
-import { readHaResources } from './resource-words.ts';
-import { NODES_OPTION, oldGroups, validateHaConfigId } from './rule-words.ts';
+import { readHaResources } from './resource-config.ts';
+import { NODES_OPTION, oldGroups, validateHaConfigId } from './rule-config.ts';
 
 const API_MODULE = 'PVE::API2::HA::Groups';
 

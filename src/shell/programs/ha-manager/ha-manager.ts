@@ -1,9 +1,9 @@
 import { clusterState } from '../../../simulator/ha/live/status.ts';
 import { haStatusRows } from '../../api/ha.ts';
-import { syncProgram } from '../../immediate.ts';
 import { withAliases } from '../../pve-cli/declaration.ts';
 import { prettyJson } from '../../pve-cli/perl-json.ts';
 import { type ToolProgram, toolProgram } from '../../pve-cli/tool.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
 import { crmCommands } from './crm-commands.ts';
 import { groupCommands } from './groups.ts';

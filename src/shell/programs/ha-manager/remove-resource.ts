@@ -1,8 +1,8 @@
 /** Removes a resource from HA management. */
 import { splitList } from '../../pve-cli/parameters.ts';
 import type { Process } from '../../types.ts';
-import { readHaResources, writeHaResources } from './resource-words.ts';
-import { ruleSections, writeRules } from './rule-words.ts';
+import { readHaResources, writeHaResources } from './resource-config.ts';
+import { ruleSections, writeRules } from './rule-config.ts';
 
 /** Removes a resource from all rules and deletes rules that become empty. */
 function purgeRules(process: Process, sid: string): void {

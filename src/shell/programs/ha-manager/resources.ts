@@ -1,13 +1,13 @@
 /** `ha-manager add`, `set`, `remove`, `config`. */
 import { clusterGuests, findGuest } from '../../../simulator/guests/config.ts';
 import type { Resource } from '../../../simulator/ha/live/resources.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
+import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { areGroupsMigrated } from '../../api/ha-rules.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
-import { syncProgram } from '../../immediate.ts';
 import { type CommandDeclaration, enumValidator, type OptionDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { withHaLock } from './ha-lock.ts';
 import { removeResource } from './remove-resource.ts';
@@ -18,8 +18,8 @@ import {
   requireNoErrorState,
   resolveSid,
   writeHaResources,
-} from './resource-words.ts';
-import { oldGroups } from './rule-words.ts';
+} from './resource-config.ts';
+import { oldGroups } from './rule-config.ts';
 
 type Settings = Readonly<Record<string, string>>;
 

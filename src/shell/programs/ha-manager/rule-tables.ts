@@ -1,12 +1,12 @@
 /** `ha-manager rules list` and `rules config`. */
 import type { Rule } from '../../../simulator/ha/rules/types.ts';
 import type { Returns } from '../../api/schema.ts';
-import { syncProgram } from '../../immediate.ts';
 import { type CommandDeclaration, enumValidator, type Parameters } from '../../pve-cli/declaration.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
-import { knownSids } from './resource-words.ts';
-import { allRules, droppedRules, RULE_TYPES } from './rule-words.ts';
+import { knownSids } from './resource-config.ts';
+import { allRules, droppedRules, RULE_TYPES } from './rule-config.ts';
 
 const RULES: Returns = { kind: 'list', properties: {} };
 const COLUMNS = ['enabled', 'state', 'rule', 'type', 'resources', 'comment'];

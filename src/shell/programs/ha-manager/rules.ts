@@ -1,11 +1,11 @@
 /** `ha-manager rules add`, `set`, `remove`. */
 import { REQUIRED_PROPERTIES } from '../../../simulator/ha/live/rules-text.ts';
 import type { Rule } from '../../../simulator/ha/rules/types.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
+import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
 import type { Section } from '../../../simulator/pmxcfs/section-config.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { withHaLock } from './ha-lock.ts';
@@ -20,7 +20,7 @@ import {
   TYPE_SPECIFIC_OPTIONS,
   writeRule,
   writeRules,
-} from './rule-words.ts';
+} from './rule-config.ts';
 
 const API_MODULE = 'PVE::API2::HA::Rules';
 

@@ -3,9 +3,9 @@ import { blockNode } from '../../block-devices/nodes.ts';
 import type { Process, Program } from '../../types.ts';
 import { formatDate } from '../core/dates.ts';
 import { declareOptions, type Options } from '../options.ts';
-import { selectRows } from './chosen.ts';
 import type { ReportKind, ReportRow } from './fields.ts';
 import { syncLvmProgram } from './program.ts';
+import { selectRows } from './selection.ts';
 import { DEFAULT_SIZE_STYLE, lvmSize } from './size.ts';
 
 type Line = readonly [name: string, value: string | number];

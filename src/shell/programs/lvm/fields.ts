@@ -1,7 +1,7 @@
 /** The columns of LVM reports on physical volumes, volume groups and logical volumes. */
 import type { LogicalVolume } from '../../../simulator/hardware/types.ts';
 import { mapperPath } from '../../../simulator/os/disks/logical-volumes.ts';
-import type { PhysicalVolume } from './members.ts';
+import type { PhysicalVolume } from './physical-volumes.ts';
 import { lvmSize, type SizeStyle } from './size.ts';
 
 export interface ReportRow extends PhysicalVolume {

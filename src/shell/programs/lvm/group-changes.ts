@@ -3,14 +3,14 @@
 import type { BlockDevice } from '../../../simulator/os/disks/block-devices.ts';
 import { dropGroup, makeGroup, removeLogicalVolume } from '../../../simulator/os/disks/volume-edit.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
+import { isBusy } from '../../block-devices/busy.ts';
 import { blockNode } from '../../block-devices/nodes.ts';
-import { isBusy } from '../../block-devices/use.ts';
 import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import type { Options } from '../options.ts';
-import { CHANGE_OPTIONS, confirmAction } from './asked.ts';
-import { EXIT, selectRows } from './chosen.ts';
-import { type PhysicalVolume, physicalVolumesOf } from './members.ts';
+import { CHANGE_OPTIONS, confirmAction } from './input.ts';
+import { type PhysicalVolume, physicalVolumesOf } from './physical-volumes.ts';
 import { lvmCommand } from './program.ts';
+import { EXIT, selectRows } from './selection.ts';
 
 function physicalVolumeAt({ ctx, host }: Process, path: string): PhysicalVolume | undefined {
   return physicalVolumesOf(ctx.world, host).find((member) => member.path === path);

@@ -1,9 +1,9 @@
 /** Factories for LVM programs, which share their install directory and option parsing. */
-import { syncProgram } from '../../immediate.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
 import { type OptionSpec, type Options, parseOptions } from '../options.ts';
-import { EXIT } from './chosen.ts';
-import { UNSIMULATED, UNSIMULATED_IN_ALL } from './missing-options.ts';
+import { EXIT } from './selection.ts';
+import { UNSIMULATED, UNSIMULATED_IN_ALL } from './unsimulated-options.ts';
 
 /** Defines an LVM program that can wait, for example at a confirmation prompt. */
 export function lvmCommand(

@@ -3,9 +3,9 @@
 import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, type Options } from '../options.ts';
-import { EXIT, selectRows, volumeRows } from './chosen.ts';
 import { DEFAULT_FIELDS, FIELDS, fieldName, type ReportKind, type ReportRow } from './fields.ts';
 import { syncLvmProgram } from './program.ts';
+import { EXIT, selectRows, volumeRows } from './selection.ts';
 import { DEFAULT_SIZE_STYLE, isUnit, type SizeStyle } from './size.ts';
 
 const OPTIONS = declareOptions(

@@ -9,13 +9,13 @@ import {
   resizeLogicalVolume,
 } from '../../../simulator/os/disks/volume-edit.ts';
 import { blockNode } from '../../block-devices/nodes.ts';
-import { syncProgram } from '../../immediate.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { declareOptions, type Options } from '../options.ts';
-import { CHANGE_OPTIONS, confirmAction, requestedBytes } from './asked.ts';
-import { EXIT, selectRows } from './chosen.ts';
-import { type PhysicalVolume, physicalVolumesOf } from './members.ts';
+import { CHANGE_OPTIONS, confirmAction, requestedBytes } from './input.ts';
+import { type PhysicalVolume, physicalVolumesOf } from './physical-volumes.ts';
 import { lvmCommand } from './program.ts';
+import { EXIT, selectRows } from './selection.ts';
 import { lvmSize } from './size.ts';
 
 const THIN = declareOptions('-T/--thin', '--thinpool=', '-V/--virtualsize=', '-s/--snapshot', '--type=');

@@ -1,6 +1,6 @@
 /** A read-only view of a running nano, for pages that show its buffer in a separate text field. */
 import type { Frame } from '../../frames.ts';
-import { isProgramState } from '../../memory.ts';
+import { isProgramState } from '../../program-state.ts';
 import type { ShellWorld } from '../../types.ts';
 import type { Editor } from './editor.ts';
 import { questionText } from './question-text.ts';

@@ -33,7 +33,7 @@ export interface Editor {
   shown: { readonly columns: number; readonly rows: readonly string[] } | null;
 }
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     nano: Editor;
   }

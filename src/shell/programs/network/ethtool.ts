@@ -1,10 +1,10 @@
 /** `ethtool`: link, speed and driver of a network interface. */
 import { NIC_DRIVER, NIC_SPEED_MBIT, pciAddress } from '../../../simulator/hardware/network-card.ts';
 import { release } from '../../../simulator/os/release.ts';
-import { syncProgram } from '../../immediate.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
-import { UNSIMULATED } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/unsimulated-options.ts';
 import { wholeWords } from '../system/whole-words.ts';
 import { type InterfaceView, interfacesOf } from './interfaces.ts';
 

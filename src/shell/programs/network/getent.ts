@@ -2,10 +2,10 @@
 
 import { parseIpv4 } from '../../../simulator/hardware/ipv4.ts';
 import { nameOfAddress, resolveName } from '../../../simulator/os/network/names.ts';
-import { syncProgram } from '../../immediate.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
-import { UNSIMULATED } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/unsimulated-options.ts';
 import { wholeWords } from '../system/whole-words.ts';
 
 const NOT_FOUND = 2;

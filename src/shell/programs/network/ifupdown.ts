@@ -9,7 +9,7 @@ import {
   stopNetworking,
 } from '../../../simulator/os/network/networking.ts';
 import { printIgnored } from '../../ignored-settings.ts';
-import { syncProgram } from '../../immediate.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import type { Options } from '../options.ts';
 import { declareOptions, parseOptions } from '../options.ts';

@@ -1,10 +1,10 @@
 /** `ip`: addresses, links, routes and neighbours of a host. */
 
 import { setNicUp } from '../../../simulator/hardware/power.ts';
-import { syncProgram } from '../../immediate.ts';
 import { NotSimulated, rejectIfListed } from '../../not-simulated.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { ContainerView, Process, Program } from '../../types.ts';
-import { UNSIMULATED } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/unsimulated-options.ts';
 import { wholeWords } from '../system/whole-words.ts';
 import { networkAddress } from './address.ts';
 import { cardsOf, guestInterfaces } from './guest-interfaces.ts';

@@ -6,7 +6,7 @@ import { COST, chargeWork } from '../../limits.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
 import { declareOptions, type Options, parseOptions } from '../options.ts';
-import { UNSIMULATED } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/unsimulated-options.ts';
 import { wholeWords } from '../system/whole-words.ts';
 import { listenersOf } from './listeners.ts';
 import { reach } from './reach.ts';
@@ -17,7 +17,7 @@ interface Probe {
   readonly ms: number;
 }
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     /** `done` counts the ports already scanned; `probe` is the attempt in progress. */
     nc: {

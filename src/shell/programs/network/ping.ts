@@ -4,16 +4,16 @@ import { parseIpv4 } from '../../../simulator/hardware/ipv4.ts';
 import type { Nic } from '../../../simulator/hardware/types.ts';
 import { nameOfAddress, resolveName } from '../../../simulator/os/network/names.ts';
 import { Interrupted } from '../../interrupted.ts';
-import type { ProgramStateOf } from '../../memory.ts';
 import { NotSimulated } from '../../not-simulated.ts';
+import type { ProgramStateOf } from '../../program-state.ts';
 import type { Process, Program, ProgramRun, Resume, Wait } from '../../types.ts';
 import { type Options, parseOptions } from '../options.ts';
-import { UNSIMULATED } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/unsimulated-options.ts';
 import { interfacesOf } from './interfaces.ts';
 import { addTrip, noTrips, type RoundTrips, receivedLine, statistics } from './ping-text.ts';
 import { type Reachability, reach } from './reach.ts';
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     ping: {
       readonly address: string;

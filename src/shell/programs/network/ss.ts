@@ -1,10 +1,10 @@
 /** `ss`: lists listening sockets, derived from the running units. */
 
-import { syncProgram } from '../../immediate.ts';
 import { NotSimulated } from '../../not-simulated.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, parseOptions } from '../options.ts';
-import { UNSIMULATED } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/unsimulated-options.ts';
 import { processName } from '../systemd/unit-facts.ts';
 import { type Listener, listenersOf } from './listeners.ts';
 

@@ -3,7 +3,7 @@
  * `shape.ts`.
  */
 import type { ProgramRun } from '../../types.ts';
-import type { Invocation } from './call.ts';
+import type { Invocation } from './invocation.ts';
 import type { SubcommandShape, ToolShape } from './shape.ts';
 
 export interface Subcommand extends SubcommandShape {

@@ -1,6 +1,6 @@
 /** Records command lines for `zpool history`. */
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import type { Invocation } from './call.ts';
+import type { Invocation } from './invocation.ts';
 import { forEachPool } from './open-pool.ts';
 
 /** Appends the command line to the pool's history. Call it after the command has succeeded. */

@@ -1,4 +1,4 @@
-import type { Invocation } from './call.ts';
+import type { Invocation } from './invocation.ts';
 
 /** The `[interval [count]]` of a repeating listing and the remaining operands. A `count` of 0 repeats forever. */
 export interface Repetition {

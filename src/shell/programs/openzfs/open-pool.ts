@@ -2,7 +2,7 @@
 import { poolNameProblem } from '../../../simulator/zfs/names.ts';
 import { importedPools, poolByName } from '../../../simulator/zfs/pool-state.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import type { Invocation } from './call.ts';
+import type { Invocation } from './invocation.ts';
 import { nameProblemText } from './name-text.ts';
 
 /** Returns the imported pool of this name, or prints an error and returns undefined. */

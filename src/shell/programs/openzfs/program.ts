@@ -1,17 +1,17 @@
 /** Builds the zpool and zfs shell programs from their declarations. */
 
 import { isAtLeast } from '../../../simulator/zfs/features.ts';
+import { catchUpWorkloads } from '../../../simulator/zfs/guest-workload.ts';
 import { zfsOf } from '../../../simulator/zfs/pool-state.ts';
-import { catchUpWorkloads } from '../../../simulator/zfs/steady-writes.ts';
-import { syncProgram } from '../../immediate.ts';
 import { NotSimulated } from '../../not-simulated.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Completion, Process, Program, ProgramRun } from '../../types.ts';
-import { CommandExit, Invocation } from './call.ts';
 import type { Subcommand, Tool } from './declaration.ts';
+import { CommandExit, Invocation } from './invocation.ts';
 import { inVersion } from './older-versions.ts';
+import { withTxgWait } from './txg-wait.ts';
 import { usageText } from './usage.ts';
 import { openZfsRelease } from './version.ts';
-import { withTxgWait } from './written-group.ts';
 
 /** The exit status that results from `return (-1)` in C. */
 const FAILED = 255;

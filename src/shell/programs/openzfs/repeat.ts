@@ -2,7 +2,7 @@
 import type { Process, ProgramRun } from '../../types.ts';
 import type { Repetition } from './intervals.ts';
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     'openzfs.rounds': {
       /** Number of rounds printed so far. */

@@ -2,7 +2,7 @@
 
 import { clockText, epochMsOf, wallTime } from '../../../simulator/os/wall-clock.ts';
 import type { Process } from '../../types.ts';
-import type { Invocation } from './call.ts';
+import type { Invocation } from './invocation.ts';
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 

@@ -1,4 +1,4 @@
-import { syncProgram } from '../../immediate.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from './declaration.ts';
 import { jsonText, outputVersion } from './json.ts';
 import { openZfsRelease } from './version.ts';

@@ -2,8 +2,8 @@
 import { contentOfBytes } from '../../../simulator/os/files/content.ts';
 import { setHostId } from '../../../simulator/zfs/host-id.ts';
 import { statFile, writeFile } from '../../files.ts';
-import { syncProgram } from '../../immediate.ts';
 import { strerror } from '../../strerror.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, parseOptions } from '../options.ts';
 

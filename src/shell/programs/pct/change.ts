@@ -10,14 +10,11 @@ import type { StorageResult } from '../../../simulator/storage/types.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
-import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { purgeReferences, requireUnreferenced } from '../guest/relations.ts';
-import { isRunning, stopLocalGuest } from '../guest/running.ts';
-import { unlockCommand } from '../guest/unlock.ts';
 import {
   digestOption,
   removeGuestConfig,
@@ -28,7 +25,10 @@ import {
   requireWritable,
   vmidArgument,
   writeGuest,
-} from '../guest/words.ts';
+} from '../guest/guest-helpers.ts';
+import { purgeReferences, requireUnreferenced } from '../guest/references.ts';
+import { isRunning, stopLocalGuest } from '../guest/start-stop.ts';
+import { unlockCommand } from '../guest/unlock.ts';
 import { volumesWithVmid } from '../qm/destroy.ts';
 import { allocateMounts, makeMountDirectories } from './mounts.ts';
 import {

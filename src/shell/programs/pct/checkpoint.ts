@@ -4,11 +4,11 @@
  */
 import { CT } from '../../../simulator/guests/kinds.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { isRunning } from '../guest/running.ts';
-import { requireGuest, requireUnlocked, vmidArgument } from '../guest/words.ts';
+import { requireGuest, requireUnlocked, vmidArgument } from '../guest/guest-helpers.ts';
+import { isRunning } from '../guest/start-stop.ts';
 
 const ATTEMPT_MS = 300;
 

@@ -12,13 +12,11 @@ import { storageOf } from '../../../simulator/storage/volume-id.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { writeFile } from '../../files.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail, PveError } from '../../pve-cli/failure.ts';
-import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { catchPveError, fail, PveError } from '../../pve-cli/errors.ts';
+import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { bwlimitOption, copyLimit } from '../guest/bandwidth.ts';
-import { createInPool, poolOption } from '../guest/pool.ts';
-import { isRunning } from '../guest/running.ts';
 import {
   requireConfigFile,
   requireFreeVmid,
@@ -26,7 +24,9 @@ import {
   requireUnlocked,
   vmidArgument,
   writeGuest,
-} from '../guest/words.ts';
+} from '../guest/guest-helpers.ts';
+import { createInPool, poolOption } from '../guest/pool.ts';
+import { isRunning } from '../guest/start-stop.ts';
 import { containerView } from './mounts.ts';
 import { newContainerDisk } from './new-disk.ts';
 import { copyMs } from './volume.ts';

@@ -2,17 +2,17 @@
 import { CT } from '../../../simulator/guests/kinds.ts';
 import { passwordMatches } from '../../../simulator/os/shadow.ts';
 import { readFile } from '../../files.ts';
-import { syncProgram } from '../../immediate.ts';
-import type { ProgramStateOf } from '../../memory.ts';
+import type { ProgramStateOf } from '../../program-state.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError } from '../../pve-cli/failure.ts';
+import { catchPveError } from '../../pve-cli/errors.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { ContainerView, Process, ProgramRun } from '../../types.ts';
+import { requireGuest, vmidArgument } from '../guest/guest-helpers.ts';
 import { controlByte, nextKeys } from '../guest/raw-keys.ts';
-import { isRunning } from '../guest/running.ts';
-import { requireGuest, vmidArgument } from '../guest/words.ts';
+import { isRunning } from '../guest/start-stop.ts';
 import { openContainer } from './mounts.ts';
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     console: {
       /** The login step: reading the name, reading the password, the delay after a failed login, or the shell. */

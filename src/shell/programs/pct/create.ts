@@ -6,7 +6,7 @@ import { CT } from '../../../simulator/guests/kinds.ts';
 import { parseVolumeRequest } from '../../../simulator/guests/vm-disks.ts';
 import { fingerprintOf } from '../../../simulator/os/network/ssh-keys.ts';
 import { shadowLine } from '../../../simulator/os/shadow.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
+import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { storageOf } from '../../../simulator/storage/volume-id.ts';
@@ -16,20 +16,20 @@ import { waitForDelivery } from '../../cluster-wait.ts';
 import { readFile } from '../../files.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail, PveError } from '../../pve-cli/failure.ts';
-import { ignoredOption, unsimulatedOption } from '../../pve-cli/pending.ts';
+import { catchPveError, fail, PveError } from '../../pve-cli/errors.ts';
+import { ignoredOption, unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { bwlimitOption, copyLimit } from '../guest/bandwidth.ts';
-import { createInPool, poolOption } from '../guest/pool.ts';
-import { startLocalGuest } from '../guest/running.ts';
 import {
   removeGuestConfig,
   requireFreeVmid,
   requireQuorum,
   vmidArgument,
   writeGuest,
-} from '../guest/words.ts';
+} from '../guest/guest-helpers.ts';
+import { createInPool, poolOption } from '../guest/pool.ts';
+import { startLocalGuest } from '../guest/start-stop.ts';
 import { allocateMounts, freeAllocatedVolumes, makeMountDirectories } from './mounts.ts';
 import { newContainerDisk } from './new-disk.ts';
 import {

@@ -5,9 +5,9 @@ import { bind, unbind } from '../../../simulator/os/files/binds.ts';
 import type { BindMount } from '../../../simulator/os/types.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { requireGuest, requireUnlocked, vmidArgument, writeGuest } from '../guest/words.ts';
+import { requireGuest, requireUnlocked, vmidArgument, writeGuest } from '../guest/guest-helpers.ts';
 import { openContainer } from './mounts.ts';
 
 const LOCK = 'mounted';

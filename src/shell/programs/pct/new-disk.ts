@@ -5,10 +5,10 @@ import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
 import type { FilesToUnpack } from '../../../simulator/zfs/dataset/unpack.ts';
 import { mountedImage } from '../../loop-devices.ts';
-import { fail } from '../../pve-cli/failure.ts';
+import { fail } from '../../pve-cli/errors.ts';
 import type { Process } from '../../types.ts';
 import { newFileSystemText } from '../block/ext4-text.ts';
-import { printVolumeCreated } from '../pvesm/words.ts';
+import { printVolumeCreated } from '../pvesm/arguments.ts';
 
 /**
  * Creates a volume containing `files` and returns its id.

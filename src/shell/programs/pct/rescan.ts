@@ -4,9 +4,9 @@ import { attachedDisks, diskSizeText, formatDiskEntry } from '../../../simulator
 import { CT } from '../../../simulator/guests/kinds.ts';
 import type { Volume } from '../../../simulator/storage/types.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError } from '../../pve-cli/failure.ts';
+import { catchPveError } from '../../pve-cli/errors.ts';
+import { vmidArgument } from '../guest/guest-helpers.ts';
 import { rescanGuests, withUnreferenced } from '../guest/rescan.ts';
-import { vmidArgument } from '../guest/words.ts';
 
 /** Updates the configuration to match the storages: adds unreferenced volumes and corrects sizes. */
 function update(config: GuestConfig, volumes: readonly Volume[], log: (line: string) => void): GuestConfig {

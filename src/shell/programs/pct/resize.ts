@@ -6,17 +6,23 @@ import { resizeVolume } from '../../../simulator/storage/allocate.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { StorageResult, Volume } from '../../../simulator/storage/types.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
-import { readSize } from '../../../simulator/zfs/size-words.ts';
+import { readSize } from '../../../simulator/zfs/parse-size.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { mountedImage } from '../../loop-devices.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { grownFileSystemText, soundFileSystemText } from '../block/ext4-text.ts';
-import { isRunning } from '../guest/running.ts';
-import { digestOption, requireUnchanged, requireUnlocked, vmidArgument, writeGuest } from '../guest/words.ts';
-import { printVolumeResized } from '../pvesm/words.ts';
+import {
+  digestOption,
+  requireUnchanged,
+  requireUnlocked,
+  vmidArgument,
+  writeGuest,
+} from '../guest/guest-helpers.ts';
+import { isRunning } from '../guest/start-stop.ts';
+import { printVolumeResized } from '../pvesm/arguments.ts';
 
 /** @throws Failure if the storage operation failed */
 function unwrap<T>(result: StorageResult<T>): T {

@@ -7,8 +7,8 @@ import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail, PveError } from '../../pve-cli/failure.ts';
-import { ignoredOption, unsimulatedOption } from '../../pve-cli/pending.ts';
+import { catchPveError, fail, PveError } from '../../pve-cli/errors.ts';
+import { ignoredOption, unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import {
@@ -19,8 +19,6 @@ import {
   restoredSettings,
 } from '../backup/archive.ts';
 import { bwlimitOption, copyLimit } from '../guest/bandwidth.ts';
-import { createInPool, poolOption } from '../guest/pool.ts';
-import { isRunning, startLocalGuest } from '../guest/running.ts';
 import {
   removeGuestConfig,
   requireConfigFile,
@@ -28,8 +26,10 @@ import {
   requireUnlocked,
   vmidArgument,
   writeConfigFile,
-} from '../guest/words.ts';
-import { storageArgument } from '../pvesm/words.ts';
+} from '../guest/guest-helpers.ts';
+import { createInPool, poolOption } from '../guest/pool.ts';
+import { isRunning, startLocalGuest } from '../guest/start-stop.ts';
+import { storageArgument } from '../pvesm/arguments.ts';
 import { freeAllocatedVolumes } from './mounts.ts';
 import { newContainerDisk } from './new-disk.ts';
 import {

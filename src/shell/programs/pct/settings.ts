@@ -3,7 +3,7 @@
 import { parseDeviceOptions } from '../../../simulator/guests/disks.ts';
 import { newMacAddress } from '../../../simulator/guests/network-card.ts';
 import type { OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { fail } from '../../pve-cli/failure.ts';
+import { fail } from '../../pve-cli/errors.ts';
 import { propertyKeysValidator } from '../../pve-cli/property-string.ts';
 import type { Process } from '../../types.ts';
 

@@ -11,22 +11,22 @@ import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { storageOf } from '../../../simulator/storage/volume-id.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
-import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail, failParameter } from '../../pve-cli/failure.ts';
-import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
+import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { cleanText, soundFileSystemText } from '../block/ext4-text.ts';
 import { bwlimitOption, copyLimit } from '../guest/bandwidth.ts';
-import { isRunning } from '../guest/running.ts';
 import {
   requireConfigFile,
   requireGuest,
   requireUnlocked,
   vmidArgument,
   writeGuest,
-} from '../guest/words.ts';
+} from '../guest/guest-helpers.ts';
+import { isRunning } from '../guest/start-stop.ts';
 import { newContainerDisk } from './new-disk.ts';
 
 /** `rsync` takes about this long for the files of a small system. */

@@ -1,7 +1,7 @@
 /** `free`: memory and swap. */
 import { swapOf } from '../../block-devices/swap.ts';
 import { syncGnuProgram } from '../core/gnu.ts';
-import { UNSIMULATED } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/unsimulated-options.ts';
 import { guestMemoryOf, guestSwapBytes } from './guest-memory.ts';
 import { memoryOf, swapUsage } from './memory.ts';
 

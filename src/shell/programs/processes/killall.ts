@@ -1,7 +1,7 @@
 /** `killall`: signals processes by their exact name. */
 
-import { syncProgram } from '../../immediate.ts';
 import { NotSimulated } from '../../not-simulated.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import type { Options } from '../options.ts';
 import { declareOptions, parseOptions } from '../options.ts';

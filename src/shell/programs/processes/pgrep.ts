@@ -1,10 +1,10 @@
 /** `pgrep` and `pkill`: find or signal processes by name. */
 
-import { syncProgram } from '../../immediate.ts';
 import { compileRegex } from '../../regex/on-demand.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, type Options, parseOptions } from '../options.ts';
-import { UNSIMULATED } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/unsimulated-options.ts';
 import { type ProcessView, processTable } from './process-table.ts';
 
 const SIGNALS: Readonly<Record<string, number>> = { HUP: 1, INT: 2, KILL: 9, TERM: 15, CONT: 18, STOP: 19 };

@@ -4,7 +4,7 @@ import { residentVms } from '../../../simulator/guests/host-memory.ts';
 import type { UnitState } from '../../../simulator/os/types.ts';
 import { unitDefinition } from '../../../simulator/os/unit-table.ts';
 import { unitState } from '../../../simulator/os/units.ts';
-import { runningPmxcfs } from '../../../simulator/pmxcfs/cluster-link.ts';
+import { runningPmxcfs } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { parseUpid } from '../../../simulator/tasks/upid.ts';
 import { isRequestSession } from '../../requests.ts';
 import type { Process } from '../../types.ts';

@@ -1,10 +1,10 @@
 /** `ps`: lists a host's processes in the common formats (default, `-ef`, `aux`). */
 import { allocatePid } from '../../../simulator/os/units.ts';
-import { syncProgram } from '../../immediate.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { formatDate } from '../core/dates.ts';
-import { UNSIMULATED } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/unsimulated-options.ts';
 import { hostMemoryBytes } from './memory.ts';
 import { type ProcessView, processTable } from './process-table.ts';
 

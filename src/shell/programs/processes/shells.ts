@@ -4,9 +4,9 @@ import { rejectIfListed } from '../../not-simulated.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process, Program, Resume, Wait } from '../../types.ts';
 import { shellQuoted } from '../core/shell-quote.ts';
-import { UNSIMULATED } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/unsimulated-options.ts';
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     /** The script of a shell started as a program, and the shell's name (`$0`). */
     shell: { readonly text: string; readonly name: string };

@@ -6,12 +6,12 @@ import type { Process, Program, ProgramRun } from '../../types.ts';
 import { uptimeLine } from '../core/identity.ts';
 import { controlByte, keysWithin } from '../guest/raw-keys.ts';
 import { declareOptions, parseOptions } from '../options.ts';
-import { UNSIMULATED } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/unsimulated-options.ts';
 import { hostMemoryBytes, memoryOf, swapUsage } from './memory.ts';
 import { type ProcessView, processTable } from './process-table.ts';
 import { cpuShare, MAPPED_KIB, residentKib } from './ps.ts';
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     top: {
       /** Number of times the table has been printed. */

@@ -5,9 +5,9 @@ import { Interrupted, withSharedInterrupt } from '../../interrupted.ts';
 import { ignoredNote } from '../../not-simulated.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
 import { parseOptions } from '../options.ts';
-import { UNSIMULATED } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/unsimulated-options.ts';
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     watch: {
       /** The previous output, which `-g` compares against. Null before the first run or without `-g`. */

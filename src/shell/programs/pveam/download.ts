@@ -5,13 +5,13 @@ import { storeFile } from '../../../simulator/storage/directory/files.ts';
 import { basePath, DIRECTORIES } from '../../../simulator/storage/directory/volumes.ts';
 import { readFile } from '../../files.ts';
 import { NotSimulated } from '../../not-simulated.ts';
-import { fail, failParameter } from '../../pve-cli/failure.ts';
+import { fail, failParameter } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { isArchiveReachable } from '../apt/apt-archive.ts';
 import { formatDate } from '../core/dates.ts';
-import { requireStorage } from '../pvesm/words.ts';
+import { requireStorage } from '../pvesm/arguments.ts';
 import { isUnsimulatedTemplate, TEMPLATES, type Template, urlOf } from './catalogue.ts';
 
 const KIB = 1024;

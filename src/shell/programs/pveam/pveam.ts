@@ -4,14 +4,14 @@ import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { findVolume, volumesOf } from '../../../simulator/storage/volumes.ts';
-import { syncProgram } from '../../immediate.ts';
 import { NotSimulated, partialNote } from '../../not-simulated.ts';
 import { type CommandDeclaration, enumValidator } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { toolProgram } from '../../pve-cli/tool.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { isArchiveReachable } from '../apt/apt-archive.ts';
-import { requireStorage, storageArgument } from '../pvesm/words.ts';
+import { requireStorage, storageArgument } from '../pvesm/arguments.ts';
 import { TEMPLATES } from './catalogue.ts';
 import { downloadTemplate } from './download.ts';
 

@@ -3,13 +3,13 @@ import { cephClusterOf, cephConfigText } from '../../../simulator/ceph/config.ts
 import { createOsd, initCeph } from '../../../simulator/ceph/create.ts';
 import { createMonitor } from '../../../simulator/ceph/daemons.ts';
 import { findDisk } from '../../../simulator/hardware/disks.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
-import { isBusy } from '../../block-devices/use.ts';
+import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
+import { isBusy } from '../../block-devices/busy.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
-import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { connect } from '../ceph/connect.ts';
 import { networkAddress } from '../network/address.ts';
@@ -20,7 +20,7 @@ import {
   requireCeph,
   requireMonitors,
   type Values,
-} from './words.ts';
+} from './preconditions.ts';
 
 /** Maps each network of the host to its address in that network: `10.10.10.0/24` → `10.10.10.11`. */
 function addressesByNetwork({ ctx, host }: Process): ReadonlyMap<string, string> {

@@ -1,12 +1,12 @@
 /** `pveceph mon destroy`, `mgr destroy` and `mds destroy`. */
 import { removeManager, removeMetadataServer, removeMonitor } from '../../../simulator/ceph/daemons.ts';
 import type { CephCluster } from '../../../simulator/ceph/types.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
+import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { requireCeph, requireMonitors, WORKER_TIMEOUT_MS } from './words.ts';
+import { requireCeph, requireMonitors, WORKER_TIMEOUT_MS } from './preconditions.ts';
 
 function* destroyMonitor(process: Process, id: string): ProgramRun {
   const cluster = requireCeph(process);

@@ -2,11 +2,11 @@
 
 import { createManager, createMetadataServer } from '../../../simulator/ceph/daemons.ts';
 import type { CommandDeclaration, OptionDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
-import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { requireCeph, requireMonitors, WORKER_TIMEOUT_MS } from './words.ts';
+import { requireCeph, requireMonitors, WORKER_TIMEOUT_MS } from './preconditions.ts';
 
 interface Daemon {
   readonly kind: 'mds' | 'mgr';

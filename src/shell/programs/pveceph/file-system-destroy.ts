@@ -5,11 +5,11 @@ import type { CephCluster } from '../../../simulator/ceph/types.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
 import type { Storage } from '../../../simulator/storage/types.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { removeStorages } from './pool-change.ts';
-import { requireCeph, requireMonitors, type Values } from './words.ts';
+import { requireCeph, requireMonitors, type Values } from './preconditions.ts';
 
 /** The storages that use a CephFS. A storage without `fs-name` uses the first file system. */
 function storagesFor({ ctx, host }: Process, cluster: CephCluster, name: string): readonly Storage[] {

@@ -4,12 +4,12 @@ import { reachableHosts } from '../../../simulator/ceph/reach.ts';
 import type { CephCluster } from '../../../simulator/ceph/types.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { addStorage } from '../pvesm/define.ts';
 import { printPoolSettings } from './pool.ts';
-import { requireCeph, requireMonitors, type Values } from './words.ts';
+import { requireCeph, requireMonitors, type Values } from './preconditions.ts';
 
 interface NewPool {
   readonly name: string;

@@ -3,12 +3,12 @@ import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
 import { writeFile } from '../../files.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { type CommandDeclaration, enumValidator } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { aptChange } from '../apt/apt-change.ts';
 import type { AptStyle } from '../apt/apt-style.ts';
 import { aptUpdate } from '../apt/apt-update.ts';
-import type { Values } from './words.ts';
+import type { Values } from './preconditions.ts';
 
 const RELEASE = '19.2 Squid';
 const SOURCES = '/etc/apt/sources.list.d/ceph.sources';

@@ -4,10 +4,10 @@ import { osdUnit } from '../../../simulator/ceph/osd-units.ts';
 import { stopUnit } from '../../../simulator/os/units.ts';
 import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { requireCeph, requireMonitors, WORKER_TIMEOUT_MS } from './words.ts';
+import { requireCeph, requireMonitors, WORKER_TIMEOUT_MS } from './preconditions.ts';
 
 function* destroy(process: Process, id: number, isWiped: boolean): ProgramRun {
   const cluster = requireCeph(process);

@@ -4,17 +4,17 @@ import { osdUnit } from '../../../simulator/ceph/osd-units.ts';
 import type { CephCluster, Osd } from '../../../simulator/ceph/types.ts';
 import { findDisk } from '../../../simulator/hardware/disks.ts';
 import { groupOn } from '../../../simulator/os/disks/logical-volumes.ts';
-import { charactersFrom } from '../../../simulator/os/steady-ids.ts';
+import { charactersFrom } from '../../../simulator/os/stable-ids.ts';
 import { unitState } from '../../../simulator/os/units.ts';
 import { clockText, dateText, offsetText, wallTime } from '../../../simulator/os/wall-clock.ts';
 import { addressIn } from '../../../simulator/replication/traffic.ts';
 import type { ApiObject } from '../../api/schema.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { unitUsage } from '../systemd/unit-usage.ts';
-import { requireCeph, requireMonitors } from './words.ts';
+import { requireCeph, requireMonitors } from './preconditions.ts';
 
 /** Ceph release names by major version. */
 const RELEASES: Readonly<Record<string, string>> = { 16: 'pacific', 17: 'quincy', 18: 'reef', 19: 'squid' };

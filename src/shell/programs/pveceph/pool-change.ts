@@ -3,13 +3,13 @@ import { removePool } from '../../../simulator/ceph/settings.ts';
 import type { CephCluster, Pool } from '../../../simulator/ceph/types.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail, PveError } from '../../pve-cli/failure.ts';
+import { catchPveError, fail, PveError } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { applySetting } from '../ceph/pool-setting.ts';
 import { removeStorage } from '../pvesm/define.ts';
 import { poolOptions } from './pool.ts';
-import { requireCeph, requireMonitors, type Values, WORKER_TIMEOUT_MS } from './words.ts';
+import { requireCeph, requireMonitors, type Values, WORKER_TIMEOUT_MS } from './preconditions.ts';
 
 /** @throws PveError with the monitors' error message if the pool does not exist */
 export function requirePool(cluster: CephCluster, name: string): Pool {

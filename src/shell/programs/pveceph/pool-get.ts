@@ -4,11 +4,11 @@ import { availableBytes, usedBytes } from '../../../simulator/ceph/space.ts';
 import type { CephCluster, Pool } from '../../../simulator/ceph/types.ts';
 import type { ApiObject } from '../../api/schema.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError } from '../../pve-cli/failure.ts';
+import { catchPveError } from '../../pve-cli/errors.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { requirePool } from './pool-change.ts';
-import { requireCeph, requireMonitors } from './words.ts';
+import { requireCeph, requireMonitors } from './preconditions.ts';
 
 /** Properties that cannot be changed in the simulator, with a new pool's defaults. */
 const FIXED = {

@@ -13,10 +13,10 @@ import {
   titled,
 } from '../../api/schema.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError } from '../../pve-cli/failure.ts';
+import { catchPveError } from '../../pve-cli/errors.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { requireCeph, requireMonitors } from './words.ts';
+import { requireCeph, requireMonitors } from './preconditions.ts';
 
 /** Listed in column order. */
 const PROPERTIES: Properties = {

@@ -2,19 +2,19 @@
 import { createPool } from '../../../simulator/ceph/create.ts';
 import { changePool } from '../../../simulator/ceph/settings.ts';
 import type { PoolSettings } from '../../../simulator/ceph/types.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
+import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
 import {
   type CommandDeclaration,
   enumValidator,
   type ParameterDeclaration,
 } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail, PveError } from '../../pve-cli/failure.ts';
+import { catchPveError, fail, PveError } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { APPLICATIONS, MODES } from '../ceph/pool-setting.ts';
+import { STORAGE_ID } from '../pvesm/arguments.ts';
 import { addStorage } from '../pvesm/define.ts';
-import { STORAGE_ID } from '../pvesm/words.ts';
-import { replicaOptions, requireCeph, requireMonitors, type Values } from './words.ts';
+import { replicaOptions, requireCeph, requireMonitors, type Values } from './preconditions.ts';
 
 /** Prints one "applying" line for each setting of a new pool. */
 export function printPoolSettings({ out }: Process, name: string, settings: Values): void {

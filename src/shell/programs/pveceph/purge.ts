@@ -4,9 +4,9 @@
  */
 import type { CephCluster } from '../../../simulator/ceph/types.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { requireCeph, requireMonitors } from './words.ts';
+import { requireCeph, requireMonitors } from './preconditions.ts';
 
 function stepsBefore(
   { pools, osds, metadataServers, monitors }: CephCluster,

@@ -1,6 +1,6 @@
 /** `pveceph`: Ceph on the nodes of Proxmox VE. */
 import { type CommandDeclaration, withAliases } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { toolProgram } from '../../pve-cli/tool.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
 import { connect } from '../ceph/connect.ts';
@@ -17,9 +17,9 @@ import { createPoolCommand } from './pool.ts';
 import { destroyPoolCommand, setPoolCommand } from './pool-change.ts';
 import { getPoolCommand } from './pool-get.ts';
 import { listPoolsCommand } from './pool-list.ts';
+import { requireCeph } from './preconditions.ts';
 import { purgeCommand } from './purge.ts';
 import { startCommand, stopCommand } from './services.ts';
-import { requireCeph } from './words.ts';
 
 /** Timeout that `pveceph status` applies to `ceph -s`. */
 const STATUS_TIMEOUT_MS = 15_000;

@@ -1,12 +1,12 @@
 /** `pveceph start` and `pveceph stop`: the services of Ceph on this node. */
 import { isOsdUnit } from '../../../simulator/ceph/osd-units.ts';
 import { startUnit, stopUnit } from '../../../simulator/os/units.ts';
-import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { requireCeph } from './words.ts';
+import { requireCeph } from './preconditions.ts';
 
 const SERVICE = /^(ceph|mon|mds|osd|mgr)(\.[a-zA-Z0-9]([a-zA-Z0-9-]*[a-zA-Z0-9])?)?$/;
 

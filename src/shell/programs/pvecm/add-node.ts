@@ -1,6 +1,6 @@
 /** The cluster's side of a join: adds the new node to corosync.conf. */
 
-import { fail } from '../../pve-cli/failure.ts';
+import { fail } from '../../pve-cli/errors.ts';
 import type { Resume, ShellContext, Wait } from '../../types.ts';
 import { type KnownNode, type Links, nodesOf, withNode } from './cluster-config.ts';
 import { logClusterNotice, requireClusterConf, requireQuorum, writeClusterConf } from './cluster-files.ts';

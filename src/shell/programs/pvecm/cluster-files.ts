@@ -6,13 +6,13 @@ import { parentOf } from '../../../simulator/os/files/paths.ts';
 import { makeDirectories } from '../../../simulator/os/files/put-file.ts';
 import { SSHD_CONFIG } from '../../../simulator/os/network/sshd.ts';
 import { allocatePid, restartUnit } from '../../../simulator/os/units.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
 import { writeClusterLog } from '../../../simulator/pmxcfs/cluster-log.ts';
+import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { clusterFileSystem } from '../../../simulator/pmxcfs/filesystem.ts';
 import { acquireLockWithRetry, releaseLock } from '../../../simulator/pmxcfs/locks.ts';
 import { authkeyText } from '../../../simulator/quorum/config-check.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
-import { fail } from '../../pve-cli/failure.ts';
+import { fail } from '../../pve-cli/errors.ts';
 import type { Resume, ShellContext, Wait } from '../../types.ts';
 
 export const CLUSTER_CONF = '/etc/pve/corosync.conf';

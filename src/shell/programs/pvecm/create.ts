@@ -3,7 +3,7 @@ import { isUnitActive, restartUnit, startUnit, stopUnit } from '../../../simulat
 import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
 import { hostAddress } from '../../../simulator/pmxcfs/host-address.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { type Links, newCluster } from './cluster-config.ts';

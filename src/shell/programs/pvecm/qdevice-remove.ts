@@ -1,7 +1,7 @@
 import { enableUnit, stopUnit } from '../../../simulator/os/units.ts';
 import { quorumView } from '../../../simulator/quorum/views.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { runCfgtool } from '../corosync-tools/cfgtool.ts';
 import { hasDevice, nodesOf, withoutDevice } from './cluster-config.ts';

@@ -6,7 +6,7 @@ import { CERTIFICATES, QNETD_STORE } from '../../../simulator/quorum/qdevice-req
 import { createQnetdStore } from '../../../simulator/quorum/qnetd-store.ts';
 import { quorumView } from '../../../simulator/quorum/views.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { runCfgtool } from '../corosync-tools/cfgtool.ts';
 import { hasDevice, nodesOf, totemValue, withDevice } from './cluster-config.ts';

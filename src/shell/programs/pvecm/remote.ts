@@ -6,7 +6,7 @@ import { isUnitActive } from '../../../simulator/os/units.ts';
 import { logRefusedKeys } from '../../../simulator/pmxcfs/ssh-attempt.ts';
 import { sshCommand, sshFailure } from '../../../simulator/pmxcfs/ssh-command.ts';
 import { acceptsKey, offeredMethods } from '../../../simulator/pmxcfs/ssh-trust.ts';
-import { fail } from '../../pve-cli/failure.ts';
+import { fail } from '../../pve-cli/errors.ts';
 import type { Process } from '../../types.ts';
 import { reach } from '../network/reach.ts';
 

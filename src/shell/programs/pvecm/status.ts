@@ -1,9 +1,9 @@
 import { ignoredCorosyncSettings } from '../../../simulator/quorum/config-keys.ts';
 import { parseConfigText } from '../../../simulator/quorum/config-text.ts';
 import { printIgnored } from '../../ignored-settings.ts';
-import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError } from '../../pve-cli/failure.ts';
+import { catchPveError } from '../../pve-cli/errors.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
 import { runQuorumtool } from '../corosync-tools/quorumtool.ts';
 import { totemValue } from './cluster-config.ts';

@@ -1,9 +1,9 @@
 /** `pvenode acme account`: accounts with certificate authorities such as Let's Encrypt. */
-import { charactersFrom } from '../../../simulator/os/steady-ids.ts';
-import { syncProgram } from '../../immediate.ts';
+import { charactersFrom } from '../../../simulator/os/stable-ids.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail, failParameter, PveError } from '../../pve-cli/failure.ts';
+import { catchPveError, fail, failParameter, PveError } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { isArchiveReachable } from '../apt/apt-archive.ts';
 import { accountPath, archiveAccount, readAccount, writeAccount } from './acme-files.ts';

@@ -3,10 +3,10 @@
  * is impossible for a simulated node, so every order fails at validation.
  */
 import { parseDeviceOptions } from '../../../simulator/guests/disks.ts';
-import { charactersFrom } from '../../../simulator/os/steady-ids.ts';
+import { charactersFrom } from '../../../simulator/os/stable-ids.ts';
 import { readNodeConfig } from '../../../simulator/pmxcfs/node-config.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { callAuthority, runAcmeTask } from './acme-accounts.ts';
 import { readAccount } from './acme-files.ts';

@@ -3,7 +3,6 @@ import { utf8Bytes } from '../../../simulator/os/files/utf8.ts';
 import type { Section } from '../../../simulator/pmxcfs/section-config.ts';
 import { flag, optional, type Properties, text as textProperty } from '../../api/schema.ts';
 import { readFile } from '../../files.ts';
-import { syncProgram } from '../../immediate.ts';
 import { underClusterLock } from '../../pve-cli/cluster-lock.ts';
 import {
   type CommandDeclaration,
@@ -11,9 +10,10 @@ import {
   type OptionDeclaration,
   type Parameters,
 } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
 import { readPlugins, writePlugins } from './acme-files.ts';
 

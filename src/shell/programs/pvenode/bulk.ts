@@ -2,16 +2,16 @@
 import { CT, VM } from '../../../simulator/guests/kinds.ts';
 import { BACKUP_BUSY, isBackupRunning, removeBackupLocks } from '../../../simulator/guests/locks.ts';
 import { PROCESSORS } from '../../../simulator/hardware/processors.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
+import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { datacenterConfig } from '../../../simulator/pmxcfs/datacenter.ts';
 import { tasksOf } from '../../../simulator/tasks/tasks.ts';
 import { clusterNodes, validateNodeName } from '../../pve-cli/cluster-nodes.ts';
+import { runConcurrently } from '../../pve-cli/concurrent.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail, failParameter } from '../../pve-cli/failure.ts';
-import { runConcurrently } from '../../pve-cli/side-by-side.ts';
+import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { requireQuorum } from '../guest/words.ts';
+import { requireQuorum } from '../guest/guest-helpers.ts';
 import { type ListedGuest, listedGuests, startList } from './guest-list.ts';
 
 const API_MODULE = 'PVE::API2::Nodes::Nodeinfo';

@@ -1,9 +1,9 @@
 /** `pvenode cert info` and `pvenode acme account list`. */
 import { CERTIFICATE_PROPERTIES, certificateRows } from '../../api/certificates.ts';
 import { listDirectory } from '../../files.ts';
-import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
 
 const COLUMNS = Object.keys(CERTIFICATE_PROPERTIES).filter((name) => name !== 'pem');

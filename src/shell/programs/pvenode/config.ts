@@ -1,6 +1,5 @@
 /** `pvenode config`. */
 import { formatNodeConfig, readNodeConfig } from '../../../simulator/pmxcfs/node-config.ts';
-import { syncProgram } from '../../immediate.ts';
 import {
   type CommandDeclaration,
   enumValidator,
@@ -8,8 +7,9 @@ import {
   optionNames,
   type Parameters,
 } from '../../pve-cli/declaration.ts';
-import { catchPveError, failParameter } from '../../pve-cli/failure.ts';
+import { catchPveError, failParameter } from '../../pve-cli/errors.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
 import { macOf, writeNodeConfig } from './node-config.ts';
 

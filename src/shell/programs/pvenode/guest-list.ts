@@ -5,7 +5,7 @@ import { type Startup, startupOf } from '../../../simulator/guests/startup.ts';
 import { guestsOfNode } from '../../api/guests.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
 import type { Process } from '../../types.ts';
-import { isHaManaged } from '../guest/words.ts';
+import { isHaManaged } from '../guest/guest-helpers.ts';
 
 export interface ListedGuest extends Startup {
   readonly vmid: string;

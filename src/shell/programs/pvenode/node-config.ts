@@ -1,8 +1,8 @@
 /** Writes a node's configuration and parses its `wakeonlan` option. */
-import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
+import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { formatNodeConfig, type NodeConfig, nodeConfigPath } from '../../../simulator/pmxcfs/node-config.ts';
 import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
-import { fail } from '../../pve-cli/failure.ts';
+import { fail } from '../../pve-cli/errors.ts';
 import type { Process } from '../../types.ts';
 
 /** Replaces the options of this node. @throws Failure without quorum */

@@ -5,8 +5,8 @@ import { pluginCommands } from './acme-plugins.ts';
 import { bulkCommands } from './bulk.ts';
 import { certificateCommands } from './certificates.ts';
 import { configCommands } from './config.ts';
-import { unsimulatedCommands } from './pending.ts';
 import { taskCommands } from './tasks.ts';
+import { unsimulatedCommands } from './unsimulated.ts';
 import { wakeCommand } from './wake.ts';
 
 export const pvenode: ToolProgram = toolProgram(

@@ -2,10 +2,10 @@
 import * as schemas from '../../api/schemas.ts';
 import { filteredTasks, taskOptions } from '../../api/task-filter.ts';
 import { taskLog, taskStatus, tasksOfNode } from '../../api/tasks.ts';
-import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError } from '../../pve-cli/failure.ts';
+import { catchPveError } from '../../pve-cli/errors.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
 
 const API_MODULE = 'PVE::API2::Tasks';

@@ -2,10 +2,10 @@
 import { powerOn } from '../../../simulator/hardware/power.ts';
 import { hasCarrier } from '../../../simulator/hardware/reachability.ts';
 import { readNodeConfig } from '../../../simulator/pmxcfs/node-config.ts';
-import { syncProgram } from '../../immediate.ts';
 import { clusterNodes, validateNodeName } from '../../pve-cli/cluster-nodes.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
 import { outgoingNic } from '../network/reach.ts';
 import { macOf } from './node-config.ts';

@@ -26,7 +26,7 @@ import { createBackupJob } from './backup-job.ts';
 import { setClusterOptions } from './cluster-options.ts';
 import type { Method } from './methods.ts';
 import { nodePower } from './node-power.ts';
-import { serviceControlCommands } from './service-power.ts';
+import { serviceControlCommands } from './service-control.ts';
 
 /**
  * Each line has a path and the command for each method. `{guests}` expands to `qemu` and `lxc`, and `{tool}` to `qm`

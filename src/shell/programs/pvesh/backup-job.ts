@@ -6,8 +6,8 @@ import { readFile, writeFile } from '../../files.ts';
 import { expandNames, NotSimulated } from '../../not-simulated.ts';
 import { underClusterLock } from '../../pve-cli/cluster-lock.ts';
 import { type CommandDeclaration, enumValidator, type Parameters } from '../../pve-cli/declaration.ts';
-import { fail } from '../../pve-cli/failure.ts';
-import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { fail } from '../../pve-cli/errors.ts';
+import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process } from '../../types.ts';
 

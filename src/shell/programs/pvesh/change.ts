@@ -5,8 +5,8 @@ import type { Parameters } from '../../pve-cli/declaration.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { actionOf, parametersOf } from './actions.ts';
-import { optionsOf, proxyToNode } from './call.ts';
 import type { Method } from './methods.ts';
+import { optionsOf, proxyToNode } from './proxy.ts';
 import { requirePath } from './resolve.ts';
 
 /** Prints the result of a change. Most changes return nothing. */

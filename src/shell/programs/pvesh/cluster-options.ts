@@ -10,9 +10,9 @@ import {
   type OptionDeclaration,
   type Parameters,
 } from '../../pve-cli/declaration.ts';
-import { fail } from '../../pve-cli/failure.ts';
+import { fail } from '../../pve-cli/errors.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
-import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process } from '../../types.ts';
 

@@ -1,7 +1,6 @@
 /** `pvesh`: the API on the command line. A command's options depend on its API path. */
-import { endpointOf } from '../../api/ask.ts';
+import { endpointOf } from '../../api/get.ts';
 import { apiPaths } from '../../api/path-table.ts';
-import { syncProgram } from '../../immediate.ts';
 import { clusterNodes } from '../../pve-cli/cluster-nodes.ts';
 import {
   type CommandDeclaration,
@@ -10,14 +9,15 @@ import {
   type Parameters,
   type ToolDeclaration,
 } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { toolProgram } from '../../pve-cli/tool.ts';
 import { synopsis, usageInFull } from '../../pve-cli/usage.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { actionOf, optionsOfAction, parametersOf } from './actions.ts';
 import { changePath } from './change.ts';
-import { getPath, listPath } from './look.ts';
 import { isMethod, type Method, methods } from './methods.ts';
+import { getPath, listPath } from './queries.ts';
 import { resolvePath } from './resolve.ts';
 
 const API_MODULE = 'PVE::CLI::pvesh';

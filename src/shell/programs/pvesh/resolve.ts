@@ -1,7 +1,8 @@
 /** Resolves an API path and method given to pvesh. */
-import { endpointOf } from '../../api/ask.ts';
+
 import { type FoundPath, findPath, isInUnknownSubtree } from '../../api/find-path.ts';
-import { fail } from '../../pve-cli/failure.ts';
+import { endpointOf } from '../../api/get.ts';
+import { fail } from '../../pve-cli/errors.ts';
 import type { Process } from '../../types.ts';
 import { actionOf } from './actions.ts';
 import { METHODS, type Method } from './methods.ts';

@@ -1,7 +1,7 @@
 /** `pvesm apiinfo`: prints the version of the storage plugin API. */
 import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
-import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
+import { syncProgram } from '../../sync-program.ts';
 
 /** Each Proxmox VE release with the API version that it introduced, newest first. */
 const VERSIONS = [

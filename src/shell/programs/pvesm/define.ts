@@ -15,13 +15,13 @@ import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { underClusterLock } from '../../pve-cli/cluster-lock.ts';
 import { type CommandDeclaration, enumValidator, type Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
-import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import type { Process, ProgramRun } from '../../types.ts';
+import { requireStorage, storageArgument } from './arguments.ts';
 import { DEFINITION_OPTIONS, STORAGE_TYPES } from './options.ts';
-import { failUnavailableStorage } from './other-types.ts';
-import { requireStorage, storageArgument } from './words.ts';
+import { failUnavailableStorage } from './unavailable-types.ts';
 
 const API_MODULE = 'PVE::API2::Storage::Config';
 /** Properties that are fixed when a storage is created. `set` does not accept them as options. */

@@ -4,11 +4,11 @@ import { formatGuestConfigFile } from '../../../simulator/guests/config-text.ts'
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
 import { readFile } from '../../files.ts';
-import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
-import { volumeArgument } from './words.ts';
+import { volumeArgument } from './arguments.ts';
 
 /** The `#qmdump#map` lines. They record each disk's source storage, which a restore uses by default. */
 function mapLines(volumes: readonly { readonly key: string; readonly volume: string }[]): string {

@@ -1,11 +1,11 @@
 /** `pvesm list`: the volumes on a storage. */
 import type { Volume } from '../../../simulator/storage/types.ts';
 import { volumesOf } from '../../../simulator/storage/volumes.ts';
-import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError } from '../../pve-cli/failure.ts';
+import { catchPveError } from '../../pve-cli/errors.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
-import { requireStorage, storageArgument } from './words.ts';
+import { requireStorage, storageArgument } from './arguments.ts';
 
 /** Lists guest volumes first, then the other volumes sorted by format and without a VMID. */
 function formatVolumes(volumes: readonly Volume[]): string {

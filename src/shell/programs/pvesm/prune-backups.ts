@@ -2,15 +2,15 @@
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { usableStorage } from '../../../simulator/storage/config.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
-import { syncProgram } from '../../immediate.ts';
 import {
   type CommandDeclaration,
   enumValidator,
   type OptionDeclaration,
   type Parameters,
 } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail, failParameter } from '../../pve-cli/failure.ts';
+import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import {
   type MarkedBackup,
@@ -19,7 +19,7 @@ import {
   readRetention,
   validateRetention,
 } from '../backup/retention.ts';
-import { requireStorage, storageArgument } from './words.ts';
+import { requireStorage, storageArgument } from './arguments.ts';
 
 /** The `--dry-run` table of backups to keep and remove. */
 function previewText(backups: readonly MarkedBackup[]): string {

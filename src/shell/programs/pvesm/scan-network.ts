@@ -6,7 +6,7 @@
 import { resolveName } from '../../../simulator/os/network/names.ts';
 import { exportsAt } from '../../../simulator/storage/nfs/server.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail, failParameter } from '../../pve-cli/failure.ts';
+import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { type ConnectFailure, connectTo, webFailure } from '../network/connecting.ts';
 

@@ -1,10 +1,10 @@
 /** `pvesm scan`: lists pools, volume groups and network shares that could back a storage. */
 import { zfsScan } from '../../api/zfs-pools.ts';
-import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
-import { physicalVolumesOf } from '../lvm/members.ts';
+import { physicalVolumesOf } from '../lvm/physical-volumes.ts';
 import { networkScans } from './scan-network.ts';
 
 function scanZfs({ ctx, host, out }: Process): number {

@@ -7,13 +7,13 @@ import { storagesOf } from '../../../simulator/storage/config.ts';
 import { isShared } from '../../../simulator/storage/plugins.ts';
 import { type StorageStatus, storageStatuses } from '../../../simulator/storage/status.ts';
 import { importStoragePools } from '../../../simulator/storage/zfspool/import.ts';
-import { syncProgram } from '../../immediate.ts';
 import { clusterNodes, validateNodeName } from '../../pve-cli/cluster-nodes.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
-import { ignoredOption } from '../../pve-cli/pending.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { ignoredOption } from '../../pve-cli/unsimulated.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
-import { storageArgument } from './words.ts';
+import { storageArgument } from './arguments.ts';
 
 const KIB = 1024;
 const SIZES = ['Total', 'Used', 'Available'];

@@ -5,11 +5,11 @@
 import type { Storage } from '../../../simulator/storage/types.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
 import { type CommandDeclaration, enumValidator, type OptionDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
-import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { shellQuoted } from '../core/shell-quote.ts';
-import { requireStorage, volumeArgument } from './words.ts';
+import { requireStorage, volumeArgument } from './arguments.ts';
 
 const FORMATS = ['btrfs', 'qcow2+size', 'raw+size', 'tar+size', 'vmdk+size', 'zfs'];
 

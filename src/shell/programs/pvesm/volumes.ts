@@ -5,12 +5,12 @@ import { storagesOf } from '../../../simulator/storage/config.ts';
 import { pluginOf } from '../../../simulator/storage/plugins.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { Storage } from '../../../simulator/storage/types.ts';
-import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { printVolumeCreated, requireStorage, storageArgument, volumeArgument } from './words.ts';
+import { printVolumeCreated, requireStorage, storageArgument, volumeArgument } from './arguments.ts';
 
 const API_MODULE = 'PVE::API2::Storage::Content';
 const UNIT_BYTES = { '': 2 ** 10, M: 2 ** 20, G: 2 ** 30 } as const;

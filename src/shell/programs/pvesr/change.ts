@@ -5,9 +5,9 @@ import type { ReplicationJob } from '../../../simulator/replication/types.ts';
 import { replicatedVolumes } from '../../../simulator/replication/volumes.ts';
 import { clusterNodes, validateNodeName } from '../../pve-cli/cluster-nodes.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process } from '../../types.ts';
-import { jobArgument, settingOptions, withReplicationLock } from './words.ts';
+import { jobArgument, settingOptions, withReplicationLock } from './arguments.ts';
 
 type Settings = Readonly<Record<string, string>>;
 

@@ -1,6 +1,6 @@
 import { type ToolProgram, toolProgram } from '../../pve-cli/tool.ts';
 import { changeCommands } from './change.ts';
-import { queryCommands } from './look.ts';
+import { queryCommands } from './queries.ts';
 import { runCommands } from './run.ts';
 
 export const pvesr: ToolProgram = toolProgram(

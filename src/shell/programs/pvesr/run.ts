@@ -5,16 +5,16 @@ import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
 import { localJobs, nextJob } from '../../../simulator/replication/due.ts';
 import { findJob } from '../../../simulator/replication/jobs.ts';
 import { startRun } from '../../../simulator/replication/run.ts';
-import { runOf } from '../../../simulator/replication/say.ts';
+import { runOf } from '../../../simulator/replication/run-state.ts';
 import { planRound } from '../../../simulator/replication/scheduler.ts';
 import { saveState, stateOf } from '../../../simulator/replication/state.ts';
 import type { ReplicationJob } from '../../../simulator/replication/types.ts';
-import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, OptionDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
-import { ignoredOption } from '../../pve-cli/pending.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { ignoredOption } from '../../pve-cli/unsimulated.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { jobArgument } from './words.ts';
+import { jobArgument } from './arguments.ts';
 
 const POLL_MS = 100;
 /** Maximum wait for a guest's migration lock. */

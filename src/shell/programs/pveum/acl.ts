@@ -3,10 +3,10 @@ import { permissionRows } from '../../access/rows.ts';
 import * as schemas from '../../access/schemas.ts';
 import type { Permission, UserConfig } from '../../access/user-config.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail, PveParameterError } from '../../pve-cli/failure.ts';
+import { catchPveError, fail, PveParameterError } from '../../pve-cli/errors.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { allRoles, changeUserConfig, declareListCommand, groupsOption, userArgument } from './words.ts';
+import { allRoles, changeUserConfig, declareListCommand, groupsOption, userArgument } from './common.ts';
 
 const API_MODULE = 'PVE::API2::ACL';
 const NAME = '[A-Za-z0-9._-]+';

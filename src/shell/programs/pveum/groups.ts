@@ -5,7 +5,7 @@ import { allPrivileges, specialRoles } from '../../access/roles.ts';
 import { groupRows, roleRows } from '../../access/rows.ts';
 import * as schemas from '../../access/schemas.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail, failParameter } from '../../pve-cli/failure.ts';
+import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import {
@@ -16,7 +16,7 @@ import {
   nameValidator,
   userConfig,
   without,
-} from './words.ts';
+} from './common.ts';
 
 type Text = Parameters['text'];
 

@@ -3,7 +3,7 @@ import { userConfigOf } from '../../access/rows.ts';
 import type { UserConfig } from '../../access/user-config.ts';
 import { optional, type Properties, text } from '../../api/schema.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import {
@@ -14,7 +14,7 @@ import {
   stringOption,
   userConfig,
   without,
-} from './words.ts';
+} from './common.ts';
 
 const API_MODULE = 'PVE::API2::Pool';
 

@@ -11,12 +11,12 @@ import {
   type OptionDeclaration,
   type Parameters,
 } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail, failParameter } from '../../pve-cli/failure.ts';
+import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { connectTo } from '../network/connecting.ts';
-import { stringOption } from './words.ts';
+import { stringOption } from './common.ts';
 
 type Text = Parameters['text'];
 

@@ -1,11 +1,11 @@
 /** `pveum ticket` and `pveum user tfa`: login tickets and two-factor authentication. */
-import { charactersFrom } from '../../../simulator/os/steady-ids.ts';
+import { charactersFrom } from '../../../simulator/os/stable-ids.ts';
 import { isPassword } from '../../access/passwords.ts';
-import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, OptionDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { stringOption, userArgument, userConfig } from './words.ts';
+import { stringOption, userArgument, userConfig } from './common.ts';
 
 const SIGNATURE = { characters: 342, ending: '==' } as const;
 const BASE64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';

@@ -1,18 +1,17 @@
 /** `pveum user token`: manages API tokens. */
 
 import { randomGuid } from '../../../simulator/hardware/disks.ts';
-import { runningPmxcfs } from '../../../simulator/pmxcfs/cluster-link.ts';
+import { runningPmxcfs } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { entryAt } from '../../../simulator/pmxcfs/database.ts';
 import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
 import { allPrivilegesOf } from '../../access/permissions.ts';
 import type { Token } from '../../access/user-config.ts';
 import { flag, integer, optional, type Properties, text } from '../../api/schema.ts';
-import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { printPermissions } from './users.ts';
 import {
   allRoles,
   changeUserConfig,
@@ -21,7 +20,8 @@ import {
   userArgument,
   userConfig,
   without,
-} from './words.ts';
+} from './common.ts';
+import { printPermissions } from './users.ts';
 
 const API_MODULE = 'PVE::API2::User';
 /** The file that stores the token secrets. */

@@ -5,12 +5,12 @@ import { userRows } from '../../access/rows.ts';
 import * as schemas from '../../access/schemas.ts';
 import { NEW_USER, type User, type UserConfig } from '../../access/user-config.ts';
 import { type Properties, text, titled } from '../../api/schema.ts';
-import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { askNewPassword } from '../../pve-cli/new-password.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import {
   allRoles,
@@ -22,7 +22,7 @@ import {
   userArgument,
   userConfig,
   without,
-} from './words.ts';
+} from './common.ts';
 
 const API_MODULE = 'PVE::API2::User';
 const ACCESS = 'PVE::API2::AccessControl';

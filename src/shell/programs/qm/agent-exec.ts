@@ -2,13 +2,13 @@
 import { allocatePid } from '../../../simulator/os/units.ts';
 import { makeDirectory, readFile, removeFile, writeFile } from '../../files.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
-import { fail, failParameter } from '../../pve-cli/failure.ts';
+import { fail, failParameter } from '../../pve-cli/errors.ts';
 import { prettyJson } from '../../pve-cli/perl-json.ts';
 import type { ContainerView, Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { shellQuoted } from '../core/shell-quote.ts';
 import { type AgentLink, requireAgent, requireLinux } from './agent-link.ts';
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     /** The guest process that `qm guest exec` is waiting for, and the deadline. */
     agentCommand: { readonly pid: number; readonly untilMs: number };

@@ -3,9 +3,9 @@ import { hasAgent } from '../../../simulator/guests/config-text.ts';
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
 import type { RunningGuest } from '../../../simulator/guests/types.ts';
 import { vmTree } from '../../../simulator/guests/vm-files.ts';
-import { fail } from '../../pve-cli/failure.ts';
+import { fail } from '../../pve-cli/errors.ts';
 import type { ContainerView, Process } from '../../types.ts';
-import { requireVm } from './guest-words.ts';
+import { requireVm } from './vm-helpers.ts';
 
 export interface AgentLink {
   readonly guest: RunningGuest;

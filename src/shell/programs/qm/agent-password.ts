@@ -2,7 +2,7 @@
 import { shadowLine } from '../../../simulator/os/shadow.ts';
 import { readFile, writeFile } from '../../files.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
-import { fail, failParameter } from '../../pve-cli/failure.ts';
+import { fail, failParameter } from '../../pve-cli/errors.ts';
 import { askNewPassword } from '../../pve-cli/new-password.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { requireAgent, requireLinux } from './agent-link.ts';

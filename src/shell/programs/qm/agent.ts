@@ -1,13 +1,14 @@
 /** `qm guest`: queries a VM's guest agent and runs programs through it. */
-import { syncProgram } from '../../immediate.ts';
+
 import { type CommandDeclaration, enumValidator, type Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
 import { ANSWERS } from './agent-answers.ts';
 import { execute, printExecStatus } from './agent-exec.ts';
 import { requireAgent, requireLinux } from './agent-link.ts';
 import { setPassword } from './agent-password.ts';
-import { vmidArgument } from './guest-words.ts';
+import { vmidArgument } from './vm-helpers.ts';
 
 const COMMANDS = [
   'fsfreeze-freeze',

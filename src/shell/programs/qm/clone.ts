@@ -15,17 +15,17 @@ import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { storageOf } from '../../../simulator/storage/volume-id.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
-import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { bwlimitOption, copyLimit } from '../guest/bandwidth.ts';
+import { requireFreeVmid, requireQuorum, requireUnlocked } from '../guest/guest-helpers.ts';
 import { createInPool, poolOption } from '../guest/pool.ts';
-import { isRunning } from '../guest/running.ts';
-import { requireFreeVmid, requireQuorum, requireUnlocked } from '../guest/words.ts';
-import { requireStorage } from '../pvesm/words.ts';
+import { isRunning } from '../guest/start-stop.ts';
+import { requireStorage } from '../pvesm/arguments.ts';
 import { copyToNewVolume } from './copy-disk.ts';
-import { vmidArgument, writeVm } from './guest-words.ts';
+import { vmidArgument, writeVm } from './vm-helpers.ts';
 
 interface CloneOptions {
   readonly from: string;

@@ -4,7 +4,7 @@ import { parseDeviceOptions } from '../../../simulator/guests/disks.ts';
 import { hashOf } from '../../../simulator/os/shadow.ts';
 import { readFile } from '../../files.ts';
 import { enumValidator, type OptionDeclaration } from '../../pve-cli/declaration.ts';
-import { fail } from '../../pve-cli/failure.ts';
+import { fail } from '../../pve-cli/errors.ts';
 import type { Process } from '../../types.ts';
 
 const TYPES = ['configdrive2', 'nocloud', 'opennebula'];

@@ -8,12 +8,12 @@ import {
 import { GENERATING_ISO_MESSAGE, regenerateCloudInit } from '../../../simulator/guests/cloud-init-drive.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { readList } from '../../../simulator/pmxcfs/section-config.ts';
-import { syncProgram } from '../../immediate.ts';
 import { type CommandDeclaration, enumValidator } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
-import { requireConfigFile } from '../guest/words.ts';
-import { requireVm, vmidArgument } from './guest-words.ts';
+import { requireConfigFile } from '../guest/guest-helpers.ts';
+import { requireVm, vmidArgument } from './vm-helpers.ts';
 
 const TYPES = ['meta', 'network', 'user'];
 

@@ -1,15 +1,15 @@
 /** Copies a disk to a new volume and prints the progress output of QEMU's tools. */
 
 import { mirrorError, mirrorLine } from '../../../simulator/migration/target.ts';
-import { bytesText } from '../../../simulator/os/amounts.ts';
 import { bytesPerSecond } from '../../../simulator/os/disks/block-devices.ts';
+import { bytesText } from '../../../simulator/os/format.ts';
 import { allocateVolume, freeVolume } from '../../../simulator/storage/allocate.ts';
 import { hasSpaceForMirror } from '../../../simulator/storage/mirror-volume.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
-import { fail } from '../../pve-cli/failure.ts';
+import { fail } from '../../pve-cli/errors.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
-import { printVolumeCreated } from '../pvesm/words.ts';
+import { printVolumeCreated } from '../pvesm/arguments.ts';
 
 const SECOND_MS = 1000;
 /** A running VM's disk is mirrored this fast, in bytes per second. */

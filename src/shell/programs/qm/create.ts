@@ -5,18 +5,18 @@ import { VM } from '../../../simulator/guests/kinds.ts';
 import { completeVm } from '../../../simulator/guests/new-vm.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail, PveError } from '../../pve-cli/failure.ts';
-import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { catchPveError, fail, PveError } from '../../pve-cli/errors.ts';
+import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
+import { requireFreeVmid } from '../guest/guest-helpers.ts';
 import { createInPool, poolOption } from '../guest/pool.ts';
-import { startLocalGuest } from '../guest/running.ts';
-import { requireFreeVmid } from '../guest/words.ts';
-import { storageArgument } from '../pvesm/words.ts';
+import { startLocalGuest } from '../guest/start-stop.ts';
+import { storageArgument } from '../pvesm/arguments.ts';
 import { encodeCloudInitSettings } from './cloudinit-settings.ts';
 import { checkDisks, completeCards, expandCdromAlias, makeDisks } from './devices.ts';
-import { requireQuorum, runHaManager, vmidArgument, writeVm } from './guest-words.ts';
 import { settingOptions } from './settings.ts';
+import { requireQuorum, runHaManager, vmidArgument, writeVm } from './vm-helpers.ts';
 
 /** Options that control creation and are not stored as settings. */
 interface CreateOptions {

@@ -10,15 +10,15 @@ import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { storageOf } from '../../../simulator/storage/volume-id.ts';
 import { volumesOf } from '../../../simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
-import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { purgeReferences, requireUnreferenced } from '../guest/relations.ts';
-import { isRunning } from '../guest/running.ts';
-import { removeGuestConfig, requireConfigFile, requireUnlocked } from '../guest/words.ts';
-import { requireQuorum, requireVm, vmidArgument } from './guest-words.ts';
+import { removeGuestConfig, requireConfigFile, requireUnlocked } from '../guest/guest-helpers.ts';
+import { purgeReferences, requireUnreferenced } from '../guest/references.ts';
+import { isRunning } from '../guest/start-stop.ts';
+import { requireQuorum, requireVm, vmidArgument } from './vm-helpers.ts';
 
 /** @throws Failure if the VM is protected, running or, without purging, referenced by HA or replication */
 function requireDestroyable(process: Process, vmid: string, hasToPurge: boolean): void {

@@ -8,9 +8,9 @@ import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
-import { fail, failParameter } from '../../pve-cli/failure.ts';
+import { fail, failParameter } from '../../pve-cli/errors.ts';
 import type { Process } from '../../types.ts';
-import { printVolumeCreated, requireStorage } from '../pvesm/words.ts';
+import { printVolumeCreated, requireStorage } from '../pvesm/arguments.ts';
 
 interface DiskRequest {
   readonly vmid: string;

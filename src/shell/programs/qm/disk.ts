@@ -7,17 +7,17 @@ import {
   type OptionDeclaration,
   type Parameters,
 } from '../../pve-cli/declaration.ts';
-import { catchPveError } from '../../pve-cli/failure.ts';
-import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { catchPveError } from '../../pve-cli/errors.ts';
+import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { bwlimitOption } from '../guest/bandwidth.ts';
-import { storageArgument } from '../pvesm/words.ts';
-import { vmidArgument } from './guest-words.ts';
+import { storageArgument } from '../pvesm/arguments.ts';
 import { importDisk } from './import-disk.ts';
 import { moveDisk } from './move-disk.ts';
 import { rescan } from './rescan.ts';
 import { resizeDisk } from './resize-disk.ts';
 import { setVm } from './set.ts';
+import { vmidArgument } from './vm-helpers.ts';
 
 const API = 'PVE::API2::Qemu';
 const CLI = 'PVE::CLI::qm';

@@ -4,7 +4,7 @@ import { isInSnapshot } from '../../../simulator/guests/snapshots.ts';
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
-import { fail } from '../../pve-cli/failure.ts';
+import { fail } from '../../pve-cli/errors.ts';
 import type { Process } from '../../types.ts';
 
 /**

@@ -7,13 +7,13 @@ import { findGuestDisk } from '../../../simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { readFile } from '../../files.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
-import { fail } from '../../pve-cli/failure.ts';
+import { fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { requireUnlocked } from '../guest/words.ts';
-import { requireStorage } from '../pvesm/words.ts';
+import { requireUnlocked } from '../guest/guest-helpers.ts';
+import { requireStorage } from '../pvesm/arguments.ts';
 import { copyToNewVolume } from './copy-disk.ts';
-import { writeVm } from './guest-words.ts';
 import { changeVm } from './set.ts';
+import { writeVm } from './vm-helpers.ts';
 
 const SECTOR = 512;
 

@@ -8,14 +8,14 @@ import { usableStorage } from '../../../simulator/storage/config.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
 import { statFile } from '../../files.ts';
-import { syncProgram } from '../../immediate.ts';
 import { type CommandDeclaration, enumValidator } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
-import { requireFreeVmid } from '../guest/words.ts';
-import { storageArgument } from '../pvesm/words.ts';
-import { vmidArgument } from './guest-words.ts';
+import { requireFreeVmid } from '../guest/guest-helpers.ts';
+import { storageArgument } from '../pvesm/arguments.ts';
 import { settingOptions } from './settings.ts';
+import { vmidArgument } from './vm-helpers.ts';
 
 const FORMATS = ['qcow2', 'raw', 'vmdk'];
 

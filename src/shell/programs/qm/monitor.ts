@@ -5,12 +5,12 @@ import { VM } from '../../../simulator/guests/kinds.ts';
 import { resetGuest, shutDownGuest } from '../../../simulator/guests/lifecycle.ts';
 import { setPaused } from '../../../simulator/guests/pausing.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail, PveError } from '../../pve-cli/failure.ts';
+import { catchPveError, fail, PveError } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { detailedStatusOf } from '../guest/look.ts';
-import { isRunning } from '../guest/running.ts';
-import { requireGuest } from '../guest/words.ts';
-import { vmidArgument } from './guest-words.ts';
+import { requireGuest } from '../guest/guest-helpers.ts';
+import { detailedStatusOf } from '../guest/queries.ts';
+import { isRunning } from '../guest/start-stop.ts';
+import { vmidArgument } from './vm-helpers.ts';
 
 interface MonitorCommand {
   /** The command's full name, followed by its abbreviations. */

@@ -12,15 +12,15 @@ import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
-import { fail, failParameter } from '../../pve-cli/failure.ts';
+import { fail, failParameter } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { copyLimit } from '../guest/bandwidth.ts';
-import { isRunning } from '../guest/running.ts';
-import { requireConfigFile, requireUnlocked } from '../guest/words.ts';
-import { requireStorage } from '../pvesm/words.ts';
+import { requireConfigFile, requireUnlocked } from '../guest/guest-helpers.ts';
+import { isRunning } from '../guest/start-stop.ts';
+import { requireStorage } from '../pvesm/arguments.ts';
 import { copyToNewVolume } from './copy-disk.ts';
-import { writeVm } from './guest-words.ts';
+import { writeVm } from './vm-helpers.ts';
 
 interface Move {
   readonly vmid: string;

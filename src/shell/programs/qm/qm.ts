@@ -1,7 +1,7 @@
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { withAliases } from '../../pve-cli/declaration.ts';
-import { unsimulatedCommand } from '../../pve-cli/pending.ts';
 import { type ToolProgram, toolProgram } from '../../pve-cli/tool.ts';
+import { unsimulatedCommand } from '../../pve-cli/unsimulated.ts';
 import { migrateCommand } from '../guest/migrate.ts';
 import { powerCommands } from '../guest/power.ts';
 import { remoteMigrateCommand } from '../guest/remote-migrate.ts';
@@ -15,8 +15,8 @@ import { createCommand } from './create.ts';
 import { destroyCommand } from './destroy.ts';
 import { diskCommands } from './disk.ts';
 import { importCommands } from './import-vm.ts';
-import { queryCommands } from './look.ts';
 import { monitorCommand } from './monitor.ts';
+import { queryCommands } from './queries.ts';
 import { runningCommands } from './running.ts';
 import { sendkeyCommand } from './sendkey.ts';
 import { setCommand } from './set.ts';

@@ -4,16 +4,16 @@ import { VM } from '../../../simulator/guests/kinds.ts';
 import { resizeVolume } from '../../../simulator/storage/allocate.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
-import { readSize } from '../../../simulator/zfs/size-words.ts';
+import { readSize } from '../../../simulator/zfs/parse-size.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
-import { fail } from '../../pve-cli/failure.ts';
+import { fail } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { isRunning } from '../guest/running.ts';
-import { requireUnlocked } from '../guest/words.ts';
-import { printVolumeResized } from '../pvesm/words.ts';
-import { requireVm, writeVm } from './guest-words.ts';
+import { requireUnlocked } from '../guest/guest-helpers.ts';
+import { isRunning } from '../guest/start-stop.ts';
+import { printVolumeResized } from '../pvesm/arguments.ts';
+import { requireVm, writeVm } from './vm-helpers.ts';
 
 function* resize(worker: Process, { text }: Parameters): ProgramRun {
   const { vmid = '', disk: key = '', size = '', skiplock } = text;

@@ -3,15 +3,15 @@
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { resetGuest } from '../../../simulator/guests/lifecycle.ts';
 import { setPaused } from '../../../simulator/guests/pausing.ts';
-import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration, OptionDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
-import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { isRunning } from '../guest/running.ts';
-import { requireUnlocked } from '../guest/words.ts';
-import { requireVm, vmidArgument } from './guest-words.ts';
+import { requireUnlocked } from '../guest/guest-helpers.ts';
+import { isRunning } from '../guest/start-stop.ts';
+import { requireVm, vmidArgument } from './vm-helpers.ts';
 
 /** @throws Failure when the VM is off */
 function requireRunning(process: Process, vmid: string): void {

@@ -1,11 +1,11 @@
 /** `qm sendkey`: sends key presses to a VM. */
 import { resetGuest } from '../../../simulator/guests/lifecycle.ts';
-import { syncProgram } from '../../immediate.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
-import { isRunning } from '../guest/running.ts';
-import { requireVm, vmidArgument } from './guest-words.ts';
+import { isRunning } from '../guest/start-stop.ts';
+import { requireVm, vmidArgument } from './vm-helpers.ts';
 
 /** Key names other than single letters, digits and function keys (`QKeyCode`). */
 const NAMES = new Set(

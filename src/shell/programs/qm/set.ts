@@ -10,11 +10,10 @@ import { bootOrder, DRIVE_NAMES, writeBootOrder } from '../../../simulator/guest
 import { applyPending, type VmChange, withPending } from '../../../simulator/guests/vm-changes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail, failParameter } from '../../pve-cli/failure.ts';
+import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
-import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { isRunning } from '../guest/running.ts';
 import {
   digestOption,
   requireConfigFile,
@@ -22,12 +21,13 @@ import {
   requireUnlocked,
   requireWritable,
   writeConfigFile,
-} from '../guest/words.ts';
+} from '../guest/guest-helpers.ts';
+import { isRunning } from '../guest/start-stop.ts';
 import { encodeCloudInitSettings } from './cloudinit-settings.ts';
 import { checkDisks, completeCards, expandCdromAlias, makeDisks } from './devices.ts';
 import { freeVolumes } from './free-volumes.ts';
-import { vmidArgument } from './guest-words.ts';
 import { settingOptions } from './settings.ts';
+import { vmidArgument } from './vm-helpers.ts';
 
 interface Change extends VmChange {
   readonly vmid: string;

@@ -2,10 +2,10 @@
 
 import { cardProblems } from '../../../simulator/guests/vm-card.ts';
 import { enumValidator, type OptionDeclaration } from '../../pve-cli/declaration.ts';
-import { unsimulatedOption } from '../../pve-cli/pending.ts';
+import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { cloudInitOptions } from './cloudinit-settings.ts';
 import { validateCpuType } from './cpu-types.ts';
-import { validateDrive } from './drive-parts.ts';
+import { validateDrive } from './drive-properties.ts';
 
 const OS_TYPES = 'l24 l26 other solaris w2k w2k3 w2k8 win10 win11 win7 win8 wvista wxp'.split(' ');
 const CONTROLLERS = 'lsi lsi53c810 megasas pvscsi virtio-scsi-pci virtio-scsi-single'.split(' ');

@@ -3,12 +3,12 @@
  */
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { type CommandDeclaration, enumValidator, type Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';
+import { requireGuest } from '../guest/guest-helpers.ts';
 import { nextKeys } from '../guest/raw-keys.ts';
-import { isRunning } from '../guest/running.ts';
-import { requireGuest } from '../guest/words.ts';
-import { vmidArgument } from './guest-words.ts';
+import { isRunning } from '../guest/start-stop.ts';
+import { vmidArgument } from './vm-helpers.ts';
 
 const PORTS = ['serial0', 'serial1', 'serial2', 'serial3'];
 /** Mask that turns a letter into its control character. */

@@ -1,9 +1,9 @@
 /** `qm wait` */
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { vmidArgument } from './guest-words.ts';
+import { vmidArgument } from './vm-helpers.ts';
 
 const SECOND_MS = 1000;
 

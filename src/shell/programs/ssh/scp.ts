@@ -1,5 +1,5 @@
 /** `scp`: copies files between hosts, like OpenSSH in SFTP mode (scp.c, sftp-client.c). */
-import { SSH_BYTES_PER_SECOND } from '../../../simulator/storage/pace.ts';
+import { SSH_BYTES_PER_SECOND } from '../../../simulator/storage/transfer.ts';
 import {
   isDirectory,
   listDirectory,
@@ -16,7 +16,7 @@ import { filesMatching } from '../../wildcards.ts';
 import { shellQuoted } from '../core/shell-quote.ts';
 import { isAnswering } from '../network/reach.ts';
 import { noteIgnored, type Options, parseOptions } from '../options.ts';
-import { UNSIMULATED } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/unsimulated-options.ts';
 import { meterLine } from './scp-meter.ts';
 import { openConnection, readDestination, SSH_FAILURE_EXIT } from './ssh-connection.ts';
 

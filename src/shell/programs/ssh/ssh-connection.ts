@@ -7,13 +7,13 @@ import { hostKeys, isSshListening } from '../../../simulator/os/network/sshd.ts'
 import { logRefusedKeys, logUntrustedHost, type SshRoute } from '../../../simulator/pmxcfs/ssh-attempt.ts';
 import { acceptsKey, offeredMethods, permitsRoot } from '../../../simulator/pmxcfs/ssh-trust.ts';
 import { printIgnored } from '../../ignored-settings.ts';
-import type { ProgramStateOf } from '../../memory.ts';
+import type { ProgramStateOf } from '../../program-state.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
 import { reach } from '../network/reach.ts';
 import type { Options } from '../options.ts';
 import { checkHostKey, type Destination } from './ssh-host-key.ts';
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     /** A connection attempt that will fail: the reason, and the delay until the failure. */
     'ssh-in-vain': { readonly reason: string; readonly ms: number };

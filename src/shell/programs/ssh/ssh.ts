@@ -6,12 +6,12 @@ import type { Process, Program, ProgramRun } from '../../types.ts';
 import { isAnswering, outgoingNic } from '../network/reach.ts';
 import type { ParsedOptions } from '../options.ts';
 import { type Options, parseOptions } from '../options.ts';
-import { UNSIMULATED } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/unsimulated-options.ts';
 import { wholeWords } from '../system/whole-words.ts';
 import { openConnection, readDestination, SSH_FAILURE_EXIT } from './ssh-connection.ts';
 import type { Destination } from './ssh-host-key.ts';
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     /** An established connection: the server and its boot count, which reveals a reboot. */
     ssh: { readonly server: string; readonly bootCount: number };

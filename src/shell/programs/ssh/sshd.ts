@@ -2,8 +2,8 @@
 
 import { readSshdConfig } from '../../../simulator/os/network/sshd.ts';
 import { printIgnored } from '../../ignored-settings.ts';
-import { syncProgram } from '../../immediate.ts';
 import { NotSimulated } from '../../not-simulated.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, parseOptions } from '../options.ts';
 

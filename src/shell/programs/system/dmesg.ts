@@ -5,7 +5,7 @@ import { NotSimulated } from '../../not-simulated.ts';
 import { formatDate } from '../core/dates.ts';
 import { GnuError, syncGnuProgram } from '../core/gnu.ts';
 import { parsePriorities } from '../systemd/journal-select.ts';
-import { UNSIMULATED } from './missing-options.ts';
+import { UNSIMULATED } from './unsimulated-options.ts';
 
 /** `[  123.456789]` */
 function sinceBoot(ms: number): string {

@@ -3,17 +3,17 @@
  * order.
  */
 import { clockText, dateText, twoDigits, wallTime } from '../../../simulator/os/wall-clock.ts';
-import { guestLabel, type Outage, outagesOf } from '../../../simulator/story/outages.ts';
-import { spanText } from '../../../simulator/story/span-text.ts';
-import type { StoryStep } from '../../../simulator/story/step.ts';
-import type { Story } from '../../../simulator/story/stories.ts';
 import {
   obstacleText,
   type StoryFormatOptions,
   stepText,
   waitText,
-} from '../../../simulator/story/telling.ts';
-import { CLIENT_LOG } from '../../client-log-place.ts';
+} from '../../../simulator/story/format.ts';
+import { guestLabel, type Outage, outagesOf } from '../../../simulator/story/outages.ts';
+import { spanText } from '../../../simulator/story/span-text.ts';
+import type { StoryStep } from '../../../simulator/story/step.ts';
+import type { Story } from '../../../simulator/story/stories.ts';
+import { CLIENT_LOG } from '../../client-log-location.ts';
 import { wrap } from '../../manual/page.ts';
 import type { Process } from '../../types.ts';
 

@@ -4,7 +4,7 @@
 
 import { guestLabel, guestName, outagesOf } from '../../../simulator/story/outages.ts';
 import { type Story, storiesOf, storyOfGuest } from '../../../simulator/story/stories.ts';
-import { syncProgram } from '../../immediate.ts';
+import { syncProgram } from '../../sync-program.ts';
 import { typedLine } from '../../typed-line.ts';
 import type { Process, Program } from '../../types.ts';
 import { explainTexts, StoryFormatter } from './explain-text.ts';

@@ -1,8 +1,8 @@
 /** `help`: lists the available commands and keys in the user's language. */
 
-import { syncProgram } from '../../immediate.ts';
 import { expandNames } from '../../not-simulated.ts';
 import { isInstalled } from '../../session/lookup.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import type { ProgramTable } from '../program-table.ts';
 import { wholeWords } from './whole-words.ts';

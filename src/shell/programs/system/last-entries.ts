@@ -1,6 +1,6 @@
 /** The boots and logins of a host, as `last` lists them. */
 import { release } from '../../../simulator/os/release.ts';
-import { isOf } from '../../../simulator/story/readings.ts';
+import { isOf } from '../../../simulator/story/event-steps.ts';
 import type { LoginRecord, ShellWorld } from '../../types.ts';
 
 export interface Boot {

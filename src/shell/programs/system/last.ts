@@ -5,7 +5,7 @@ import type { Process, Program } from '../../types.ts';
 import { GnuError, syncGnuProgram } from '../core/gnu.ts';
 import type { Options } from '../options.ts';
 import { bootsOf, type LastEntry, lastEntries } from './last-entries.ts';
-import { UNSIMULATED } from './missing-options.ts';
+import { UNSIMULATED } from './unsimulated-options.ts';
 import { wholeWords } from './whole-words.ts';
 
 const SYSTEM_USERS = ['shutdown', 'runlevel'];

@@ -1,8 +1,8 @@
 /** `lscpu`: the processors (util-linux 2.41). Sections on a terminal, plain lines in a pipe. */
 import { PROCESSORS, processorModel } from '../../../simulator/hardware/processors.ts';
 import { syncGnuProgram } from '../core/gnu.ts';
-import { UNSIMULATED } from './missing-options.ts';
 import { BOGOMIPS } from './processors.ts';
+import { UNSIMULATED } from './unsimulated-options.ts';
 
 interface Line {
   readonly label: string;

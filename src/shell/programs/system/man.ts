@@ -1,15 +1,15 @@
 /** `man`: manual pages for the simulated commands. */
 
-import { syncProgram } from '../../immediate.ts';
 import { headingLine, renderPage } from '../../manual/page.ts';
 import { manualPages } from '../../manual/pages.ts';
 import { topicPages } from '../../manual/topics.ts';
 import { isListed, NotSimulated, partialNote, unlistedNote } from '../../not-simulated.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
 import { declareOptions, noteIgnored, parseOptions } from '../options.ts';
 import type { ProgramTable } from '../program-table.ts';
-import { UNSIMULATED } from './missing-options.ts';
-import { isUnsimulatedInSection, isUnsimulatedPage } from './missing-pages.ts';
+import { UNSIMULATED } from './unsimulated-options.ts';
+import { isUnsimulatedInSection, isUnsimulatedPage } from './unsimulated-pages.ts';
 import { wholeWords } from './whole-words.ts';
 
 const OPTIONS = [

@@ -11,13 +11,13 @@ import { normalise } from '../../../simulator/os/files/paths.ts';
 import type { DiskMount } from '../../../simulator/os/types.ts';
 import { contentsOf } from '../../block-devices/contents.ts';
 import { statFile } from '../../files.ts';
-import { syncProgram } from '../../immediate.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { columnsTable } from '../block/columns-table.ts';
 import { declareOptions, parseOptions } from '../options.ts';
-import { UNSIMULATED } from './missing-options.ts';
 import { type Mount, mountsOf } from './mounts.ts';
+import { UNSIMULATED } from './unsimulated-options.ts';
 
 const USAGE_ERROR = 1;
 const FAILED = 32;

@@ -3,7 +3,7 @@
 import type { World } from '../../../simulator/cluster.ts';
 import { diskMounts } from '../../../simulator/os/disks/disk-file-systems.ts';
 import type { BindMount } from '../../../simulator/os/types.ts';
-import { isMounted } from '../../../simulator/pmxcfs/cluster-link.ts';
+import { isMounted } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { mountsOf as dataSetMounts } from '../../../simulator/zfs/dataset/mounts.ts';
 import { mountedImage } from '../../loop-devices.ts';
 import { hostMemoryBytes } from '../processes/memory.ts';

@@ -5,7 +5,7 @@ import { release } from '../../../simulator/os/release.ts';
 import { configuredParameters } from '../../../simulator/zfs/parameters.ts';
 import { syncEsps } from '../block/esp-sync.ts';
 import { GnuError, gnuProgram } from '../core/gnu.ts';
-import { UNSIMULATED } from './missing-options.ts';
+import { UNSIMULATED } from './unsimulated-options.ts';
 
 const GENERATE_MS = 9000;
 

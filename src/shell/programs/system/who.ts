@@ -3,7 +3,7 @@ import { formatDate } from '../core/dates.ts';
 import { syncGnuProgram } from '../core/gnu.ts';
 import { uptimeLine } from '../core/identity.ts';
 import { loginsOf } from '../processes/process-table.ts';
-import { UNSIMULATED } from './missing-options.ts';
+import { UNSIMULATED } from './unsimulated-options.ts';
 
 export const who = syncGnuProgram(
   {

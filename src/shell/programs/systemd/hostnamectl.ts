@@ -1,12 +1,12 @@
 /** `hostnamectl`: shows and sets the host name, and shows system information (systemd 257). */
 import { release } from '../../../simulator/os/release.ts';
 import { readFile, writeFile } from '../../files.ts';
-import { syncProgram } from '../../immediate.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { isHostName } from '../core/identity.ts';
 import { parseOptions } from '../options.ts';
-import { UNSIMULATED } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/unsimulated-options.ts';
 import { bootId } from './journal-select.ts';
 
 const LABEL_WIDTH = 16;

@@ -2,15 +2,15 @@
 
 import { type JournalLine, journalOf } from '../../../simulator/journal.ts';
 import { systemdTimestamp, wallTime } from '../../../simulator/os/wall-clock.ts';
-import type { ProgramStateOf } from '../../memory.ts';
+import type { ProgramStateOf } from '../../program-state.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
 import { wholeWords } from '../system/whole-words.ts';
 import { bootId, matchesJournalFilter } from './journal-select.ts';
 import { formatEntry } from './journal-text.ts';
-import { type JournalArguments, parseJournalArguments } from './journalctl-call.ts';
+import { type JournalArguments, parseJournalArguments } from './journalctl-arguments.ts';
 import { allUnits } from './unit-view.ts';
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     /** State of `-f`: the number of World events processed, and the boot and time filters as resolved at the start. */
     journalctl: {

@@ -7,10 +7,10 @@ import {
   timezoneOf,
   toWallTime,
 } from '../../../simulator/os/wall-clock.ts';
-import { syncProgram } from '../../immediate.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
 import { noteIgnored, parseOptions } from '../options.ts';
-import { UNSIMULATED } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/unsimulated-options.ts';
 
 export type PowerAction = 'poweroff' | 'reboot' | 'halt';
 

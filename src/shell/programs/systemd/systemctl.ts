@@ -3,9 +3,8 @@
 import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
 import { noteIgnored, type Options, parseOptions } from '../options.ts';
-import { UNSIMULATED } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/unsimulated-options.ts';
 import { wholeWords } from '../system/whole-words.ts';
-import { rejectUnsimulatedUnits } from './missing-units.ts';
 import { powerCommand } from './power.ts';
 import { changeUnitFiles, runJobs, sendSignal } from './systemctl-change.ts';
 import { type ListFilter, listUnitFiles, listUnits } from './systemctl-list.ts';
@@ -20,6 +19,7 @@ import {
 } from './systemctl-query.ts';
 import { type ChangeVerb, changeVerbs, operandsNeeded, powerVerbs } from './systemctl-verbs.ts';
 import { allUnits } from './unit-view.ts';
+import { rejectUnsimulatedUnits } from './unsimulated-units.ts';
 
 const OPTIONS = [
   { name: 'type', short: 't', long: 'type', argument: 'required' },

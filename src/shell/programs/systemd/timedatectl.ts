@@ -13,7 +13,7 @@ import { linkFile, removeFile, writeFile } from '../../files.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process, Program } from '../../types.ts';
 import { parseOptions } from '../options.ts';
-import { UNSIMULATED } from '../system/missing-options.ts';
+import { UNSIMULATED } from '../system/unsimulated-options.ts';
 
 const OPTIONS = [
   { name: 'no-pager', long: 'no-pager' },

@@ -1,5 +1,5 @@
 /** Parses the arguments of `zfs allow` and `unallow` (`parse_allow_args()`). */
-import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { permissionHelp } from './permissions.ts';
 
 const USAGE_EXIT = 2;

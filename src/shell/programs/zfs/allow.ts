@@ -9,11 +9,11 @@ import {
 import type { Grantee } from '../../../simulator/zfs/dataset/delegation-keys.ts';
 import { lineage } from '../../../simulator/zfs/dataset/names.ts';
 import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
-import type { DatasetHandle } from '../../../simulator/zfs/views/named.ts';
-import { syncProgram } from '../../immediate.ts';
-import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
+import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { accountId, accountName } from './accounts.ts';
 import { type AllowRequest, parseAllowRequest } from './allow-request.ts';
 import { permissionsText } from './allow-text.ts';

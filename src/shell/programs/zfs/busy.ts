@@ -6,7 +6,7 @@ import { datasetOf } from '../../../simulator/storage/volumes.ts';
 import { isBelow } from '../../../simulator/zfs/dataset/mounts.ts';
 import type { PathContext } from '../../files.ts';
 import { type Frame, framesOf } from '../../frames.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 
 type WorkingDirectory = Pick<PathContext, 'host' | 'container' | 'cwd'>;
 

@@ -3,10 +3,10 @@ import { cloneSnapshot, renameDataset, renameSnapshot } from '../../../simulator
 import { createDataset } from '../../../simulator/zfs/dataset/create.ts';
 import { promoteClone } from '../../../simulator/zfs/dataset/promote.ts';
 import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
-import { syncProgram } from '../../immediate.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 import { missingParents, poolForNewDataset } from './new-name.ts';
 import { DATASETS, FILESYSTEM_OR_VOLUME, openNamed } from './open-dataset.ts';
 import { type Assignments, addAssignment } from './property-arguments.ts';

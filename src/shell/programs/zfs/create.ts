@@ -4,13 +4,13 @@ import { withoutEncryption } from '../../../simulator/zfs/dataset/encryption.ts'
 import { inheritedEncryption } from '../../../simulator/zfs/dataset/encryption-state.ts';
 import { parentName } from '../../../simulator/zfs/dataset/names.ts';
 import { volumeSizeRefusal } from '../../../simulator/zfs/dataset/set.ts';
-import { readSize } from '../../../simulator/zfs/size-words.ts';
+import { readSize } from '../../../simulator/zfs/parse-size.ts';
 import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
 import { sizeProblem } from '../../../simulator/zfs/texts/size-check.ts';
 import type { ProgramRun } from '../../types.ts';
-import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { openPool } from '../openzfs/open-pool.ts';
 import { askForEncryption } from './new-encryption.ts';
 import { missingParents, poolForNewDataset } from './new-name.ts';

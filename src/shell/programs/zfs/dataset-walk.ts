@@ -2,8 +2,8 @@
 import type { NamedType } from '../../../simulator/zfs/names.ts';
 import { importedPools } from '../../../simulator/zfs/pool-state.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import type { DatasetHandle } from '../../../simulator/zfs/views/named.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 import { findNamed } from './open-dataset.ts';
 
 export interface Walk {

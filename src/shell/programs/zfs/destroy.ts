@@ -13,11 +13,11 @@ import type { DatasetRefusal } from '../../../simulator/zfs/dataset/refusal.ts';
 import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
 import { nicebytes } from '../../../simulator/zfs/texts/nicenum.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import type { DatasetHandle } from '../../../simulator/zfs/views/named.ts';
-import { syncProgram } from '../../immediate.ts';
-import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
+import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { busyMountCheck, datasetsUsedByGuests } from './busy.ts';
 import { DATASETS, FILESYSTEM_OR_VOLUME, lookUp, openNamed } from './open-dataset.ts';
 

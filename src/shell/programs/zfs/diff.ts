@@ -2,9 +2,9 @@
 import { type DiffRefusal, type DiffRequest, diffDataset } from '../../../simulator/zfs/dataset/diff.ts';
 import { datasetNameProblem } from '../../../simulator/zfs/names.ts';
 import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
-import { syncProgram } from '../../immediate.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 import { nameProblemText } from '../openzfs/name-text.ts';
 import { changeLine } from './diff-text.ts';
 import { findNamed, openNamed } from './open-dataset.ts';

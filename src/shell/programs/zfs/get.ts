@@ -1,13 +1,13 @@
 /** `zfs get`. */
 
+import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
+import { datasetNameOf } from '../../../simulator/zfs/views/dataset-handle.ts';
 import { userPropertiesOf } from '../../../simulator/zfs/views/dataset-values.ts';
-import type { DatasetHandle } from '../../../simulator/zfs/views/named.ts';
-import { datasetNameOf } from '../../../simulator/zfs/views/named.ts';
-import { syncProgram } from '../../immediate.ts';
-import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
+import { syncProgram } from '../../sync-program.ts';
 import { type Column, customColumn, fitColumns } from '../openzfs/columns.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { type Field, formatGetTable, type GetRow, type SourceKind } from '../openzfs/get-table.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { jsonText, outputVersion } from '../openzfs/json.ts';
 import { jsonProperty } from '../openzfs/property-json.ts';
 import { valueText } from '../openzfs/value-text.ts';

@@ -4,11 +4,11 @@ import { dropDeferred } from '../../../simulator/zfs/dataset/destroy.ts';
 import { subtree } from '../../../simulator/zfs/dataset/lookup.ts';
 import { holdSnapshot, releaseSnapshot } from '../../../simulator/zfs/dataset/snapshot.ts';
 import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
-import type { DatasetHandle } from '../../../simulator/zfs/views/named.ts';
-import { syncProgram } from '../../immediate.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 import { walkDatasets } from './dataset-walk.ts';
 import { FILESYSTEM_OR_VOLUME, findNamed, lookUp } from './open-dataset.ts';
 

@@ -10,7 +10,7 @@ import {
 import { readFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
 import type { Resume, Wait } from '../../types.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 
 export interface KeyRequest {
   readonly format: KeyFormat;

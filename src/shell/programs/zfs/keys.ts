@@ -9,11 +9,11 @@ import { inheritedEncryption } from '../../../simulator/zfs/dataset/encryption-s
 import { parentName } from '../../../simulator/zfs/dataset/names.ts';
 import { setProperty } from '../../../simulator/zfs/dataset/set.ts';
 import type { Encryption } from '../../../simulator/zfs/dataset-types.ts';
-import type { DatasetHandle } from '../../../simulator/zfs/views/named.ts';
+import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
 import type { ProgramRun, Resume, Wait } from '../../types.ts';
-import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 import { walkDatasets } from './dataset-walk.ts';
 import { askForKey, encryptionRefusalText } from './key-material.ts';
 import { keyRefusalText, loadOneKey } from './load-key.ts';

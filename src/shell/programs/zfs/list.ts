@@ -1,9 +1,9 @@
 /** `zfs list`. */
-import type { DatasetHandle } from '../../../simulator/zfs/views/named.ts';
-import { syncProgram } from '../../immediate.ts';
-import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
+import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
+import { syncProgram } from '../../sync-program.ts';
 import { type Column, fitColumns, listHeading, listRow, nativeColumn } from '../openzfs/columns.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { jsonText, outputVersion } from '../openzfs/json.ts';
 import { jsonProperty } from '../openzfs/property-json.ts';
 import { valueText } from '../openzfs/value-text.ts';

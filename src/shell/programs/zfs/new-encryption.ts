@@ -2,7 +2,7 @@
 import { newEncryption } from '../../../simulator/zfs/dataset/encryption.ts';
 import type { Encryption } from '../../../simulator/zfs/dataset-types.ts';
 import type { Resume, Wait } from '../../types.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 import { askForKey, encryptionRefusalText } from './key-material.ts';
 
 /**

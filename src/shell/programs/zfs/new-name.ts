@@ -3,7 +3,7 @@ import { parentName } from '../../../simulator/zfs/dataset/names.ts';
 import { datasetNameProblem } from '../../../simulator/zfs/names.ts';
 import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 import { nameProblemText } from '../openzfs/name-text.ts';
 
 /** Returns the pool for a new dataset. Ends the command if the name is invalid or the pool does not exist. */

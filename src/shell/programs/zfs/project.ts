@@ -1,8 +1,8 @@
 /** `zfs project`. */
-import { syncProgram } from '../../immediate.ts';
-import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
-import { failUnsimulated } from '../openzfs/pending.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
+import { failUnsimulated } from '../openzfs/unsimulated.ts';
 
 const MAX_PROJECT = 2 ** 32 - 1;
 

@@ -1,5 +1,5 @@
 /** `-o property=value` of zfs. */
-import type { Invocation } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 
 /** Property names and values as typed, in order. */
 export type Assignments = Map<string, string>;

@@ -1,12 +1,12 @@
 /** `zfs receive`. */
-import { isValidFor } from '../../../simulator/zfs/dataset/property-reach.ts';
+import { isValidFor } from '../../../simulator/zfs/dataset/property-scope.ts';
 import { type ReceiveRequest, receiveStream } from '../../../simulator/zfs/stream/receive.ts';
 import { abortReceive } from '../../../simulator/zfs/stream/resume.ts';
 import { receivedText, receiveRefusalLines } from '../../../simulator/zfs/texts/receive.ts';
 import type { ProgramRun } from '../../types.ts';
-import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { FILESYSTEM_OR_VOLUME, findNamed } from './open-dataset.ts';
 import { type Assignments, addAssignment, addExclusion } from './property-arguments.ts';
 import { storedValues } from './stored-values.ts';

@@ -2,10 +2,10 @@
 import { mountAt } from '../../../simulator/zfs/dataset/mounts.ts';
 import { rewriteFile } from '../../../simulator/zfs/dataset/rewrite.ts';
 import { isDirectory, listDirectory, realPath, statFile } from '../../files.ts';
-import { syncProgram } from '../../immediate.ts';
 import { errorNumber, strerror } from '../../strerror.ts';
-import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 
 /** The byte range to rewrite in each file. */
 interface Extent {

@@ -16,8 +16,8 @@ import {
 } from '../../../simulator/zfs/texts/send.ts';
 import { syncPool } from '../../../simulator/zfs/txg.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import type { DatasetHandle } from '../../../simulator/zfs/views/named.ts';
-import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
+import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { DATASETS, FILESYSTEM_OR_VOLUME, findNamed, lookUp, openNamed } from './open-dataset.ts';
 
 /** A stream to send, with the name of its incremental source for verbose output. */

@@ -1,9 +1,9 @@
 /** `zfs send`, and `zfs redact`, which prepares a redacted send. */
 import { datasetNameProblem } from '../../../simulator/zfs/names.ts';
-import { syncProgram } from '../../immediate.ts';
-import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
-import { failUnsimulated } from '../openzfs/pending.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
+import { failUnsimulated } from '../openzfs/unsimulated.ts';
 import { DATASETS, openNamed } from './open-dataset.ts';
 import { resumeSend, sendPackage, sendSingle } from './send-streams.ts';
 

@@ -1,6 +1,6 @@
 /** The order of `zfs list -s PROPERTY`. */
 import { findDatasetProperty } from '../../../simulator/zfs/dataset-properties.ts';
-import type { DatasetHandle } from '../../../simulator/zfs/views/named.ts';
+import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
 import type { PlainValue } from '../../../simulator/zfs/views/plain-value.ts';
 import { compareNamed } from './dataset-walk.ts';
 import { columnOf, valueIn } from './property-columns.ts';

@@ -1,13 +1,13 @@
 /** `zfs userspace`, `groupspace`, `projectspace`. */
 
 import { mountAt } from '../../../simulator/zfs/dataset/mounts.ts';
-import type { DatasetHandle } from '../../../simulator/zfs/views/named.ts';
+import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
 import { countedTree, type OwnerKind, ownerSpace } from '../../../simulator/zfs/views/owner-space.ts';
 import { realPath } from '../../files.ts';
-import { syncProgram } from '../../immediate.ts';
 import { strerror } from '../../strerror.ts';
-import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { accountId } from './accounts.ts';
 import { openNamed } from './open-dataset.ts';
 import { isKnownProperty } from './property-columns.ts';

@@ -1,7 +1,7 @@
 /** `zfs upgrade`. */
-import { syncProgram } from '../../immediate.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 import { walkDatasets } from './dataset-walk.ts';
 
 /** The description of each ZFS file system version, starting with version 1. */

@@ -1,9 +1,9 @@
 /** `zfs wait`, `program`, `zone`, `unzone`. */
-import { syncProgram } from '../../immediate.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 import { findPool } from '../openzfs/open-pool.ts';
-import { failUnsimulated } from '../openzfs/pending.ts';
+import { failUnsimulated } from '../openzfs/unsimulated.ts';
 import { openNamed } from './open-dataset.ts';
 
 function wait(call: Invocation): number {

@@ -1,8 +1,8 @@
 import { addVdevs as addToPool } from '../../../simulator/zfs/pool/add.ts';
-import { syncProgram } from '../../immediate.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 import { openPool } from '../openzfs/open-pool.ts';
 import { ashiftOption } from './ashift-option.ts';
 import { checkDevices } from './device-use.ts';

@@ -1,5 +1,5 @@
 import { ASHIFT_LIMITS } from '../../../simulator/zfs/pool-property-value.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 
 /**
  * Parses `-o ashift=`, the base-2 logarithm of the sector size. Returns 0 if it is absent and ends the command if it

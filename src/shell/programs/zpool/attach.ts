@@ -2,9 +2,9 @@
 import { attachDevice } from '../../../simulator/zfs/pool/attach.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import { findVdev } from '../../../simulator/zfs/vdev/find.ts';
-import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 import { openPool } from '../openzfs/open-pool.ts';
 import { ashiftOption } from './ashift-option.ts';
 import { checkDevices } from './device-use.ts';

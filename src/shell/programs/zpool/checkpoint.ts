@@ -1,10 +1,10 @@
 /** `zpool checkpoint`, `prefetch` and `ddtprune`. */
 import { discardCheckpoint, takeCheckpoint } from '../../../simulator/zfs/pool/checkpoint.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { syncProgram } from '../../immediate.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 import { findPool, openPool } from '../openzfs/open-pool.ts';
 import { FAILED_REQUEST, reasonText } from './refusal-text.ts';
 

@@ -2,10 +2,10 @@
 import { mountPool, unmountDataset } from '../../../simulator/zfs/dataset/mount.ts';
 import { destroyPool as endPool, exportPool } from '../../../simulator/zfs/pool/export.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { syncProgram } from '../../immediate.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 import { findPool, forEachPool } from '../openzfs/open-pool.ts';
 import { busyMountCheck, datasetsUsedByGuests } from '../zfs/busy.ts';
 

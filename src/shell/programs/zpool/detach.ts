@@ -1,8 +1,8 @@
 import { detachDevice } from '../../../simulator/zfs/pool/detach.ts';
-import { syncProgram } from '../../immediate.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 import { openPool } from '../openzfs/open-pool.ts';
 import { FAILED_REQUEST, reasonText } from './refusal-text.ts';
 

@@ -13,10 +13,10 @@ import type { Pool } from '../../../simulator/zfs/types.ts';
 import { findVdev } from '../../../simulator/zfs/vdev/find.ts';
 import { vdevHealth } from '../../../simulator/zfs/vdev/state.ts';
 import type { VdevState } from '../../../simulator/zfs/vdev/types.ts';
-import { syncProgram } from '../../immediate.ts';
-import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { forLoggedPools, logHistory } from '../openzfs/history.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { findPool, openPool } from '../openzfs/open-pool.ts';
 import { FAILED_REQUEST, reasonText } from './refusal-text.ts';
 

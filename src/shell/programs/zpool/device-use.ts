@@ -7,9 +7,9 @@ import { deviceUse } from '../../../simulator/zfs/pool/labels.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import { findVdev } from '../../../simulator/zfs/vdev/find.ts';
 import type { DeviceSpec, VdevSpec } from '../../../simulator/zfs/vdev/spec.ts';
+import { isBusy } from '../../block-devices/busy.ts';
 import { contentsOf } from '../../block-devices/contents.ts';
-import { isBusy } from '../../block-devices/use.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 
 export interface UseCheck {
   /** `-f`: accepts devices with old contents, unless a pool is actively using them. */

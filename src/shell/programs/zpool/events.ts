@@ -6,10 +6,10 @@ import { clearKernelEvents, kernelEvents } from '../../../simulator/zfs/kernel-e
 import { poolNameProblem } from '../../../simulator/zfs/names.ts';
 import { type EventPair, type EventValue, eventPairs } from '../../../simulator/zfs/views/event-pairs.ts';
 import type { ProgramRun } from '../../types.ts';
-import type { Invocation } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     /** State of `-f`: the id of the last event printed. */
     'zpool.events': { last: number };

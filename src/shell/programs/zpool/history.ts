@@ -2,9 +2,9 @@
 
 import { clockText, dateText, wallTime } from '../../../simulator/os/wall-clock.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { syncProgram } from '../../immediate.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 import { forEachPool, selectPools } from '../openzfs/open-pool.ts';
 
 /** Formats a pool's history. The long format adds the user and host. */

@@ -1,9 +1,9 @@
 import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
 import { clearLabelAt, type LabelUse, labelUse } from '../../../simulator/zfs/pool/labelclear.ts';
 import { partitionPath } from '../../../simulator/zfs/vdev/names.ts';
-import { syncProgram } from '../../immediate.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 
 /** Resolves the path to open. A short name is looked up in /dev and, for a whole disk, means its first partition. */
 function labelPath(call: Invocation, word: string): string {

@@ -1,10 +1,10 @@
 /** `zpool list`. */
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import { poolTree } from '../../../simulator/zfs/views/pool-tree.ts';
-import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
 import { type Column, fitColumns, listHeading, listRow } from '../openzfs/columns.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { takeInterval } from '../openzfs/intervals.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { jsonText, outputVersion } from '../openzfs/json.ts';
 import { selectPools } from '../openzfs/open-pool.ts';
 import { jsonProperty } from '../openzfs/property-json.ts';

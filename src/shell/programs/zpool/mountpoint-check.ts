@@ -1,6 +1,6 @@
 /** Checks that a new pool's mount point is valid and unused. */
 import { isDirectory, listDirectory, statFile } from '../../files.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 
 export interface MountRequest {
   readonly name: string;

@@ -9,8 +9,8 @@ import {
   poolUserProperties,
   poolValue,
 } from '../../../simulator/zfs/views/pool-values.ts';
-import type { Invocation } from '../openzfs/call.ts';
 import { type Column, customColumn, nativeColumn } from '../openzfs/columns.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 
 /** `health` is numeric internally, but is shown as a word such as `ONLINE` in a column of eight characters. */
 const HEALTH_WIDTH = 8;

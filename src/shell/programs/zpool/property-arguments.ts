@@ -6,7 +6,7 @@ import {
 } from '../../../simulator/zfs/dataset-properties.ts';
 import { findPoolProperty } from '../../../simulator/zfs/pool-properties.ts';
 import { findVdevProperty } from '../../../simulator/zfs/vdev/properties.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 
 /** Property values by full name, in command-line order. */
 export type PropertyValues = Map<string, string>;

@@ -5,7 +5,7 @@ import { type ReplicationGroup, replicationRefusals } from '../../../simulator/z
 import { topLevelSpecs, type VdevSpec } from '../../../simulator/zfs/vdev/spec.ts';
 import { layoutOf, leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev/tree.ts';
 import type { TopLevel } from '../../../simulator/zfs/vdev/types.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 import { failWithForceHint } from './device-use.ts';
 import { poolMismatchText, replicationText } from './spec-text.ts';
 

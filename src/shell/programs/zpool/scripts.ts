@@ -1,4 +1,4 @@
-import type { Invocation } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 
 /**
  * Fails `-c SCRIPT` of `zpool iostat` and `zpool status`. Root needs `ZPOOL_SCRIPTS_AS_ROOT`, and no scripts are

@@ -6,10 +6,10 @@ import {
   stopScrub,
 } from '../../../simulator/zfs/scan.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { syncProgram } from '../../immediate.ts';
-import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { forLoggedPools } from '../openzfs/history.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { selectPools } from '../openzfs/open-pool.ts';
 import { actAndWait, type PoolWaitRequest } from './waiting.ts';
 

@@ -6,11 +6,11 @@ import { poolByName } from '../../../simulator/zfs/pool-state.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import { findVdev } from '../../../simulator/zfs/vdev/find.ts';
 import { changeSetting, parseVdevSetting } from '../../../simulator/zfs/vdev/settings.ts';
-import { syncProgram } from '../../immediate.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
-import { failUnsimulated } from '../openzfs/pending.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
+import { failUnsimulated } from '../openzfs/unsimulated.ts';
 import { poolValueProblemText } from './property-text.ts';
 
 /** EINVAL, which upstream returns directly as the exit status. */

@@ -2,10 +2,10 @@
 
 import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
+import { resolveVdevSpecs } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
 import type { DeviceSpec, VdevSpec } from '../../../simulator/zfs/vdev/spec.ts';
-import { resolveVdevSpecs } from '../../../simulator/zfs/vdev/spec-words.ts';
 import { statFile } from '../../files.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 import { specText } from './spec-text.ts';
 
 /** Directories below /dev that a short name is looked up in, in this order. */

@@ -4,10 +4,10 @@ import { chooseSplit, splitPool as makeSplit } from '../../../simulator/zfs/pool
 import { parsePoolProperty } from '../../../simulator/zfs/pool-property-value.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import { vdevName } from '../../../simulator/zfs/vdev/names.ts';
-import { syncProgram } from '../../immediate.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 import { openPool } from '../openzfs/open-pool.ts';
 import { addPoolProperty, type PropertyValues, splitProperty } from './property-arguments.ts';
 import { poolValueProblemText } from './property-text.ts';

@@ -9,10 +9,10 @@ import {
 import type { Feature } from '../../../simulator/zfs/features-table.ts';
 import { importedPools } from '../../../simulator/zfs/pool-state.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { syncProgram } from '../../immediate.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 import { forEachPool } from '../openzfs/open-pool.ts';
 import { FEATURE_DESCRIPTIONS } from './feature-descriptions.ts';
 import { LEGACY_VERSIONS } from './legacy-versions.ts';

@@ -2,8 +2,8 @@
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import type { AllocationClass } from '../../../simulator/zfs/vdev/types.ts';
 import { poolTree, type VdevView } from '../../../simulator/zfs/views/pool-tree.ts';
-import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
 import type { Column } from '../openzfs/columns.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import type { Json } from '../openzfs/json.ts';
 import { jsonProperty } from '../openzfs/property-json.ts';
 import { vdevValue } from './list-text.ts';

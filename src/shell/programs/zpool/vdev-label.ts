@@ -3,7 +3,7 @@ import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
 import { diskPath, isDevicePath, vdevName } from '../../../simulator/zfs/vdev/names.ts';
 import type { Vdev } from '../../../simulator/zfs/vdev/types.ts';
 import type { PoolTree, VdevView } from '../../../simulator/zfs/views/pool-tree.ts';
-import type { Invocation, ParsedArgs } from '../openzfs/call.ts';
+import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 
 /** Returns a vdev's display name. `index` is its position in the pool or its parent. */
 export type Label = (vdev: Vdev, index: number) => string;

@@ -1,9 +1,9 @@
 /** `zpool sync` and `zpool wait`. */
 import { syncPool } from '../../../simulator/zfs/txg.ts';
-import { syncProgram } from '../../immediate.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { takeInterval } from '../openzfs/intervals.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 import { forEachPool, openPool } from '../openzfs/open-pool.ts';
 import { actAndWait, type PoolWaitRequest } from './waiting.ts';
 

@@ -5,7 +5,7 @@ import type { Pool } from '../../../simulator/zfs/types.ts';
 import { leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev/tree.ts';
 import type { Vdev } from '../../../simulator/zfs/vdev/types.ts';
 import type { ProgramRun } from '../../types.ts';
-import type { Invocation } from '../openzfs/call.ts';
+import type { Invocation } from '../openzfs/invocation.ts';
 
 function hasReplacing(vdev: Vdev): boolean {
   return vdev.type !== 'leaf' && (vdev.type === 'replacing' || vdev.children.some(hasReplacing));
@@ -46,7 +46,7 @@ export interface PoolWaitRequest {
   readonly activities: readonly string[];
 }
 
-declare module '../../memory.ts' {
+declare module '../../program-state.ts' {
   interface ProgramStateMap {
     'zpool.wait': PoolWaitRequest;
   }

@@ -2,15 +2,15 @@
 
 import { exitMessageOf } from '../../container.ts';
 import { readFile } from '../../files.ts';
-import { syncProgram } from '../../immediate.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { strerror } from '../../strerror.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { ProgramRun } from '../../types.ts';
-import { isUnsimulatedProgram } from '../left-out.ts';
 import { findProgram } from '../lookup.ts';
-import { pathContextOf } from '../place.ts';
+import { pathContextOf } from '../path-context.ts';
 import { runProgram } from '../process.ts';
 import { type Builtin, Jump, printError, type Shell, ShellExit } from '../shell.ts';
+import { isUnsimulatedProgram } from '../unsimulated-programs.ts';
 
 /** Parses an exit code argument, printing bash's error if it is not a number. */
 function exitCodeOf(shell: Shell, name: string, word: string | undefined): number {

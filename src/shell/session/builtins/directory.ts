@@ -3,9 +3,9 @@
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { exportVariable, getVariable } from '../../environment.ts';
 import { realPath, statFile } from '../../files.ts';
-import { syncProgram } from '../../immediate.ts';
 import { strerror } from '../../strerror.ts';
-import { pathContextOf } from '../place.ts';
+import { syncProgram } from '../../sync-program.ts';
+import { pathContextOf } from '../path-context.ts';
 import { type Builtin, printError, type Shell } from '../shell.ts';
 
 function changeDirectory(shell: Shell, target: string): number {

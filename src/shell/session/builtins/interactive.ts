@@ -1,13 +1,13 @@
 /** The interactive builtins: `history`, `type`, `which` and `read`. */
 
 import { getVariable, setVariable } from '../../environment.ts';
-import { syncProgram } from '../../immediate.ts';
 import { NotSimulated, rejectIfListed } from '../../not-simulated.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { ProgramRun, Resume, Wait } from '../../types.ts';
-import { isUnsimulatedProgram } from '../left-out.ts';
 import { findProgram, pathOf } from '../lookup.ts';
 import { ask, readLine } from '../process.ts';
 import { type Builtin, printError, type Shell } from '../shell.ts';
+import { isUnsimulatedProgram } from '../unsimulated-programs.ts';
 
 /** Reserved words, which `type` reports as keywords. */
 const KEYWORDS = [

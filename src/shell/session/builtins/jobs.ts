@@ -1,6 +1,6 @@
 /** Builtins about jobs: `jobs`, `fg`, `bg`, `wait`, `kill`. */
 import { begin, enterFrame, type FrameSlot, restoredFrame, waitIn } from '../../frames.ts';
-import { syncProgram } from '../../immediate.ts';
+import { syncProgram } from '../../sync-program.ts';
 import type { ProgramRun } from '../../types.ts';
 import type { Job } from '../jobs.ts';
 import { killJob, resumeJob } from '../kill.ts';

@@ -1,5 +1,5 @@
 /** `test` and `[`. */
-import { syncProgram } from '../../immediate.ts';
+import { syncProgram } from '../../sync-program.ts';
 import { compareFiles, compareNumbers, isComparison, unaryTest } from '../conditions.ts';
 import { type Builtin, printError, type Shell } from '../shell.ts';
 

@@ -1,8 +1,8 @@
 /** The builtins `echo`, `printf`, `:`, `true` and `false`. */
 
 import { setVariable } from '../../environment.ts';
-import { syncProgram } from '../../immediate.ts';
 import { echoText, formatPrintf } from '../../programs/printf.ts';
+import { syncProgram } from '../../sync-program.ts';
 import { type Builtin, printError } from '../shell.ts';
 
 export const textBuiltins: readonly Builtin[] = [

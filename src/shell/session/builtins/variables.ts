@@ -1,10 +1,10 @@
 /** Builtins that set, show and unset variables and aliases. */
 
 import { exportVariable, getVariable, setVariable, unsetVariable } from '../../environment.ts';
-import { syncProgram } from '../../immediate.ts';
 import { evaluateSource } from '../../language/expansion.ts';
+import { syncProgram } from '../../sync-program.ts';
+import { expansionContextOf } from '../expansion-context.ts';
 import { type Builtin, printError, type Shell } from '../shell.ts';
-import { expansionContextOf } from '../surroundings.ts';
 
 const NAME = /^[A-Za-z_][A-Za-z0-9_]*$/;
 

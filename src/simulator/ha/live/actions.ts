@@ -7,7 +7,7 @@ import { runningGuest, shutDownGuest, stopGuest } from '../../guests/lifecycle.t
 import { startUnlockedGuest } from '../../guests/locks.ts';
 import { guestRefusalText } from '../../guests/texts.ts';
 import type { Context } from '../../kernel/types.ts';
-import { migrationOf } from '../../migration/say.ts';
+import { migrationOf } from '../../migration/state.ts';
 import { startMigration } from '../../migration/steps.ts';
 import { migrationRefusalText } from '../../migration/texts.ts';
 import type { Migration, MigrationMode } from '../../migration/types.ts';

@@ -1,5 +1,5 @@
 /** The options of `/etc/pve/datacenter.cfg` that concern HA. */
-import { memoize } from '../../kernel/remembering.ts';
+import { memoize } from '../../kernel/memoize.ts';
 import { isPveAtLeast } from '../../os/version-order.ts';
 import type { HaOptions } from '../environment.ts';
 import { readText } from './files.ts';

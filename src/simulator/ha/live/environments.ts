@@ -2,12 +2,12 @@
 
 import { runningGuest } from '../../guests/lifecycle.ts';
 import { PROCESSORS } from '../../hardware/processors.ts';
-import { cacheByTopology } from '../../kernel/calm.ts';
 import { drawInts } from '../../kernel/random.ts';
+import { cacheByTopology } from '../../kernel/topology-cache.ts';
 import type { Context } from '../../kernel/types.ts';
 import { isPveAtLeast } from '../../os/version-order.ts';
 import { epochSecondsOf } from '../../os/wall-clock.ts';
-import { isMounted, isWritable, runningPmxcfs } from '../../pmxcfs/cluster-link.ts';
+import { isMounted, isWritable, runningPmxcfs } from '../../pmxcfs/cluster-status.ts';
 import { clusterFileError } from '../cluster-error.ts';
 import type { CrmEnvironment, DaemonEnvironment, LrmEnvironment } from '../environment.ts';
 import type { HaFacts, HaMessages, HaMessageType } from '../messages.ts';

@@ -1,7 +1,7 @@
 /** The files below `/etc/pve/ha`, as a daemon of one host reads and writes them. */
-import { intern, memoize } from '../../kernel/remembering.ts';
+import { intern, memoize } from '../../kernel/memoize.ts';
 import type { Context } from '../../kernel/types.ts';
-import { isMounted, isWritable } from '../../pmxcfs/cluster-link.ts';
+import { isMounted, isWritable } from '../../pmxcfs/cluster-status.ts';
 import { entryAt } from '../../pmxcfs/database.ts';
 import { commitFile, commitRemoval } from '../../pmxcfs/replicate.ts';
 import type { DatabaseEntry } from '../../pmxcfs/types.ts';

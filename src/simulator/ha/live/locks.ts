@@ -4,7 +4,7 @@
  * (HA/Env/PVE2.pm).
  */
 import type { Context } from '../../kernel/types.ts';
-import { isWritable } from '../../pmxcfs/cluster-link.ts';
+import { isWritable } from '../../pmxcfs/cluster-status.ts';
 import { acquireLock, LOCK_LIFETIME_MS, releaseLock, renewLock, type TakenLock } from '../../pmxcfs/locks.ts';
 import type { Daemon, HaWorld } from './types.ts';
 

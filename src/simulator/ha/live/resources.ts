@@ -1,6 +1,6 @@
 /** Reads and writes `/etc/pve/ha/resources.cfg`, which lists the HA resources and their requested states. */
 import { clusterGuests } from '../../guests/config.ts';
-import { memoize } from '../../kernel/remembering.ts';
+import { memoize } from '../../kernel/memoize.ts';
 import type { GuestFile } from '../../pmxcfs/guests.ts';
 import { readSections, type Section } from '../../pmxcfs/section-config.ts';
 import type { RequestedState, ServiceConfig, ServiceConfigs, Sid } from '../types.ts';

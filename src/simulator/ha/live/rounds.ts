@@ -2,16 +2,16 @@
  * Schedules the rounds of pve-ha-crm and pve-ha-lrm in virtual time, and delays them while the Corosync token is
  * lost. The content of a round is up to the daemons' state machines.
  */
-import { cacheByTopology } from '../../kernel/calm.ts';
+import { cacheByTopology } from '../../kernel/topology-cache.ts';
 import type { Context } from '../../kernel/types.ts';
-import { runningPmxcfs } from '../../pmxcfs/cluster-link.ts';
+import { runningPmxcfs } from '../../pmxcfs/cluster-status.ts';
 import { refreshMemberships } from '../../pmxcfs/membership.ts';
 import { isTokenLost } from '../../pmxcfs/token.ts';
 import { iterateCrm, startCrm } from '../crm.ts';
 import { runJobs } from '../lrm/jobs.ts';
 import { iterateLrm, startLrm } from '../lrm/lrm.ts';
 import { isHaInUse } from './files.ts';
-import { crmEnvironmentOf, hostState, lrmEnvironmentOf } from './seats.ts';
+import { crmEnvironmentOf, hostState, lrmEnvironmentOf } from './host-state.ts';
 import type { Daemon, DaemonKind, HaHost, HaWorld } from './types.ts';
 
 /** The round interval of a daemon that holds a lock. A waiting daemon runs twice as often (HA/CRM.pm, LRM.pm). */

@@ -6,7 +6,7 @@ import { guestRefusalText } from '../../guests/texts.ts';
 import type { Vmid } from '../../guests/types.ts';
 import type { Context } from '../../kernel/types.ts';
 import { completeStart, holdStart } from '../../os/units.ts';
-import { isWritable } from '../../pmxcfs/cluster-link.ts';
+import { isWritable } from '../../pmxcfs/cluster-status.ts';
 import { readNodeConfig } from '../../pmxcfs/node-config.ts';
 import { endTask, logTask } from '../../tasks/tasks.ts';
 import { parseUpid } from '../../tasks/upid.ts';

@@ -2,7 +2,7 @@
 
 import { isPveAtLeast } from '../../os/version-order.ts';
 import { epochSecondsOf } from '../../os/wall-clock.ts';
-import { isWritable } from '../../pmxcfs/cluster-link.ts';
+import { isWritable } from '../../pmxcfs/cluster-status.ts';
 import { isActiveState, type LrmStatus, type ManagerStatus, type Sid } from '../types.ts';
 import { lrmStatusPath, managerStatusOrEmpty, readLrmStatus, readText } from './files.ts';
 import { type Resource, requestedStateOf, resourcesOf, serviceConfigs } from './resources.ts';

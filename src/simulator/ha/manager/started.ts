@@ -9,8 +9,8 @@ import {
 } from '../types.ts';
 import { changeState } from './change-state.ts';
 import { isNodeOnline, isOfflineDelayed, nodeState } from './node-states.ts';
-import { selectServiceNode } from './place.ts';
 import { exitCodeOf, type Round } from './round.ts';
+import { selectServiceNode } from './select-node.ts';
 
 /**
  * The next step after a command's result: place the service as usual, try the next node, or do nothing more in this

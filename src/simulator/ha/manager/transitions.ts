@@ -2,8 +2,8 @@
 import { EXIT, type ServiceConfig, type ServiceState, type ServiceStatus, type Sid } from '../types.ts';
 import { changeState } from './change-state.ts';
 import { isNodeOnline, isOfflineDelayed, nodeState } from './node-states.ts';
-import { selectServiceNode } from './place.ts';
 import { exitCodeOf, lrmMode, type Round } from './round.ts';
+import { selectServiceNode } from './select-node.ts';
 import { continueStarted } from './started.ts';
 
 type Transition = (round: Round, sid: Sid, status: ServiceStatus, config: ServiceConfig) => void;

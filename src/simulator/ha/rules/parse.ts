@@ -1,5 +1,5 @@
 /** Reads `rules.cfg` and `groups.cfg`. */
-import { memoize } from '../../kernel/remembering.ts';
+import { memoize } from '../../kernel/memoize.ts';
 import { isSet, readList, readSections, type Section } from '../../pmxcfs/section-config.ts';
 import type { Group, NodeAffinityRule, ResourceAffinityRule, Rule } from './types.ts';
 

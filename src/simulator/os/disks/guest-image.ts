@@ -18,7 +18,7 @@ import {
   nextData,
   unwrittenSeconds,
   type WorkloadOptions,
-} from '../steady-writer.ts';
+} from '../guest-workload.ts';
 import type { FileNode, OsWorld } from '../types.ts';
 import { type ImageTree, imageOf, treeOfImage } from './image-files.ts';
 

@@ -1,5 +1,5 @@
 /** Exposes the files in a disk image as a file system, for its container or for a host that mounts it. */
-import { memoize } from '../../kernel/remembering.ts';
+import { memoize } from '../../kernel/memoize.ts';
 import type { Context } from '../../kernel/types.ts';
 import { byteLength } from '../files/content.ts';
 import { localFileSystem } from '../files/filesystem.ts';

@@ -1,5 +1,5 @@
 /** Encodes the file tree of an ext4 file system as the content of a disk image, and decodes it. */
-import { memoize } from '../../kernel/remembering.ts';
+import { memoize } from '../../kernel/memoize.ts';
 import { joinContent, piecesOf, recordContent, zeroContent } from '../files/content.ts';
 import type { FileNode } from '../types.ts';
 import { ext4Space, lostAndFound } from './disk-file-systems.ts';

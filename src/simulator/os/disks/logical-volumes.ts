@@ -1,6 +1,6 @@
 /** Looks up LVM volume groups on disks, and the device paths that LVM and udev give their volumes. */
 import type { Disk, LogicalVolume, VolumeGroup } from '../../hardware/types.ts';
-import { guidOf, lvmIdOf } from '../steady-ids.ts';
+import { guidOf, lvmIdOf } from '../stable-ids.ts';
 
 const MIB = 2 ** 20;
 export const EXTENT_BYTES = 4 * MIB;

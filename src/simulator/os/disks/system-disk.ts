@@ -2,7 +2,7 @@
 import { partitionName } from '../../hardware/disks.ts';
 import type { Disk, Host, InstalledPart, Partition, SystemDisk, VolumeGroup } from '../../hardware/types.ts';
 import type { PveRelease } from '../pve-releases.ts';
-import { fatIdOf, guidOf, lvmIdOf } from '../steady-ids.ts';
+import { fatIdOf, guidOf, lvmIdOf } from '../stable-ids.ts';
 import { type BlockDevice, SECTOR } from './block-devices.ts';
 import { EXTENT_BYTES, FIRST_EXTENT_BYTES, mapperPath } from './logical-volumes.ts';
 import { hasReadableTable, usableSectors, WHOLE_TABLE } from './partition-tables.ts';

@@ -5,7 +5,7 @@
 import { disksOf, findDisk } from '../../hardware/disks.ts';
 import type { Disk, LogicalVolume, VolumeGroup } from '../../hardware/types.ts';
 import type { Context } from '../../kernel/types.ts';
-import { charactersFrom, lvmIdOf } from '../steady-ids.ts';
+import { charactersFrom, lvmIdOf } from '../stable-ids.ts';
 import type { OsWorld } from '../types.ts';
 import { type BlockDevice, emitOverwritten } from './block-devices.ts';
 import { EXTENT_BYTES, FIRST_EXTENT_BYTES } from './logical-volumes.ts';

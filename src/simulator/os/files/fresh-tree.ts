@@ -4,7 +4,7 @@ import { usableMemoryBytes } from '../../hardware/memory.ts';
 import type { Host, Nic } from '../../hardware/types.ts';
 import { hostKeyOf, privateKeyText, rootKeyOf, rsaHostKeyOf } from '../network/ssh-keys.ts';
 import type { Debian } from '../pve-releases.ts';
-import { guidOf } from '../steady-ids.ts';
+import { guidOf } from '../stable-ids.ts';
 import type { FileNode, OsHost } from '../types.ts';
 import { randomContent } from './content.ts';
 

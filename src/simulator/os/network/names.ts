@@ -2,7 +2,7 @@
 
 import { isOnLink, parseIpv4 } from '../../hardware/ipv4.ts';
 import { findAddress, hasCarrier } from '../../hardware/reachability.ts';
-import { memoize } from '../../kernel/remembering.ts';
+import { memoize } from '../../kernel/memoize.ts';
 import { configLines, localText } from '../files/config-files.ts';
 import type { OsWorld } from '../types.ts';
 

@@ -4,7 +4,7 @@ import type { FileNode } from '../../hardware/types.ts';
 import type { Context } from '../../kernel/types.ts';
 import { localFileSystem } from '../files/filesystem.ts';
 import { putFile } from '../files/put-file.ts';
-import { charactersFrom } from '../steady-ids.ts';
+import { charactersFrom } from '../stable-ids.ts';
 import type { OsWorld } from '../types.ts';
 
 const BASE64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';

@@ -11,7 +11,7 @@ import { byteLength } from '../../os/files/content.ts';
 import { localFileSystem } from '../../os/files/filesystem.ts';
 import { parentOf } from '../../os/files/paths.ts';
 import { putFile } from '../../os/files/put-file.ts';
-import { newWorkload } from '../../os/steady-writer.ts';
+import { newWorkload } from '../../os/guest-workload.ts';
 import type { OsWorld } from '../../os/types.ts';
 import { mountAt } from '../../zfs/dataset/mounts.ts';
 import type { DiskPlugin } from '../plugin.ts';

@@ -1,7 +1,7 @@
 /** Files on storages that are directories: `dir`, and CephFS where it is mounted. */
 
 import { normalise } from '../../os/files/paths.ts';
-import { runningPmxcfs } from '../../pmxcfs/cluster-link.ts';
+import { runningPmxcfs } from '../../pmxcfs/cluster-status.ts';
 import { guestsOf } from '../../pmxcfs/guests.ts';
 import { isSet } from '../../pmxcfs/section-config.ts';
 import { mountAt } from '../../zfs/dataset/mounts.ts';

@@ -8,7 +8,7 @@ import {
 import { putImage } from '../../ceph/images.ts';
 import { overwriteContent } from '../../os/files/content.ts';
 import type { DiskPlugin } from '../plugin.ts';
-import { imageLocationOf, rbdError, withImage } from './place.ts';
+import { imageLocationOf, rbdError, withImage } from './location.ts';
 
 export const rbdContent = {
   rollsBackToLatestOnly: false,

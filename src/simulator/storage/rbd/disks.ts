@@ -4,7 +4,7 @@ import { imageKey, imagesOf, newImage, putImage, removeImage } from '../../ceph/
 import { monitorsAnswer } from '../../ceph/reach.ts';
 import { resizeContent } from '../../os/files/content.ts';
 import type { DiskPlugin } from '../plugin.ts';
-import { rbdError, withImage } from './place.ts';
+import { rbdError, withImage } from './location.ts';
 import { rbdPool } from './volumes.ts';
 
 const BASE_SNAPSHOT = '__base__';

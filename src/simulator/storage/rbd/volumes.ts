@@ -7,7 +7,7 @@ import { monitorsAnswer } from '../../ceph/reach.ts';
 import { availableBytes } from '../../ceph/space.ts';
 import type { CephCluster, RbdImage } from '../../ceph/types.ts';
 import { byteLength } from '../../os/files/content.ts';
-import { runningPmxcfs } from '../../pmxcfs/cluster-link.ts';
+import { runningPmxcfs } from '../../pmxcfs/cluster-status.ts';
 import { guestsOf } from '../../pmxcfs/guests.ts';
 import type { StoragePlugin } from '../plugin.ts';
 import type { Storage, StorageWorld, Volume } from '../types.ts';

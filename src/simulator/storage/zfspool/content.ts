@@ -2,10 +2,10 @@
 import { destroySnapshots } from '../../zfs/dataset/destroy.ts';
 import { rollBack, takeSnapshots } from '../../zfs/dataset/snapshot.ts';
 import { volumeAt, writeVolume } from '../../zfs/dataset/volume-device.ts';
-import { catchUpWorkloads, lastHeartbeatMs, startWriting, stopWriting } from '../../zfs/steady-writes.ts';
+import { catchUpWorkloads, lastHeartbeatMs, startWriting, stopWriting } from '../../zfs/guest-workload.ts';
 import { refusalText } from '../../zfs/texts/dataset-refusal.ts';
 import type { DiskPlugin } from '../plugin.ts';
-import { missingVolumeError, volumeDatasetOf, zfsError } from './place.ts';
+import { missingVolumeError, volumeDatasetOf, zfsError } from './location.ts';
 
 const snapshots: DiskPlugin['snapshots'] = (world, host, volume) => {
   const location = volumeDatasetOf(world, host, volume);

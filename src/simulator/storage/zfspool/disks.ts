@@ -8,7 +8,7 @@ import { createDataset } from '../../zfs/dataset/create.ts';
 import { destroyDataset } from '../../zfs/dataset/destroy.ts';
 import { setProperty } from '../../zfs/dataset/set.ts';
 import { takeSnapshots } from '../../zfs/dataset/snapshot.ts';
-import { stopWriting } from '../../zfs/steady-writes.ts';
+import { stopWriting } from '../../zfs/guest-workload.ts';
 import { refusalText } from '../../zfs/texts/dataset-refusal.ts';
 import type { DiskPlugin } from '../plugin.ts';
 import {
@@ -18,7 +18,7 @@ import {
   storageDatasetOf,
   volumeDatasetOf,
   zfsError,
-} from './place.ts';
+} from './location.ts';
 
 const MIB = 2 ** 20;
 const DEFAULT_BLOCK_BYTES = 16_384;

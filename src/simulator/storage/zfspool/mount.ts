@@ -5,7 +5,7 @@ import { refusalText } from '../../zfs/texts/dataset-refusal.ts';
 import type { StorageContext } from '../plugin.ts';
 import type { StorageResult, VolumeId } from '../types.ts';
 import { findVolume } from '../volumes.ts';
-import { volumeDatasetOf, zfsError } from './place.ts';
+import { volumeDatasetOf, zfsError } from './location.ts';
 
 /** Mounts a ZFS subvolume if necessary. Does nothing for other volumes. */
 export function mountSubvolume(ctx: StorageContext, host: string, id: VolumeId): StorageResult<VolumeId> {

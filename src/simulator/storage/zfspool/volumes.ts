@@ -7,7 +7,7 @@ import { datasetSpace } from '../../zfs/space/dataset-space.ts';
 import type { Pool, ZfsWorld } from '../../zfs/types.ts';
 import type { StoragePlugin } from '../plugin.ts';
 import type { Storage, Volume } from '../types.ts';
-import { storageDatasetOf } from './place.ts';
+import { storageDatasetOf } from './location.ts';
 
 /** Volumes of VMs and their templates, and of containers (`ZFSPoolPlugin::parse_volname`). */
 const ZFS_VOLUME = /^(base|vm|basevol|subvol)-(\d+)-\S+$/;

@@ -1,5 +1,5 @@
 /** Sizes of a dataset's metadata blocks, before and after compression. */
-import { type AllocationUnit, roundUpToUnit } from '../space/grain.ts';
+import { type AllocationUnit, roundUpToUnit } from '../space/allocation-unit.ts';
 import { KIB } from '../space/rounding.ts';
 
 export interface MetadataBlock {

@@ -1,7 +1,7 @@
 /** Plans the data blocks and indirect blocks for an object's content. */
 import { byteLength, piecesOf } from '../../os/files/content.ts';
 import { EMBEDDED_BYTES, storedBlocks } from '../dataset/content-blocks.ts';
-import type { AllocationUnit } from '../space/grain.ts';
+import type { AllocationUnit } from '../space/allocation-unit.ts';
 import { intersectRanges, normaliseRanges, type Ranges, subtractRanges } from '../space/ranges.ts';
 import type { Deduplication } from './dedup-table.ts';
 import { DNODE_POINTERS, type IndirectBlocks, indirectBlocks, parentsOf } from './indirect-blocks.ts';

@@ -5,8 +5,8 @@
 
 import { type BadBlock, postChecksumErrors, postDataError } from '../error-events.ts';
 import { logErrors } from '../error-log.ts';
+import { hasFailingDevice, readablePool, recordFailedRequests } from '../io-errors.ts';
 import type { ZfsContext } from '../pool-state.ts';
-import { hasFailingDevice, readablePool, recordFailedRequests } from '../refused-requests.ts';
 import { intersectRanges, normaliseRanges, type Ranges, subtractRanges } from '../space/ranges.ts';
 import type { Pool } from '../types.ts';
 import { changeLeaves, leavesOf, liveTopLevels, poolLeaves } from '../vdev/tree.ts';

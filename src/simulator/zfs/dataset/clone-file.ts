@@ -5,7 +5,15 @@ import { type BlockRun, physicalBirthTxg, type StoredObject } from '../blocks/ty
 import { isEnabled, withActiveFeatures } from '../features.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { syncPool } from '../txg.ts';
-import { change, done, type FileLocation, fail, locateFile, spaceError, writableLocation } from './place.ts';
+import {
+  change,
+  done,
+  type FileLocation,
+  fail,
+  locateFile,
+  spaceError,
+  writableLocation,
+} from './file-location.ts';
 import { changedObject, withObject } from './tree-change.ts';
 
 /** Marks a run as shared. Embedded blocks cannot be shared, and deduplicated ones are counted in the dedup table. */

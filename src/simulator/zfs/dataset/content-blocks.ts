@@ -1,6 +1,6 @@
 /** Estimates the compressed size of blocks from their content. */
 import { type Piece, piecesOf, sliceContent } from '../../os/files/content.ts';
-import { type AllocationUnit, roundUpToUnit } from '../space/grain.ts';
+import { type AllocationUnit, roundUpToUnit } from '../space/allocation-unit.ts';
 import type { Range } from '../vdev/types.ts';
 
 /** Blocks [from, to) of equal size; `storedBytes` of one after compression, 0 for a hole. */

@@ -11,11 +11,11 @@ import { createdGeometry, liveTopLevels } from '../vdev/tree.ts';
 import { createTimeDelegations } from './delegation-keys.ts';
 import { propertyValue } from './effective.ts';
 import { inheritedEncryption } from './encryption-state.ts';
+import { bytesLeft } from './free-space.ts';
 import { newNameRefusal } from './lookup.ts';
 import { mountDataset } from './mount.ts';
 import { parentName } from './names.ts';
 import { type DatasetResult, DONE, refuse } from './refusal.ts';
-import { bytesLeft } from './room-left.ts';
 import { emptyFileTree, newObject } from './tree-change.ts';
 
 export interface NewDataset {

@@ -4,15 +4,23 @@ import type { FileResult, FileStat, FileSystem } from '../../os/types.ts';
 import { recordRead } from '../arc-reads.ts';
 import { readRuns } from '../blocks/read-blocks.ts';
 import type { StoredObject } from '../blocks/types.ts';
+import { catchUpWorkloads } from '../guest-workload.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { objectBytes } from '../space/object-space.ts';
-import { catchUpWorkloads } from '../steady-writes.ts';
-import { updateAccessTime } from './access.ts';
+import { updateAccessTime } from './access-time.ts';
 import { cloneFile } from './clone-file.ts';
 import { sizeProperty } from './effective.ts';
-import { type PartialWrite, writeUntilFull } from './fitting-parts.ts';
+import {
+  change,
+  done,
+  type FileLocation,
+  fail,
+  locateFile,
+  spaceError,
+  writableLocation,
+} from './file-location.ts';
 import { appendTo, overwrite, replaceContent, resize } from './object-change.ts';
-import { change, done, type FileLocation, fail, locateFile, spaceError, writableLocation } from './place.ts';
+import { type PartialWrite, writeUntilFull } from './partial-write.ts';
 import { changedObject, namesIn, newObject, renamed, withObject, withoutObject } from './tree-change.ts';
 
 const UNIT = 512;

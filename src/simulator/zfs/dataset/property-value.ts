@@ -11,7 +11,7 @@ import {
   ownerProperty,
 } from '../dataset-properties.ts';
 import type { DatasetProperty } from '../dataset-property-kinds.ts';
-import { readSize, type SizeProblem } from '../size-words.ts';
+import { readSize, type SizeProblem } from '../parse-size.ts';
 
 export type ValueProblem =
   | { readonly rule: 'property.unknown'; readonly name: string }

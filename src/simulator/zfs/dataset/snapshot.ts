@@ -7,9 +7,9 @@ import { referencedSpace } from '../space/tree-space.ts';
 import { changeContentNow, syncPool } from '../txg.ts';
 import type { Pool } from '../types.ts';
 import { sizeProperty } from './effective.ts';
+import { bytesLeft } from './free-space.ts';
 import { clonesOf, datasetNamed, poolRefusal, snapshotOf } from './lookup.ts';
 import { type DatasetResult, DONE, refuse } from './refusal.ts';
-import { bytesLeft } from './room-left.ts';
 
 /** Updates one dataset and commits the change to disk. */
 export function changeDataset(

@@ -6,8 +6,8 @@ import type { ZfsContext } from '../pool-state.ts';
 import { changeContentNow } from '../txg.ts';
 import type { Pool } from '../types.ts';
 import { sizeProperty } from './effective.ts';
+import { bytesLeft } from './free-space.ts';
 import { replaceContent } from './object-change.ts';
-import { bytesLeft } from './room-left.ts';
 import { newObject, withObject } from './tree-change.ts';
 
 /** Path below the mount point without a leading slash → file. */

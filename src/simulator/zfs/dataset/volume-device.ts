@@ -7,10 +7,10 @@ import type { StoredObject } from '../blocks/types.ts';
 import { importedPools, type ZfsContext } from '../pool-state.ts';
 import { changeContent } from '../txg.ts';
 import type { Pool, ZfsWorld } from '../types.ts';
-import { type PartialWrite, writeUntilFull } from './fitting-parts.ts';
+import { bytesLeft } from './free-space.ts';
 import { overwrite } from './object-change.ts';
+import { type PartialWrite, writeUntilFull } from './partial-write.ts';
 import { chargedBytes } from './pending-space.ts';
-import { bytesLeft } from './room-left.ts';
 
 const DIRECTORY = '/dev/zvol/';
 

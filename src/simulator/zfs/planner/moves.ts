@@ -2,9 +2,9 @@
 import { addRefusal, attachRefusal, removeRefusal, type VdevShape } from '../next-moves.ts';
 import type { OpenZfsVersion } from '../types.ts';
 import { type ReplicationRefusal, replicationRefusals } from '../vdev/replication-level.ts';
+import { formatVdevSpec, vdevName } from './format.ts';
 import { onePerSize, type PlanState, smallestOf, takeSizes, vdevKey } from './state.ts';
 import type { PlanDisk, PlanStep, PlanTask, PlanVdev, WantedVdev } from './task.ts';
-import { formatVdevSpec, vdevName } from './words.ts';
 
 export interface PlannedMove {
   readonly state: PlanState;

@@ -1,10 +1,10 @@
 /** Explains why no plan exists, and builds the fallback of copying to a new pool. */
 import { OPENZFS_VERSIONS } from '../features.ts';
+import { formatVdevSpec, vdevName } from './format.ts';
 import { removalObstacle } from './moves.ts';
 import { searchInSteps } from './search.ts';
 import { smallestOf, takeSizes } from './state.ts';
 import type { Obstacle, PlanDisk, PlanTask, PlanVdev, Rebuild, WantedVdev } from './task.ts';
-import { formatVdevSpec, vdevName } from './words.ts';
 
 function* laterVersion(task: PlanTask): Generator<number, Obstacle | undefined, void> {
   for (const version of OPENZFS_VERSIONS.slice(OPENZFS_VERSIONS.indexOf(task.version) + 1)) {

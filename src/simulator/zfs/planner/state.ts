@@ -1,7 +1,7 @@
 /** The planner's search states and the keys that identify equivalent ones. */
 import type { Layout } from '../vdev/layout.ts';
+import { layoutKeyword } from './format.ts';
 import type { PlanDisk, PlanVdev, WantedVdev } from './task.ts';
-import { layoutKeyword } from './words.ts';
 
 export interface PlanState {
   readonly vdevs: readonly PlanVdev[];

@@ -9,10 +9,10 @@ import { isUsable } from '../vdev/state.ts';
 import { changeLeaves, leavesOf, liveTopLevels, poolLeaves } from '../vdev/tree.ts';
 import type { LeafVdev } from '../vdev/types.ts';
 import { commitDeviceChange } from './device-states.ts';
+import { finishReplacements } from './finish-replacements.ts';
 import { NO_ERROR_COUNTS } from './new-vdev.ts';
 import { inState, openPool } from './open-leaves.ts';
 import { DONE, type PoolResult, refuse } from './refusal.ts';
-import { finishReplacements } from './settle.ts';
 
 function cleared(leaf: LeafVdev): LeafVdev {
   const clean = { ...leaf, errors: NO_ERROR_COUNTS };

@@ -1,6 +1,7 @@
 /** `zpool detach`: removes a device from its group (`spa_vdev_detach()`). */
+
+import { isRequired } from '../dirty-time-log.ts';
 import { postEvent } from '../kernel-events.ts';
-import { isRequired } from '../outage.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { adjustRebuilds } from '../rebuild.ts';
 import { syncPool } from '../txg.ts';

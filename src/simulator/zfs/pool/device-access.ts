@@ -6,7 +6,7 @@ import type { Label, ZfsWorld } from '../types.ts';
 import { partitionPath } from '../vdev/names.ts';
 import type { DeviceSpec } from '../vdev/spec.ts';
 import type { LeafVdev } from '../vdev/types.ts';
-import { eraseLabelOn, labelOn } from './label-places.ts';
+import { eraseLabelOn, labelOn } from './label-copies.ts';
 import type { MemberDevice } from './member-device.ts';
 
 /** The path that ZFS opens: partition 1 for a whole disk, otherwise the given path. */

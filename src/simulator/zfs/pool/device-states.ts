@@ -1,6 +1,7 @@
 /** Device state changes by `zpool offline`, `zpool online` and the event daemon. */
+
+import { isRequired } from '../dirty-time-log.ts';
 import { leafStates, postEvent, postStateChanges } from '../kernel-events.ts';
-import { isRequired } from '../outage.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { requestResilver, syncPool } from '../txg.ts';
 import type { Pool } from '../types.ts';
@@ -11,10 +12,10 @@ import { isUsable } from '../vdev/state.ts';
 import { changeLeaves, leavesOf, liveTopLevels } from '../vdev/tree.ts';
 import type { LeafVdev, TopLevel, VdevCause } from '../vdev/types.ts';
 import { deferResilver } from './deferred.ts';
+import { finishReplacements } from './finish-replacements.ts';
 import { writeLabels } from './labels.ts';
 import { inState, openPool, openTopLevel } from './open-leaves.ts';
 import { DONE, type PoolResult, refuse } from './refusal.ts';
-import { finishReplacements } from './settle.ts';
 import { adjustTasks } from './tasks.ts';
 
 /** A leaf of the tree, and the top-level vdev it belongs to. */

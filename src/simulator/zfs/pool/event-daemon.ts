@@ -2,8 +2,8 @@
 
 import { blockDevice } from '../../os/disks/block-devices.ts';
 import { unitState } from '../../os/units.ts';
+import { isRequired } from '../dirty-time-log.ts';
 import { leafStates, postEvent, postStateChanges } from '../kernel-events.ts';
-import { isRequired } from '../outage.ts';
 import { importedPools, poolByGuid, type ZfsContext } from '../pool-state.ts';
 import { syncPool } from '../txg.ts';
 import type { Pool, ZfsWorld } from '../types.ts';

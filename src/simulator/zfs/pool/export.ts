@@ -5,11 +5,11 @@ import { importedPools } from '../pool-state.ts';
 import { syncPool } from '../txg.ts';
 import type { Pool } from '../types.ts';
 import { pruneUnlabelledPools, writeLabels } from './labels.ts';
-import { clearTemporaryProperties } from './lose-host.ts';
 import { DONE, type PoolResult, refuse } from './refusal.ts';
 import { unmountedContent } from './renamed-content.ts';
 import { isSpareInUse } from './spares.ts';
 import { pauseTasks } from './tasks.ts';
+import { clearTemporaryProperties } from './unload.ts';
 
 function sharesActiveSpare(ctx: ZfsContext, host: string, pool: Pool): boolean {
   const others = importedPools(ctx.world, host).filter((other) => other.guid !== pool.guid);

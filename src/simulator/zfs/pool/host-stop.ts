@@ -1,7 +1,7 @@
 /** Unloads the pools of a host that powers off. They are not exported, and uncommitted writes are lost. */
 import { importedPools, type ZfsContext } from '../pool-state.ts';
 import { syncPool } from '../txg.ts';
-import { unloadPool } from './lose-host.ts';
+import { unloadPool } from './unload.ts';
 
 /** With `isOrderly`, for a clean shutdown, each pool is synced first. */
 export function unloadHostPools(ctx: ZfsContext, host: string, isOrderly: boolean): void {

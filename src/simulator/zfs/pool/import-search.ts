@@ -4,7 +4,7 @@ import type { Label, Pool, ZfsWorld } from '../types.ts';
 import { isUsable, poolHealth, type VdevHealth } from '../vdev/state.ts';
 import { isTopLevel, leavesOf, liveTopLevels, mapLeaves } from '../vdev/tree.ts';
 import type { LeafVdev, TopLevel } from '../vdev/types.ts';
-import { labelOn } from './label-places.ts';
+import { labelOn } from './label-copies.ts';
 import { openPool } from './open-leaves.ts';
 
 /** A device with a label, under the name it was found by. */

@@ -3,7 +3,7 @@ import { blockDevice } from '../../os/disks/block-devices.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import type { ZfsWorld } from '../types.ts';
 import { labelAt } from './device-access.ts';
-import { eraseLabelOn } from './label-places.ts';
+import { eraseLabelOn } from './label-copies.ts';
 import { deviceUse, pruneUnlabelledPools } from './labels.ts';
 
 /** The pool that a label belongs to. `destroyed` means that no pool needs the device. */

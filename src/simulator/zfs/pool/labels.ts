@@ -11,7 +11,7 @@ import type { Label, Pool, ZfsHost, ZfsWorld } from '../types.ts';
 import { poolLeaves } from '../vdev/tree.ts';
 import type { LeafVdev } from '../vdev/types.ts';
 import { deviceOf, labelAt } from './device-access.ts';
-import { eraseLabelOn, labelOn, labelRanges, putLabel } from './label-places.ts';
+import { eraseLabelOn, labelOn, labelRanges, putLabel } from './label-copies.ts';
 import { isSpareInUse } from './spares.ts';
 
 /** A device's role according to its label (`zpool_in_use()`). */

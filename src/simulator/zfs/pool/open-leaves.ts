@@ -7,7 +7,7 @@ import { leastMemberBytes, remeasured } from '../vdev/size.ts';
 import { liveTopLevels, mapLeaves } from '../vdev/tree.ts';
 import type { AuxiliaryVdev, LeafVdev, TopLevel, VdevCause } from '../vdev/types.ts';
 import { deviceOf } from './device-access.ts';
-import { labelOn } from './label-places.ts';
+import { labelOn } from './label-copies.ts';
 
 export interface OpenOptions {
   /** A device that cannot be opened at import is marked as not present and shown by GUID (`vdev_not_present`). */

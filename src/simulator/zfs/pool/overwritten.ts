@@ -4,7 +4,7 @@ import type { ZfsContext } from '../pool-state.ts';
 import type { Label, Pool } from '../types.ts';
 import { isTopLevel, mapLeaves } from '../vdev/tree.ts';
 import type { Range } from '../vdev/types.ts';
-import { loseLabels } from './label-places.ts';
+import { loseLabels } from './label-copies.ts';
 
 /** Bytes of a disk or file, from its start. */
 interface Overwritten extends Range {

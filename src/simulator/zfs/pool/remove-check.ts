@@ -1,7 +1,7 @@
 /** Validates `zpool remove` in the same order as `spa_vdev_remove()` and `spa_vdev_remove_top_check()`. */
 
+import { outage } from '../dirty-time-log.ts';
 import { isEnabled } from '../features.ts';
-import { outage } from '../outage.ts';
 import { deflatedBytes } from '../space/allocation.ts';
 import { datasetSpace } from '../space/dataset-space.ts';
 import { metaslabSpace } from '../space/metaslabs.ts';

@@ -1,5 +1,5 @@
 /** `zpool split`: one disk of each mirror becomes a pool of its own (`zpool_vdev_split()`, `spa_vdev_split_mirror()`). */
-import { isRequired, needsResilver } from '../outage.ts';
+import { isRequired, needsResilver } from '../dirty-time-log.ts';
 import { newGuid, type ZfsContext } from '../pool-state.ts';
 import { syncPool } from '../txg.ts';
 import type { Pool } from '../types.ts';

@@ -4,8 +4,8 @@ import { RefusedFault } from '../../hardware/faults.ts';
 import { randomContent } from '../../os/files/content.ts';
 import { sizeProperty } from '../dataset/effective.ts';
 import { zfsFileSystem } from '../dataset/file-system.ts';
+import { bytesLeft } from '../dataset/free-space.ts';
 import { mountsOf } from '../dataset/mounts.ts';
-import { bytesLeft } from '../dataset/room-left.ts';
 import { poolByName, type ZfsContext } from '../pool-state.ts';
 import type { Pool, ZfsWorld } from '../types.ts';
 

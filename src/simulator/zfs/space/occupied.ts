@@ -4,7 +4,7 @@ import { DNODE_POINTERS, indirectBlocks } from '../blocks/indirect-blocks.ts';
 import { datasetTables, type MetadataBlock, storedBytes } from '../blocks/metadata-blocks.ts';
 import type { Geometry } from '../vdev/layout.ts';
 import { allocatedBytes, deflatedBytes } from './allocation.ts';
-import { allocationUnitOf } from './grain.ts';
+import { allocationUnitOf } from './allocation-unit.ts';
 
 export interface WrittenData {
   readonly kind: 'filesystem' | 'volume';

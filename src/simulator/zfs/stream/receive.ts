@@ -1,10 +1,10 @@
 /** `zfs receive`: takes a stream or a package of streams. */
 import { createDataset } from '../dataset/create.ts';
 import { parentName } from '../dataset/names.ts';
-import { isInheritable, isValidFor } from '../dataset/property-reach.ts';
+import { isInheritable, isValidFor } from '../dataset/property-scope.ts';
 import { holdSnapshot } from '../dataset/snapshot.ts';
+import { leafBlockingWrites } from '../io-errors.ts';
 import { poolByName, poolNameOf, type ZfsContext } from '../pool-state.ts';
-import { leafBlockingWrites } from '../refused-requests.ts';
 import { syncPool } from '../txg.ts';
 import type { Pool } from '../types.ts';
 import { destinationOf, type ReceiveTarget } from './destination.ts';

@@ -1,6 +1,6 @@
 /** Checks a size that was typed as an option. */
 
-import { readSize } from '../size-words.ts';
+import { readSize } from '../parse-size.ts';
 import { sizeProblemText } from './size-problem.ts';
 
 /** Returns the error message for an invalid size; undefined for a valid one. */

@@ -1,4 +1,4 @@
-import type { SizeProblem } from '../size-words.ts';
+import type { SizeProblem } from '../parse-size.ts';
 
 /** The libzfs error message for an invalid size. */
 export function sizeProblemText(problem: SizeProblem): string {

@@ -1,7 +1,7 @@
 /** Validates and sets vdev properties (`vdev_prop_set()`). */
 import { isUserProperty } from '../dataset-properties.ts';
+import { readSize } from '../parse-size.ts';
 import type { PoolValueProblem } from '../pool-property-value.ts';
-import { readSize } from '../size-words.ts';
 import type { Pool } from '../types.ts';
 import { changeTopLevel, editVdev } from './edit.ts';
 import type { PlacedVdev } from './find.ts';

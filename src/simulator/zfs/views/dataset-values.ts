@@ -7,7 +7,7 @@ import type { Dataset, Snapshot } from '../dataset-types.ts';
 import { objectSetId } from '../object-set.ts';
 import { datasetSpace } from '../space/dataset-space.ts';
 import { referencedSpace, snapshotUsed, spaceBornAfter } from '../space/tree-space.ts';
-import { type DatasetHandle, datasetNameOf } from './named.ts';
+import { type DatasetHandle, datasetNameOf } from './dataset-handle.ts';
 import { countedTree, ownerSpace } from './owner-space.ts';
 import type { PlainValue, SourcedValue } from './plain-value.ts';
 

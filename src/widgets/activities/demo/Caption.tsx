@@ -1,7 +1,7 @@
 /** The demo's caption: describes the current step and, once it has run, its result. */
 import type { RenderableProps } from 'preact';
 import type { DemoLayout } from '../../../course/demo/plan.ts';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import type { PlayerProps } from './controls.ts';
 import { isLoading, noticeOf, shownIndex, showsResult } from './model.ts';
 import { OutageResult } from './OutageResult.tsx';

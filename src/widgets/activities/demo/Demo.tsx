@@ -33,7 +33,7 @@ import { DemoInputModeSwitch } from './StepInput.tsx';
 import { isForAudience, withoutPastDowntime } from './slide-picture.ts';
 import { demoTexts } from './texts.ts';
 import { useLinkedFields, usePositionInAddress } from './useDemoAddress.ts';
-import { useDemoPlayback } from './usePerformer.ts';
+import { useDemoPlayback } from './useDemoPlayback.ts';
 import { usePlayerKeys } from './usePlayerKeys.ts';
 import { VersionSwitch } from './VersionSwitch.tsx';
 

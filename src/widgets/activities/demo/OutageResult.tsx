@@ -4,7 +4,7 @@ import type { PowerCut } from '../../../course/exercise/facts/power-cut.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
 import { guessKinds } from '../../study/bet/model.ts';
-import { usePlacedBet } from '../../study/bet/usePlacedWager.ts';
+import { usePlacedBet } from '../../study/bet/usePlacedBet.ts';
 import { demoTexts } from './texts.ts';
 
 export function OutageResult({ lang, powerCut }: { readonly lang: Lang; readonly powerCut: PowerCut }) {

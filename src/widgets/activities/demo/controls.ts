@@ -1,10 +1,10 @@
 /** Props and helpers shared by the demo player's components. */
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/texts.ts';
+import type { DemoPlayback } from './demo-playback.ts';
 import type { PlaybackStatus } from './model.ts';
 import type { ShownStep } from './outline.ts';
-import type { DemoPlayback } from './performer.ts';
-import { PlaybackControls } from './playback.ts';
+import { PlaybackControls } from './playback-controls.ts';
 
 export interface ControlProps {
   readonly lang: Lang;

@@ -4,13 +4,13 @@ import { chosenIndexes } from '../../../course/demo/plan.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Start } from '../../../course/start/start.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { isDataSaverOn } from '../../ui/browser/saves-data.ts';
-import { importWithRetry } from '../../ui/frame/download.ts';
-import { initialPart } from '../../ui/frame/kept-part.ts';
+import { isDataSaverOn } from '../../ui/browser/data-saver.ts';
+import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
+import { initialPart } from '../../ui/frame/saved-part.ts';
 import { type ClusterScene, loadAllPrograms, openScene } from '../../workbench/scene/page-scenes.ts';
-import type { TerminalController } from '../../workbench/terminal/desk.ts';
-import { initialInputMode } from './demo-form.ts';
+import type { TerminalController } from '../../workbench/terminal/terminal-controller.ts';
+import { initialInputMode } from './demo-input-mode.ts';
 import { openingOf, planOfVersion, versionOf } from './opening.ts';
 import type { OutlineStep } from './outline.ts';
 import { START_FILE, type StepFiles, stepFileName, stepFilesAt } from './step-files.ts';
@@ -40,12 +40,12 @@ async function loadLiveDemo(lang: Lang): Promise<readonly Step[]> {
   return (await loadExercise('live-demo', lang)).steps;
 }
 
-type Script = readonly [typeof import('./performer.ts'), readonly Step[], unknown];
+type Script = readonly [typeof import('./demo-playback.ts'), readonly Step[], unknown];
 
 /** Includes the pool view, so that a demo that has started needs no network. */
 export function loadScript({ lang, recorded }: ScriptSource): Promise<Script> {
   return Promise.all([
-    import('./performer.ts'),
+    import('./demo-playback.ts'),
     recorded ?? loadLiveDemo(lang),
     import('../../workbench/picture/PoolPicture.tsx'),
   ]);
@@ -72,7 +72,7 @@ function loadOpening(source: DemoSource, files: StepFiles): Promise<unknown> {
     importWithRetry(() => loadScript(source)),
     form === 'click' &&
       importWithRetry(() =>
-        Promise.all([import('./clicked-form.tsx'), import('../../workbench/browser-view/index.ts')]),
+        Promise.all([import('./click-mode.tsx'), import('../../workbench/browser-view/index.ts')]),
       ),
   ]);
 }

@@ -1,10 +1,10 @@
 /** Creates a `DemoPlayer` for a scene and positions it in the scene's run. */
 import { DemoPlayer } from '../../../course/demo/player.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
-import type { RunMark } from '../../../course/script/stage.ts';
+import type { RunMark } from '../../../course/script/target.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
-import { scriptTargetOf } from '../../workbench/scene/scene-stage.ts';
+import { scriptTargetOf } from '../../workbench/scene/script-target.ts';
 import { inferPosition } from './infer-position.ts';
 import { type DemoPosition, decodePosition } from './position-link.ts';
 

@@ -7,11 +7,11 @@ import type { Step } from '../../../course/exercise/exercise.ts';
 import { NEW_BROWSER } from '../../../course/web-interface/browser.ts';
 import type { ShellReason } from '../../../course/web-interface/shell-reasons.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { importWithRetry } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { browserOf, type SceneBrowser, showTab } from '../../workbench/browser.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
-import type { TerminalController } from '../../workbench/terminal/desk.ts';
+import type { TerminalController } from '../../workbench/terminal/terminal-controller.ts';
 import { hasCommands, type Phase, typingDelayMs } from './model.ts';
 
 const ENTER_PAUSE_MS = 350;
@@ -20,7 +20,7 @@ const POINT_MS = 800;
 const FILL_MS = 60;
 const READ_MS = { page: 2500, task: 3500 };
 
-type Clicks = typeof import('./clicked-form.tsx');
+type Clicks = typeof import('./click-mode.tsx');
 
 export interface ScreenOptions {
   readonly lang: Lang;
@@ -145,7 +145,7 @@ export class DemoScreen {
   /** Includes the web interface, so that a demo that has started needs no network. */
   async #loadClicks(): Promise<void> {
     const [clicks] = await importWithRetry(() =>
-      Promise.all([import('./clicked-form.tsx'), import('../../workbench/browser-view/index.ts')]),
+      Promise.all([import('./click-mode.tsx'), import('../../workbench/browser-view/index.ts')]),
     );
     this.loading = undefined;
     this.clicks.value = clicks;

@@ -8,7 +8,7 @@ import {
   loadAllPrograms,
   requireAllPrograms,
 } from '../../workbench/scene/page-scenes.ts';
-import { yieldToPage } from '../../workbench/scene/scene-stage.ts';
+import { yieldToPage } from '../../workbench/scene/script-target.ts';
 import { type StepFiles, stepFileName } from './step-files.ts';
 
 /** About as long as the longest replay. A stalled network must not stop a talk. */

@@ -2,7 +2,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { partInAddress, writeAnchor, writePart } from '../../ui/frame/address.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
-import { initialPart, savePart } from '../../ui/frame/kept-part.ts';
+import { initialPart, savePart } from '../../ui/frame/saved-part.ts';
 
 /** The fields that the page was opened with, or those of a link that was followed since. */
 export function useLinkedFields(name: string, isLinkable: boolean): Fields | undefined {

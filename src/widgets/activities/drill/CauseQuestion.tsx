@@ -3,7 +3,7 @@ import { useId, useState } from 'preact/hooks';
 import type { Incident } from '../../../course/drill/incident.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';
 import { drillTexts } from './texts.ts';
 

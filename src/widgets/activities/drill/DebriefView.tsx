@@ -4,16 +4,16 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { Button } from '../../ui/controls/Button.tsx';
 import type { Fields } from '../../ui/frame/fragment.ts';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
 import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';
 import { StepMenu } from '../../workbench/guide/StepMenu.tsx';
 import { EarlierAttempt } from './EarlierAttempt.tsx';
-import { type CaseProps, FurtherReading } from './Reading.tsx';
+import { type CaseProps, FurtherReading } from './FurtherReading.tsx';
+import { TicketResult } from './TicketResult.tsx';
 import { drillTexts } from './texts.ts';
 import type { ClosedTicket } from './ticket-work.ts';
 import { useDirections } from './useDirections.ts';
-import { TicketResult } from './Verdict.tsx';
 
 interface Props extends CaseProps {
   readonly closing: ClosedTicket;

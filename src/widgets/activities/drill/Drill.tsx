@@ -5,13 +5,13 @@ import type { Incident } from '../../../course/drill/incident.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { onAddressChange, partInAddress } from '../../ui/frame/address.ts';
-import { importWithRetry } from '../../ui/frame/download.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { recordStore } from '../../ui/record/store.ts';
 import { DRILL_PART } from './cases.ts';
-import type { LessonLinks } from './Reading.tsx';
+import type { LessonLinks } from './FurtherReading.tsx';
 import { drillTexts } from './texts.ts';
 
 interface Props {
@@ -27,7 +27,7 @@ type State =
   | { readonly drillCase: DrillCase; readonly incident: Incident };
 
 // Imported statically, these would move the simulator into the chunk that every cluster picture needs.
-const loadView = () => import('./DrillDesk.tsx');
+const loadView = () => import('./DrillView.tsx');
 const loadIncidents = () => import('./load-incident.ts');
 
 function useIncident({ lang, tickets }: Props): State {

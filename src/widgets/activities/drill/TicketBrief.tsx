@@ -3,7 +3,7 @@ import { useComputed } from '@preact/signals';
 import type { Incident } from '../../../course/drill/incident.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { ROOT_PASSWORD } from '../../../simulator/scenarios/root-password.ts';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { Goals } from '../../workbench/guide/Goals.tsx';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { drillTexts } from './texts.ts';

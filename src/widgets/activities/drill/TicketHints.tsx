@@ -1,10 +1,10 @@
 /** Shows a ticket's hints in order: its own hints, then the places that reveal the cause, then the fix. */
 import type { ComponentChildren } from 'preact';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
 import { reveal } from '../../workbench/guide/reveal.ts';
 import { inputMode } from '../../workbench/input-mode.ts';
-import { type CaseProps, FurtherReading } from './Reading.tsx';
+import { type CaseProps, FurtherReading } from './FurtherReading.tsx';
 import { drillTexts } from './texts.ts';
 import { useDirections } from './useDirections.ts';
 

@@ -6,7 +6,7 @@ import { HelpButton } from '../../workbench/guide/HelpButton.tsx';
 import { reveal } from '../../workbench/guide/reveal.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { EarlierAttempt } from './EarlierAttempt.tsx';
-import type { CaseProps } from './Reading.tsx';
+import type { CaseProps } from './FurtherReading.tsx';
 import { TicketBrief, useGoalsMet } from './TicketBrief.tsx';
 import { TicketHints } from './TicketHints.tsx';
 import { drillTexts } from './texts.ts';

@@ -9,7 +9,7 @@ import { useModule } from '../../ui/frame/useModule.ts';
 import { playableRevision } from '../../workbench/exercises.ts';
 import { loadIncident } from '../drill/load-incident.ts';
 import type { ExamCourseData } from './course.ts';
-import { IncidentView } from './IncidentDesk.tsx';
+import { IncidentView } from './IncidentView.tsx';
 import { examTexts } from './texts.ts';
 
 interface Props {

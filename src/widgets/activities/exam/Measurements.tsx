@@ -2,8 +2,8 @@
 import { type Reports, TOLERANCE_S } from '../../../course/exam/tasks.ts';
 import { gradeNumber } from '../../../course/quiz/grade-number.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { CLIENT_LOG } from '../../../shell/client-log-place.ts';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { CLIENT_LOG } from '../../../shell/client-log-location.ts';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { examTexts } from './texts.ts';
 
 interface Props {

@@ -7,7 +7,7 @@ import {
   type Reports,
 } from '../../../course/exam/tasks.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { examTexts } from './texts.ts';
 
 interface Props {

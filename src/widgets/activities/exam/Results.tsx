@@ -4,7 +4,7 @@ import { type Attempt, gradeOf } from '../../../course/exam/attempt.ts';
 import { EXAM_MODULES, scoreWritten } from '../../../course/exam/blueprint.ts';
 import { hasIncidents } from '../../../course/exam/incidents.ts';
 import { isPracticalPassed } from '../../../course/exam/tasks.ts';
-import { nextStep } from '../../../course/record/next-step.ts';
+import { nextStep } from '../../../course/record/learning-path.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { NextStepButton } from '../../study/progress/NextStepButton.tsx';
 import { AnswerReview } from '../../study/quiz/AnswerReview.tsx';

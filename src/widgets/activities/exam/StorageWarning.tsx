@@ -2,7 +2,7 @@
 import { TriangleAlert } from 'lucide-preact';
 import { useMemo } from 'preact/hooks';
 import type { Lang } from '../../../i18n/texts.ts';
-import { hasStorageSpaceFor } from '../../ui/record/room.ts';
+import { hasStorageSpaceFor } from '../../ui/record/storage-space.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { examTexts } from './texts.ts';
 

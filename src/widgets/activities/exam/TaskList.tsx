@@ -2,7 +2,7 @@
 import { Square, SquareCheck } from 'lucide-preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { examTexts } from './texts.ts';
 
 type Tasks = readonly Pick<Step, 'id' | 'task'>[];

@@ -1,6 +1,6 @@
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
-import type { LearningPath } from '../../../course/record/next-step.ts';
-import type { LessonLinks } from '../drill/Reading.tsx';
+import type { LearningPath } from '../../../course/record/learning-path.ts';
+import type { LessonLinks } from '../drill/FurtherReading.tsx';
 import type { ModuleTitles } from './module-names.ts';
 
 /** Course data prepared at build time, so that the exam can show a result without loading the simulator. */

@@ -1,8 +1,9 @@
 /** The tasks of the exercise, with the verdict on each goal once there is one. */
+
+import type { Blind } from '../../../my-cluster/lab-check/observation.ts';
 import type { Task, TaskGoal } from '../../../my-cluster/lab-check/result.ts';
-import type { Blind } from '../../../my-cluster/lab-check/sight.ts';
-import { Status } from '../../ui/drawings/Sign.tsx';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { Status } from '../../ui/drawings/StatusIcon.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
 import type { PathStep } from '../../workbench/click-path/step.ts';
 import { type LabCheckTexts, lookForText } from './texts.ts';

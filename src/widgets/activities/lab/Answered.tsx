@@ -2,7 +2,7 @@
 import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 
 function answerParts(question: LocalQuestion, lang: Lang): readonly { text: string; why: string }[] {
   switch (question.type) {

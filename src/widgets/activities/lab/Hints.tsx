@@ -1,6 +1,6 @@
 /** The hints that the learner has asked for. */
 import type { VNode } from 'preact';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { reveal } from '../../workbench/guide/reveal.ts';
 
 interface Props {

@@ -5,7 +5,7 @@ import type { Start } from '../../../course/start/start.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { suggestInputMode } from '../../workbench/input-mode.ts';
 import type { WorkbenchProps, WorkbenchView } from '../../workbench/props.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';

@@ -1,7 +1,7 @@
 /** The guide pane of an exercise with steps and a cluster. */
 import type { ComponentChildren } from 'preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { Goals } from '../../workbench/guide/Goals.tsx';
 import { Actions } from './Actions.tsx';
 import { Answered } from './Answered.tsx';

@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { commandsOf } from '../../../course/script/script.ts';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { Goals } from '../../workbench/guide/Goals.tsx';
 import type { GuideProps } from './guide-props.ts';
 import { Hints } from './Hints.tsx';

@@ -4,7 +4,7 @@ import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { reveal } from '../../workbench/guide/reveal.ts';
 import { Answered } from './Answered.tsx';
-import { LabQuestion } from './Ask.tsx';
+import { LabQuestion } from './LabQuestion.tsx';
 
 interface Props {
   readonly lang: Lang;

@@ -5,7 +5,7 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';
 import { StepMenu } from '../../workbench/guide/StepMenu.tsx';
 import type { GuideScreen, StepLessons } from './guide-props.ts';

@@ -1,7 +1,7 @@
 /** Advice after a near miss. */
 import type { Warning } from '../../../course/exercise/attempt.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { reveal } from '../../workbench/guide/reveal.ts';
 import { labTexts } from './texts.ts';
 

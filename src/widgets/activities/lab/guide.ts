@@ -24,18 +24,18 @@ import type { ScriptFailure } from '../../../course/script/run.ts';
 import { commandsOf } from '../../../course/script/script.ts';
 import type { Fault } from '../../../simulator/hardware/types.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
-import { importWithRetry } from '../../ui/frame/download.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
+import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
 import { isLearnerInput } from '../../workbench/scene/inputs.ts';
 import { RUN_FIELD } from '../../workbench/scene/linked-run.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
-import { scriptTargetOf } from '../../workbench/scene/scene-stage.ts';
+import { scriptTargetOf } from '../../workbench/scene/script-target.ts';
 import { TaskRunner } from '../../workbench/scene/task-runner.ts';
-import type { TerminalController } from '../../workbench/terminal/desk.ts';
+import type { TerminalController } from '../../workbench/terminal/terminal-controller.ts';
 import { LabClock } from './clock.ts';
+import { PaneSwitcher, paneOf } from './pane-switcher.ts';
 import { repairsFor } from './repairs.ts';
-import { PaneSwitcher, paneOf } from './subject.ts';
 import { type Demonstration, INITIAL_LAB_VIEW, type LabView } from './view.ts';
 
 export class Guide {

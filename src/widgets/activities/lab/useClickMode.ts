@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { inputMode } from '../../workbench/input-mode.ts';
 import { loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
-import { terminalControllerOf } from '../../workbench/terminal/desk.ts';
+import { terminalControllerOf } from '../../workbench/terminal/terminal-controller.ts';
 import type * as ClickMode from './click/ClickMode.tsx';
 import type { GuideProps } from './guide-props.ts';
 

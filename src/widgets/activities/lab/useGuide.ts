@@ -4,15 +4,15 @@ import { useSignal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { importWithRetry } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { inputMode } from '../../workbench/input-mode.ts';
 import { linkedFields, type SceneLinkOptions } from '../../workbench/scene/linked-run.ts';
 import { asOwner } from '../../workbench/scene/owner.ts';
 import { applyChosenRelease } from '../../workbench/scene/release.ts';
-import { terminalControllerOf } from '../../workbench/terminal/desk.ts';
+import { terminalControllerOf } from '../../workbench/terminal/terminal-controller.ts';
 import { type AttemptStore, useExercise } from '../../workbench/useExercise.ts';
 import type { Guide } from './guide.ts';
-import { moveLessonWork } from './kept-work.ts';
+import { moveLessonWork } from './saved-work.ts';
 
 interface GuideOptions extends SceneLinkOptions {
   readonly hosts: readonly string[];

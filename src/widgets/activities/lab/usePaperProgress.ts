@@ -13,7 +13,7 @@ import {
 import type { Answer } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { HelpKind } from '../../../course/record/help.ts';
-import { initialPart, pageWork, savePart } from '../../ui/frame/kept-part.ts';
+import { initialPart, pageWork, savePart } from '../../ui/frame/saved-part.ts';
 import { Ownership } from '../../ui/record/ownership.ts';
 import { recordStore } from '../../ui/record/store.ts';
 import type { AttemptStore } from '../../workbench/useExercise.ts';

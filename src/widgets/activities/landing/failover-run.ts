@@ -4,7 +4,7 @@ import type { World } from '../../../simulator/cluster.ts';
 import type { Fault } from '../../../simulator/hardware/types.ts';
 import type { Simulation } from '../../../simulator/kernel/simulation.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
-import { importWithRetry } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import type { PictureScene } from '../../workbench/picture/usePicture.ts';
 
 /** A failover takes three to four minutes, which this shows in under ten seconds. */

@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { CheckRequest, CheckResult } from '../../../course/maker/check-file.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { importWithRetry } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { JobBar } from '../../ui/job/JobBar.tsx';
 import { useJob } from '../../ui/job/useJob.ts';
 import { exerciseProblemText } from '../shared-exercise/read.ts';

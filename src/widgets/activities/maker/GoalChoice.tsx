@@ -3,7 +3,7 @@ import type { GoalOffer } from '../../../course/maker/goals.ts';
 import type { RecordedExercise } from '../../../course/maker/record.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import type { Draft } from './draft.ts';
 import { makerTexts } from './texts.ts';
 import type { Recorder } from './useRecording.ts';

@@ -5,7 +5,7 @@ import type { CheckResult } from '../../../course/maker/check-file.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
-import { ownExercises } from '../../ui/files/shelf.ts';
+import { ownExercises } from '../../ui/files/document-store.ts';
 import { Dialog } from '../../ui/frame/Dialog.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useLeaveWarning } from '../../ui/frame/useLeaveWarning.ts';
@@ -13,11 +13,11 @@ import { useModule } from '../../ui/frame/useModule.ts';
 import { exerciseProblemText } from '../shared-exercise/read.ts';
 import { Check, hasPassed, Problems } from './Check.tsx';
 import { Import } from './Import.tsx';
-import { deleteExercise, savedExercisesVersion, saveExercise } from './kept.ts';
+import { deleteExercise, savedExercisesVersion, saveExercise } from './saved-exercises.ts';
 import './maker.css';
+import { ExerciseTextsForm } from './ExerciseTextsForm.tsx';
 import { Share } from './Share.tsx';
 import { makerTexts } from './texts.ts';
-import { ExerciseTextsForm } from './WordsForm.tsx';
 
 interface RowProps {
   readonly lang: Lang;

@@ -8,7 +8,7 @@ import { ShareLink } from '../../ui/files/ShareLink.tsx';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { exerciseLink } from '../shared-exercise/read.ts';
-import { exerciseFileName } from './kept.ts';
+import { exerciseFileName } from './saved-exercises.ts';
 import { makerTexts } from './texts.ts';
 
 interface Props {

@@ -6,19 +6,19 @@ import type { FormTexts } from '../../../course/maker/write-file.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Choice } from '../../ui/controls/Choice.tsx';
-import { Status } from '../../ui/drawings/Sign.tsx';
-import { ownExercises } from '../../ui/files/shelf.ts';
-import { importWithRetry } from '../../ui/frame/download.ts';
+import { Status } from '../../ui/drawings/StatusIcon.tsx';
+import { ownExercises } from '../../ui/files/document-store.ts';
+import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { Check, hasPassed, Problems } from './Check.tsx';
 import type { Draft } from './draft.ts';
+import { ExerciseTextsForm } from './ExerciseTextsForm.tsx';
 import { chosenOffers, GoalChoice } from './GoalChoice.tsx';
-import { savedExercisesVersion, saveExercise } from './kept.ts';
 import { Share } from './Share.tsx';
+import { savedExercisesVersion, saveExercise } from './saved-exercises.ts';
 import { makerTexts } from './texts.ts';
 import type { DraftSession } from './useDraft.ts';
 import type { Recorder } from './useRecording.ts';
-import { ExerciseTextsForm } from './WordsForm.tsx';
 
 const KINDS = ['lab', 'drill'] as const;
 

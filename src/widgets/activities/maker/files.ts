@@ -1,7 +1,7 @@
 /** Reads and writes exercise files. It brings YAML and the schema along, so it is imported on demand. */
 
 export { BYTES_MAX, readYaml } from '../../../course/exercise/read.ts';
-export { readStandaloneExercise } from '../../../course/maker/shared-file.ts';
+export { readStandaloneExercise } from '../../../course/maker/standalone-exercise.ts';
 export {
   formTextsOf,
   freeId,

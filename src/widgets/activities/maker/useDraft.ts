@@ -17,7 +17,7 @@ import {
   storeDraftRun,
   withMarks,
 } from './draft.ts';
-import { importedDraft } from './kept.ts';
+import { importedDraft } from './saved-exercises.ts';
 
 export const MAKER = 'maker';
 

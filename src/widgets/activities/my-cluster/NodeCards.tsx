@@ -5,7 +5,7 @@ import type { Cluster, Guest, Pool } from '../../../my-cluster/inventory.ts';
 import { poolText } from '../../../my-cluster/sentences/input-text.ts';
 import { guestLabel, guestMarks } from '../../../my-cluster/sentences/names.ts';
 import { GuestPill, NodeBox, QDeviceMark } from '../../ui/drawings/Node.tsx';
-import { Status } from '../../ui/drawings/Sign.tsx';
+import { Status } from '../../ui/drawings/StatusIcon.tsx';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { builderFields, plannerFields } from './pool-links.ts';

@@ -13,7 +13,7 @@ import { failureRun } from '../../../my-cluster/twin/failure-run.ts';
 import { SIMULATED_GUESTS_MAX } from '../../../my-cluster/twin/guests.ts';
 import type { ClusterView } from '../../workbench/picture/view.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
-import { terminalControllerOf } from '../../workbench/terminal/desk.ts';
+import { terminalControllerOf } from '../../workbench/terminal/terminal-controller.ts';
 import { WorkbenchDialog } from '../../workbench/WorkbenchDialog.tsx';
 import { withGuestNames } from './named-guests.ts';
 import { Statements } from './Statements.tsx';

@@ -3,7 +3,7 @@
 import type { Tone } from '../../../course/base/tone.ts';
 import type { ClusterTexts } from '../../../my-cluster/sentences/names.ts';
 import type { Assessment } from '../../../my-cluster/sentences/report-text.ts';
-import { StatusIcon } from '../../ui/drawings/Sign.tsx';
+import { StatusIcon } from '../../ui/drawings/StatusIcon.tsx';
 
 export const SEVERITY_TONES = { critical: 'failed', warning: 'degraded', note: 'unknown' } as const;
 

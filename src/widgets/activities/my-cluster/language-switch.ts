@@ -1,6 +1,6 @@
 /** Carries the report to the page in the other language, or across the reload after a failed download. The tab holds it only until that page has opened. */
 import type { Cluster } from '../../../my-cluster/inventory.ts';
-import { readSessionStorage, writeSessionStorage } from '../../ui/browser/browser-memory.ts';
+import { readSessionStorage, writeSessionStorage } from '../../ui/browser/web-storage.ts';
 import { RELOAD_EVENT } from '../../ui/frame/download-notice.ts';
 import { fragmentTo, parseFragment, readPart } from '../../ui/frame/fragment.ts';
 import { decodeCluster, encodeCluster, WIDGET_ID } from './share-link.ts';

@@ -2,7 +2,7 @@
 
 import { diskSizeRange } from '../../../course/models/pool-design/design.ts';
 import { diskToken, writeRack, writeVdevs } from '../../../course/models/pool-design/notation.ts';
-import { limits } from '../../../course/models/pool-planner/journey.ts';
+import { limits } from '../../../course/models/pool-planner/plan-request.ts';
 import type { Pool, Vdev } from '../../../my-cluster/inventory.ts';
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';

@@ -11,7 +11,7 @@ import type { Start } from '../../../course/start/start.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { resetTabs } from '../../workbench/browser.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
-import { terminalControllerOf } from '../../workbench/terminal/desk.ts';
+import { terminalControllerOf } from '../../workbench/terminal/terminal-controller.ts';
 import { WorkbenchDialog } from '../../workbench/WorkbenchDialog.tsx';
 import { Findings } from './Findings.tsx';
 import { resultsTexts } from './texts.ts';

@@ -2,7 +2,7 @@
 import { HAND_INS_MAX, type Inbox, type RejectedFile } from '../../../course/assignment/inbox.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { StatusIcon } from '../../ui/drawings/Sign.tsx';
+import { StatusIcon } from '../../ui/drawings/StatusIcon.tsx';
 import { fileProblemText } from '../../ui/files/texts.ts';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
 import { resultsTexts } from './texts.ts';

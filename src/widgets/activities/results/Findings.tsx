@@ -5,8 +5,8 @@ import type { GradedItem, TaskResult } from '../../../course/assignment/result.t
 import { isAttempt } from '../../../course/assignment/table.ts';
 import { PASS_PERCENT } from '../../../course/record/progress.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { Status } from '../../ui/drawings/Sign.tsx';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { Status } from '../../ui/drawings/StatusIcon.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { costTexts } from '../drill/costs.ts';
 import { writtenRule } from '../exam/module-names.ts';
 import { metText, StatusWord } from './Outcome.tsx';

@@ -2,7 +2,7 @@
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import type { TaskResult, TaskStatus } from '../../../course/assignment/result.ts';
 import { isAttempt, metCount } from '../../../course/assignment/table.ts';
-import { Status, type Tone } from '../../ui/drawings/Sign.tsx';
+import { Status, type Tone } from '../../ui/drawings/StatusIcon.tsx';
 import { isQuestions, type ResultsTexts } from './texts.ts';
 
 const TONES: Readonly<Record<TaskStatus, Tone>> = {

@@ -4,7 +4,7 @@ import type { GradingMaterial } from '../../../course/assignment/grade/material.
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import type { Start } from '../../../course/start/start.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { importWithRetry } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 
 export type { GradePart, GradeRequest, GradingMaterial } from '../../../course/assignment/grade/material.ts';
 

@@ -3,8 +3,8 @@ import { readAssignment } from '../../../course/assignment/assignment.ts';
 import { HAND_IN_FILE } from '../../../course/assignment/hand-in.ts';
 import { type Inbox, withKnownAssignment } from '../../../course/assignment/inbox.ts';
 import { type DroppedFile, readDroppedFile } from '../../../course/assignment/received.ts';
+import { ownAssignments } from '../../ui/files/document-store.ts';
 import { readText } from '../../ui/files/read-text.ts';
-import { ownAssignments } from '../../ui/files/shelf.ts';
 
 export async function readFile(file: File): Promise<DroppedFile> {
   const read = await readText(file, HAND_IN_FILE.bytesMax);

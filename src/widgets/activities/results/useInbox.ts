@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { EMPTY_INBOX, type Inbox, withFile, withFixedChoice } from '../../../course/assignment/inbox.ts';
 import type { DroppedFile } from '../../../course/assignment/received.ts';
 import { onAddressChange, partInAddress } from '../../ui/frame/address.ts';
-import { importWithRetry } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { useLeaveWarning } from '../../ui/frame/useLeaveWarning.ts';
 
 const loadReader = () => importWithRetry(() => import('./read-files.ts'));

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { ExerciseFile } from '../../../course/exercise/schema.ts';
-import { bindStandalone, standaloneIncident } from '../../../course/maker/shared-file.ts';
+import { bindStandalone, standaloneIncident } from '../../../course/maker/standalone-exercise.ts';
 import type { Start } from '../../../course/start/start.ts';
 import { checkSentences } from '../../ui/text/check-sentences.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
@@ -11,8 +11,8 @@ import { foreignTexts, markForeignTexts } from './foreign-texts.ts';
 import { PlayedLab } from './PlayedLab.tsx';
 import { PlayedPaper } from './PlayedPaper.tsx';
 import { PlayedTicket } from './PlayedTicket.tsx';
+import type { ExercisePageContext } from './page-context.ts';
 import { paperExerciseOf } from './paper.ts';
-import type { ExercisePageContext } from './setting.ts';
 import { sharedTexts } from './texts.ts';
 import { SETUP_SECONDS_MAX, type SetupProblem, trySetup } from './try-setup.ts';
 

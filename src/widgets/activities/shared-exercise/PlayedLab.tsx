@@ -12,10 +12,10 @@ import * as parts from '../lab/guide-parts.ts';
 import Lab, { type LabHost } from '../lab/Lab.tsx';
 import type { LoadedLab } from '../lab/useGuide.ts';
 import { DrillAccess } from './DrillAccess.tsx';
-import { StepsStore } from './kept-attempt.ts';
+import { NextLink, Note } from './GuideExtras.tsx';
+import type { ExercisePageContext } from './page-context.ts';
 import { StepsVerdict, useOwnVerdict } from './StepsVerdict.tsx';
-import { NextLink, Note } from './Surroundings.tsx';
-import type { ExercisePageContext } from './setting.ts';
+import { StepsStore } from './saved-attempt.ts';
 import { sharedTexts } from './texts.ts';
 
 interface Props {

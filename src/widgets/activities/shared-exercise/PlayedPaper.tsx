@@ -1,10 +1,10 @@
 /** An exercise without a cluster, in the guide of the course's paper labs. */
 import { useMemo } from 'preact/hooks';
 import PaperLab from '../lab/PaperLab.tsx';
-import { StepsStore } from './kept-attempt.ts';
+import { NextLink, Note } from './GuideExtras.tsx';
+import type { ExercisePageContext } from './page-context.ts';
 import type { PaperExercise } from './paper.ts';
-import { NextLink, Note } from './Surroundings.tsx';
-import type { ExercisePageContext } from './setting.ts';
+import { StepsStore } from './saved-attempt.ts';
 
 export function PlayedPaper({
   setting,

@@ -1,9 +1,9 @@
 /** One case of a ticket, in the workbench of the course's drills. */
 import type { Incident } from '../../../course/drill/incident.ts';
-import { TicketWorkbench } from '../drill/DrillDesk.tsx';
-import { ticketStore } from './kept-attempt.ts';
-import { Note } from './Surroundings.tsx';
-import type { ExercisePageContext } from './setting.ts';
+import { TicketWorkbench } from '../drill/DrillView.tsx';
+import { Note } from './GuideExtras.tsx';
+import type { ExercisePageContext } from './page-context.ts';
+import { ticketStore } from './saved-attempt.ts';
 
 interface Props {
   readonly setting: ExercisePageContext;

@@ -2,12 +2,12 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/texts.ts';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';
-import { importWithRetry } from '../../ui/frame/download.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
+import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
-import type { LessonLinks } from '../drill/Reading.tsx';
+import type { LessonLinks } from '../drill/FurtherReading.tsx';
 import './played.css';
 import { EXERCISE_PART, sharedTexts } from './texts.ts';
 import { useAddressFields } from './useAddressFields.ts';

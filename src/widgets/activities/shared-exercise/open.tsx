@@ -5,17 +5,17 @@ import { fingerprintOf } from '../../../course/base/fingerprint.ts';
 import { BYTES_MAX } from '../../../course/exercise/read.ts';
 import { packFile, unpackFile } from '../../../course/files/packed.ts';
 import type { FileProblem } from '../../../course/files/problem.ts';
-import { readStandaloneExercise, type StandaloneProblem } from '../../../course/maker/shared-file.ts';
+import { readStandaloneExercise, type StandaloneProblem } from '../../../course/maker/standalone-exercise.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { readText } from '../../ui/files/read-text.ts';
 import { linkWith } from '../../ui/frame/address.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { recordStore } from '../../ui/record/store.ts';
-import type { LessonLinks } from '../drill/Reading.tsx';
-import { SavedAttempt } from './kept-attempt.ts';
+import type { LessonLinks } from '../drill/FurtherReading.tsx';
 import { PlayedFile } from './PlayedFile.tsx';
+import type { ExercisePageContext } from './page-context.ts';
 import { exerciseProblemText } from './read.ts';
-import type { ExercisePageContext } from './setting.ts';
+import { SavedAttempt } from './saved-attempt.ts';
 import { EXERCISE_PART, sharedTexts } from './texts.ts';
 
 /** Packs the chosen file into a link field, or returns an error message. */

@@ -1,6 +1,7 @@
 /** Grades the learner's saved work on an exercise with steps, as the trainer's page grades the hand-in. */
+
+import { gradeSteps } from '../../../course/assignment/grade/cluster-tasks.ts';
 import type { TaskVerdict } from '../../../course/assignment/grade/material.ts';
-import { gradeSteps } from '../../../course/assignment/grade/replayed.ts';
 import { runWorkOf } from '../../../course/assignment/run-work.ts';
 import { type Task, waitFor } from '../../../course/base/task.ts';
 import type { Exercise } from '../../../course/exercise/exercise.ts';

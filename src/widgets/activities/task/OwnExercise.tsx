@@ -1,10 +1,10 @@
 /** A task whose exercise the assignment itself holds. Only such a task downloads the YAML reader and the schema. */
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { readStandaloneExercise } from '../../../course/maker/shared-file.ts';
+import { readStandaloneExercise } from '../../../course/maker/standalone-exercise.ts';
 import { PlayedFile } from '../shared-exercise/PlayedFile.tsx';
+import type { ExercisePageContext } from '../shared-exercise/page-context.ts';
 import { exerciseProblemText } from '../shared-exercise/read.ts';
-import type { ExercisePageContext } from '../shared-exercise/setting.ts';
 
 interface Props {
   readonly setting: ExercisePageContext;

@@ -3,11 +3,11 @@ import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useModule } from '../../ui/frame/useModule.ts';
 import '../shared-exercise/played.css';
 import { useAddressFields } from '../shared-exercise/useAddressFields.ts';
-import type { TaskCourseData } from './TaskDesk.tsx';
+import type { TaskCourseData } from './TaskView.tsx';
 import { taskTexts } from './texts.ts';
 
 // A static import would move the simulator into the chunk that every cluster diagram needs.
-const loadView = () => import('./TaskDesk.tsx');
+const loadView = () => import('./TaskView.tsx');
 
 function Task(course: TaskCourseData) {
   const fields = useAddressFields('task');

@@ -7,7 +7,7 @@ import { showTab } from '../../workbench/browser.ts';
 import { focusTerminal, openDock } from '../../workbench/dock.ts';
 import type { WorkbenchView } from '../../workbench/props.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
-import { terminalControllerOf } from '../../workbench/terminal/desk.ts';
+import { terminalControllerOf } from '../../workbench/terminal/terminal-controller.ts';
 import { TranscriptPlayer } from './player.ts';
 import TranscriptDock from './TranscriptDock.tsx';
 

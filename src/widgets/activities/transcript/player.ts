@@ -4,7 +4,7 @@ import type { Transcript } from '../../../course/run/transcript.ts';
 import { isSameStart } from '../../../course/start/start.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
-import type { TerminalController } from '../../workbench/terminal/desk.ts';
+import type { TerminalController } from '../../workbench/terminal/terminal-controller.ts';
 
 /** A wait is shown as a time-lapse of at most this many frames. */
 const FRAMES_MAX = 60;

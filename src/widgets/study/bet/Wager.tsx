@@ -3,11 +3,11 @@ import { type Architecture, architectures } from '../../../course/worlds/archite
 import type { Lang } from '../../../i18n/texts.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { WidgetFrame } from '../../ui/frame/WidgetFrame.tsx';
+import { BetForm } from './BetForm.tsx';
 import { type Answers, type BetDraft, guessKinds } from './model.ts';
-import { PlacedBet } from './Placed.tsx';
-import { BetForm } from './Slip.tsx';
+import { PlacedBet } from './PlacedBet.tsx';
 import { betTexts } from './texts.ts';
-import { type BetStatus, useBet } from './useWager.ts';
+import { type BetStatus, useBet } from './useBet.ts';
 import './wager.css';
 
 interface WagerProps {

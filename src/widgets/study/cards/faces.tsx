@@ -2,7 +2,7 @@
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import { shownOrder } from '../../../course/quiz/shuffle.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { valueText } from '../quiz/model.ts';
 import { QuestionLinks } from '../quiz/QuestionLinks.tsx';
 import { TerminalText } from '../quiz/TerminalText.tsx';

@@ -1,7 +1,7 @@
 /** The placement test: its start, the questions without feedback, and the result. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { type PlacementModule, questionCount } from '../../../course/advice/placement.ts';
-import { isNewcomer } from '../../../course/record/next-step.ts';
+import { isNewcomer } from '../../../course/record/learning-path.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';

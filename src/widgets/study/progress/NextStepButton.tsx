@@ -1,7 +1,7 @@
 /** The primary button at the end of an activity. It names the learner's next step. */
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { LearningPath } from '../../../course/record/next-step.ts';
+import type { LearningPath } from '../../../course/record/learning-path.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';

@@ -1,6 +1,6 @@
 /** The progress page: the next step, what is done so far, and the level in each module. */
 import { evidenceOf } from '../../../course/advice/evidence.ts';
-import { savedAssignmentIds } from '../../../course/assignment/kept-ids.ts';
+import { savedAssignmentIds } from '../../../course/assignment/saved-ids.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';

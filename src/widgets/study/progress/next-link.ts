@@ -5,7 +5,7 @@ import {
   type LearningStep,
   nextStep,
   stepFrom,
-} from '../../../course/record/next-step.ts';
+} from '../../../course/record/learning-path.ts';
 import { type LearnerRecord, readEntry, withEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';

@@ -7,7 +7,7 @@ import { moduleOfKey } from '../../../course/quiz/key.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import './answer-review.css';
 import { QuestionReview } from './QuestionReview.tsx';
 import { quizTexts } from './texts.ts';

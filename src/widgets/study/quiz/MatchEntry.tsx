@@ -5,10 +5,10 @@
 import { useState } from 'preact/hooks';
 import { shownOrder } from '../../../course/quiz/shuffle.ts';
 import { plain } from '../../ui/text/backticks.ts';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import type { EntryProps } from './entry.ts';
 import { withPair } from './model.ts';
-import { RowFeedback } from './RightParts.tsx';
+import { RowFeedback } from './RowFeedback.tsx';
 import { quizTexts } from './texts.ts';
 
 export function MatchEntry(props: EntryProps<'match', 'match'>) {

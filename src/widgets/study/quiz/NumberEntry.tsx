@@ -2,7 +2,7 @@
  * The input for a numeric question. After grading, it shows the correct value, its derivation and the likely mistake.
  */
 import { answerNote } from '../../ui/controls/reading-note.ts';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import type { EntryProps } from './entry.ts';
 import { valueText } from './model.ts';
 import { quizTexts } from './texts.ts';

@@ -1,7 +1,7 @@
 /** The options of a choice question, numbered for keyboard shortcuts. After grading, each shows its explanation. */
 import type { LocalOption } from '../../../course/quiz/local-question.ts';
 import { shownOrder } from '../../../course/quiz/shuffle.ts';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import type { ChoiceType, EntryProps } from './entry.ts';
 import { withOption } from './model.ts';
 import { quizTexts } from './texts.ts';

@@ -5,10 +5,10 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Button } from '../../ui/controls/Button.tsx';
 import { plain } from '../../ui/text/backticks.ts';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import type { EntryProps } from './entry.ts';
 import { withMove } from './model.ts';
-import { RowFeedback } from './RightParts.tsx';
+import { RowFeedback } from './RowFeedback.tsx';
 import { quizTexts } from './texts.ts';
 
 type Step = -1 | 1;

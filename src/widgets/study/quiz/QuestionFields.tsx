@@ -4,7 +4,7 @@ import { Entry } from './Entry.tsx';
 import type { QuestionProps } from './entry.ts';
 import { blankAnswer } from './model.ts';
 import './quiz.css';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { TerminalText } from './TerminalText.tsx';
 import { quizTexts } from './texts.ts';
 

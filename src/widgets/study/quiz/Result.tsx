@@ -4,7 +4,7 @@ import type { Score } from '../../../course/record/sections.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { NextStepButton } from '../progress/NextStepButton.tsx';
 import { QuestionLinks } from './QuestionLinks.tsx';
 import { quizTexts } from './texts.ts';

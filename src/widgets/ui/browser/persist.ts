@@ -1,4 +1,4 @@
-import { readSessionStorage, writeSessionStorage } from './browser-memory.ts';
+import { readSessionStorage, writeSessionStorage } from './web-storage.ts';
 
 const ASKED_KEY = 'quorate-persist-asked';
 

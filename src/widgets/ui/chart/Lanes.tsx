@@ -1,5 +1,5 @@
 /** Marks for a chart with a time axis: lanes of bars, and cursors. */
-import type { Tone } from '../drawings/Sign.tsx';
+import type { Tone } from '../drawings/StatusIcon.tsx';
 import type { Axis, Plot } from './Chart.tsx';
 import './lanes.css';
 

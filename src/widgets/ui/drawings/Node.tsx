@@ -2,7 +2,7 @@
 import { Power } from 'lucide-preact';
 import type { ComponentChildren, JSX } from 'preact';
 import './node.css';
-import { StatusIcon, type Tone } from './Sign.tsx';
+import { StatusIcon, type Tone } from './StatusIcon.tsx';
 
 interface PartProps {
   /** Without it, the part is drawn in neutral colours. */

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { GuestPill, NodeBox } from './Node.tsx';
 import './node-pair.css';
-import type { Tone } from './Sign.tsx';
+import type { Tone } from './StatusIcon.tsx';
 
 export function NodePair({ children }: { readonly children: ComponentChildren }) {
   return <div class="draw-pair">{children}</div>;

@@ -2,7 +2,7 @@
 import type { ComponentChildren, JSX, Ref } from 'preact';
 import './disk.css';
 import './pool.css';
-import { Status, type Tone } from './Sign.tsx';
+import { Status, type Tone } from './StatusIcon.tsx';
 
 interface Selection {
   readonly isSelected: boolean;

@@ -1,7 +1,7 @@
 /** A coloured panel that says whether a command is accepted, and a block for the program's output. */
 import type { ComponentChildren } from 'preact';
 import './drawing.css';
-import type { Tone } from './Sign.tsx';
+import type { Tone } from './StatusIcon.tsx';
 import './verdict.css';
 
 interface Props {

@@ -4,8 +4,8 @@ import type { Expression, Quantity } from '../../../availability/expression.ts';
 import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { sharedTexts } from '../controls/texts.ts';
-import { precedenceOf } from './binding.ts';
 import { binomialTerms } from './chunks.ts';
+import { precedenceOf } from './precedence.ts';
 import { quantityText } from './quantity-text.ts';
 
 /** Whether to show symbols (MTTF) or their values (26,280 h). */

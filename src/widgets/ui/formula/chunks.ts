@@ -7,7 +7,7 @@ import {
   power,
   product,
 } from '../../../availability/expression.ts';
-import { precedenceOf } from './binding.ts';
+import { precedenceOf } from './precedence.ts';
 
 /** A piece that stays together: operator, opening brackets, expression, closing brackets. */
 export interface Chunk {

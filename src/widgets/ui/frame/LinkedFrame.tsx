@@ -6,8 +6,8 @@
 import type { ComponentChildren } from 'preact';
 import type { Texts } from '../../../i18n/texts.ts';
 import { Guess, type GuessProps } from './Guess.tsx';
+import { useDebouncedSentence } from './useDebouncedSentence.ts';
 import type { LinkedSettings } from './useLinkedSettings.ts';
-import { useDebouncedSentence } from './useSettled.ts';
 import { WidgetFrame, type WidgetFrameProps } from './WidgetFrame.tsx';
 
 interface Props<Settings>

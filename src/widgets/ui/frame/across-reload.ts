@@ -1,5 +1,5 @@
 /** Keeps unsaved input when the message about a failed download reloads the page. */
-import { readSessionStorage, writeSessionStorage } from '../browser/browser-memory.ts';
+import { readSessionStorage, writeSessionStorage } from '../browser/web-storage.ts';
 import { RELOAD_EVENT } from './download-notice.ts';
 
 /** Saves the result of `read` before such a reload. Returns and clears the entries saved by the previous page load. */

@@ -1,6 +1,6 @@
 /** The address at which the audience can reach the course, which may differ from the presenter's. */
 import { ROOT_LANGUAGE } from '../../../i18n/language.ts';
-import { readStorage } from '../browser/browser-memory.ts';
+import { readStorage } from '../browser/web-storage.ts';
 import { pagePath } from './page-path.ts';
 
 /** An address's reachability, judged from its text alone: this computer, the local network or anyone. */

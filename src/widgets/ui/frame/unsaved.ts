@@ -1,6 +1,7 @@
 /** Tracks failed storage writes on this page, apart from the learner record. The storage notice reports them. */
-import { readStorage, removeStorage, writeStorage } from '../browser/browser-memory.ts';
+
 import { requestPersistence } from '../browser/persist.ts';
+import { readStorage, removeStorage, writeStorage } from '../browser/web-storage.ts';
 
 /** Dispatched on `window` before the page exports or closes, so that widgets flush pending saves. */
 export const SAVE_EVENT = 'quorate:save';

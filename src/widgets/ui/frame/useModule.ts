@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { importWithRetry } from './download.ts';
+import { importWithRetry } from './import-with-retry.ts';
 
 /** Downloads a module once it is needed. Undefined until it has arrived. */
 export function useModule<Module>(load: () => Promise<Module>, isNeeded: boolean): Module | undefined {

@@ -1,7 +1,7 @@
 /** Runs a long computation in a Web Worker, streams its partial results and lets the page cancel it. */
 
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { isDownloadError, loadWithRetry } from '../frame/download.ts';
+import { isDownloadError, loadWithRetry } from '../frame/import-with-retry.ts';
 import type { JobMessage, JobName, JobRequest } from './messages.ts';
 
 /** `broken`: the worker stopped with an error. */

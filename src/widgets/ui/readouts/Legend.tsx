@@ -1,6 +1,6 @@
 /** A legend for the colours and patterns of a drawing. */
 import type { ComponentChildren } from 'preact';
-import type { Tone } from '../drawings/Sign.tsx';
+import type { Tone } from '../drawings/StatusIcon.tsx';
 import './legend.css';
 
 interface Entry {

@@ -1,6 +1,6 @@
 /** The storage backend of the learner record. */
 import { isReleasedKey } from '../../../course/record/migrate.ts';
-import { onStorageChange, readStorage, removeStorage, writeStorage } from '../browser/browser-memory.ts';
+import { onStorageChange, readStorage, removeStorage, writeStorage } from '../browser/web-storage.ts';
 
 export interface RecordBackend {
   /** The text of `formatRecord`; null when nothing is stored, undefined when storage cannot be read. */

@@ -7,8 +7,8 @@ import type { Lang } from '../../../i18n/texts.ts';
 import { ErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { browserOf } from '../browser.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
-import type { TerminalController } from '../terminal/desk.ts';
 import type { OutputOptions } from '../terminal/line-style.ts';
+import type { TerminalController } from '../terminal/terminal-controller.ts';
 import { HighlightContext } from '../web-interface/highlight.ts';
 import WebInterface from '../web-interface/WebInterface.tsx';
 

@@ -8,7 +8,7 @@ import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import '../../ui/frame/frame.css';
 import type { Start } from '../../../course/start/start.ts';
 import type { Lang, Texts } from '../../../i18n/texts.ts';
-import { initialPart } from '../../ui/frame/kept-part.ts';
+import { initialPart } from '../../ui/frame/saved-part.ts';
 import { openScene } from '../scene/page-scenes.ts';
 import { applyChosenRelease } from '../scene/release.ts';
 import './begin.css';

@@ -1,7 +1,7 @@
 /** The checklist of a step or ticket. */
 import { Square, SquareCheck } from 'lucide-preact';
 import type { Lang } from '../../../i18n/texts.ts';
-import { InlineMarkdown } from '../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { workbenchTexts } from '../texts.ts';
 
 interface Props {

@@ -1,11 +1,11 @@
 /** The state of the cluster in words, with a forecast for guests that are down. */
 import { useEffect, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/texts.ts';
-import { StatusIcon } from '../../ui/drawings/Sign.tsx';
+import { StatusIcon } from '../../ui/drawings/StatusIcon.tsx';
 import { useIsShown } from '../../ui/frame/useIsShown.ts';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
-import { useThrottledView } from '../scene/useTelling.ts';
+import { useThrottledView } from '../scene/useThrottledView.ts';
 import { workbenchTexts } from '../texts.ts';
 import './description.css';
 import { useForecast } from './useForecast.ts';

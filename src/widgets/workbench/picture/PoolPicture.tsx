@@ -2,7 +2,7 @@
 
 import { LevelMeter } from '../../ui/drawings/Meter.tsx';
 import { Disks, Vdev, Vdevs } from '../../ui/drawings/Pool.tsx';
-import { Status, StatusIcon } from '../../ui/drawings/Sign.tsx';
+import { Status, StatusIcon } from '../../ui/drawings/StatusIcon.tsx';
 import { type Controls, Part } from './Part.tsx';
 import { PictureFrame, type PictureProps } from './PictureFrame.tsx';
 import './pool.css';

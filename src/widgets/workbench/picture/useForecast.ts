@@ -3,7 +3,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Forecast } from '../../../shell/forecast.ts';
 import { NotLoaded } from '../../../simulator/kernel/not-loaded.ts';
-import { importWithRetry } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 
 /** Undefined until it is computed, and while no guest is down. A forecast stays valid until the next input. */

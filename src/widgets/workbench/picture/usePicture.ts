@@ -5,7 +5,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/texts.ts';
 import type { World } from '../../../simulator/cluster.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
-import { importWithRetry } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { useIsShown } from '../../ui/frame/useIsShown.ts';
 import type { FaultAction } from './view.ts';
 

@@ -3,7 +3,7 @@
  * components.
  */
 import type { Input } from '../../../simulator/kernel/types.ts';
-import type { Tone } from '../../ui/drawings/Sign.tsx';
+import type { Tone } from '../../ui/drawings/StatusIcon.tsx';
 
 export type { Tone };
 

@@ -2,7 +2,7 @@
 import { type Signal, signal } from '@preact/signals';
 import { NotLoaded } from '../../../simulator/kernel/not-loaded.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
-import { importWithRetry } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 
 interface Change {
   /** Called again after NotLoaded, so it must continue where it stopped. */

@@ -13,7 +13,7 @@ import type { ShellWorld } from '../../../shell/types.ts';
 import { Simulation } from '../../../simulator/kernel/simulation.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import { isMilestone } from '../../../simulator/story/milestones.ts';
-import { importWithRetry } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { type DownloadedWorld, preparedWorld } from './prepared-world.ts';
 import type { SceneRuntime } from './runtime.ts';
 

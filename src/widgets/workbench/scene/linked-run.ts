@@ -1,8 +1,8 @@
 /** Opens a scene's run from the URL fragment or from the work saved for it. */
 import type { Fields, PartReading } from '../../ui/frame/fragment.ts';
-import { initialPart } from '../../ui/frame/kept-part.ts';
-import { decodeZfsSandboxStart, startWithZfsSandbox, zfsSandboxFields } from './bench-link.ts';
+import { initialPart } from '../../ui/frame/saved-part.ts';
 import type { ClusterScene } from './page-scenes.ts';
+import { decodeZfsSandboxStart, startWithZfsSandbox, zfsSandboxFields } from './zfs-sandbox-link.ts';
 
 /** The field of a link that holds a run. */
 export const RUN_FIELD = 'run';

@@ -7,9 +7,9 @@ import { type Start, toStart } from '../../../course/start/start.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { NotLoaded } from '../../../simulator/kernel/not-loaded.ts';
-import { observableList } from '../../ui/frame/announced.ts';
-import { importWithRetry } from '../../ui/frame/download.ts';
-import type { ClockSpeed } from './pace.ts';
+import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
+import { observableList } from '../../ui/frame/observable-list.ts';
+import type { ClockSpeed } from './clock-speed.ts';
 import { runPageClock } from './page-clock.ts';
 import { Scene } from './scene.ts';
 

@@ -2,7 +2,7 @@
 import { isSameStart } from '../../../course/start/start.ts';
 import type { PveRelease } from '../../../simulator/os/pve-releases.ts';
 import { RELEASES } from '../../../simulator/scenarios/releases.ts';
-import { readStorage } from '../../ui/browser/browser-memory.ts';
+import { readStorage } from '../../ui/browser/web-storage.ts';
 import { storeOrReport } from '../../ui/frame/unsaved.ts';
 import type { ClusterScene } from './page-scenes.ts';
 

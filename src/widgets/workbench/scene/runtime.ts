@@ -5,7 +5,7 @@ import type { encodeRun, readRun } from '../../../course/run/saved-run.ts';
 import type { Start } from '../../../course/start/start.ts';
 import type { Simulation } from '../../../simulator/kernel/simulation.ts';
 import type { Input, KernelWorld } from '../../../simulator/kernel/types.ts';
-import type { ActivityFilter } from './pace.ts';
+import type { ActivityFilter } from './clock-speed.ts';
 import type { ShellWork } from './shell-work.ts';
 
 export interface SceneRuntime<W extends KernelWorld> extends ActivityFilter<W> {

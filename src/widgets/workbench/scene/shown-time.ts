@@ -1,7 +1,7 @@
 /** The scene's time as its controls show it. */
 import { type ReadonlySignal, useComputed } from '@preact/signals';
 import { useRef } from 'preact/hooks';
-import type { ClockSpeed } from './pace.ts';
+import type { ClockSpeed } from './clock-speed.ts';
 import type { ClusterScene } from './page-scenes.ts';
 
 /** The display step per speed, so that a fast clock updates four or five times a second instead of on every frame. */

@@ -3,11 +3,11 @@ import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Texts } from '../../../i18n/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
-import type { TerminalController } from './desk.ts';
 import { isShellKey, keyOf } from './keys.ts';
 import { LogLine } from './LogLine.tsx';
 import type { ScreenSize } from './output-scroll.ts';
 import type { SessionView } from './session-view.ts';
+import type { TerminalController } from './terminal-controller.ts';
 import type { TerminalText } from './texts.ts';
 
 interface Props {

@@ -2,7 +2,7 @@
 import { useId, useState } from 'preact/hooks';
 import type { Texts } from '../../../i18n/texts.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
-import { importWithRetry } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import type { SessionView } from './session-view.ts';
 import type { TerminalText } from './texts.ts';

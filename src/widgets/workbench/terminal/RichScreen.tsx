@@ -2,12 +2,12 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Texts } from '../../../i18n/texts.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
-import type { TerminalController } from './desk.ts';
+import { lineToAnnounce } from './announce-line.ts';
 import type { OutputOptions } from './line-style.ts';
 import { newLines } from './new-lines.ts';
 import type { ScreenSize } from './output-scroll.ts';
-import { lineToAnnounce } from './said-line.ts';
 import type { SessionView } from './session-view.ts';
+import type { TerminalController } from './terminal-controller.ts';
 import type { TerminalText } from './texts.ts';
 import type { ScreenChoice } from './useScreenChoice.ts';
 

@@ -1,6 +1,6 @@
 import type { World } from '../../../simulator/cluster.ts';
 import { type NodeState, nodeSpans } from '../../../simulator/story/node-spans.ts';
-import type { Tone } from '../../ui/drawings/Sign.tsx';
+import type { Tone } from '../../ui/drawings/StatusIcon.tsx';
 
 export const HOST_TONES: Readonly<Record<NodeState, Tone>> = {
   off: 'failed',

@@ -1,8 +1,8 @@
 /** The terminal's scroll position: at a highlighted line, at the start of a tall output, or at the prompt. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import type { TerminalController } from './desk.ts';
 import { type ScreenSize, tallOutput } from './output-scroll.ts';
 import type { SessionView } from './session-view.ts';
+import type { TerminalController } from './terminal-controller.ts';
 
 export interface OutputScroll {
   /** How many finished lines above the prompt the screen starts. Undefined at the prompt. */

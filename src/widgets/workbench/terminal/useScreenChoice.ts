@@ -5,8 +5,8 @@
 
 import { useComputed } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { readStorage } from '../../ui/browser/browser-memory.ts';
-import { importWithRetry } from '../../ui/frame/download.ts';
+import { readStorage } from '../../ui/browser/web-storage.ts';
+import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { storeOrReport } from '../../ui/frame/unsaved.ts';
 import { type ClusterScene, hasAllPrograms, onDemandScenes } from '../scene/page-scenes.ts';
 

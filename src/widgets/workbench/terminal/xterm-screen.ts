@@ -8,10 +8,10 @@ import '@xterm/xterm/css/xterm.css';
 import { effect, signal } from '@preact/signals';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { themeOf } from './colours.ts';
-import type { TerminalController } from './desk.ts';
 import type { OutputOptions } from './line-style.ts';
 import type { ScreenSize } from './output-scroll.ts';
 import { Painter } from './painter.ts';
+import type { TerminalController } from './terminal-controller.ts';
 
 export interface XtermOptions {
   readonly scene: ClusterScene;

@@ -1,9 +1,9 @@
 /** Describes a run's operations as text and merges them with its faults and their consequences. */
 import { succeededLine, typedLine } from '../../../shell/typed-line.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
+import type { StoryFormatOptions } from '../../../simulator/story/format.ts';
 import { type Operation, operationsOf } from '../../../simulator/story/operations.ts';
 import { poolOperationsOf } from '../../../simulator/story/pool-operations.ts';
-import type { StoryFormatOptions } from '../../../simulator/story/telling.ts';
 import type { ShownStep } from './shown-step.ts';
 import { timelineTexts } from './texts.ts';
 

@@ -10,7 +10,7 @@ import { toStart } from '../../../course/start/start.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import type { Simulation } from '../../../simulator/kernel/simulation.ts';
 import { qnetdView } from '../../../simulator/quorum/views.ts';
-import { importWithRetry } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { buildCluster } from '../scene/cluster-scene.ts';
 import { TaskRunner } from '../scene/task-runner.ts';
 

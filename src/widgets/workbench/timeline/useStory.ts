@@ -2,7 +2,7 @@
 import { useRef } from 'preact/hooks';
 import type { Lang } from '../../../i18n/texts.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
-import { useThrottledView } from '../scene/useTelling.ts';
+import { useThrottledView } from '../scene/useThrottledView.ts';
 import type { StoryView } from './story-view.ts';
 
 /** After a rewind, the story still covers the whole run. */

@@ -3,9 +3,9 @@
 import { useState } from 'preact/hooks';
 import type { WhatIfChange } from '../../../course/run/what-if.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { importWithRetry } from '../../ui/frame/download.ts';
+import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
-import { useThrottledView } from '../scene/useTelling.ts';
+import { useThrottledView } from '../scene/useThrottledView.ts';
 import type { StoryView } from './story-view.ts';
 import type { Twin } from './twin.ts';
 

@@ -4,7 +4,7 @@ import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { type TreeView, withTab } from '../../../course/web-interface/browser.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
-import { initialPart } from '../../ui/frame/kept-part.ts';
+import { initialPart } from '../../ui/frame/saved-part.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { BrowserTabs } from '../BrowserTabs.tsx';
 import { browserOf } from '../browser.ts';

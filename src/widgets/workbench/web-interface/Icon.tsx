@@ -2,7 +2,7 @@
 import type { IconNode, LucideIcon } from 'lucide-preact';
 import { h, type VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { memoize } from '../../../simulator/kernel/remembering.ts';
+import { memoize } from '../../../simulator/kernel/memoize.ts';
 import type { Mark } from './marks.ts';
 
 /** The icon's elements, with all paths joined into one. A Lucide component only passes its data on. */

@@ -4,7 +4,7 @@ import { proxyFailure } from '../../../shell/api/proxy.ts';
 import { clusterTasks, type TaskRow, tasksOfNode } from '../../../shell/api/tasks.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
-import { runningPmxcfs } from '../../../simulator/pmxcfs/cluster-link.ts';
+import { runningPmxcfs } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { parseUpid, taskLogPath } from '../../../simulator/tasks/upid.ts';
 import { factsTable, type Part, type Table, type Value } from './panel.ts';
 import { taskDescription } from './task-description.ts';

@@ -2,7 +2,7 @@
 
 import { fractionText } from '../../../shell/pve-cli/renderers.ts';
 import { clockDuration } from '../../../simulator/migration/texts.ts';
-import { bytesText } from '../../../simulator/os/amounts.ts';
+import { bytesText } from '../../../simulator/os/format.ts';
 import type { Cell, Value } from './panel.ts';
 import type { ClusterViewTexts } from './texts.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { nextStep } from '../../../../src/course/record/next-step.ts';
+import { nextStep } from '../../../../src/course/record/learning-path.ts';
 import { coursePercent } from '../../../../src/course/record/progress.ts';
 import { EMPTY_RECORD } from '../../../../src/course/record/record.ts';
 import { summarize, withSummary } from '../../../../src/course/record/summary.ts';

@@ -4,7 +4,7 @@ import { clickedInstructions, viewAfter } from '../../../../src/course/demo/clic
 import type { Instruction } from '../../../../src/course/demo/instruction.ts';
 import { DemoPlayer, POLL_MS } from '../../../../src/course/demo/player.ts';
 import { measurePowerCut } from '../../../../src/course/exercise/facts/power-cut.ts';
-import { simulationTarget } from '../../../../src/course/script/stage.ts';
+import { simulationTarget } from '../../../../src/course/script/target.ts';
 import { type Browser, NEW_BROWSER, tabOf } from '../../../../src/course/web-interface/browser.ts';
 import { kindOf } from '../../../../src/course/web-interface/menus.ts';
 import { maskPasswords } from '../../../../src/presenter/sync/mirror-browser.ts';

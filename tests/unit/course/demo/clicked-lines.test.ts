@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest';
 import { clickedInstructions, viewAfter } from '../../../../src/course/demo/clicked-step.ts';
 import { DemoPlayer } from '../../../../src/course/demo/player.ts';
 import { typedCommands } from '../../../../src/course/demo/typed-commands.ts';
-import { simulationTarget } from '../../../../src/course/script/stage.ts';
+import { simulationTarget } from '../../../../src/course/script/target.ts';
 import { contextOf } from '../../../../src/course/web-interface/action.ts';
 import { type Browser, NEW_BROWSER, tabOf } from '../../../../src/course/web-interface/browser.ts';
 import type { ClickTarget } from '../../../../src/course/web-interface/make-gesture.ts';
@@ -12,13 +12,13 @@ import { loadExercise } from '../../../../src/site/exercises/index.ts';
 import { openSessions } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
 import { screenOf } from '../../../../src/widgets/workbench/terminal/screen.ts';
 import { rowText } from '../../../../src/widgets/workbench/web-interface/highlight.ts';
+import { taskView } from '../../../../src/widgets/workbench/web-interface/task-log.ts';
+import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';
 import {
   interfaceModelOf,
   panelOf,
   windowOf,
-} from '../../../../src/widgets/workbench/web-interface/picture.ts';
-import { taskView } from '../../../../src/widgets/workbench/web-interface/task-log.ts';
-import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';
+} from '../../../../src/widgets/workbench/web-interface/view-model.ts';
 
 /** The rows and log lines of the topmost window, or else of the page. */
 function linesInFront({ world, text }: ClickTarget, browser: Browser, host: string): readonly string[] {

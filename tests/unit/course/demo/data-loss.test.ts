@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { DemoPlayer } from '../../../../src/course/demo/player.ts';
 import { measurePowerCut } from '../../../../src/course/exercise/facts/power-cut.ts';
 import { longestIntervalMs } from '../../../../src/course/exercise/facts/replication-interval.ts';
-import { simulationTarget } from '../../../../src/course/script/stage.ts';
+import { simulationTarget } from '../../../../src/course/script/target.ts';
 import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
 import { loadExercise } from '../../../../src/site/exercises/index.ts';

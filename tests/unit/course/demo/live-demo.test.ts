@@ -4,7 +4,7 @@ import type { Instruction } from '../../../../src/course/demo/instruction.ts';
 import { DemoPlayer } from '../../../../src/course/demo/player.ts';
 import { typedCommands } from '../../../../src/course/demo/typed-commands.ts';
 import { measurePowerCut } from '../../../../src/course/exercise/facts/power-cut.ts';
-import { simulationTarget } from '../../../../src/course/script/stage.ts';
+import { simulationTarget } from '../../../../src/course/script/target.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 import { downtimes } from '../../../../src/simulator/guests/heartbeat.ts';
 import { spanText } from '../../../../src/simulator/story/span-text.ts';

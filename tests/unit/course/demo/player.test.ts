@@ -3,7 +3,7 @@ import type { Instruction } from '../../../../src/course/demo/instruction.ts';
 import { DemoPlayer } from '../../../../src/course/demo/player.ts';
 import { hasDeviceVote, memberCount } from '../../../../src/course/exercise/facts/cluster.ts';
 import { parseSolution } from '../../../../src/course/script/script.ts';
-import { simulationTarget } from '../../../../src/course/script/stage.ts';
+import { simulationTarget } from '../../../../src/course/script/target.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 import { loadExercise } from '../../../../src/site/exercises/index.ts';
 

@@ -5,7 +5,7 @@ import { highlightPattern, markableLines } from '../../../../src/course/demo/hig
 import { DemoPlayer } from '../../../../src/course/demo/player.ts';
 import { recordSteps } from '../../../../src/course/demo/record-steps.ts';
 import { commandOf, playableSteps } from '../../../../src/course/demo/recording.ts';
-import { simulationTarget } from '../../../../src/course/script/stage.ts';
+import { simulationTarget } from '../../../../src/course/script/target.ts';
 import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
 import { changedText } from '../../../../src/presenter/own/changed-text.ts';

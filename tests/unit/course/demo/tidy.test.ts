@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { simulationTarget } from '../../../../src/course/script/stage.ts';
-import { resetSession } from '../../../../src/course/script/tidy.ts';
+import { resetSession } from '../../../../src/course/script/reset-session.ts';
+import { simulationTarget } from '../../../../src/course/script/target.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 
 describe('a terminal that the user left busy', () => {

@@ -6,9 +6,9 @@ import { assignmentOf, isPracticalPassed, practicalStart, TASKS } from '../../..
 import { failoversOf } from '../../../../src/course/exercise/facts/failovers.ts';
 import { runAtOnce } from '../../../../src/course/script/run.ts';
 import { parseSolution, type ScriptLine } from '../../../../src/course/script/script.ts';
-import { simulationTarget } from '../../../../src/course/script/stage.ts';
+import { simulationTarget } from '../../../../src/course/script/target.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import { CLIENT_LOG } from '../../../../src/shell/client-log-place.ts';
+import { CLIENT_LOG } from '../../../../src/shell/client-log-location.ts';
 import { solutionsBefore, tasksOf } from './solution.ts';
 
 /** The command that the task gives for reading the client's log. */

@@ -11,7 +11,7 @@ import { NO_PROGRESS, readProgress, writeProgress } from '../../../../src/course
 import { sentenceOf } from '../../../../src/course/exercise/sentence.ts';
 import { runAtOnce } from '../../../../src/course/script/run.ts';
 import { parseSolution } from '../../../../src/course/script/script.ts';
-import { simulationTarget } from '../../../../src/course/script/stage.ts';
+import { simulationTarget } from '../../../../src/course/script/target.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
 import { CATALOG, loadExercise } from '../../../../src/site/exercises/index.ts';
 import releasedSteps from '../../../released/lab-steps.json' with { type: 'json' };

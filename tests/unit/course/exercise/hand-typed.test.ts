@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { readYaml } from '../../../../src/course/exercise/read.ts';
-import { readStandaloneExercise } from '../../../../src/course/maker/shared-file.ts';
+import { readStandaloneExercise } from '../../../../src/course/maker/standalone-exercise.ts';
 import {
   formTextsOf,
   rewriteId,

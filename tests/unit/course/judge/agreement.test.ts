@@ -6,15 +6,15 @@ import { readHandIn, writeHandIn } from '../../../../src/course/assignment/hand-
 import { hasFailed } from '../../../../src/course/assignment/task-progress.ts';
 import { runAsync } from '../../../../src/course/base/task.ts';
 import { fill } from '../../../../src/course/exercise/sentence.ts';
-import { bindStandalone, readStandaloneExercise } from '../../../../src/course/maker/shared-file.ts';
+import { bindStandalone, readStandaloneExercise } from '../../../../src/course/maker/standalone-exercise.ts';
 import { runAtOnce } from '../../../../src/course/script/run.ts';
 import { TicketWork } from '../../../../src/widgets/activities/drill/ticket-work.ts';
-import { ticketStore } from '../../../../src/widgets/activities/shared-exercise/kept-attempt.ts';
 import { gradeOwnWork } from '../../../../src/widgets/activities/shared-exercise/own-verdict.ts';
+import { ticketStore } from '../../../../src/widgets/activities/shared-exercise/saved-attempt.ts';
 import { checkSentences } from '../../../../src/widgets/ui/text/check-sentences.ts';
 import { openScene } from '../../../../src/widgets/workbench/scene/page-scenes.ts';
 import { quickSave } from '../../../../src/widgets/workbench/scene/quick-save.ts';
-import { scriptTargetOf } from '../../../../src/widgets/workbench/scene/scene-stage.ts';
+import { scriptTargetOf } from '../../../../src/widgets/workbench/scene/script-target.ts';
 import { fakeBrowser } from '../../widgets/activities/shared-exercise/task-page.ts';
 import { grade, openDrill, tickets } from '../assignment/grading.ts';
 

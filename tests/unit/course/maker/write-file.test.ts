@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { bindStandalone, readStandaloneExercise } from '../../../../src/course/maker/shared-file.ts';
+import { bindStandalone, readStandaloneExercise } from '../../../../src/course/maker/standalone-exercise.ts';
 import { formTextsOf, freeId, rewriteId, rewriteTexts } from '../../../../src/course/maker/write-file.ts';
 import { SCENARIOS } from './scenarios.ts';
 import { check, fileOf, record } from './trainer.ts';

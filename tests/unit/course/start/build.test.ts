@@ -11,7 +11,7 @@ import { presets } from '../../../../src/simulator/scenarios/presets.ts';
 import { storiesOf } from '../../../../src/simulator/story/stories.ts';
 import { loadSetup } from '../../../../src/site/exercises/index.ts';
 import { sessionStart } from '../../../../src/site/sessions/session-start.ts';
-import { customCluster, SEVEN_NODES } from './own-names.ts';
+import { customCluster, SEVEN_NODES } from './custom-cluster.ts';
 
 const withSetup = (...setup: SetupEntry[]) => simulationOf({ cluster: 'pair', setup });
 

@@ -5,8 +5,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { architectures } from '../../../../src/course/worlds/architectures.ts';
-import { REPAIR_S } from '../../../../src/course/worlds/deeds.ts';
 import { runTimeline } from '../../../../src/course/worlds/run.ts';
+import { REPAIR_S } from '../../../../src/course/worlds/timed-inputs.ts';
 import { type FaultPreset, faultPresets, presetNames } from '../../../../src/course/worlds/timeline.ts';
 import { downtimeMs, missingRecords } from '../../../../src/simulator/experiments/client-view.ts';
 

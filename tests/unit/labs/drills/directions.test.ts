@@ -11,12 +11,12 @@ import { isReady } from '../../../../src/course/web-interface/run.ts';
 import { loadTickets } from '../../../../src/site/exercises/tickets.ts';
 import { clickDirections, movesFor } from '../../../../src/widgets/activities/drill/click-directions.ts';
 import { hintsWith, typedDirections } from '../../../../src/widgets/activities/drill/directions.ts';
+import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';
 import {
   interfaceModelOf,
   panelOf,
   windowOf,
-} from '../../../../src/widgets/workbench/web-interface/picture.ts';
-import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';
+} from '../../../../src/widgets/workbench/web-interface/view-model.ts';
 import { caseOf, incidentFor, LOADED_TICKETS, TICKETS } from './play.ts';
 
 const LOADED_IN = { de: await loadTickets('de'), en: LOADED_TICKETS };

@@ -9,8 +9,8 @@ import { shellDefinition } from '../../../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../../../src/shell/types.ts';
 import { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
 import { clusterView } from '../../../../src/widgets/workbench/picture/model/cluster.ts';
-import { interfaceModelOf, panelOf } from '../../../../src/widgets/workbench/web-interface/picture.ts';
 import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';
+import { interfaceModelOf, panelOf } from '../../../../src/widgets/workbench/web-interface/view-model.ts';
 import { play, REPLICATED_VM } from './play.ts';
 import { CREATE_CONTAINER, pveCommands } from './pve-commands.ts';
 

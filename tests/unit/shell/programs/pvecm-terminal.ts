@@ -1,6 +1,6 @@
 /** Test helper for running commands, including interactive ones, on the hosts of a cluster. */
 import { programs } from '../../../../src/shell/programs/index.ts';
-import { emptyShellState, shellSubsystem } from '../../../../src/shell/session/room.ts';
+import { emptyShellState, shellSubsystem } from '../../../../src/shell/session/subsystem.ts';
 import type { ShellWorld } from '../../../../src/shell/types.ts';
 import { clusterSubsystems } from '../../../../src/simulator/cluster.ts';
 import type { Fault } from '../../../../src/simulator/hardware/types.ts';

@@ -4,7 +4,7 @@ import { compactJson, prettyJson } from '../../../../src/shell/pve-cli/perl-json
 import { fractionText } from '../../../../src/shell/pve-cli/renderers.ts';
 import { formatTable } from '../../../../src/shell/pve-cli/table.ts';
 import { yamlText } from '../../../../src/shell/pve-cli/yaml.ts';
-import { bytesText, durationText } from '../../../../src/simulator/os/amounts.ts';
+import { bytesText, durationText } from '../../../../src/simulator/os/format.ts';
 
 const NODES = `┌──────┬────────┬───────┬───────┬────────┬───────────┬──────────┬─────────────────┬────────────┐
 │ node │ status │   cpu │ level │ maxcpu │    maxmem │      mem │ ssl_fingerprint │     uptime │

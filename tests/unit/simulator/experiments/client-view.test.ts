@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clientView, downtimeMs, missingRecords } from '../../../../src/simulator/experiments/client-view.ts';
-import { emptyGuestsState } from '../../../../src/simulator/guests/room.ts';
+import { emptyGuestsState } from '../../../../src/simulator/guests/subsystem.ts';
 import type { LostData, UptimePeriod } from '../../../../src/simulator/guests/types.ts';
 import type { SimEvent } from '../../../../src/simulator/kernel/types.ts';
 

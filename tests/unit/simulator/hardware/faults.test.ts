@@ -15,7 +15,7 @@ import type { Fault } from '../../../../src/simulator/hardware/types.ts';
 import { faultRefusal, injectFault } from '../../../../src/simulator/os/faults.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
 import { presets } from '../../../../src/simulator/scenarios/presets.ts';
-import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/actor.ts';
+import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
 
 const NET = 'corosync0';
 

@@ -4,7 +4,7 @@ import type { Fault, HardwareState } from '../../../../src/simulator/hardware/ty
 import { faultRefusal, injectFault } from '../../../../src/simulator/os/faults.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
 import { presets } from '../../../../src/simulator/scenarios/presets.ts';
-import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/actor.ts';
+import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
 
 function inject(actor: WorldDriver, ...faults: Fault[]): void {
   for (const fault of faults) actor.act((ctx) => injectFault(ctx, fault));

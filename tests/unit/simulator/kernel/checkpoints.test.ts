@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
-import { type ToyWorld, toyDefinition } from './toy-room.ts';
+import { type ToyWorld, toyDefinition } from './toy-subsystem.ts';
 
 test.each([
   ['rewind', (simulation: Simulation<ToyWorld>) => simulation.rewindToTime(5000)],

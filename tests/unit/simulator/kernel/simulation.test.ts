@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { emptyKernelWorld } from '../../../../src/simulator/kernel/engine.ts';
 import { cloneWorld, Simulation } from '../../../../src/simulator/kernel/simulation.ts';
 import type { Input } from '../../../../src/simulator/kernel/types.ts';
-import { toyDefinition } from './toy-room.ts';
+import { toyDefinition } from './toy-subsystem.ts';
 
 const name = fc.constantFrom('a', 'b', 'c');
 const input: fc.Arbitrary<Input> = fc.oneof(

@@ -16,7 +16,7 @@ import {
 } from '../../../../src/simulator/os/units.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
 import { type PresetName, presets } from '../../../../src/simulator/scenarios/presets.ts';
-import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/actor.ts';
+import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
 
 function lab(name: PresetName = 'pair'): WorldDriver {
   return createWorldDriver(createWorld(presets[name], 1));

@@ -7,7 +7,7 @@ import type { FileResult } from '../../../../src/simulator/os/types.ts';
 import { clusterFileSystem } from '../../../../src/simulator/pmxcfs/filesystem.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
 import { type PresetName, presets } from '../../../../src/simulator/scenarios/presets.ts';
-import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/actor.ts';
+import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
 
 export interface PmxcfsLab extends WorldDriver {
   /** Runs a function in the simulation's context and returns its result. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isWritable, processGroupOf } from '../../../../src/simulator/pmxcfs/cluster-link.ts';
+import { isWritable, processGroupOf } from '../../../../src/simulator/pmxcfs/cluster-status.ts';
 import { clusterFileSystem } from '../../../../src/simulator/pmxcfs/filesystem.ts';
 import { guestsOf } from '../../../../src/simulator/pmxcfs/guests.ts';
 import { quorumView } from '../../../../src/simulator/quorum/views.ts';

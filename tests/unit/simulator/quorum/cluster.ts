@@ -4,7 +4,7 @@ import { injectFault } from '../../../../src/simulator/os/faults.ts';
 import type { CorosyncConfig, QuorumView } from '../../../../src/simulator/quorum/types.ts';
 import { quorumView } from '../../../../src/simulator/quorum/views.ts';
 import { type ClusterSpec, createWorld, type HostSpec } from '../../../../src/simulator/scenario.ts';
-import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/actor.ts';
+import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
 
 export interface ClusterOptions {
   readonly votes?: readonly number[];

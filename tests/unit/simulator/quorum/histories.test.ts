@@ -8,9 +8,9 @@ import { killUnit, startUnit, stopUnit } from '../../../../src/simulator/os/unit
 import { setExpectedVotes } from '../../../../src/simulator/quorum/operations.ts';
 import type { CorosyncConfig } from '../../../../src/simulator/quorum/types.ts';
 import { type ClusterSpec, createWorld } from '../../../../src/simulator/scenario.ts';
-import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/actor.ts';
+import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
 import { clusterSpec, inject, memberIds, nodeName, viewOf, wait } from './cluster.ts';
-import { type ModelOptions, ReferenceModel } from './plain-model.ts';
+import { type ModelOptions, ReferenceModel } from './reference-model.ts';
 
 type Step =
   | { readonly do: 'start' | 'stop' | 'kill'; readonly node: number }

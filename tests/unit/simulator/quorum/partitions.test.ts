@@ -4,7 +4,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Fault } from '../../../../src/simulator/hardware/types.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
-import { createWorldDriver } from '../../../../tools/conformance/actor.ts';
+import { createWorldDriver } from '../../../../tools/conformance/world-driver.ts';
 import { type ClusterOptions, clusterSpec, inject, memberIds, nodeName, viewOf, wait } from './cluster.ts';
 
 /** Returns every partition of {1..n}: each node joins an earlier group or starts a new one. */

@@ -14,7 +14,7 @@ import {
   quorumView,
 } from '../../../../src/simulator/quorum/views.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
-import type { WorldDriver } from '../../../../tools/conformance/actor.ts';
+import type { WorldDriver } from '../../../../tools/conformance/world-driver.ts';
 import { clusterConfig, clusterSpec, inject, memberIds, startCluster, viewOf, wait } from './cluster.ts';
 
 function writeConfig(actor: WorldDriver, host: string, text: string): void {

@@ -9,7 +9,7 @@ import { faultRefusal } from '../../../../src/simulator/os/faults.ts';
 import { startUnit } from '../../../../src/simulator/os/units.ts';
 import { quorumView } from '../../../../src/simulator/quorum/views.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
-import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/actor.ts';
+import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
 import { type ClusterOptions, clusterSpec, inject, viewOf, wait } from './cluster.ts';
 
 const SETTLED_MS = 90_000;

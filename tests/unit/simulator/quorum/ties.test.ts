@@ -1,7 +1,7 @@
 /** auto_tie_breaker and uneven votes in every split into two. */
 import { describe, expect, test } from 'vitest';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
-import { createWorldDriver } from '../../../../tools/conformance/actor.ts';
+import { createWorldDriver } from '../../../../tools/conformance/world-driver.ts';
 import { type ClusterOptions, clusterSpec, inject, nodeName, viewOf, wait } from './cluster.ts';
 
 const SETTLED_MS = 20_000;

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { EventType } from '../../../../src/simulator/kernel/types.ts';
 import { killUnit, startUnit, stopUnit } from '../../../../src/simulator/os/units.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
-import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/actor.ts';
+import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
 import { type ClusterOptions, clusterSpec, inject, viewOf, wait } from './cluster.ts';
 
 const SEEDS = Array.from({ length: 40 }, (_, index) => index + 1);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { ShellWorld } from '../../../../src/shell/types.ts';
 import type { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
 import { localJobs } from '../../../../src/simulator/replication/due.ts';
-import { runOf } from '../../../../src/simulator/replication/say.ts';
+import { runOf } from '../../../../src/simulator/replication/run-state.ts';
 import { power, startPair, type, wait } from '../guests-on-zfs.ts';
 
 /** Creates a running VM on PMX1 with a replication job to PMX2. */

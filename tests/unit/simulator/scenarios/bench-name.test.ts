@@ -8,7 +8,7 @@ import {
   type ZfsSandbox,
   zfsSandboxLimits,
   zfsSandboxName,
-} from '../../../../src/simulator/scenarios/bench-name.ts';
+} from '../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
 import { OPENZFS_VERSIONS } from '../../../../src/simulator/zfs/features.ts';
 
 const bytes = fc.oneof(

@@ -1,14 +1,14 @@
 /** The stories (causal explanations) of a storm, an hour of random faults, must be consistent. */
 import { describe, expect, it } from 'vitest';
-import { guestLabel, outagesOf } from '../../../../src/simulator/story/outages.ts';
-import type { StoryStep } from '../../../../src/simulator/story/step.ts';
-import { storiesOf } from '../../../../src/simulator/story/stories.ts';
 import {
   obstacleText,
   type StoryFormatOptions,
   stepText,
   waitText,
-} from '../../../../src/simulator/story/telling.ts';
+} from '../../../../src/simulator/story/format.ts';
+import { guestLabel, outagesOf } from '../../../../src/simulator/story/outages.ts';
+import type { StoryStep } from '../../../../src/simulator/story/step.ts';
+import { storiesOf } from '../../../../src/simulator/story/stories.ts';
 import { makeStorm, playStorm } from '../../../../tools/storm/storm.ts';
 
 /** A sentence that starts with a letter or a path, ends with a full stop, and has no missing value. */

@@ -8,7 +8,7 @@ import { namesOfErrors } from '../../../../src/simulator/zfs/error-log.ts';
 import { beginScan, resilverIfNeeded, startScrub } from '../../../../src/simulator/zfs/scan.ts';
 import { lengthOf } from '../../../../src/simulator/zfs/space/ranges.ts';
 import { liveTopLevels, poolLeaves } from '../../../../src/simulator/zfs/vdev/tree.ts';
-import { HOST, PoolFixture, SHAPES, type VdevShapeName } from './pool-bench.ts';
+import { HOST, PoolFixture, SHAPES, type VdevShapeName } from './pool-fixture.ts';
 
 const MIB = 1024 * 1024;
 const shapes = fc.constantFrom<VdevShapeName>('disk', 'mirror2', 'mirror3', 'raidz1', 'raidz2', 'raidz3');

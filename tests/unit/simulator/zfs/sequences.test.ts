@@ -20,8 +20,8 @@ import { cancelRemoval } from '../../../../src/simulator/zfs/pool/removal.ts';
 import { removeDevice } from '../../../../src/simulator/zfs/pool/remove.ts';
 import { startScrub } from '../../../../src/simulator/zfs/scan.ts';
 import { syncPool } from '../../../../src/simulator/zfs/txg.ts';
-import { HOST, ZfsTestHost } from './pool/bench.ts';
-import { poolViolations } from './pool-faults.ts';
+import { HOST, ZfsTestHost } from './pool/test-host.ts';
+import { poolViolations } from './pool-invariants.ts';
 
 const SEQUENCES = 10_000;
 /** Number of sequences that reuse one test host, each with a new pool. */

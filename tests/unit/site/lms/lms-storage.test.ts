@@ -4,7 +4,7 @@ import { EMPTY_RECORD, readSection, withEntry } from '../../../../src/course/rec
 import { summarize } from '../../../../src/course/record/summary.ts';
 import { learnerScope, scopedStorage } from '../../../../src/site/lms/learner-storage.ts';
 import { migrateOldKeys } from '../../../../src/site/lms/old-keys.ts';
-import { PROBE_KEY } from '../../../../src/widgets/ui/record/room.ts';
+import { PROBE_KEY } from '../../../../src/widgets/ui/record/storage-space.ts';
 
 function fakeStorage(entries = {}, quota = Number.POSITIVE_INFINITY) {
   const items = new Map<string, string>(Object.entries(entries));

@@ -2,9 +2,10 @@
  * Converts Mermaid's SVG into a minimal one: shapes and text with inline colours, no style sheet, no classes, and
  * only ids that are referenced. An unknown element throws, so that nothing unexpected reaches the site.
  */
+
+import { copyGeometry, element, type FlattenContext, type FlattenOptions, rounded } from './context.ts';
 import { stateMark } from './marks.ts';
 import { cleanPill, cleanShape, SHAPES } from './shapes.ts';
-import { copyGeometry, element, type FlattenContext, type FlattenOptions, rounded } from './sheet.ts';
 import { centreLabel, cleanText } from './texts.ts';
 
 /** Elements that are removed. Markers are added back if an arrow references them. */

@@ -1,5 +1,5 @@
 /** State icons on a node's border, which convey by shape what the colour shows. */
-import { element } from './sheet.ts';
+import { element } from './context.ts';
 
 const ICON_PATHS: Readonly<Record<string, string>> = {
   healthy: 'M-4 0a4 4 0 1 0 8 0a4 4 0 1 0 -8 0z',

@@ -6,7 +6,7 @@ import {
   remapReference,
   rounded,
   themeColorOf,
-} from './sheet.ts';
+} from './context.ts';
 
 /** The SVG shape elements that are copied. */
 export const SHAPES = ['path', 'rect', 'circle', 'ellipse', 'line', 'polygon', 'polyline'];

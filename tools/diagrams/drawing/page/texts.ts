@@ -2,7 +2,7 @@
  * Copies the labels of Mermaid's SVG. Labels in boxes are centred, so that a wider font on the reader's system is not
  * clipped.
  */
-import { copyGeometry, type FlattenContext, themeColorOf } from './sheet.ts';
+import { copyGeometry, type FlattenContext, themeColorOf } from './context.ts';
 
 function isBold(from: Element | null): boolean {
   return from !== null && Number(getComputedStyle(from).fontWeight) > 400;

@@ -2,7 +2,7 @@
 import { diskRows } from '../../../../shell/api/disks.ts';
 import { copyCounts } from '../../../../simulator/ceph/groups.ts';
 import type { Osd } from '../../../../simulator/ceph/types.ts';
-import { bytesText } from '../../../../simulator/os/amounts.ts';
+import { bytesText } from '../../../../simulator/os/format.ts';
 import type { Action, Click, Context } from '../../action.ts';
 import { commandLine, readArguments } from '../../command-line.ts';
 import type { Field, Note, Values } from '../../form.ts';

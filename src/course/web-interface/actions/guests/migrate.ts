@@ -7,7 +7,7 @@ import { readRules } from '../../../../simulator/ha/rules/parse.ts';
 import { hostDevices } from '../../../../simulator/migration/blockers.ts';
 import { isCloudInitVolume, scanVolumes } from '../../../../simulator/migration/scan.ts';
 import type { MigrationMode } from '../../../../simulator/migration/types.ts';
-import { bytesText } from '../../../../simulator/os/amounts.ts';
+import { bytesText } from '../../../../simulator/os/format.ts';
 import { usableStorage } from '../../../../simulator/storage/config.ts';
 import { storageOf } from '../../../../simulator/storage/volume-id.ts';
 import type { Action, Click, Context } from '../../action.ts';

@@ -1,7 +1,7 @@
 /** The "Create: ZFS" dialog, which creates a pool and optionally its storage. */
 import { diskRows } from '../../../../shell/api/disks.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';
-import { bytesText } from '../../../../simulator/os/amounts.ts';
+import { bytesText } from '../../../../simulator/os/format.ts';
 import { isForNode, storagesOf } from '../../../../simulator/storage/config.ts';
 import { poolByName } from '../../../../simulator/zfs/pool-state.ts';
 import type { Action, Context } from '../../action.ts';

@@ -9,7 +9,7 @@ import { AwkMachine } from './machine.ts';
 import { parseAwk } from './parser.ts';
 import type { AwkState } from './state.ts';
 
-declare module '../../../memory.ts' {
+declare module '../../../program-state.ts' {
   interface ProgramStateMap {
     awk: { state: AwkState };
   }

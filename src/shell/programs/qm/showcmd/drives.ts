@@ -4,7 +4,7 @@ import type { GuestConfig } from '../../../../simulator/guests/config-text.ts';
 import { type GuestDisk, parseDiskEntry } from '../../../../simulator/guests/disks.ts';
 import { bootOrder, DRIVE_NAMES } from '../../../../simulator/guests/vm-boot.ts';
 import { contentSha256 } from '../../../../simulator/os/hashes/sha256.ts';
-import { fail } from '../../../pve-cli/failure.ts';
+import { fail } from '../../../pve-cli/errors.ts';
 
 /** One option, with its value if it has one. */
 export type KvmOption = readonly [name: string, value?: string];

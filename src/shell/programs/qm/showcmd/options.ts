@@ -3,7 +3,7 @@ import { CLOUD_INIT_SETTINGS } from '../../../../simulator/guests/cloud-init.ts'
 import { guestCores, guestMemoryBytes } from '../../../../simulator/guests/config.ts';
 import { type GuestConfig, hasAgent } from '../../../../simulator/guests/config-text.ts';
 import { parseDeviceOptions } from '../../../../simulator/guests/disks.ts';
-import { fail } from '../../../pve-cli/failure.ts';
+import { fail } from '../../../pve-cli/errors.ts';
 import { bootIndex, driveDevices, driveObjects, type KvmOption, pciAddress } from './drives.ts';
 
 const MIB = 2 ** 20;

@@ -2,12 +2,12 @@
 import { VM } from '../../../../simulator/guests/kinds.ts';
 import { storagesOf } from '../../../../simulator/storage/config.ts';
 import { volumePath } from '../../../../simulator/storage/volume-path.ts';
-import { syncProgram } from '../../../immediate.ts';
 import type { CommandDeclaration } from '../../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../../pve-cli/failure.ts';
+import { catchPveError, fail } from '../../../pve-cli/errors.ts';
+import { syncProgram } from '../../../sync-program.ts';
 import type { Process } from '../../../types.ts';
-import { requireConfigFile } from '../../guest/words.ts';
-import { vmidArgument } from '../guest-words.ts';
+import { requireConfigFile } from '../../guest/guest-helpers.ts';
+import { vmidArgument } from '../vm-helpers.ts';
 import { kvmOptions } from './options.ts';
 
 /** Quotes like Perl's String::ShellQuote: only words without shell metacharacters stay unquoted. */

@@ -5,7 +5,7 @@ import type { Importable } from '../../../../simulator/zfs/pool/import-search.ts
 import type { PoolRefusal } from '../../../../simulator/zfs/pool/refusal.ts';
 import { pathName, vdevName } from '../../../../simulator/zfs/vdev/names.ts';
 import type { TopLevel, Vdev } from '../../../../simulator/zfs/vdev/types.ts';
-import type { Invocation } from '../../openzfs/call.ts';
+import type { Invocation } from '../../openzfs/invocation.ts';
 
 function missingLines(vdev: Vdev, place: number, depth: number, mark: string): readonly string[] {
   const name = vdev.type === 'leaf' ? pathName(vdev) : vdevName(vdev, place);

@@ -7,9 +7,9 @@ import { parsePoolProperty } from '../../../../simulator/zfs/pool-property-value
 import { poolByName } from '../../../../simulator/zfs/pool-state.ts';
 import type { Pool } from '../../../../simulator/zfs/types.ts';
 import type { ProgramRun, Resume, Wait } from '../../../types.ts';
-import type { Invocation, ParsedArgs } from '../../openzfs/call.ts';
 import type { Subcommand } from '../../openzfs/declaration.ts';
 import { logHistory } from '../../openzfs/history.ts';
+import type { Invocation, ParsedArgs } from '../../openzfs/invocation.ts';
 import { nameProblemText } from '../../openzfs/name-text.ts';
 import { loadKeysBelow } from '../../zfs/load-key.ts';
 import { addPoolProperty, type PropertyValues, splitProperty } from '../property-arguments.ts';

@@ -11,7 +11,7 @@ import {
   sumBelow,
   type Transfers,
 } from '../../../../simulator/zfs/views/transfers.ts';
-import type { Invocation } from '../../openzfs/call.ts';
+import type { Invocation } from '../../openzfs/invocation.ts';
 import type { Label } from '../vdev-label.ts';
 import type { IostatRow } from './iostat-text.ts';
 

@@ -4,11 +4,11 @@ import { findVdev } from '../../../../simulator/zfs/vdev/find.ts';
 import { poolTree } from '../../../../simulator/zfs/views/pool-tree.ts';
 import { type LeafTransfers, leafTransfers } from '../../../../simulator/zfs/views/transfers.ts';
 import type { ProgramRun } from '../../../types.ts';
-import type { Invocation, ParsedArgs } from '../../openzfs/call.ts';
 import type { Subcommand } from '../../openzfs/declaration.ts';
 import { type Repetition, takeInterval } from '../../openzfs/intervals.ts';
-import { failUnsimulated } from '../../openzfs/pending.ts';
+import type { Invocation, ParsedArgs } from '../../openzfs/invocation.ts';
 import { checkTimestamp, timestampLine } from '../../openzfs/timestamp.ts';
+import { failUnsimulated } from '../../openzfs/unsimulated.ts';
 import { rejectScriptOption } from '../scripts.ts';
 import { type Label, labelFor, nameWidth } from '../vdev-label.ts';
 import { poolLines } from './iostat-rows.ts';
@@ -21,7 +21,7 @@ import {
   type StatKind,
 } from './iostat-text.ts';
 
-declare module '../../../memory.ts' {
+declare module '../../../program-state.ts' {
   interface ProgramStateMap {
     'zpool.iostat': {
       /** `shown` counts all rounds; `rounds` counts those since the number of pools last changed. */

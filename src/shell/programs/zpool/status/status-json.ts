@@ -10,7 +10,7 @@ import { createdGeometry, liveTopLevels } from '../../../../simulator/zfs/vdev/t
 import type { AllocationClass, ErrorCounts } from '../../../../simulator/zfs/vdev/types.ts';
 import { stateName, type VdevView } from '../../../../simulator/zfs/views/pool-tree.ts';
 import { type StatusView, statusView } from '../../../../simulator/zfs/views/status-view.ts';
-import type { Invocation, ParsedArgs } from '../../openzfs/call.ts';
+import type { Invocation, ParsedArgs } from '../../openzfs/invocation.ts';
 import { type Json, jsonText, outputVersion } from '../../openzfs/json.ts';
 import { jsonNumber } from '../../openzfs/property-json.ts';
 import { type JsonFields, jsonPool, jsonVdev } from '../pool-json.ts';

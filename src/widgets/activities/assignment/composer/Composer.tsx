@@ -13,8 +13,8 @@ import type { NewTask, TrainerSyllabus } from '../../../../course/assignment/syl
 import { Button } from '../../../ui/controls/Button.tsx';
 import '../../../ui/controls/fields.css';
 import type { Lang } from '../../../../i18n/texts.ts';
+import { ownAssignments } from '../../../ui/files/document-store.ts';
 import { FileDrop } from '../../../ui/files/FileDrop.tsx';
-import { ownAssignments } from '../../../ui/files/shelf.ts';
 import { fileProblemText } from '../../../ui/files/texts.ts';
 import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';

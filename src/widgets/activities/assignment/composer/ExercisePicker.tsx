@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { NewTask } from '../../../../course/assignment/syllabus.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { Select } from '../../../ui/controls/Select.tsx';
-import { ownExercises } from '../../../ui/files/shelf.ts';
+import { ownExercises } from '../../../ui/files/document-store.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { assignmentTexts } from '../texts.ts';
 import { ownExerciseTask } from './new-task.ts';

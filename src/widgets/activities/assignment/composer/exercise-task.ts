@@ -2,7 +2,7 @@
 import type { NewTask } from '../../../../course/assignment/syllabus.ts';
 import { labMinutes } from '../../../../course/exercise/minutes.ts';
 import { readYaml } from '../../../../course/exercise/read.ts';
-import { bindStandalone, readStandaloneExercise } from '../../../../course/maker/shared-file.ts';
+import { bindStandalone, readStandaloneExercise } from '../../../../course/maker/standalone-exercise.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { exerciseProblemText, exerciseWarningTexts } from '../../shared-exercise/read.ts';
 

@@ -3,8 +3,8 @@ import { resolveChoice, type TaskChoice } from '../../../../course/assignment/ch
 import { courseTitle, type NewTask, type TrainerSyllabus } from '../../../../course/assignment/syllabus.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { loadBank } from '../../../study/quiz/load-bank.ts';
-import { ownExercises } from '../../../ui/files/shelf.ts';
-import { importWithRetry } from '../../../ui/frame/download.ts';
+import { ownExercises } from '../../../ui/files/document-store.ts';
+import { importWithRetry } from '../../../ui/frame/import-with-retry.ts';
 import { assignmentTexts } from '../texts.ts';
 import { composerTexts } from './texts.ts';
 

@@ -6,7 +6,7 @@ import { DRAFT_BYTES_MAX } from '../../../../course/files/draft-file.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { readText } from '../../../ui/files/read-text.ts';
 import { fileProblemText } from '../../../ui/files/texts.ts';
-import { importWithRetry } from '../../../ui/frame/download.ts';
+import { importWithRetry } from '../../../ui/frame/import-with-retry.ts';
 
 /** A string is a warning, or the reason why the file cannot be used. */
 export async function readComposerFile(

@@ -8,7 +8,7 @@ import {
 import { fileNameOf } from '../../../../course/files/file-name.ts';
 import type { FileProblem } from '../../../../course/files/problem.ts';
 import { saveJsonFile } from '../../../ui/browser/save-file.ts';
-import { ownAssignments } from '../../../ui/files/shelf.ts';
+import { ownAssignments } from '../../../ui/files/document-store.ts';
 
 export interface SharedAssignment {
   readonly id: string;

@@ -7,7 +7,7 @@ import {
   isEmptyDraft,
   parseDraft,
 } from '../../../../course/assignment/draft.ts';
-import { onStorageChange } from '../../../ui/browser/browser-memory.ts';
+import { onStorageChange } from '../../../ui/browser/web-storage.ts';
 import { readStored, removeStored, storeOrReport } from '../../../ui/frame/unsaved.ts';
 
 const KEY = 'quorate.presenter.assignment-draft';

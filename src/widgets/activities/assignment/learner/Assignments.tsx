@@ -1,7 +1,7 @@
 /** The learner's page. It shows the list of saved assignments, a single assignment, or one of its quizzes or exams. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { savedAssignment, withoutAssignment } from '../../../../course/assignment/kept.ts';
-import { savedAssignmentIds } from '../../../../course/assignment/kept-ids.ts';
+import { savedAssignment, withoutAssignment } from '../../../../course/assignment/saved.ts';
+import { savedAssignmentIds } from '../../../../course/assignment/saved-ids.ts';
 import type { Syllabus } from '../../../../course/assignment/syllabus.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { FileDrop } from '../../../ui/files/FileDrop.tsx';
@@ -13,7 +13,7 @@ import '../assignment.css';
 import { ASSIGNMENT_PART } from '../links.ts';
 import { type Notice, Notices } from '../Notices.tsx';
 import { assignmentTexts } from '../texts.ts';
-import { SavedAssignmentList } from './KeptList.tsx';
+import { SavedAssignmentList } from './SavedAssignmentList.tsx';
 import './learner.css';
 import { Overview } from './Overview.tsx';
 import { openFile, openLink } from './open.ts';

@@ -2,11 +2,11 @@
 import { Download } from 'lucide-preact';
 import { useRef, useState } from 'preact/hooks';
 import { NAME_MAX } from '../../../../course/assignment/hand-in.ts';
-import { workKey } from '../../../../course/assignment/kept.ts';
+import { workKey } from '../../../../course/assignment/saved.ts';
 import { readEntry } from '../../../../course/record/record.ts';
 import { LOCALES } from '../../../../i18n/language.ts';
 import '../../../ui/controls/fields.css';
-import { importWithRetry } from '../../../ui/frame/download.ts';
+import { importWithRetry } from '../../../ui/frame/import-with-retry.ts';
 import { recordStore } from '../../../ui/record/store.ts';
 import { type Notice, Notices } from '../Notices.tsx';
 import { assignmentTexts } from '../texts.ts';

@@ -1,6 +1,6 @@
 /** Reads an assignment from a link or a file and saves it in the learner record. */
 import { ASSIGNMENT_FILE, assignmentId, readAssignment } from '../../../../course/assignment/assignment.ts';
-import { savedAssignment, withAssignment } from '../../../../course/assignment/kept.ts';
+import { savedAssignment, withAssignment } from '../../../../course/assignment/saved.ts';
 import { unpackFile } from '../../../../course/files/packed.ts';
 import type { FileProblem } from '../../../../course/files/problem.ts';
 import type { Lang } from '../../../../i18n/texts.ts';

@@ -7,7 +7,7 @@ import type { Assessment, Needs } from '../../../../course/models/architecture/c
 import type { Lang } from '../../../../i18n/texts.ts';
 import { ArchitecturePicture } from '../../../ui/drawings/ArchitecturePicture.tsx';
 import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
-import { Status } from '../../../ui/drawings/Sign.tsx';
+import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { chooserTexts, minutesText, missingText, quantityText } from './texts.ts';
 
 interface Props {

@@ -6,8 +6,8 @@ import { useState } from 'preact/hooks';
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { Presets } from '../../../ui/controls/Presets.tsx';
+import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { Disclosure } from '../../../ui/frame/Fold.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import './block-builder.css';
@@ -16,13 +16,13 @@ import { buildDiagramView } from '../../../../course/models/block-diagram/model.
 import { writeDiagram } from '../../../../course/models/block-diagram/notation.ts';
 import { type Group, selectableId } from '../../../../course/models/block-diagram/tree.ts';
 import { Actions } from './Actions.tsx';
+import { DiagramView } from './DiagramView.tsx';
 import { Editor } from './Editor.tsx';
 import { Findings, Total } from './Findings.tsx';
 import { bestDevice, DEVICES, savings } from './guess.ts';
-import { selection, summaryText } from './happened.ts';
 import { type BuilderPreset, presetDiagrams } from './presets.ts';
-import { DiagramView } from './Stage.tsx';
 import { builderCodec } from './settings.ts';
+import { selection, summaryText } from './summary.ts';
 import { builderTexts } from './texts.ts';
 import { useDragging } from './useDragging.ts';
 

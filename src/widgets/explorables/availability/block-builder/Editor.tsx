@@ -19,7 +19,7 @@ import {
 } from '../../../../course/models/block-diagram/tree.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
-import { Disclosure } from '../../../ui/frame/Fold.tsx';
+import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { BlockEditor } from './BlockEditor.tsx';
 import { GroupEditor } from './GroupEditor.tsx';
 import { palette, paletteBlock } from './presets.ts';

@@ -19,7 +19,7 @@ import {
 import type { Lang } from '../../../../i18n/texts.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { sharedTexts } from '../../../ui/controls/texts.ts';
-import { Disclosure } from '../../../ui/frame/Fold.tsx';
+import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Table } from '../../../ui/readouts/Table.tsx';
 import { type CalculatorState, withBaseline } from './comparison.ts';

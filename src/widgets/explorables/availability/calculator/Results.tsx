@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import type { CalculatorResult } from '../../../../course/models/calculator.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
-import { InlineMarkdown } from '../../../ui/text/Words.tsx';
+import { InlineMarkdown } from '../../../ui/text/InlineMarkdown.tsx';
 import { Ruler } from '../nines-ruler/Ruler.tsx';
 import type { CalculatorState } from './comparison.ts';
 import { Formula } from './Formula.tsx';

@@ -10,7 +10,7 @@ import {
   type Part,
 } from '../../../../course/models/architecture/failure-points.ts';
 import { GuestPill, NodeBox } from '../../../ui/drawings/Node.tsx';
-import { StatusIcon } from '../../../ui/drawings/Sign.tsx';
+import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { Wires } from '../../../ui/drawings/Wires.tsx';
 import { HEIGHT, LINK_ROWS, layoutOf, ROWS } from './layout.ts';
 import type { Settings } from './settings.ts';

@@ -9,7 +9,7 @@ import type { Lang } from '../../../../i18n/texts.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
-import { Status } from '../../../ui/drawings/Sign.tsx';
+import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Drawing, SERVICE_TONES, type View } from './Drawing.tsx';

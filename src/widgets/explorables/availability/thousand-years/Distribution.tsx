@@ -4,8 +4,8 @@ import { formatHours } from '../../../../availability/notation/duration.ts';
 import type { Architecture } from '../../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
+import { ArchitectureTable } from '../three-worlds/ArchitectureTable.tsx';
 import { comparisonTexts } from '../three-worlds/texts.ts';
-import { ArchitectureTable } from '../three-worlds/WorldsTable.tsx';
 import { bins, type DowntimeStatistics } from './model.ts';
 import { yearsTexts } from './texts.ts';
 

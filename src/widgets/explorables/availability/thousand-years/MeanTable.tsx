@@ -2,8 +2,8 @@
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import { formatAvailability } from '../../../../availability/notation/percent.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
+import { ArchitectureTable } from '../three-worlds/ArchitectureTable.tsx';
 import { comparisonTexts } from '../three-worlds/texts.ts';
-import { ArchitectureTable } from '../three-worlds/WorldsTable.tsx';
 import { type DowntimeStatistics, type Expectation, hoursOf, unavailabilityOf } from './model.ts';
 import { yearsTexts } from './texts.ts';
 

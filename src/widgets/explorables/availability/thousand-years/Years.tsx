@@ -4,8 +4,8 @@ import { exact, formatNumber } from '../../../../availability/notation/format-nu
 import { architectures } from '../../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
+import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { Disclosure } from '../../../ui/frame/Fold.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { JobBar } from '../../../ui/job/JobBar.tsx';
 import { comparisonTexts } from '../three-worlds/texts.ts';

@@ -12,10 +12,10 @@ import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { clockText } from '../../../workbench/scene/clock-text.ts';
 import { excerptOf, ticksOf, wholeAxis } from './axis.ts';
-import { summaryText } from './happened.ts';
 import type { TimeRange } from './result.ts';
+import { summaryText } from './summary.ts';
 import { comparisonTexts } from './texts.ts';
-import type { ShownResults } from './useArena.ts';
+import type { ShownResults } from './useComparison.ts';
 
 interface Props {
   readonly lang: Lang;

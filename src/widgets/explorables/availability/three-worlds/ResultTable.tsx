@@ -6,10 +6,10 @@ import { exact, formatNumber } from '../../../../availability/notation/format-nu
 import { type Architecture, architectures } from '../../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import type { Bet } from '../../../study/bet/model.ts';
+import { ArchitectureTable } from './ArchitectureTable.tsx';
 import type { ArchitectureResult } from './result.ts';
 import { comparisonTexts } from './texts.ts';
-import type { ShownResults } from './useArena.ts';
-import { ArchitectureTable } from './WorldsTable.tsx';
+import type { ShownResults } from './useComparison.ts';
 
 interface Props {
   readonly lang: Lang;

@@ -3,7 +3,7 @@ import { architectures } from '../../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { Steps } from '../../../workbench/timeline/Steps.tsx';
 import { comparisonTexts } from './texts.ts';
-import type { ShownResults } from './useArena.ts';
+import type { ShownResults } from './useComparison.ts';
 
 export function StepLists({ lang, results }: { readonly lang: Lang; readonly results: ShownResults }) {
   const text = comparisonTexts(lang);

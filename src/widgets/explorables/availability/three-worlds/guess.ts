@@ -1,6 +1,6 @@
 /** The prediction question: is either cluster back at least a minute sooner after a power cut? */
 import type { FaultPreset } from '../../../../course/worlds/timeline.ts';
-import type { ShownResults } from './useArena.ts';
+import type { ShownResults } from './useComparison.ts';
 
 export const ANSWERS = ['dual-node', 'ceph', 'same'] as const;
 

@@ -8,16 +8,16 @@ import type { Lang } from '../../../../i18n/texts.ts';
 import { typedLine } from '../../../../shell/typed-line.ts';
 import { downtimeMs, missingRecords } from '../../../../simulator/experiments/client-view.ts';
 import type { Span } from '../../../../simulator/guests/client-reach.ts';
-import { guestLabel } from '../../../../simulator/story/outages.ts';
-import { spanText } from '../../../../simulator/story/span-text.ts';
-import type { StoryStep } from '../../../../simulator/story/step.ts';
-import { storiesOf } from '../../../../simulator/story/stories.ts';
 import {
   obstacleText,
   type StoryFormatOptions,
   stepText,
   waitText,
-} from '../../../../simulator/story/telling.ts';
+} from '../../../../simulator/story/format.ts';
+import { guestLabel } from '../../../../simulator/story/outages.ts';
+import { spanText } from '../../../../simulator/story/span-text.ts';
+import type { StoryStep } from '../../../../simulator/story/step.ts';
+import { storiesOf } from '../../../../simulator/story/stories.ts';
 import { type ShownStep, shownStep } from '../../../workbench/timeline/shown-step.ts';
 import { momentText } from './moment-text.ts';
 import { comparisonTexts } from './texts.ts';

@@ -11,8 +11,8 @@ import {
   type TimelineView,
 } from '../../../../course/models/outage-record/model.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
-import { hoursText } from './happened.ts';
 import { Strip } from './Strip.tsx';
+import { hoursText } from './summary.ts';
 import { timelineTexts } from './texts.ts';
 import { useDrawing } from './useDrawing.ts';
 

@@ -15,13 +15,13 @@ import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { TRENDS, trendAfterSplit } from './guess.ts';
-import { summaryText } from './happened.ts';
 import { OutageList } from './OutageList.tsx';
 import { Strips } from './Strips.tsx';
 import { type TimelinePreset, timelineCodec, timelinePresets } from './settings.ts';
+import { summaryText } from './summary.ts';
 import { timelineTexts } from './texts.ts';
 import './timeline-scale.css';
-import { MtbfComparison, ObservedFigures } from './Weights.tsx';
+import { MtbfComparison, ObservedFigures } from './ObservedFigures.tsx';
 
 const recordUnits: readonly TimeUnit[] = ['h', 'd', 'a'];
 

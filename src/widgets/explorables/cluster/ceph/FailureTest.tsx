@@ -15,7 +15,7 @@ import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { CountMeter } from '../../../ui/drawings/Meter.tsx';
 import { GuestPill } from '../../../ui/drawings/Node.tsx';
-import { Status } from '../../../ui/drawings/Sign.tsx';
+import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { Wires } from '../../../ui/drawings/Wires.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';

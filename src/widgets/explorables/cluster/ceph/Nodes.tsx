@@ -10,7 +10,7 @@ import {
 import type { GroupState } from '../../../../simulator/ceph/groups.ts';
 import type { Osd } from '../../../../simulator/ceph/types.ts';
 import { NodeBox, PowerButton } from '../../../ui/drawings/Node.tsx';
-import { Status } from '../../../ui/drawings/Sign.tsx';
+import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import type { CephTexts } from './texts.ts';
 
 interface Props {

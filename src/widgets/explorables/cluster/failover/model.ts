@@ -1,6 +1,6 @@
 /** The phases that both nodes go through, in seconds after the failure. */
 import { type FailoverTimes, failoverTimes } from '../../../../course/models/cluster/failover-timeline.ts';
-import type { Tone } from '../../../ui/drawings/Sign.tsx';
+import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import type { Settings, Setup } from './settings.ts';
 
 const TONES = {

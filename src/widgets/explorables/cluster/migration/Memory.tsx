@@ -2,7 +2,7 @@
 import { MoveRight } from 'lucide-preact';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { NodePair, PairedNode } from '../../../ui/drawings/NodePair.tsx';
-import type { Tone } from '../../../ui/drawings/Sign.tsx';
+import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import { COLUMNS, type MigrationState, type Page, ROWS } from './model.ts';
 import { migrationTexts } from './texts.ts';
 

@@ -2,7 +2,7 @@
 
 import { Button } from '../../../ui/controls/Button.tsx';
 import { GuestPill, NodeBox } from '../../../ui/drawings/Node.tsx';
-import { Status } from '../../../ui/drawings/Sign.tsx';
+import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { type NodeTone, nodeName, toggled } from './model.ts';
 import { PowerToggle, type View } from './parts.tsx';
 import { TOPICS } from './settings.ts';

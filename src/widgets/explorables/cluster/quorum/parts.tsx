@@ -3,7 +3,7 @@
 import { Scissors } from 'lucide-preact';
 import { CountMeter } from '../../../ui/drawings/Meter.tsx';
 import { PowerButton } from '../../../ui/drawings/Node.tsx';
-import { StatusIcon } from '../../../ui/drawings/Sign.tsx';
+import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import type { Outcome, Segment } from './model.ts';
 import type { Settings, Topic } from './settings.ts';
 import { type QuorumTexts, votesText } from './texts.ts';

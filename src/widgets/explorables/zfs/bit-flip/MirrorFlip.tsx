@@ -12,7 +12,7 @@ import {
 import type { Lang } from '../../../../i18n/texts.ts';
 import { useActionLog } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
-import { Status } from '../../../ui/drawings/Sign.tsx';
+import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { BlockFrame, Lane, Moves, Result } from '../parts/parts.tsx';
 import { BitGrid, printable } from './BitGrid.tsx';
 import './mirror.css';

@@ -22,7 +22,7 @@ import { useActionLog } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
-import { Status, StatusIcon } from '../../../ui/drawings/Sign.tsx';
+import { Status, StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { BlockFrame, Moves, Result } from '../parts/parts.tsx';
 import { blockInFocus, isAskedPool, TREE_PRESETS, treeCodec, treeOutcome } from './settings.ts';
 import { type BitFlipTexts, bitFlipTexts, COPY_TONES } from './texts.ts';

@@ -9,8 +9,8 @@ import type { Lang } from '../../../../i18n/texts.ts';
 import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';
 import type { DrawnGroup, Part } from '../pool-drawing/parts.ts';
 import { drop, EMPTY_DRAFT, grab, moveTo, pick, vdevAt } from './draft.ts';
+import type { GameView, Input } from './game-view.ts';
 import { animateSectors } from './motion.ts';
-import type { GameView, Input } from './scene.ts';
 import { gameTexts } from './texts.ts';
 
 interface Props {

@@ -4,7 +4,7 @@ import { formatMove } from '../../../../course/models/expansion/move.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { EMPTY_DRAFT } from './draft.ts';
-import { failureTestInput, type GameView, type Input } from './scene.ts';
+import { failureTestInput, type GameView, type Input } from './game-view.ts';
 import { gameTexts } from './texts.ts';
 
 interface Props {

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import type { Requirement } from '../../../../course/models/expansion/goal.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
-import { StatusIcon } from '../../../ui/drawings/Sign.tsx';
+import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { requirementText } from './feedback.ts';
 import { gameTexts } from './texts.ts';
 

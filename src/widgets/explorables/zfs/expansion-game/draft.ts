@@ -6,7 +6,7 @@ import {
   type VdevType,
 } from '../../../../course/models/expansion/move.ts';
 import type { Pool, PoolVdev } from '../../../../course/models/expansion/pool.ts';
-import { layoutKeyword, vdevName } from '../../../../simulator/zfs/planner/words.ts';
+import { layoutKeyword, vdevName } from '../../../../simulator/zfs/planner/format.ts';
 import { isSamePart, type Part } from '../pool-drawing/parts.ts';
 
 export interface Draft {

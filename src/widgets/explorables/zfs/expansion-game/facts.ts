@@ -4,9 +4,9 @@ import { poolSurvival, worstDisks } from '../../../../course/models/expansion/fa
 import type { Pool } from '../../../../course/models/expansion/pool.ts';
 import { reversalOf } from '../../../../course/models/expansion/reversal.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
-import type { Tone } from '../../../ui/drawings/Sign.tsx';
+import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import { diskSizeText } from '../pool-drawing/texts.ts';
-import type { GameView } from './scene.ts';
+import type { GameView } from './game-view.ts';
 import { gameTexts } from './texts.ts';
 
 interface Fact {

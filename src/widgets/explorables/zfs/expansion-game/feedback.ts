@@ -7,12 +7,12 @@ import { formatMove, type Move } from '../../../../course/models/expansion/move.
 import { geometryOf, type PoolVdev } from '../../../../course/models/expansion/pool.ts';
 import type { Rule } from '../../../../course/models/expansion/result.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
-import { vdevName } from '../../../../simulator/zfs/planner/words.ts';
+import { vdevName } from '../../../../simulator/zfs/planner/format.ts';
 import { deflateRatio } from '../../../../simulator/zfs/space/allocation.ts';
-import type { Tone } from '../../../ui/drawings/Sign.tsx';
+import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import { decimalText } from '../../../ui/text/byte-text.ts';
 import { vdevAt } from './draft.ts';
-import type { GameView } from './scene.ts';
+import type { GameView } from './game-view.ts';
 import { gameTexts } from './texts.ts';
 
 interface Feedback {

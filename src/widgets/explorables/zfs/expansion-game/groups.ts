@@ -4,10 +4,10 @@ import { isLost } from '../../../../course/models/expansion/failure.ts';
 import type { Move } from '../../../../course/models/expansion/move.ts';
 import { byName, type PoolVdev } from '../../../../course/models/expansion/pool.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
-import { vdevName } from '../../../../simulator/zfs/planner/words.ts';
+import { vdevName } from '../../../../simulator/zfs/planner/format.ts';
 import type { DrawnDisk, DrawnGroup } from '../pool-drawing/parts.ts';
 import { groupName, incomingDisksOf, NEW_VDEV, OUTSIDE, outgoingDisksOf } from './draft.ts';
-import type { GameView } from './scene.ts';
+import type { GameView } from './game-view.ts';
 import { gameTexts } from './texts.ts';
 
 function isTarget(move: Move | undefined, vdev: PoolVdev): boolean {

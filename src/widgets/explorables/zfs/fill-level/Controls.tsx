@@ -12,7 +12,7 @@ import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
-import { Disclosure } from '../../../ui/frame/Fold.tsx';
+import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { MoreInColumn } from '../../../ui/frame/MoreInColumn.tsx';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { MAX_DELETED_PERCENT, nextSeed } from './settings.ts';

@@ -1,23 +1,23 @@
 /** Shows how a ZFS pool fills up metaslab by metaslab, and how much space deleting frees. */
 import { useMemo, useState } from 'preact/hooks';
 import type { Lang } from '../../../../i18n/texts.ts';
+import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { Disclosure } from '../../../ui/frame/Fold.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-import { terminalLink } from '../../../workbench/scene/bench-link.ts';
+import { terminalLink } from '../../../workbench/scene/zfs-sandbox-link.ts';
 import { Controls } from './Controls.tsx';
 import { fillStart } from './terminal-start.ts';
 import './fill-level.css';
 import { fillView, runOf } from '../../../../course/models/fill-level/model.ts';
 import { bestFitOutcome } from './guess.ts';
 import { Headline } from './Headline.tsx';
-import { summaryText } from './happened.ts';
 import { LevelBar } from './LevelBar.tsx';
 import { Listings } from './Listings.tsx';
 import { MetaslabMap } from './MetaslabMap.tsx';
 import { OneMetaslab } from './OneMetaslab.tsx';
 import { fillCodec } from './settings.ts';
+import { summaryText } from './summary.ts';
 import { fillTexts } from './texts.ts';
 
 interface FillLevelProps {

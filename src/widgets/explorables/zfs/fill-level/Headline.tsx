@@ -3,7 +3,7 @@
 import { formatPercent } from '../../../../availability/notation/percent.ts';
 import type { FillView } from '../../../../course/models/fill-level/model.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
-import { Status } from '../../../ui/drawings/Sign.tsx';
+import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { fillTexts } from './texts.ts';
 
 export function Headline({ lang, view }: { readonly lang: Lang; readonly view: FillView }) {

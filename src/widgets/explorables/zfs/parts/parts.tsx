@@ -7,7 +7,7 @@ import { type Lang, textsFor } from '../../../../i18n/texts.ts';
 import { ACTIONS_MAX } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
-import { Status, type Tone } from '../../../ui/drawings/Sign.tsx';
+import { Status, type Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import type { GuessProps } from '../../../ui/frame/Guess.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';

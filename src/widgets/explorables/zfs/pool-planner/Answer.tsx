@@ -2,9 +2,9 @@
 
 import type { Lang } from '../../../../i18n/texts.ts';
 import type { PlanAnswer, PlanStep } from '../../../../simulator/zfs/planner/task.ts';
-import { Status } from '../../../ui/drawings/Sign.tsx';
+import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { CopyButton } from '../../../ui/frame/CopyButton.tsx';
-import { Disclosure } from '../../../ui/frame/Fold.tsx';
+import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { replicationSentence } from '../vdev-builder/refusal-text.ts';
 import { builderTexts } from '../vdev-builder/texts.ts';
 import { obstacleText } from './answer-text.ts';

@@ -5,22 +5,22 @@ import type { Lang } from '../../../../i18n/texts.ts';
 import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
+import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { Disclosure } from '../../../ui/frame/Fold.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-import { terminalLink } from '../../../workbench/scene/bench-link.ts';
+import { terminalLink } from '../../../workbench/scene/zfs-sandbox-link.ts';
 import { usePoolHandover } from '../pool-setup/usePoolHandover.ts';
 import { Answer } from './Answer.tsx';
 import { summaryText } from './answer-text.ts';
 import { plannerSandboxStart } from './terminal-start.ts';
 import './from-a-to-b.css';
-import { limits, type PuzzleName, puzzles } from '../../../../course/models/pool-planner/journey.ts';
-import { PlanRequestEditor } from './JourneyEditor.tsx';
+import { limits, type PuzzleName, puzzles } from '../../../../course/models/pool-planner/plan-request.ts';
+import { PlanRequestEditor } from './PlanRequestEditor.tsx';
 import { Pools } from './Pools.tsx';
 import { planRequestCodec } from './settings.ts';
 import { plannerTexts } from './texts.ts';
-import { usePlanView } from './useJourneyView.ts';
+import { usePlanView } from './usePlanView.ts';
 
 interface FromAToBProps {
   readonly lang: Lang;

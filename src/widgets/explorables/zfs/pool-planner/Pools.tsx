@@ -2,8 +2,8 @@
 import type { JSX } from 'preact';
 import { unassignedSlots } from '../../../../course/models/pool-design/design.ts';
 import { disksAt, fromRows } from '../../../../course/models/pool-design/rows.ts';
-import { type PlanRequest, startSetup } from '../../../../course/models/pool-planner/journey.ts';
 import type { RowProblem } from '../../../../course/models/pool-planner/model.ts';
+import { type PlanRequest, startSetup } from '../../../../course/models/pool-planner/plan-request.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';
 import { PoolLegend } from '../pool-drawing/PoolLegend.tsx';

@@ -1,8 +1,8 @@
 /** Formats the pool planner's steps, obstacles and pools in the reader's language. */
 
 import type { VdevRow } from '../../../../course/models/pool-design/rows.ts';
-import type { PlanRequest } from '../../../../course/models/pool-planner/journey.ts';
 import type { PlannerView } from '../../../../course/models/pool-planner/model.ts';
+import type { PlanRequest } from '../../../../course/models/pool-planner/plan-request.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import type { Obstacle } from '../../../../simulator/zfs/planner/task.ts';
 import { disksText, sizeText } from '../pool-setup/size-notation.ts';

@@ -2,7 +2,7 @@
 
 import { ashiftRange, versions } from '../../../../course/models/pool-design/design.ts';
 import { vdevKinds } from '../../../../course/models/pool-design/edit.ts';
-import { limits, type PlanRequest } from '../../../../course/models/pool-planner/journey.ts';
+import { limits, type PlanRequest } from '../../../../course/models/pool-planner/plan-request.ts';
 import { linkCodec, list, oneOf, optional, row, whole } from '../../../ui/controls/link-fields.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 import { placesFormat, sizesFormat } from '../pool-setup/row-formats.ts';

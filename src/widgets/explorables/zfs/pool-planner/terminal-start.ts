@@ -3,10 +3,10 @@
  * plan.
  */
 
-import { type PlanRequest, startSetup } from '../../../../course/models/pool-planner/journey.ts';
 import { taskOf } from '../../../../course/models/pool-planner/model.ts';
-import type { ZfsSandboxStart } from '../../../workbench/scene/bench-link.ts';
-import { poolSetupCommands } from '../../../workbench/terminal/pool-lines.ts';
+import { type PlanRequest, startSetup } from '../../../../course/models/pool-planner/plan-request.ts';
+import type { ZfsSandboxStart } from '../../../workbench/scene/zfs-sandbox-link.ts';
+import { poolSetupCommands } from '../../../workbench/terminal/pool-commands.ts';
 
 export function plannerSandboxStart(request: PlanRequest): ZfsSandboxStart {
   const { pool, version, start } = taskOf(request);

@@ -9,7 +9,7 @@ import {
 import { topLevelsOf } from '../../../../course/models/pool-design/problems.ts';
 import { disksAt } from '../../../../course/models/pool-design/rows.ts';
 import type { PoolSetup } from '../../../../course/models/pool-design/setup.ts';
-import { sizeRefusal } from '../../../../simulator/zfs/vdev/spec-words.ts';
+import { sizeRefusal } from '../../../../simulator/zfs/vdev/parse-vdev-spec.ts';
 
 /**
  * One list for each of the setup's vdevs. Each disk of a stripe has its own blocks, and an impossible vdev has none.

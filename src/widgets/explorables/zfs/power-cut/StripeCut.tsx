@@ -16,7 +16,7 @@ import {
 import type { Lang } from '../../../../i18n/texts.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Stepper } from '../../../ui/controls/Stepper.tsx';
-import { StatusIcon } from '../../../ui/drawings/Sign.tsx';
+import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { BlockFrame, Lane, Moves, Result } from '../parts/parts.tsx';
 import './power-cut.css';

@@ -5,7 +5,7 @@ import type { Lang } from '../../../../i18n/texts.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Stepper } from '../../../ui/controls/Stepper.tsx';
-import { Status } from '../../../ui/drawings/Sign.tsx';
+import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { BlockFrame, Lane, Result } from '../parts/parts.tsx';
 import './power-cut.css';

@@ -24,7 +24,7 @@ import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { indices } from '../../../ui/controls/indices.ts';
 import { Slider } from '../../../ui/controls/Slider.tsx';
-import { Status, StatusIcon } from '../../../ui/drawings/Sign.tsx';
+import { Status, StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { BlockFrame } from '../parts/parts.tsx';
 import './rebuild-risk.css';

@@ -4,7 +4,7 @@ import type { Verdict } from '../../../../course/models/remove-check/model.ts';
 import { poolName } from '../../../../course/models/remove-check/sample-pool.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { reasonText } from '../../../../shell/programs/zpool/refusal-text.ts';
-import { Status } from '../../../ui/drawings/Sign.tsx';
+import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { Verdict as Box, ProgramOutput } from '../../../ui/drawings/Verdict.tsx';
 import { removeTexts } from './texts.ts';
 import { verdictSentence } from './verdict-text.ts';

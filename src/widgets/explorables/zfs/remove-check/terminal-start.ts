@@ -3,8 +3,8 @@
 import type { RemoveCase } from '../../../../course/models/remove-check/case.ts';
 import { poolName } from '../../../../course/models/remove-check/sample-pool.ts';
 import { caseVdevs } from '../../../../course/models/remove-check/vdevs.ts';
-import type { ZfsSandboxStart } from '../../../workbench/scene/bench-link.ts';
-import { poolSetupCommands } from '../../../workbench/terminal/pool-lines.ts';
+import type { ZfsSandboxStart } from '../../../workbench/scene/zfs-sandbox-link.ts';
+import { poolSetupCommands } from '../../../workbench/terminal/pool-commands.ts';
 
 /**
  * Returns the disks and the commands that create the pool. Its data and the selected complication are not reproduced,

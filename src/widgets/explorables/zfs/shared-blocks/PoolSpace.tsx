@@ -17,7 +17,7 @@ import type { Lang } from '../../../../i18n/texts.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { indices } from '../../../ui/controls/indices.ts';
 import { Slider } from '../../../ui/controls/Slider.tsx';
-import { Status } from '../../../ui/drawings/Sign.tsx';
+import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { BlockFrame, Lane } from '../parts/parts.tsx';
 import './pool-space.css';

@@ -12,7 +12,7 @@ import type { Lang } from '../../../../i18n/texts.ts';
 import { useActionLog } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { indices } from '../../../ui/controls/indices.ts';
-import { Status } from '../../../ui/drawings/Sign.tsx';
+import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { BlockFrame, Moves } from '../parts/parts.tsx';
 import { BlockTable } from './BlockTable.tsx';
 import { SNAPSHOT_PRESETS, snapshotCodec, snapshotOutcome } from './settings.ts';

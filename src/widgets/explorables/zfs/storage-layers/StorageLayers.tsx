@@ -17,7 +17,7 @@ import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { codec, layersOutcome, type Selection } from './settings.ts';
 import './storage-layers.css';
-import { StatusIcon } from '../../../ui/drawings/Sign.tsx';
+import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 
 const RESULT_TONES = { correct: 'healthy', impossible: 'healthy', readError: 'degraded', corrupt: 'failed' };
 const MARK_TONES = { detected: 'healthy', origin: 'failed', passed: 'degraded' };

@@ -11,11 +11,11 @@ import { Failures } from './Failures.tsx';
 import { NextMoves } from './NextMoves.tsx';
 import './panels.css';
 import { poolSpeed } from '../../../../course/models/pool-design/speed.ts';
+import { CapacityBreakdown } from './CapacityBreakdown.tsx';
+import { capacityStepsOf } from './capacity-steps.ts';
 import { SectorGrid, SectorLegend } from './SectorGrid.tsx';
 import { diskEquivalentText, SpeedTable } from './SpeedTable.tsx';
 import { builderTexts } from './texts.ts';
-import { CapacityBreakdown } from './Way.tsx';
-import { capacityStepsOf } from './way.ts';
 
 interface Props {
   readonly lang: Lang;

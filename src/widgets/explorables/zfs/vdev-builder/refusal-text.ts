@@ -5,8 +5,8 @@ import type { LineIssue } from '../../../../course/models/pool-design/line-issue
 import type { Lang } from '../../../../i18n/texts.ts';
 import { diskName } from '../../../../simulator/hardware/disk-name.ts';
 import type { MoveRefusal } from '../../../../simulator/zfs/next-moves.ts';
+import type { SpecRefusal } from '../../../../simulator/zfs/vdev/parse-vdev-spec.ts';
 import type { ReplicationRefusal } from '../../../../simulator/zfs/vdev/replication-level.ts';
-import type { SpecRefusal } from '../../../../simulator/zfs/vdev/spec-words.ts';
 import { builderTexts } from './texts.ts';
 
 export function refusalText(lang: Lang, refusal: SpecRefusal | MoveRefusal): string {

@@ -2,7 +2,7 @@
 
 import { writeCommand } from '../../../../course/models/pool-design/command-line.ts';
 import type { Design } from '../../../../course/models/pool-design/design.ts';
-import type { ZfsSandboxStart } from '../../../workbench/scene/bench-link.ts';
+import type { ZfsSandboxStart } from '../../../workbench/scene/zfs-sandbox-link.ts';
 
 /** Returns the rack's disks and the command that creates the pool; undefined while there is no vdev. */
 export function builderStart(design: Design): ZfsSandboxStart | undefined {

@@ -6,7 +6,7 @@ import type { World } from '../../../../simulator/cluster.ts';
 import { answeredSpans } from '../../../../simulator/guests/client-reach.ts';
 import { downtimes } from '../../../../simulator/guests/heartbeat.ts';
 import { missingWrites } from '../../../../simulator/guests/written-data.ts';
-import { isWritable } from '../../../../simulator/pmxcfs/cluster-link.ts';
+import { isWritable } from '../../../../simulator/pmxcfs/cluster-status.ts';
 import type { Outage } from '../../../../simulator/story/outages.ts';
 import type { Counter } from '../view.ts';
 import type { GuestContext } from './guests.ts';

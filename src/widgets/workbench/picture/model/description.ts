@@ -5,13 +5,13 @@ import { rackOf } from '../../../../course/models/faults/rack.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import type { Forecast } from '../../../../shell/forecast.ts';
 import type { World } from '../../../../simulator/cluster.ts';
+import { obstacleText, type StoryFormatOptions } from '../../../../simulator/story/format.ts';
 import { guestLabel } from '../../../../simulator/story/outages.ts';
-import { obstacleText, type StoryFormatOptions } from '../../../../simulator/story/telling.ts';
 import { clockText } from '../../scene/clock-text.ts';
 import { workbenchTexts } from '../../texts.ts';
 import type { Item, NodeItem } from '../view.ts';
 import { clusterView } from './cluster.ts';
-import { describeFacts, type FactSentence } from './truths.ts';
+import { describeFacts, type FactSentence } from './fact-sentences.ts';
 
 export interface ClusterDescription {
   /** Sentences about the current state, and the forecast for guests that are down. */

@@ -4,7 +4,7 @@ import { type DrawnPool, keyOf } from '../../../../course/models/faults/parts.ts
 import { storageOf } from '../../../../course/models/faults/storage.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import type { World } from '../../../../simulator/cluster.ts';
-import { bytesText } from '../../../../simulator/os/amounts.ts';
+import { bytesText } from '../../../../simulator/os/format.ts';
 import { isLeafOnDisk } from '../../../../simulator/zfs/pool/event-daemon.ts';
 import { doneAt } from '../../../../simulator/zfs/progress.ts';
 import { poolRawSpace } from '../../../../simulator/zfs/space/space.ts';

@@ -5,8 +5,8 @@ import { guestLabel, type Outage } from '../../../../simulator/story/outages.ts'
 import type { Item, Summary } from '../view.ts';
 import { type Context, countdown } from './context.ts';
 import { mainOutage } from './counters.ts';
+import { describeFacts } from './fact-sentences.ts';
 import type { GuestContext } from './guests.ts';
-import { describeFacts } from './truths.ts';
 
 type Sentence = Pick<Summary, 'key' | 'text'>;
 

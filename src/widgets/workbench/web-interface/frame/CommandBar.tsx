@@ -3,7 +3,7 @@ import { requestText } from '../../../../shell/requests.ts';
 import type { RequestState } from '../../../../shell/types.ts';
 import { useScrollStop } from '../../../ui/frame/useScrollStop.ts';
 import { useControls } from '../controls.ts';
-import { MarkIcon } from '../MarkSign.tsx';
+import { MarkIcon } from '../MarkIcon.tsx';
 
 interface Props {
   readonly request: RequestState | undefined;

@@ -8,8 +8,8 @@ import { notSimulated, useControls } from '../controls.ts';
 import { Icon } from '../Icon.tsx';
 import { pageIcon } from '../icons.ts';
 import { moveFocus } from '../list-keys.ts';
-import type { MenuItem } from '../picture.ts';
 import { scrollWithin } from '../reveal.ts';
+import type { MenuItem } from '../view-model.ts';
 
 const TABS = '[role="tab"]';
 

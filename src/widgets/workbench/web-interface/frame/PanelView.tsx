@@ -3,8 +3,8 @@ import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
 import { kindOf } from '../../../../course/web-interface/menus.ts';
 import { Parts } from '../parts/Parts.tsx';
-import type { Panel } from '../picture.ts';
 import { Toolbar } from '../tools/Toolbar.tsx';
+import type { Panel } from '../view-model.ts';
 import { PageMenu } from './PageMenu.tsx';
 
 interface Props {

@@ -1,7 +1,7 @@
 /** Shows the `data-tip` of the element that is hovered, focused or tapped. Screen readers get it from that element. */
 import type { RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { type Anchor, positionPopup } from '../tools/place.ts';
+import { type Anchor, positionPopup } from '../tools/position.ts';
 
 /** A tip that only adds information waits, so that it does not cover a list while the pointer crosses it. */
 const DELAY_MS = 600;

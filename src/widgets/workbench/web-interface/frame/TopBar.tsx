@@ -1,8 +1,8 @@
 /** The web interface's header: version, search field and global buttons. */
 import type { Context } from '../../../../course/web-interface/action.ts';
 import { notSimulated } from '../controls.ts';
-import { headerButtons } from '../picture.ts';
 import { Toolbar } from '../tools/Toolbar.tsx';
+import { headerButtons } from '../view-model.ts';
 
 export function TopBar({ version, context }: { readonly version: string; readonly context: Context }) {
   const { text } = context;

@@ -5,10 +5,10 @@ import type { NodeTab, OpenDialog } from '../../../../course/web-interface/brows
 import { useControls } from '../controls.ts';
 import { DialogView } from '../dialog/DialogView.tsx';
 import { Window } from '../dialog/Window.tsx';
-import { MarkIcon } from '../MarkSign.tsx';
+import { MarkIcon } from '../MarkIcon.tsx';
 import { Parts } from '../parts/Parts.tsx';
-import { type InterfaceModel, windowOf } from '../picture.ts';
 import { taskView } from '../task-log.ts';
+import { type InterfaceModel, windowOf } from '../view-model.ts';
 import { TaskViewer } from './TaskViewer.tsx';
 
 interface Props {

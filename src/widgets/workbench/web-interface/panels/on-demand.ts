@@ -1,7 +1,7 @@
 /** For pages and windows that need a large part of the simulator: they are downloaded when they are first opened. */
 import { signal } from '@preact/signals';
 import type { Context } from '../../../../course/web-interface/action.ts';
-import { importWithRetry } from '../../../ui/frame/download.ts';
+import { importWithRetry } from '../../../ui/frame/import-with-retry.ts';
 import type { Part, WindowContent } from '../panel.ts';
 
 /** Incremented when a download finishes. */

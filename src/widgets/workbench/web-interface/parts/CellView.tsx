@@ -1,5 +1,5 @@
 /** A table cell's value, with its usage bar or status icon. */
-import { MarkIcon } from '../MarkSign.tsx';
+import { MarkIcon } from '../MarkIcon.tsx';
 import type { Cell } from '../panel.ts';
 import { ShareBar } from './ShareBar.tsx';
 

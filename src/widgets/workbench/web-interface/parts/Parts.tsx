@@ -4,7 +4,7 @@ import type { Context } from '../../../../course/web-interface/action.ts';
 import { useScrollStop } from '../../../ui/frame/useScrollStop.ts';
 import { buttonOf } from '../buttons.ts';
 import { HighlightContext, useHighlight } from '../highlight.ts';
-import { MarkIcon } from '../MarkSign.tsx';
+import { MarkIcon } from '../MarkIcon.tsx';
 import type { Log, Message, Part, Table } from '../panel.ts';
 import { scrollWithin } from '../reveal.ts';
 import { Toolbar } from '../tools/Toolbar.tsx';

@@ -1,5 +1,5 @@
 /** A row of summary tiles, each with a large status icon, counts by state, or a gauge. */
-import { MarkIcon } from '../MarkSign.tsx';
+import { MarkIcon } from '../MarkIcon.tsx';
 import type { Tile, Tiles } from '../panel.ts';
 import { Gauge } from './ShareBar.tsx';
 

@@ -4,7 +4,7 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Button } from '../buttons.ts';
 import { useControls } from '../controls.ts';
 import { moveFocus } from '../list-keys.ts';
-import { type Anchor, positionPopup } from './place.ts';
+import { type Anchor, positionPopup } from './position.ts';
 import { ToolButton } from './ToolButton.tsx';
 
 interface Props {

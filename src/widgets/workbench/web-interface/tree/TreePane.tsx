@@ -4,9 +4,9 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { controlOf } from '../../../../course/web-interface/browser.ts';
 import { useControls } from '../controls.ts';
 import { Icon } from '../Icon.tsx';
-import { contextMenuOf, type InterfaceModel } from '../picture.ts';
 import { PopupMenu } from '../tools/PopupMenu.tsx';
-import type { Anchor } from '../tools/place.ts';
+import type { Anchor } from '../tools/position.ts';
+import { contextMenuOf, type InterfaceModel } from '../view-model.ts';
 import { resourceOf } from './item.ts';
 import { Tree } from './Tree.tsx';
 

@@ -9,11 +9,11 @@ import { lostBlocks } from '../../../../../src/course/models/pool-design/blocks.
 import { drop, grab, OUTSIDE } from '../../../../../src/widgets/explorables/zfs/expansion-game/draft.ts';
 import { factsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/facts.ts';
 import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/feedback.ts';
-import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/groups.ts';
 import {
   failureTestInput,
   gameViewOf,
-} from '../../../../../src/widgets/explorables/zfs/expansion-game/scene.ts';
+} from '../../../../../src/widgets/explorables/zfs/expansion-game/game-view.ts';
+import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/groups.ts';
 import { gameCodec } from '../../../../../src/widgets/explorables/zfs/expansion-game/settings.ts';
 import { games, gestures, playGestures } from './random-play.ts';
 

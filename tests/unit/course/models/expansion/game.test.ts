@@ -11,8 +11,11 @@ import {
 import { formatMove } from '../../../../../src/course/models/expansion/move.ts';
 import { stateKey } from '../../../../../src/simulator/zfs/planner/state.ts';
 import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/feedback.ts';
+import {
+  gameViewOf,
+  initialInput,
+} from '../../../../../src/widgets/explorables/zfs/expansion-game/game-view.ts';
 import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/groups.ts';
-import { gameViewOf, initialInput } from '../../../../../src/widgets/explorables/zfs/expansion-game/scene.ts';
 import { gameCodec } from '../../../../../src/widgets/explorables/zfs/expansion-game/settings.ts';
 import { possibleMoves } from './moves.ts';
 

@@ -1,6 +1,6 @@
 import { type Move, VDEV_TYPES } from '../../../../../src/course/models/expansion/move.ts';
+import { vdevName } from '../../../../../src/simulator/zfs/planner/format.ts';
 import { onePerSize, type PlanState } from '../../../../../src/simulator/zfs/planner/state.ts';
-import { vdevName } from '../../../../../src/simulator/zfs/planner/words.ts';
 
 /** The moves that a player can enter, including those that zpool refuses. Equal disks are tried once as a target. */
 export function possibleMoves({ vdevs, free }: PlanState): Move[] {

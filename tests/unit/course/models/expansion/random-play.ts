@@ -12,8 +12,8 @@ import {
   OUTSIDE,
   pick,
 } from '../../../../../src/widgets/explorables/zfs/expansion-game/draft.ts';
+import { gameViewOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/game-view.ts';
 import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/groups.ts';
-import { gameViewOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/scene.ts';
 
 /** 4e12 is slightly less than the catalogue's 4 TB. */
 const size = fc.constantFrom(...Object.values(diskCatalogue), 4e12, 240e9, 18e12);

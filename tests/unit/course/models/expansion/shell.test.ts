@@ -13,12 +13,12 @@ import { LEVEL_IDS } from '../../../../../src/course/models/expansion/levels.ts'
 import { formatMove, parseMove } from '../../../../../src/course/models/expansion/move.ts';
 import { EXAMPLES } from '../../../../../src/course/models/expansion/own-pool.ts';
 import { allDisks, isWidened, type Pool } from '../../../../../src/course/models/expansion/pool.ts';
-import { zfsSandboxName } from '../../../../../src/simulator/scenarios/bench-name.ts';
-import { vdevName as plannedName } from '../../../../../src/simulator/zfs/planner/words.ts';
+import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
+import { vdevName as plannedName } from '../../../../../src/simulator/zfs/planner/format.ts';
 import { poolByName } from '../../../../../src/simulator/zfs/pool-state.ts';
 import { pathName, vdevName } from '../../../../../src/simulator/zfs/vdev/names.ts';
 import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
-import { poolSetupCommands } from '../../../../../src/widgets/workbench/terminal/pool-lines.ts';
+import { poolSetupCommands } from '../../../../../src/widgets/workbench/terminal/pool-commands.ts';
 import { Console } from '../../../shell/programs/system/console.ts';
 import { possibleMoves } from './moves.ts';
 import { games, gestures, playGestures } from './random-play.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sectorFrom } from '../../../../../src/shell/programs/block/sgdisk-words.ts';
+import { sectorFrom } from '../../../../../src/shell/programs/block/sgdisk-arguments.ts';
 import { Console } from '../system/console.ts';
 
 const BOOT =

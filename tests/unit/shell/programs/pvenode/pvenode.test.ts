@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ContainerLab } from '../guest/container-lab.ts';
-import { haCluster, SETTLED_MS } from '../ha/ha-cluster.ts';
+import { haCluster, SETTLED_MS } from '../ha-manager/ha-cluster.ts';
 
 /** The output of the real `pvenode help`. */
 const LISTING = `USAGE: pvenode <COMMAND> [ARGS] [OPTIONS]

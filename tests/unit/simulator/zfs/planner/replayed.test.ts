@@ -1,11 +1,11 @@
 /** Runs the planner's commands in a shell and checks that they produce the wanted pool. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { puzzleNames, puzzles } from '../../../../../src/course/models/pool-planner/journey.ts';
 import { taskOf } from '../../../../../src/course/models/pool-planner/model.ts';
+import { puzzleNames, puzzles } from '../../../../../src/course/models/pool-planner/plan-request.ts';
+import { formatVdevSpec } from '../../../../../src/simulator/zfs/planner/format.ts';
 import { planPool } from '../../../../../src/simulator/zfs/planner/plan.ts';
 import type { PlanDisk, PlanTask, PlanVdev } from '../../../../../src/simulator/zfs/planner/task.ts';
-import { formatVdevSpec } from '../../../../../src/simulator/zfs/planner/words.ts';
 import { poolByName } from '../../../../../src/simulator/zfs/pool-state.ts';
 import type { Layout } from '../../../../../src/simulator/zfs/vdev/layout.ts';
 import { layoutOf, leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';

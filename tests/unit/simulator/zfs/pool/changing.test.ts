@@ -4,7 +4,7 @@ import { detachDevice } from '../../../../../src/simulator/zfs/pool/detach.ts';
 import { bringOnline, forceFault, takeOffline } from '../../../../../src/simulator/zfs/pool/device-states.ts';
 import { removeDevice } from '../../../../../src/simulator/zfs/pool/remove.ts';
 import { livePoolSpace } from '../../../../../src/simulator/zfs/space/space.ts';
-import { HOST, ruleOf, ZfsTestHost } from './bench.ts';
+import { HOST, ruleOf, ZfsTestHost } from './test-host.ts';
 
 function hostWithPool(vdevs: string, properties?: Record<string, string>): ZfsTestHost {
   const fixture = new ZfsTestHost();

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { meanFragmentation } from '../../../../../src/simulator/zfs/space/fragmentation.ts';
 import { poolRawSpace, topLevelSpace } from '../../../../../src/simulator/zfs/space/space.ts';
 import { liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
-import { PoolFixture } from '../pool-bench.ts';
+import { PoolFixture } from '../pool-fixture.ts';
 
 const KIB = 1024;
 

@@ -6,7 +6,7 @@ import { snapshotUsed } from '../../../../../src/simulator/zfs/space/tree-space.
 import { usedSpace } from '../../../../../src/simulator/zfs/space/used-space.ts';
 import { discardOpenGroup } from '../../../../../src/simulator/zfs/txg.ts';
 import { liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
-import { PoolFixture, type VdevShapeName } from '../pool-bench.ts';
+import { PoolFixture, type VdevShapeName } from '../pool-fixture.ts';
 
 const MIB = 1024 * 1024;
 

@@ -18,7 +18,7 @@ import { type ReceiveRequest, receiveStream } from '../../../../../src/simulator
 import { resumedSend } from '../../../../../src/simulator/zfs/stream/resume.ts';
 import { type SendSource, sendSnapshot } from '../../../../../src/simulator/zfs/stream/send.ts';
 import { syncPool } from '../../../../../src/simulator/zfs/txg.ts';
-import { dataset, HOST, PoolFixture } from '../pool-bench.ts';
+import { dataset, HOST, PoolFixture } from '../pool-fixture.ts';
 
 const KIB = 1024;
 const OPTIONS = { isCompressed: false, isRaw: false, hasLargeBlocks: false };

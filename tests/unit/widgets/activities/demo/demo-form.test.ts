@@ -3,7 +3,7 @@ import {
   initialInputMode,
   saveTalkInputMode,
   talkInputMode,
-} from '../../../../../src/widgets/activities/demo/demo-form.ts';
+} from '../../../../../src/widgets/activities/demo/demo-input-mode.ts';
 import { chooseInputMode, inputMode } from '../../../../../src/widgets/workbench/input-mode.ts';
 
 beforeEach(() => {

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { loadExercise } from '../../../../../src/site/exercises/index.ts';
+import { DemoPlayback } from '../../../../../src/widgets/activities/demo/demo-playback.ts';
 import { isLoading, shownIndex } from '../../../../../src/widgets/activities/demo/model.ts';
-import { DemoPlayback } from '../../../../../src/widgets/activities/demo/performer.ts';
-import { PlaybackControls } from '../../../../../src/widgets/activities/demo/playback.ts';
-import { yieldToPage } from '../../../../../src/widgets/workbench/scene/scene-stage.ts';
-import { TerminalController } from '../../../../../src/widgets/workbench/terminal/desk.ts';
+import { PlaybackControls } from '../../../../../src/widgets/activities/demo/playback-controls.ts';
+import { yieldToPage } from '../../../../../src/widgets/workbench/scene/script-target.ts';
+import { TerminalController } from '../../../../../src/widgets/workbench/terminal/terminal-controller.ts';
 import { openScene } from '../../workbench/scene/open-scene.ts';
 
 const steps = (await loadExercise('live-demo', 'de')).steps.slice(0, 6);

@@ -1,7 +1,7 @@
 import { deflateRawSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { presetDesigns } from '../../../../../src/course/models/pool-design/presets.ts';
-import { puzzles } from '../../../../../src/course/models/pool-planner/journey.ts';
+import { puzzles } from '../../../../../src/course/models/pool-planner/plan-request.ts';
 import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../../../src/course/start/simulation.ts';
 import { gapsOf } from '../../../../../src/my-cluster/report/gaps.ts';

@@ -5,7 +5,7 @@ import { rightAnswer } from '../../../../../src/course/quiz/right-answer.ts';
 import {
   SavedAttempt,
   StepsStore,
-} from '../../../../../src/widgets/activities/shared-exercise/kept-attempt.ts';
+} from '../../../../../src/widgets/activities/shared-exercise/saved-attempt.ts';
 import { RecordStore } from '../../../../../src/widgets/ui/record/store.ts';
 import { quickSave } from '../../../../../src/widgets/workbench/scene/quick-save.ts';
 import { openLab } from '../../../labs/learner.ts';

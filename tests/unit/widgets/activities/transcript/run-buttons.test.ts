@@ -4,7 +4,7 @@ import { commandTranscript } from '../../../../../src/site/sessions/command-tran
 import { playSession, type SessionSpec } from '../../../../../src/site/sessions/play-session.ts';
 import { sessionStart } from '../../../../../src/site/sessions/session-start.ts';
 import { TranscriptPlayer } from '../../../../../src/widgets/activities/transcript/player.ts';
-import { terminalControllerOf } from '../../../../../src/widgets/workbench/terminal/desk.ts';
+import { terminalControllerOf } from '../../../../../src/widgets/workbench/terminal/terminal-controller.ts';
 import { openScene } from '../../workbench/scene/open-scene.ts';
 import { LESSONS } from './lesson-sessions.ts';
 

@@ -11,8 +11,8 @@ import {
   quotient,
   sum,
 } from '../../../../../src/availability/expression.ts';
-import { precedenceOf } from '../../../../../src/widgets/ui/formula/binding.ts';
 import { binomialTerms, chunksOf } from '../../../../../src/widgets/ui/formula/chunks.ts';
+import { precedenceOf } from '../../../../../src/widgets/ui/formula/precedence.ts';
 
 /** Writes the chunks as an arithmetic expression that `evaluateArithmetic` can evaluate. */
 function toArithmetic(expression: Expression): string {

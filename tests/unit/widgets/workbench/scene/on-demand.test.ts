@@ -83,7 +83,9 @@ describe('programs on demand', LONG_TIMEOUT, () => {
 
   it('complete a line after their download, and never run a line from before a reset', async () => {
     const { scene, registry } = await lazyPage('pair');
-    const { terminalControllerOf } = await import('../../../../../src/widgets/workbench/terminal/desk.ts');
+    const { terminalControllerOf } = await import(
+      '../../../../../src/widgets/workbench/terminal/terminal-controller.ts'
+    );
     const terminals = terminalControllerOf(scene, ['PMX1']);
     terminals.insert('PMX1', 'zpool scr');
     terminals.press('PMX1', { name: 'Tab', ctrl: false, alt: false });

@@ -4,7 +4,7 @@ import { encodeRun, type UncheckedRun } from '../../../../../src/course/run/save
 import { NotLoaded } from '../../../../../src/simulator/kernel/not-loaded.ts';
 import { Simulation } from '../../../../../src/simulator/kernel/simulation.ts';
 import type { Subsystem } from '../../../../../src/simulator/kernel/types.ts';
-import { type ToyWorld, toyDefinition } from '../../../simulator/kernel/toy-room.ts';
+import { type ToyWorld, toyDefinition } from '../../../simulator/kernel/toy-subsystem.ts';
 import { toyScene } from './toy-scene.ts';
 
 const entries = Array.from({ length: 10 }, (_, at) => ({

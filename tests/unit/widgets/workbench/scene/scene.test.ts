@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { Simulation } from '../../../../../src/simulator/kernel/simulation.ts';
-import { type ToyWorld, toyDefinition } from '../../../simulator/kernel/toy-room.ts';
+import { type ToyWorld, toyDefinition } from '../../../simulator/kernel/toy-subsystem.ts';
 import { toyRuntime, toyScene } from './toy-scene.ts';
 
 async function loadedScene() {

@@ -6,7 +6,7 @@ import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
 import type { Start } from '../../../../../src/course/start/start.ts';
 import { createTwin } from '../../../../../src/widgets/workbench/timeline/twin.ts';
 import { openRun } from '../../../course/run/open-run.ts';
-import { SEVEN_NODES } from '../../../course/start/own-names.ts';
+import { SEVEN_NODES } from '../../../course/start/custom-cluster.ts';
 import { type ClusterScene, openScene } from './open-scene.ts';
 
 const POWER_CUT = { kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX1' } } as const;

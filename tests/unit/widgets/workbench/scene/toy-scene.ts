@@ -4,7 +4,7 @@ import { encodeRun, readRun } from '../../../../../src/course/run/saved-run.ts';
 import { Simulation } from '../../../../../src/simulator/kernel/simulation.ts';
 import type { SceneRuntime } from '../../../../../src/widgets/workbench/scene/runtime.ts';
 import { Scene, type SceneConfig } from '../../../../../src/widgets/workbench/scene/scene.ts';
-import { type ToyWorld, toyDefinition } from '../../../simulator/kernel/toy-room.ts';
+import { type ToyWorld, toyDefinition } from '../../../simulator/kernel/toy-subsystem.ts';
 
 export function toyRuntime(make = () => new Simulation(toyDefinition)): SceneRuntime<ToyWorld> {
   return {

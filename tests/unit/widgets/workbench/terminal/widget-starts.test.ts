@@ -4,8 +4,8 @@ import { versions } from '../../../../../src/course/models/pool-design/design.ts
 import { presetDesigns } from '../../../../../src/course/models/pool-design/presets.ts';
 import { problemsOf } from '../../../../../src/course/models/pool-design/problems.ts';
 import { KINDS_WITHOUT_DRAID } from '../../../../../src/course/models/pool-design/rows.ts';
-import { puzzleNames, puzzles } from '../../../../../src/course/models/pool-planner/journey.ts';
 import { taskOf } from '../../../../../src/course/models/pool-planner/model.ts';
+import { puzzleNames, puzzles } from '../../../../../src/course/models/pool-planner/plan-request.ts';
 import {
   type CaseRow,
   presetNames as caseNames,
@@ -16,7 +16,7 @@ import {
 import { removeView } from '../../../../../src/course/models/remove-check/model.ts';
 import { samplePool } from '../../../../../src/course/models/remove-check/sample-pool.ts';
 import { startSimulation } from '../../../../../src/shell/simulation.ts';
-import { zfsSandboxName } from '../../../../../src/simulator/scenarios/bench-name.ts';
+import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
 import type { Pool } from '../../../../../src/simulator/zfs/types.ts';
 import { wholeDiskBytes } from '../../../../../src/simulator/zfs/vdev/device.ts';
 import { vdevName } from '../../../../../src/simulator/zfs/vdev/names.ts';
@@ -25,12 +25,12 @@ import { fillStart } from '../../../../../src/widgets/explorables/zfs/fill-level
 import { plannerSandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-planner/terminal-start.ts';
 import { removalSandboxStart } from '../../../../../src/widgets/explorables/zfs/remove-check/terminal-start.ts';
 import { builderStart } from '../../../../../src/widgets/explorables/zfs/vdev-builder/terminal-start.ts';
+import { openSessions } from '../../../../../src/widgets/workbench/scene/cluster-scene.ts';
 import {
   decodeZfsSandboxStart,
   encodeZfsSandboxStart,
   type ZfsSandboxStart,
-} from '../../../../../src/widgets/workbench/scene/bench-link.ts';
-import { openSessions } from '../../../../../src/widgets/workbench/scene/cluster-scene.ts';
+} from '../../../../../src/widgets/workbench/scene/zfs-sandbox-link.ts';
 
 /** Starts the linked ZFS sandbox and runs the link's commands. Returns the pool, the output and the disks. */
 function openSandbox(start: ZfsSandboxStart | undefined) {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { storyView } from '../../../../../src/widgets/workbench/timeline/story-view.ts';
-import { haCluster, SETTLED_MS } from '../../../shell/programs/ha/ha-cluster.ts';
+import { haCluster, SETTLED_MS } from '../../../shell/programs/ha-manager/ha-cluster.ts';
 
 describe('the story of a scene', () => {
   it('has no steps while nothing has failed', () => {

@@ -2,12 +2,12 @@
 import { NEW_BROWSER, tabOf } from '../../../../../src/course/web-interface/browser.ts';
 import { kindOf } from '../../../../../src/course/web-interface/menus.ts';
 import type { PresetName } from '../../../../../src/simulator/scenarios/presets.ts';
+import { clusterViewTexts } from '../../../../../src/widgets/workbench/web-interface/texts.ts';
 import {
   interfaceModelOf,
   panelOf,
   withoutStaleReferences,
-} from '../../../../../src/widgets/workbench/web-interface/picture.ts';
-import { clusterViewTexts } from '../../../../../src/widgets/workbench/web-interface/texts.ts';
+} from '../../../../../src/widgets/workbench/web-interface/view-model.ts';
 import { terminalOf } from '../../../shell/programs/pvecm-terminal.ts';
 
 export function cellTexts({ cells }): string[] {

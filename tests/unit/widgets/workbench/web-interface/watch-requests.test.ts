@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
 import { tabOf } from '../../../../../src/course/web-interface/browser.ts';
 import { makeGesture } from '../../../../../src/course/web-interface/make-gesture.ts';
-import { clickTargetOf } from '../../../../../src/widgets/workbench/web-interface/click-stage.ts';
+import { clickTargetOf } from '../../../../../src/widgets/workbench/web-interface/click-target.ts';
 import { watchRequests } from '../../../../../src/widgets/workbench/web-interface/watch-requests.ts';
 import { openScene } from '../scene/open-scene.ts';
 

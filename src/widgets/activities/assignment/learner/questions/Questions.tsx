@@ -1,6 +1,6 @@
 /** Connects an assigned quiz or exam to its questions and to the learner record. */
 import type { TaskOf } from '../../../../../course/assignment/assignment.ts';
-import { workKey } from '../../../../../course/assignment/kept.ts';
+import { workKey } from '../../../../../course/assignment/saved.ts';
 import { readQuestionWork, writeQuestionWork } from '../../../../../course/quiz/question-work.ts';
 import { readEntry, withEntry } from '../../../../../course/record/record.ts';
 import { WithQuestions } from '../../../../study/quiz/WithQuestions.tsx';

@@ -14,7 +14,7 @@ import { createManager, createMonitor } from '../../../../../course/web-interfac
 import { reachableHosts } from '../../../../../simulator/ceph/reach.ts';
 import { usedBytes, usedBytesByOsd } from '../../../../../simulator/ceph/space.ts';
 import type { CephCluster, Osd } from '../../../../../simulator/ceph/types.ts';
-import { bytesText } from '../../../../../simulator/os/amounts.ts';
+import { bytesText } from '../../../../../simulator/os/format.ts';
 import type { Part, Row, Value } from '../../panel.ts';
 import { shareCell, yesNoCell } from '../../values.ts';
 

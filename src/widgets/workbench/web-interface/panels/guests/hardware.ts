@@ -13,7 +13,7 @@ import { CONTROLLERS } from '../../../../../course/web-interface/actions/guests/
 import { itemsOf } from '../../../../../course/web-interface/form.ts';
 import type { Label, LabelText } from '../../../../../course/web-interface/labels.ts';
 import { type GuestConfig, guestCores, guestMemoryBytes } from '../../../../../simulator/guests/config.ts';
-import { bytesText } from '../../../../../simulator/os/amounts.ts';
+import { bytesText } from '../../../../../simulator/os/format.ts';
 import type { Part, Row, Tool } from '../../panel.ts';
 
 /** A setting's key, its name and its value. */

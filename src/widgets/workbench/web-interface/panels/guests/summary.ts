@@ -3,7 +3,7 @@ import type { Context } from '../../../../../course/web-interface/action.ts';
 import { selectedFile, selectedGuest } from '../../../../../course/web-interface/actions/guests/guest.ts';
 import { isPaused } from '../../../../../course/web-interface/actions/guests/power.ts';
 import { editNotes } from '../../../../../course/web-interface/actions/guests/settings.ts';
-import { bytesText } from '../../../../../simulator/os/amounts.ts';
+import { bytesText } from '../../../../../simulator/os/format.ts';
 import { factsTable, type Part } from '../../panel.ts';
 import { markOf } from '../../tree/item.ts';
 import { cpuText, NO_VALUE, shareText, uptimeText } from '../../values.ts';

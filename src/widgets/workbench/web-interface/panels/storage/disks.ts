@@ -9,7 +9,7 @@ import { type DiskRow, diskRows, partitionRows } from '../../../../../shell/api/
 import { attributesText, smartDisk } from '../../../../../shell/programs/block/smart-text.ts';
 import { cephClusterOf } from '../../../../../simulator/ceph/config.ts';
 import { findDisk } from '../../../../../simulator/hardware/disks.ts';
-import { bytesText } from '../../../../../simulator/os/amounts.ts';
+import { bytesText } from '../../../../../simulator/os/format.ts';
 import type { Part, Row, WindowContent } from '../../panel.ts';
 
 const TYPES = { ssd: 'SSD', hdd: 'Hard Disk', nvme: 'nvme' } as const;

@@ -11,7 +11,7 @@ import {
   removeStorage,
 } from '../../../../../course/web-interface/actions/storage/storages.ts';
 import type { PageId } from '../../../../../course/web-interface/menus.ts';
-import { bytesText } from '../../../../../simulator/os/amounts.ts';
+import { bytesText } from '../../../../../simulator/os/format.ts';
 import { storagesOf } from '../../../../../simulator/storage/config.ts';
 import { isShared } from '../../../../../simulator/storage/plugins.ts';
 import type { Content, Storage } from '../../../../../simulator/storage/types.ts';

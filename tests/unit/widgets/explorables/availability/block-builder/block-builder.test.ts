@@ -8,14 +8,14 @@ import {
 import { readDiagram, writeDiagram } from '../../../../../../src/course/models/block-diagram/notation.ts';
 import { nameOf } from '../../../../../../src/course/models/block-diagram/tree.ts';
 import {
-  selection,
-  summaryText,
-} from '../../../../../../src/widgets/explorables/availability/block-builder/happened.ts';
-import {
   type BuilderPreset,
   paletteBlock,
   presetDiagrams,
 } from '../../../../../../src/widgets/explorables/availability/block-builder/presets.ts';
+import {
+  selection,
+  summaryText,
+} from '../../../../../../src/widgets/explorables/availability/block-builder/summary.ts';
 import { builderTexts } from '../../../../../../src/widgets/explorables/availability/block-builder/texts.ts';
 
 const text = builderTexts('de');

@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { slideClasses } from '../../../../../../src/availability/classes.ts';
 import { fromAvailability } from '../../../../../../src/availability/step.ts';
-import { summaryText } from '../../../../../../src/widgets/explorables/availability/nines-ruler/happened.ts';
 import {
   fillGrid,
   type RulerSettings,
@@ -16,6 +15,7 @@ import {
   sliderStepOf,
 } from '../../../../../../src/widgets/explorables/availability/nines-ruler/scale.ts';
 import { rulerCodec } from '../../../../../../src/widgets/explorables/availability/nines-ruler/settings.ts';
+import { summaryText } from '../../../../../../src/widgets/explorables/availability/nines-ruler/summary.ts';
 import type { Fields } from '../../../../../../src/widgets/ui/frame/fragment.ts';
 
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');

@@ -12,11 +12,11 @@ import {
   snapHours,
   type TimelineSettings,
 } from '../../../../../../src/course/models/outage-record/model.ts';
-import { summaryText } from '../../../../../../src/widgets/explorables/availability/timeline-scale/happened.ts';
 import {
   timelineCodec,
   timelinePresets,
 } from '../../../../../../src/widgets/explorables/availability/timeline-scale/settings.ts';
+import { summaryText } from '../../../../../../src/widgets/explorables/availability/timeline-scale/summary.ts';
 import type { Fields } from '../../../../../../src/widgets/ui/frame/fragment.ts';
 
 const { tight, server } = timelinePresets;

@@ -20,8 +20,8 @@ import {
   requiredDisks,
 } from '../../../../../../src/course/models/pool-design/rows.ts';
 import { plannerAdapter } from '../../../../../../src/course/models/pool-planner/adapter.ts';
-import { puzzles } from '../../../../../../src/course/models/pool-planner/journey.ts';
 import { taskOf } from '../../../../../../src/course/models/pool-planner/model.ts';
+import { puzzles } from '../../../../../../src/course/models/pool-planner/plan-request.ts';
 import { removalAdapter } from '../../../../../../src/course/models/remove-check/adapter.ts';
 import { presets } from '../../../../../../src/course/models/remove-check/case.ts';
 import { removeView } from '../../../../../../src/course/models/remove-check/model.ts';

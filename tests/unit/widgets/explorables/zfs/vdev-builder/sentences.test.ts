@@ -8,7 +8,7 @@ import {
   presetDesigns,
 } from '../../../../../../src/course/models/pool-design/presets.ts';
 import type { Lang } from '../../../../../../src/i18n/texts.ts';
-import { summaryText } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/happened.ts';
+import { capacityStepsOf } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/capacity-steps.ts';
 import { shareText } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/labels.ts';
 import {
   issueSentence,
@@ -16,7 +16,7 @@ import {
   replicationSentence,
 } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/refusal-text.ts';
 import { sectorSentence } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/SectorGrid.tsx';
-import { capacityStepsOf } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/way.ts';
+import { summaryText } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/summary.ts';
 import { anyDesign } from './designs.ts';
 
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');

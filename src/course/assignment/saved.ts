@@ -1,0 +1,28 @@
+/** The assignments that a learner has opened, and the work on them, in the record's `runs` section. */
+import { type LearnerRecord, readEntry, readSection, withEntry } from '../record/record.ts';
+import { type Assignment, assignmentId, readAssignment, writeAssignment } from './assignment.ts';
+import { ASSIGNMENT_KEY_PREFIX } from './saved-ids.ts';
+
+/**
+ * Record key for the work on an assigned task. Self-study work on the same lab or drill has another key, so it
+ * neither counts nor is overwritten.
+ */
+export const workKey = (id: string, taskId: string) => `${ASSIGNMENT_KEY_PREFIX}${id}/${taskId}`;
+
+export function savedAssignment(record: LearnerRecord, id: string): Assignment | undefined {
+  const file = readEntry(record, 'runs', `${ASSIGNMENT_KEY_PREFIX}${id}`)?.file;
+  const read = file === undefined ? undefined : readAssignment(file);
+  return read && 'problem' in read ? undefined : read;
+}
+
+export function withAssignment(record: LearnerRecord, assignment: Assignment, nowMs: number): LearnerRecord {
+  const key = `${ASSIGNMENT_KEY_PREFIX}${assignmentId(assignment)}`;
+  return withEntry(record, 'runs', key, { file: writeAssignment(assignment) }, nowMs);
+}
+
+/** Removes the work on its tasks too. */
+export function withoutAssignment(record: LearnerRecord, id: string, nowMs: number): LearnerRecord {
+  return [...readSection(record, 'runs').keys()]
+    .filter((key) => key === `${ASSIGNMENT_KEY_PREFIX}${id}` || key.startsWith(workKey(id, '')))
+    .reduce((rest, key) => withEntry(rest, 'runs', key, undefined, nowMs), record);
+}

@@ -1,0 +1,160 @@
+/** Rules for the checks that can be judged from pasted output. A check without a rule cannot be. */
+import type { Guest, Inventory, Node, Pool, Replica, Storage } from '../inventory.ts';
+import { isDegraded, systemStorage } from './copy.ts';
+import {
+  type Blind,
+  type CheckObservation,
+  missing,
+  NEVER_OBSERVABLE,
+  unread,
+  unreadOn,
+  withNode,
+} from './observation.ts';
+
+/** A check's arguments as written, with guests reduced to their VMID. Optional arguments may be absent. */
+export type Arguments = Readonly<Record<string, string | undefined>>;
+type Rule = (inventory: Inventory, args: Arguments) => CheckObservation;
+
+/** `pvecm status` is collected on one node, and shows only its side of a split. */
+const ofVotes: Rule = (inventory, { node = '' }) =>
+  unread(inventory, 'corosync', 'quorum') ??
+  withNode(inventory, node, ({ isOffline, addresses }) => {
+    if (isOffline) return missing('quorum', node);
+    // The copy of a standalone node is a cluster of one.
+    return addresses.length > 0 && 'copy';
+  });
+
+const ofPool =
+  (observe: (pool: Pool) => CheckObservation): Rule =>
+  (inventory, args) =>
+    withNode(inventory, args.node ?? '', (node) => {
+      const pool = inventory.pools.find((each) => each.node === node.name && each.name === args.pool);
+      if (pool?.isNodeAssumed) return missing('pools', node.name);
+      return unreadOn(node, 'pools') ?? (pool && !pool.assumed ? observe(pool) : false);
+    });
+
+const ofStorage =
+  (
+    observe: (storage: Storage, node: Node, inventory: Inventory, args: Arguments) => CheckObservation,
+  ): Rule =>
+  (inventory, args) =>
+    unread(inventory, 'storages') ??
+    withNode(inventory, args.node ?? '', (node) => {
+      const storage = inventory.storages.find(({ id }) => id === args.storage);
+      return storage ? observe(storage, node, inventory, args) : false;
+    });
+
+function isActive(storage: Storage, { name }: Node, { pools }: Inventory): CheckObservation {
+  if (storage.isDisabled || storage.nodes?.includes(name) === false || storage.inactiveOn?.includes(name))
+    return false;
+  if (!storage.activeOn?.includes(name)) return { kind: 'output', command: 'pvesm status', node: name };
+  const isCopied =
+    storage.kind === 'zfs' && pools.some((pool) => pool.node === name && pool.name === storage.pool);
+  return isCopied ? 'copy' : true;
+}
+
+/** A guest counts as absent only when every node has listed its guests. */
+const ofGuest =
+  (observe: (guest: Guest, inventory: Inventory, args: Arguments) => CheckObservation): Rule =>
+  (inventory, args) => {
+    if (isDegraded(inventory)) return { kind: 'failure' };
+    const guest = inventory.guests.find(({ id }) => String(id) === (args.guest ?? args.guests));
+    if (guest) return guest.isNodeAssumed ? missing('guests') : observe(guest, inventory, args);
+    if (args.guests?.includes(',')) return NEVER_OBSERVABLE;
+    const unlisted = inventory.nodes.map((node) => unreadOn(node, 'guests')).find(Boolean);
+    return unread(inventory, 'corosync') ?? unlisted ?? 'copy';
+  };
+
+const configOf = ({ type, id, node }: Guest): Blind => ({
+  kind: 'output',
+  command: `${type === 'vm' ? 'qm' : 'pct'} config ${id}`,
+  node,
+});
+
+const ofReplicas = (observe: (replicas: readonly Replica[]) => CheckObservation): Rule =>
+  ofGuest((guest, inventory) => {
+    const { replicas, node } = guest;
+    if (replicas.some(({ state }) => state === undefined)) return missing('replicationStatus', node);
+    const observation = unread(inventory, 'replication') ?? observe(replicas);
+    if (observation !== 'copy' || replicas.length === 0) return observation;
+    if (replicas.some(({ isScheduleAssumed }) => isScheduleAssumed)) return missing('replication');
+    if (systemStorage(inventory, guest)) return 'copy';
+    return guest.isConfigRead ? NEVER_OBSERVABLE : configOf(guest);
+  });
+
+/** In the copy every job has just succeeded, so it can decide only if all real jobs did too. */
+function ofLastRuns(replicas: readonly Replica[]): CheckObservation {
+  const working = replicas.filter(({ state }) => state === 'ok');
+  if (working.length === replicas.length) return 'copy';
+  return working.length === 0 ? false : NEVER_OBSERVABLE;
+}
+
+const ofHa = (observe: (state: NonNullable<Guest['haState']>, args: Arguments) => CheckObservation): Rule =>
+  ofGuest(({ haState }, inventory, args) => {
+    if (haState === undefined) return unread(inventory, 'haResources') ?? 'copy';
+    if (haState === 'unknown' || inventory.haFault === 'unknown') return missing('haStatus');
+    return (
+      unread(inventory, 'haStatus') ?? (inventory.haFault ? { kind: 'failure' } : observe(haState, args))
+    );
+  });
+
+const REQUESTED_STATES: readonly string[] = ['started', 'stopped', 'disabled', 'ignored'];
+
+export const SHOWN_CHECKS: Readonly<Record<string, Rule>> = {
+  members: ofVotes,
+  'qdevice-votes': ofVotes,
+  'qdevice-silent': ofVotes,
+  'links-configured': (inventory, { node = '', count }) =>
+    unread(inventory, 'corosync') ??
+    // The copy of a single node has one link.
+    withNode(inventory, node, ({ addresses }) =>
+      inventory.nodes.length > 1 ? 'copy' : addresses.length >= Number(count),
+    ),
+  'links-at-least': (inventory, { node = '', count }) =>
+    unread(inventory, 'corosync') ??
+    withNode(inventory, node, ({ connectedLinks }) => {
+      if (inventory.nodes.length > 2) return NEVER_OBSERVABLE;
+      if (inventory.nodes.length === 1) return Number(count) === 0;
+      if (connectedLinks === undefined) return { kind: 'output', command: 'corosync-cfgtool -s' };
+      return connectedLinks >= Number(count);
+    }),
+
+  'pool-exists': ofPool(() => 'copy'),
+  'pool-redundant': ofPool(() => 'copy'),
+  'pool-healthy': ofPool(({ state }) => state === undefined && 'copy'),
+  'storage-within': ofStorage(({ kind, pool }, _node, { pools }, args) => {
+    if (kind !== 'zfs') return false;
+    return pools.some(({ name }) => name === pool) ? 'copy' : pool === args.pool;
+  }),
+  'storage-active': ofStorage(isActive),
+
+  'guest-on-storage': ofGuest((guest, inventory, { storage }) => {
+    if (!guest.isConfigRead || guest.isStorageAssumed) return configOf(guest);
+    const [own] = guest.storages;
+    if (own === undefined) return unread(inventory, 'storages') ?? false;
+    return systemStorage(inventory, guest) ? 'copy' : own === (storage ?? own);
+  }),
+  'guest-process': ofGuest(({ isSeenRunning, isStopped, node }) => {
+    if (isSeenRunning) return 'copy';
+    return isStopped ? false : missing('guests', node);
+  }),
+
+  // The state of a disabled or overdue job does not tell how its last run ended.
+  replicated: ofReplicas((replicas) =>
+    replicas.some(({ state }) => state === 'disabled' || state === 'overdue')
+      ? NEVER_OBSERVABLE
+      : ofLastRuns(replicas),
+  ),
+  'replicates-every': ofReplicas(ofLastRuns),
+  'replication-fails': ofReplicas((replicas) => replicas.some(({ state }) => state === 'failing')),
+  'replication-disabled': ofReplicas(
+    (replicas) => replicas.length > 0 && replicas.every(({ state }) => state === 'disabled'),
+  ),
+
+  'ha-started': ofHa((state) => state === 'started' && 'copy'),
+  'ha-error': ofHa((state) => state === 'error'),
+  'ha-resource': ofHa((state, { state: wanted }) => {
+    if (wanted === undefined) return true;
+    return REQUESTED_STATES.includes(state) ? state === wanted : NEVER_OBSERVABLE;
+  }),
+};

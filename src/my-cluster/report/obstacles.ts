@@ -1,0 +1,113 @@
+/** Finds the obstacles that keep a guest from starting or being reachable on another node. */
+import { LEFTOVER_LOCKS } from '../../simulator/ha/leftover-locks.ts';
+import type { Guest, Node, Storage } from '../inventory.ts';
+import { isRead } from '../topics.ts';
+import { type ReportContext, storagesIn } from './context.ts';
+import { hasData, hasUnknownStorage, isPoolDown } from './running.ts';
+import type { Impact, Outcome } from './types.ts';
+
+export type Obstacle = Extract<Outcome, { kind: 'down' | 'unknown' }>;
+
+/** A certain obstacle outweighs a doubt. */
+export function worstOf(obstacles: readonly (Obstacle | false | undefined)[]): Obstacle | undefined {
+  const found = obstacles.filter((each) => !!each);
+  return found.find(({ kind }) => kind === 'down') ?? found[0];
+}
+
+/** The obstacle caused by the failure's impact on the guest's shared or local storage on this node. */
+export function storageObstacle({ storages }: Impact, guest: Guest, node: string): Obstacle | undefined {
+  const hit = storages.filter(({ nodes, state }) => state !== 'paused' && nodes.includes(node));
+  if (hit.length > 0 && hasUnknownStorage(guest)) return { kind: 'unknown', doubt: 'storage' };
+  return worstOf(
+    hit
+      .filter(({ id }) => guest.storages.includes(id))
+      .map(({ id: storage, state }) =>
+        state === 'unknown'
+          ? { kind: 'unknown', doubt: 'storageState', storage }
+          : { kind: 'down', reason: 'storage', storage, isOnlyCopy: state === 'lost' || undefined },
+      ),
+  );
+}
+
+/** A guest whose bridges are unknown is taken to be on the one that is cut off. */
+export function networkObstacle({ cutOff }: Impact, guest: Guest, node: string): Obstacle | undefined {
+  const isCutOff = cutOff.some(
+    (each) =>
+      each.node === node &&
+      (guest.bridges?.some((bridge) => each.bridges?.includes(bridge) ?? true) ?? each.bridges?.length !== 0),
+  );
+  return isCutOff ? { kind: 'down', reason: 'unreachable' } : undefined;
+}
+
+function isUnavailable({ inventory }: ReportContext, storage: Storage, node: Node): boolean {
+  if (storage.isDisabled || storage.inactiveOn?.includes(node.name)) return true;
+  if (storage.nodes && !storage.nodes.includes(node.name)) return true;
+  if (storage.kind !== 'zfs') return false;
+  const pool = inventory.pools.find((each) => each.node === node.name && each.name === storage.pool);
+  return pool ? isPoolDown(pool) : isRead(node, 'pools');
+}
+
+function diskObstacle(
+  setting: ReportContext,
+  guest: Guest,
+  storage: Storage,
+  node: Node,
+): Obstacle | undefined {
+  const missing = { kind: 'down', reason: 'noDisk', storage: storage.id } as const;
+  if (storage.kind === 'local') return missing;
+  if (storage.kind === 'zfs') {
+    const replica = guest.replicas.find((each) => each.node === node.name);
+    if (!replica && !isRead(setting.inventory, 'replication'))
+      return { kind: 'unknown', doubt: 'replication' };
+    if (!replica || !hasData(replica)) return missing;
+  }
+  return isUnavailable(setting, storage, node)
+    ? { kind: 'down', reason: 'noStorage', storage: storage.id }
+    : undefined;
+}
+
+function configObstacles(setting: ReportContext, guest: Guest, node: Node): (Obstacle | false)[] {
+  const home = setting.nodes.get(guest.node);
+  // A bridge that its own node does not list comes from elsewhere, such as the SDN.
+  const bridge = guest.bridges?.find(
+    (each) => home?.bridges?.includes(each) && node.bridges?.includes(each) === false,
+  );
+  return [
+    ...storagesIn(setting, guest.fileStorages)
+      .filter((storage) => isUnavailable(setting, storage, node))
+      .map(({ id }): Obstacle => ({ kind: 'down', reason: 'noStorage', storage: id })),
+    ...(guest.ties ?? []).map(
+      (tie): Obstacle =>
+        tie.kind === 'pci' || tie.kind === 'unreplicated'
+          ? { kind: 'down', reason: 'tie', tie }
+          : { kind: 'unknown', doubt: 'tie', tie },
+    ),
+    guest.lock !== undefined && !LEFTOVER_LOCKS.includes(guest.lock) && { kind: 'down', reason: 'locked' },
+    bridge !== undefined && { kind: 'down', reason: 'noBridge', bridge },
+    guest.type === 'vm' &&
+      guest.memoryMib > (node.memoryMib ?? guest.memoryMib) && { kind: 'down', reason: 'noMemory' },
+    setting.unclear.has(guest.id) && { kind: 'unknown', doubt: 'config' },
+  ];
+}
+
+export function obstacleOn(
+  setting: ReportContext,
+  impact: Impact,
+  guest: Guest,
+  name: string,
+): Obstacle | undefined {
+  const node = setting.nodes.get(name);
+  if (!node) return { kind: 'unknown', doubt: 'node' };
+  const storages = storagesIn(setting, guest.storages);
+  const isStorageUnclear = hasUnknownStorage(guest) || setting.unclear.has('storages');
+  const obstacle = worstOf([
+    isStorageUnclear && { kind: 'unknown', doubt: 'storage' },
+    ...(isStorageUnclear ? [] : storages.map((storage) => diskObstacle(setting, guest, storage, node))),
+    storageObstacle(impact, guest, name),
+    ...configObstacles(setting, guest, node),
+    node.lrm === 'stopped' && { kind: 'down', reason: 'noLrm' },
+    node.lrm === 'unknown' && { kind: 'unknown', doubt: 'ha' },
+    networkObstacle(impact, guest, name),
+  ]);
+  return obstacle && { ...obstacle, node: name };
+}

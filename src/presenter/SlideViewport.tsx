@@ -1,0 +1,115 @@
+/** Opens the talk and handles its keyboard, mouse and touch input. The visible controls load after the first slide. */
+
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { Lang } from '../i18n/texts.ts';
+import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
+import { useModule } from '../widgets/ui/frame/useModule.ts';
+import type { Dialog } from './Controls.tsx';
+import { executeCommand } from './commands.ts';
+import { type Command, commandOf } from './keys.ts';
+import { type Demos, demoOn, useDemos } from './slide-demo.ts';
+import type { SlidePoint } from './state.ts';
+import { onSwipe } from './swipe.ts';
+import { openTalk, type Talk } from './talk.ts';
+import { scaleTerminalMouse } from './terminal-mouse.ts';
+import './stage.css';
+import './demo-slide.css';
+
+const NOTES_SIZES = [1, 1.15, 1.35, 1.6, 1.9, 2.3];
+
+/** Whether the focused element handles keys itself, such as a text field or the terminal. */
+function isTyping(target: EventTarget | null): boolean {
+  return (
+    target instanceof HTMLElement &&
+    (target.isContentEditable ||
+      target.matches(
+        'input, textarea, select, .xterm *, [role="slider"], [role="tree"] *, [role="menu"] *, .pve, .pve *',
+      ))
+  );
+}
+
+/** Whether the key activates the focused button or link. */
+const isPressing = (event: KeyboardEvent) =>
+  event.target instanceof Element &&
+  [' ', 'Enter'].includes(event.key) &&
+  event.target.closest('button, a, summary') !== null;
+
+/** Returns the mouse position on the current slide, from 0 to 1. */
+function spotOf(event: MouseEvent): SlidePoint | undefined {
+  const sheet = document.querySelector('.slide[data-place="current"] .slide-sheet')?.getBoundingClientRect();
+  if (!sheet) return undefined;
+  const x = (event.clientX - sheet.left) / sheet.width;
+  const y = (event.clientY - sheet.top) / sheet.height;
+  return x >= 0 && x <= 1 && y >= 0 && y <= 1 ? { x, y } : undefined;
+}
+
+/** Returns a function that executes commands, and binds it to keys and swipes. */
+function useCommands(lang: Lang, talk: Talk | undefined, demos: Demos, open: (dialog: Dialog) => void) {
+  const spot = useRef<SlidePoint>({ x: 0.5, y: 0.5 });
+  const size = useRef(1);
+  const command = (wanted: Command) => {
+    if (!talk) return;
+    executeCommand(wanted, talk.show, {
+      demo: () => demoOn(talk.show, demos),
+      spot: () => spot.current,
+      open,
+      address: async () => {
+        const { audienceUrlOf } = await importWithRetry(() => import('./audience-url.ts'));
+        return audienceUrlOf(talk.show.state.peek().slide, lang, demoOn(talk.show, demos));
+      },
+      resizeNotes: (steps) => {
+        size.current = Math.min(Math.max(0, size.current + steps), NOTES_SIZES.length - 1);
+        document.documentElement.style.setProperty('--notes-size', String(NOTES_SIZES[size.current]));
+        // The chosen size applies even if the notes then have to scroll.
+        document.documentElement.style.setProperty('--chosen-fit', '1');
+      },
+    });
+  };
+  // The listeners must call the function from the latest render.
+  const latest = useRef(command);
+  latest.current = command;
+  // A layout effect, so that a key pressed as soon as the slide appears is not lost.
+  useLayoutEffect(() => {
+    if (!talk || talk.view === 'print') return undefined;
+    const onKey = (event: KeyboardEvent) => {
+      const isBusy =
+        isTyping(event.target) || isPressing(event) || document.querySelector('dialog[open]') !== null;
+      const wanted = commandOf(event, isBusy);
+      if (!wanted) return;
+      // Otherwise the terminal would treat the key as user input and stop the demo.
+      event.preventDefault();
+      event.stopPropagation();
+      latest.current(wanted);
+    };
+    const onMove = (event: PointerEvent) => {
+      const here = spotOf(event);
+      if (!here) return;
+      spot.current = here;
+      if (talk.show.pointer.peek()) talk.show.pointer.value = here;
+    };
+    // Listen in the capture phase, so that a clicker's keys reach the talk before the terminal.
+    addEventListener('keydown', onKey, { capture: true });
+    addEventListener('pointermove', onMove);
+    const stopSwipes = onSwipe((wanted) => latest.current(wanted));
+    const mouse = new AbortController();
+    scaleTerminalMouse(mouse.signal);
+    return () => {
+      mouse.abort();
+      stopSwipes();
+      removeEventListener('keydown', onKey, { capture: true });
+      removeEventListener('pointermove', onMove);
+    };
+  }, [talk]);
+  return command;
+}
+
+export default function SlideViewport({ lang }: { readonly lang: Lang }) {
+  const [talk, setTalk] = useState<Talk | undefined>(undefined);
+  const [dialog, setDialog] = useState<Dialog | undefined>(undefined);
+  useEffect(() => void openTalk(lang).then(setTalk), []);
+  const demos = useDemos();
+  const command = useCommands(lang, talk, demos, setDialog);
+  const Controls = useModule(() => import('./Controls.tsx'), talk !== undefined)?.Controls;
+  if (!talk || !Controls) return null;
+  return <Controls {...{ lang, talk, demos, dialog, command }} onClose={() => setDialog(undefined)} />;
+}

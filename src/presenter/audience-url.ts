@@ -1,0 +1,19 @@
+/** The URL at which the audience can open a slide's content. */
+
+import type { Lang } from '../i18n/texts.ts';
+import type { DemoPlayback } from '../widgets/activities/demo/demo-playback.ts';
+import { partsInAddress } from '../widgets/ui/frame/address.ts';
+import { fragmentTo } from '../widgets/ui/frame/fragment.ts';
+import { pagePath } from '../widgets/ui/frame/page-path.ts';
+import { publicAddress } from '../widgets/ui/frame/public-address.ts';
+
+/** For a demo, the sandbox with the cluster as it is now. Otherwise the slide's lesson with the settings of its widgets. */
+export function audienceUrlOf(slide: string, lang: Lang, demo: DemoPlayback | 'loading' | undefined): string {
+  const exercise = document.getElementById(slide)?.dataset.exercise;
+  if (exercise) return publicAddress(exercise);
+  const run = demo === 'loading' ? undefined : demo?.savedRun;
+  const lesson = document.getElementById(slide)?.dataset.lesson;
+  const path = run ? pagePath(lang, 'sandbox') : (lesson ?? pagePath(lang, ''));
+  const fragment = run ? fragmentTo('sandbox', { run }) : lesson ? partsInAddress.peek() : '';
+  return publicAddress(path + fragment);
+}

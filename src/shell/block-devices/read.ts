@@ -1,0 +1,40 @@
+/** Raw reads from disks, partitions and volumes. */
+
+import { textSeed } from '../../simulator/kernel/random.ts';
+import { blockDevice } from '../../simulator/os/disks/block-devices.ts';
+import { randomContent } from '../../simulator/os/files/content.ts';
+import type { FileResult } from '../../simulator/os/types.ts';
+import { readVolume, volumeAt } from '../../simulator/zfs/dataset/volume-device.ts';
+import { catchUpWorkloads } from '../../simulator/zfs/guest-workload.ts';
+import type { ShellContext } from '../types.ts';
+import { failsRequest } from './errors.ts';
+
+/** Reads bytes [from, to). Returns fewer at the end of the device. */
+export type ByteSource = (from: number, to: number) => FileResult<string>;
+
+/** Creates a source of a fixed size that never fails. */
+export function sizedSource(sizeBytes: number, read: (from: number, to: number) => string): ByteSource {
+  return (from, to) => ({ ok: true, value: from >= sizeBytes ? '' : read(from, Math.min(to, sizeBytes)) });
+}
+
+/**
+ * Returns a reader for the device at `path`; undefined if there is none. Disks yield repeatable pseudo-random bytes,
+ * because their content is not stored.
+ */
+export function deviceSource(ctx: ShellContext, host: string, path: string): ByteSource | undefined {
+  if (!path.startsWith('/dev/')) return undefined;
+  catchUpWorkloads(ctx, host);
+  const volume = volumeAt(ctx.world, host, path);
+  if (volume) {
+    const end = volume.sizeBytes;
+    return (from, to) => readVolume(ctx, host, volume, Math.min(from, end), Math.min(to, end));
+  }
+  const device = blockDevice(ctx.world, host, path);
+  if (!device) return undefined;
+  const seed = textSeed(`${device.medium}@${device.startBytes}`) >>> 0;
+  const read = sizedSource(device.sizeBytes, (from, to) => randomContent(seed, from, to - from));
+  return (from, to) =>
+    from < device.sizeBytes && failsRequest(ctx, host, device, 'read', from)
+      ? { ok: false, errno: 'EIO' }
+      : read(from, to);
+}

@@ -1,0 +1,183 @@
+/** Helpers shared by `qm` and `pct`: the VMID argument, precondition checks, HA lookups and configuration writes. */
+import {
+  clusterGuests,
+  type GuestConfig,
+  guestConfigFile,
+  guestDigest,
+  guestPath,
+} from '../../../simulator/guests/config.ts';
+import { formatGuestConfigFile, type GuestConfigFile } from '../../../simulator/guests/config-text.ts';
+import type { GuestKind } from '../../../simulator/guests/kinds.ts';
+import { missingConfigText } from '../../../simulator/guests/texts.ts';
+import { type Resource, resourcesOf } from '../../../simulator/ha/live/resources.ts';
+import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
+import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
+import { commitFile, commitRemoval } from '../../../simulator/pmxcfs/replicate.ts';
+import { removeGuestAccess } from '../../access/remove-guest.ts';
+import type { OptionDeclaration } from '../../pve-cli/declaration.ts';
+import { fail } from '../../pve-cli/errors.ts';
+import type { Process, ProgramRun } from '../../types.ts';
+
+type HostContext = Pick<Process, 'ctx' | 'host'>;
+
+/** Returns the VMIDs of this node's guests of the given kind, in order. */
+export function localVmids({ ctx, host }: HostContext, kind: GuestKind): string[] {
+  return clusterGuests(ctx.world, host)
+    .filter(({ node, type }) => node === host && type === kind.type)
+    .map(({ vmid }) => vmid);
+}
+
+/** The argument that names a guest. */
+export function vmidArgument(kind: GuestKind) {
+  return {
+    name: 'vmid',
+    type: 'integer',
+    minimum: 100,
+    maximum: 999_999_999,
+    candidates: (where: HostContext) => localVmids(where, kind),
+    description: `Number of a ${kind.noun} of this node.`,
+  } as const;
+}
+
+/**
+ * Returns the parsed configuration file of a guest.
+ * @throws PveError if the guest is not on this node
+ */
+export function requireConfigFile(
+  { ctx, host }: HostContext,
+  kind: GuestKind,
+  vmid: string,
+): GuestConfigFile {
+  return guestConfigFile(ctx.world, host, kind.type, vmid) ?? fail(missingConfigText(host, kind, vmid));
+}
+
+/**
+ * Returns the settings of a guest.
+ * @throws PveError if the guest is not on this node
+ */
+export function requireGuest(where: HostContext, kind: GuestKind, vmid: string): GuestConfig {
+  return requireConfigFile(where, kind, vmid).config;
+}
+
+/**
+ * Returns the settings of a guest.
+ * @throws PveError if the guest is locked
+ */
+export function requireUnlocked(where: HostContext, kind: GuestKind, vmid: string): GuestConfig {
+  const config = requireGuest(where, kind, vmid);
+  return config.lock === undefined ? config : fail(`${kind.noun} is locked (${config.lock})`);
+}
+
+const DIGEST_MISMATCH_MESSAGES = {
+  qemu: 'checksum mismatch (file change by other user?)',
+  lxc: 'detected modified configuration - file changed by other user? Try again.',
+  openvz: '',
+} as const;
+
+/** @throws PveError if `digest` is given and the guest's configuration file no longer matches it */
+export function requireUnchanged(
+  { ctx, host }: HostContext,
+  { type }: GuestKind,
+  vmid: string,
+  digest: string | undefined,
+): void {
+  if (digest === undefined || digest === guestDigest(ctx.world, host, type, vmid)) return;
+  fail(
+    isPveAtLeast(ctx.world.os[host], '8.3')
+      ? DIGEST_MISMATCH_MESSAGES[type]
+      : DIGEST_MISMATCH_MESSAGES[type].replace('mismatch', 'missmatch'),
+  );
+}
+
+export const digestOption: OptionDeclaration = {
+  name: 'digest',
+  type: 'string',
+  maxLength: 40,
+  description: 'Only if the file still has this SHA-1.',
+};
+
+/** @throws PveError if the VMID is in use anywhere in the cluster */
+export function requireFreeVmid({ ctx, host }: HostContext, kind: GuestKind, vmid: string): void {
+  const taken = clusterGuests(ctx.world, host).find((guest) => guest.vmid === vmid);
+  if (taken === undefined) return;
+  const noun = taken.type === 'qemu' ? 'VM' : 'CT';
+  fail(`unable to create ${kind.noun} ${vmid} - ${noun} ${vmid} already exists on node '${taken.node}'`);
+}
+
+function haResource({ ctx, host }: HostContext, kind: GuestKind, vmid: string): Resource | undefined {
+  return resourcesOf(ctx.world, host).find(({ sid }) => sid === `${kind.service}:${vmid}`);
+}
+
+/** Whether the guest is an HA resource, even an ignored one. */
+export function isHaConfigured(where: HostContext, kind: GuestKind, vmid: string): boolean {
+  return haResource(where, kind, vmid) !== undefined;
+}
+
+/** Whether the guest is an HA resource that is not ignored. If so, `qm` and `pct` only forward requests to HA. */
+export function isHaManaged(where: HostContext, kind: GuestKind, vmid: string): boolean {
+  const resource = haResource(where, kind, vmid);
+  return resource !== undefined && resource.properties.state !== 'ignored';
+}
+
+/** Whether the guest's requested HA state is `started`. */
+export function isHaStarted(where: HostContext, kind: GuestKind, vmid: string): boolean {
+  const { state = 'started' } = haResource(where, kind, vmid)?.properties ?? { state: 'ignored' };
+  return state === 'started' || state === 'enabled';
+}
+
+/** @throws PveError without quorum */
+export function requireQuorum({ ctx, host }: HostContext): void {
+  if (!isWritable(ctx.world, host)) fail('cluster not ready - no quorum?');
+}
+
+/**
+ * Call this before any change that must then be saved in the guest's configuration.
+ * @throws PveError without quorum
+ */
+export function requireWritable({ ctx, host }: HostContext, kind: GuestKind, vmid: string): void {
+  if (isWritable(ctx.world, host)) return;
+  const pid = ctx.world.os[host]?.nextPid ?? 0;
+  fail(`unable to open file '/etc/pve/${guestPath(host, kind.type, vmid)}.tmp.${pid}' - Permission denied`);
+}
+
+/**
+ * Writes a guest's whole configuration file.
+ * @throws PveError without quorum
+ */
+export function writeConfigFile(
+  where: HostContext,
+  kind: GuestKind,
+  vmid: string,
+  file: GuestConfigFile,
+): void {
+  const { ctx, host } = where;
+  requireWritable(where, kind, vmid);
+  const path = guestPath(host, kind.type, vmid);
+  const text = formatGuestConfigFile(kind.type, file);
+  commitFile(ctx, host, path, text, text);
+}
+
+/**
+ * Writes the settings of a guest, keeping its snapshots.
+ * @throws PveError without quorum
+ */
+export function writeGuest(where: HostContext, kind: GuestKind, vmid: string, config: GuestConfig): void {
+  const before = guestConfigFile(where.ctx.world, where.host, kind.type, vmid) ?? { snapshots: {} };
+  writeConfigFile(where, kind, vmid, { ...before, config });
+}
+
+/** Removes a guest's configuration file and its permissions. */
+export function removeGuestConfig({ ctx, host }: HostContext, kind: GuestKind, vmid: string): void {
+  commitRemoval(ctx, host, guestPath(host, kind.type, vmid));
+  removeGuestAccess(ctx, host, vmid);
+}
+
+/**
+ * Runs `ha-manager` with these arguments, as the Proxmox VE daemons do.
+ * @throws PveError if it fails
+ */
+export function* runHaManager(process: Process, args: string): ProgramRun {
+  const command = `ha-manager ${args}`;
+  const exit = yield* process.spawn(process.host, command);
+  return exit === 0 ? 0 : fail(`command '${command}' failed: exit code ${exit}`);
+}

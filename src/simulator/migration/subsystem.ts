@@ -1,0 +1,29 @@
+/** Registers the timers and event listeners of the migration subsystem. */
+import type { Subsystem } from '../kernel/types.ts';
+import { runOf } from '../replication/run-state.ts';
+import '../hardware/events.ts';
+import { logMigration, migrationOf } from './state.ts';
+import { continueAfterReplication, runMigrationStep } from './steps.ts';
+import type { MigrationWorld } from './types.ts';
+
+/** Creates the subsystem. All of its state is in the World. */
+export function migrationSubsystem<W extends MigrationWorld>(): Subsystem<W> {
+  return {
+    name: 'migration',
+    keepsTopology: ['migration.step', 'migration.moved', 'migration.ended'],
+    timers: { 'migration.step': runMigrationStep },
+    listeners: {
+      'replication.said': (ctx, { host = '', data: { job, text } }) => {
+        if (!runOf(ctx.world, host, job)?.isForMigration) return;
+        const migration = migrationOf(ctx.world, host, job.slice(0, job.indexOf('-')));
+        if (migration !== undefined && migration.result === undefined) logMigration(ctx, migration, text);
+      },
+      'replication.ended': (ctx, { host = '', data: { job, guest, error } }) => {
+        if (runOf(ctx.world, host, job)?.isForMigration) continueAfterReplication(ctx, host, guest, error);
+      },
+      'hardware.power-off': (ctx, { host = '' }) => {
+        delete ctx.world.migrations[host];
+      },
+    },
+  };
+}

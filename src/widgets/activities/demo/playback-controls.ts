@@ -1,0 +1,89 @@
+/**
+ * Handles the viewer's play, pause and seek requests. Playback continues after a seek, and requests made during
+ * loading are queued.
+ */
+import { type Signal, signal } from '@preact/signals';
+import type { DemoPlayback } from './demo-playback.ts';
+import { isLoading, isOffScript, shownIndex } from './model.ts';
+import { readingMs } from './reading-time.ts';
+
+type Request = (demo: DemoPlayback) => unknown;
+
+export class PlaybackControls {
+  /** Whether the demo advances from step to step automatically. */
+  readonly isContinuous: Signal<boolean> = signal(false);
+  #playback: DemoPlayback | undefined;
+  #waiting: Request[] = [];
+  /** The viewer took over during continuous play. */
+  #wasInterrupted = false;
+
+  /** Connects the controls to a loaded demo. Returns a function that disconnects them. */
+  attach(demo: DemoPlayback): () => void {
+    this.#playback = demo;
+    const stop = demo.play.subscribe(() => queueMicrotask(() => this.#continue()));
+    return () => {
+      stop();
+      if (this.isContinuous.peek()) this.pause();
+      this.#playback = undefined;
+    };
+  }
+
+  /** The main button: plays, pauses, returns to the script or starts again. */
+  toggle(): void {
+    const play = this.#playback?.play.peek();
+    if (play && isOffScript(play)) {
+      void this.#playback?.returnToStep();
+      this.isContinuous.value = this.#wasInterrupted;
+    } else if (this.isContinuous.peek() || play?.state.kind === 'playing') this.pause();
+    else {
+      this.isContinuous.value = true;
+      this.request((demo) => {
+        if (demo.play.peek().state.kind === 'finished') void demo.seek(demo.from);
+        else if (this.isContinuous.peek()) demo.start();
+      });
+    }
+  }
+
+  pause(): void {
+    this.isContinuous.value = false;
+    if (this.#playback?.play.peek().state.kind === 'playing') this.#playback.pause();
+  }
+
+  /** Replaces a seek in progress. */
+  seek(index: number): void {
+    this.#waiting = this.#playback ? [] : [(demo) => demo.seek(index)];
+    void this.#playback?.seek(index);
+  }
+
+  /**
+   * Switches to another selection of steps, keeping the current step or moving to the next selected one. A demo at
+   * its start stays at the start.
+   */
+  switchSteps(ids: readonly string[] | undefined): void {
+    const demo = this.#playback;
+    if (!demo) return;
+    const index = shownIndex(demo.play.peek());
+    const isAtStart = index === demo.from;
+    demo.chooseSteps(ids);
+    this.seek(isAtStart ? 0 : index);
+  }
+
+  /** Runs now, or when the demo has loaded. */
+  request(request: Request): void {
+    const demo = this.#playback;
+    if (demo && !isLoading(demo.play.peek())) request(demo);
+    else this.#waiting.push(request);
+  }
+
+  #continue(): void {
+    for (const request of this.#waiting.splice(0)) this.request(request);
+    const demo = this.#playback;
+    if (!demo) return;
+    const play = demo.play.peek();
+    this.#wasInterrupted =
+      play.state.kind === 'taken-over' && (this.#wasInterrupted || this.isContinuous.peek());
+    if (!this.isContinuous.peek()) return;
+    if (isOffScript(play) || play.state.kind === 'finished') this.isContinuous.value = false;
+    else if (play.state.kind === 'paused') demo.start(readingMs(demo.steps[shownIndex(play)], play.phase));
+  }
+}

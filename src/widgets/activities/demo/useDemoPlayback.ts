@@ -1,0 +1,99 @@
+/** Loads the demo script and connects it to its scene. */
+import { useSignal } from '@preact/signals';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import type { DemoPlan } from '../../../course/demo/plan.ts';
+import { partInAddress } from '../../ui/frame/address.ts';
+import type { Fields } from '../../ui/frame/fragment.ts';
+import { useModule } from '../../ui/frame/useModule.ts';
+import type { InputMode } from '../../workbench/input-mode.ts';
+import { linkedFields, type SceneLinkOptions } from '../../workbench/scene/linked-run.ts';
+import { runPageClock } from '../../workbench/scene/page-clock.ts';
+import { terminalControllerOf } from '../../workbench/terminal/terminal-controller.ts';
+import { initialInputMode, talkInputMode } from './demo-input-mode.ts';
+import type { DemoPlayback } from './demo-playback.ts';
+import { loadScript, type ScriptSource, stepFilesOf, useDemoStartup } from './loading.ts';
+import { isLoading } from './model.ts';
+import { deckInAddress } from './page-plan.ts';
+import { pageDemoPlaybacks } from './page-playbacks.ts';
+
+interface Options extends ScriptSource {
+  readonly hosts: readonly string[];
+  /** Index of the first step, normally and in the short talk. */
+  readonly from: number;
+  readonly shortFrom?: number | undefined;
+  readonly onSlide: boolean;
+  /** The link that the page was opened with. */
+  readonly linked?: Fields | undefined;
+}
+
+/** The link fields of the scene's current run; undefined for a fresh run. */
+function fieldsOfRun(place: SceneLinkOptions, isFirst: boolean): Fields | undefined {
+  if (!place.scene.canUndo.peek()) return undefined;
+  if (isFirst) return linkedFields(place);
+  // A run that was chosen in the timeline is not the one that the address describes.
+  const part = partInAddress(place.name);
+  return part.kind === 'fields' && part.fields.run === place.scene.source ? part.fields : {};
+}
+
+/**
+ * A link with a `run` or `form` field determines the input mode. Other links and saved work follow the learner's
+ * preference.
+ */
+function inputModeOfRun(place: SceneLinkOptions, isFirst: boolean): InputMode | undefined {
+  const part = partInAddress(place.name);
+  if (part.kind !== 'fields' || !(part.fields.run ?? part.fields.form))
+    return isFirst ? initialInputMode() : undefined;
+  if (isFirst) return initialInputMode(linkedFields(place) ?? part.fields);
+  return part.fields.run === place.scene.source ? initialInputMode(part.fields) : undefined;
+}
+
+/** Undefined until script, simulator and plan have loaded. */
+export function useDemoPlayback(
+  place: SceneLinkOptions,
+  options: Options,
+  plan: DemoPlan | undefined,
+): DemoPlayback | undefined {
+  const { scene } = place;
+  const playback = useSignal<DemoPlayback | undefined>(undefined);
+  const modules = useModule(() => loadScript(options), true);
+  const hasRun = scene.runs.value > 0;
+
+  useLayoutEffect(() => {
+    if (!modules || !hasRun || !plan) return undefined;
+    const [{ DemoPlayback: Player }, steps] = modules;
+    const shortFrom = deckInAddress() === 'short' ? options.shortFrom : undefined;
+    const player = new Player(steps, scene, terminalControllerOf(scene, options.hosts), {
+      lang: options.lang,
+      files: stepFilesOf(options),
+      canClick: !options.recorded,
+      prefersReducedMotion: matchMedia('(prefers-reduced-motion: reduce)').matches,
+      from: shortFrom ?? options.from,
+      chosen: shortFrom === undefined ? plan.steps : undefined,
+    });
+    if (options.onSlide && player.canClick) player.screen.choose(talkInputMode());
+    playback.value = player;
+    pageDemoPlaybacks.add({ name: place.name, scene, playback: player });
+    // In a talk, the leading window decides where the demo is.
+    if (options.onSlide) return undefined;
+    const first = scene.runs.peek();
+    return scene.runs.subscribe((run) => {
+      const isFirst = run === first;
+      void player.begin(
+        fieldsOfRun(place, isFirst),
+        inputModeOfRun(place, isFirst),
+        isFirst ? options.linked : undefined,
+      );
+    });
+  }, [modules, hasRun, plan === undefined]);
+
+  const current = playback.value;
+  const isOpen = useRef(options.onSlide);
+  isOpen.current ||= current !== undefined && !isLoading(current.play.value);
+  useDemoStartup(scene, terminalControllerOf(scene, options.hosts), isOpen.current);
+  const isPlaying = current?.play.value.state.kind === 'playing';
+  useEffect(
+    () => (isPlaying ? runPageClock((realMs, hasTime) => current.tick(realMs, hasTime)) : undefined),
+    [current, isPlaying],
+  );
+  return current;
+}

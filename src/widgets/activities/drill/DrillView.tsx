@@ -1,0 +1,138 @@
+/** The workbench of one drill. The cluster diagram and the timeline stay hidden until the debrief. */
+import type { ComponentChildren } from 'preact';
+import { useEffect, useMemo } from 'preact/hooks';
+import type { DrillCase } from '../../../course/drill/case-number.ts';
+import type { Debrief } from '../../../course/drill/debrief.ts';
+import type { Lang } from '../../../i18n/texts.ts';
+import { LinkButton } from '../../ui/controls/Button.tsx';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import { recordStore } from '../../ui/record/store.ts';
+import { showTab } from '../../workbench/browser.ts';
+import type { WorkbenchProps } from '../../workbench/props.ts';
+import { openScene } from '../../workbench/scene/page-scenes.ts';
+import { useExercise } from '../../workbench/useExercise.ts';
+import { Workbench } from '../../workbench/Workbench.tsx';
+import { CauseQuestion } from './CauseQuestion.tsx';
+import { casePath, drawCase } from './cases.ts';
+import { DebriefView } from './DebriefView.tsx';
+import type { CaseProps } from './FurtherReading.tsx';
+import { saveReachedGoals } from './save-goals.ts';
+import './drill.css';
+import { ServerRoom } from './ServerRoom.tsx';
+import { TicketView } from './TicketView.tsx';
+import { drillTexts } from './texts.ts';
+import { courseTicketStore, type TicketStore, TicketWork } from './ticket-work.ts';
+
+interface Props extends CaseProps {
+  readonly number: number;
+  readonly store: TicketStore;
+  readonly heading: Pick<WorkbenchProps, 'title' | 'back' | 'link'>;
+  /** Shown above the ticket. */
+  readonly note?: ComponentChildren;
+  /** Whether the debrief shows pass or fail. */
+  readonly isGraded?: boolean;
+  /**
+   * Returns the link that leaves the debrief. Called when the debrief appears, because the target may depend on the
+   * result.
+   */
+  readonly next: () => { readonly href: string; readonly label: string };
+}
+
+function gradeOf({ isPassed, result }: Debrief, lang: Lang): { isPassed: boolean; text: string } {
+  const failure = result === 'harmed' ? 'failed.harm' : 'failed.open';
+  return { isPassed, text: drillTexts(lang)(isPassed ? 'passed' : failure) };
+}
+
+let visits = 0;
+
+export function TicketWorkbench({
+  lang,
+  number,
+  incident,
+  lessons,
+  store,
+  heading,
+  note,
+  isGraded,
+  next,
+}: Props) {
+  const name = `drill-${number}`;
+  // Returning to a case within the page must load the saved attempt, not reuse the scene of the earlier visit.
+  const visit = useMemo(() => visits++, [number]);
+  const scene = openScene(`${name} ${visit}`, { scenario: incident.start, lang });
+  const work = useMemo(() => new TicketWork(number, incident, scene, store), [scene]);
+  const session = useExercise({
+    ...{ scene, name, store: work },
+    fields: () => work.fields(),
+    onHelp: (kind) => work.count(kind),
+  });
+  useEffect(() => {
+    void session.open().then(() => work.opened());
+    return () => scene.setPace('paused');
+  }, [work]);
+  useEffect(() => saveReachedGoals(incident, scene, session.save), [scene]);
+  const andSave = (act: () => void) => () => {
+    act();
+    session.save();
+  };
+  const closing = work.closing.value;
+  const isDebrief = closing?.isAsking === false;
+  // Leave the web interface: the question and the debrief need the space, and the debrief refers to the timeline.
+  useEffect(() => closing && showTab(scene, undefined), [scene, Boolean(closing)]);
+  const hosts = useMemo(() => incident.start.cluster.hosts.map((host) => host.name), [incident]);
+  const exit = useMemo(() => (isDebrief ? next() : undefined), [isDebrief]);
+  const guide = !closing ? (
+    <TicketView
+      {...{ lang, incident, lessons, work, scene }}
+      onHint={andSave(() => work.showHint())}
+      onClose={andSave(() => work.close())}
+    />
+  ) : exit ? (
+    <DebriefView
+      {...{ lang, incident, closing, lessons }}
+      earlier={work.earlier}
+      grade={isGraded ? gradeOf(closing.debrief, lang) : undefined}
+      exit={(isPrimary) => (
+        <LinkButton isPrimary={isPrimary} href={exit.href}>
+          {exit.label}
+        </LinkButton>
+      )}
+    />
+  ) : (
+    <CauseQuestion {...{ lang, incident }} onAnswer={(id) => work.answer(id)} />
+  );
+  return (
+    <Workbench
+      {...{ lang, name, scene, hosts, ...heading }}
+      layout="page"
+      guide={
+        <>
+          {note}
+          {guide}
+        </>
+      }
+      conceal={!isDebrief}
+      isGuided
+      offersInputMode
+      picture={isDebrief ? undefined : <ServerRoom key={scene.runs.value} {...{ lang, incident, scene }} />}
+      onReset={() => void work.restart()}
+    />
+  );
+}
+
+export function DrillView({ drillCase, ...props }: CaseProps & { readonly drillCase: DrillCase }) {
+  const { lang } = props;
+  const { number, drillId, ticket } = drillCase;
+  const text = drillTexts(lang);
+  const back = { href: pagePath(lang, 'drills'), label: text('queue') };
+  const link = () => `${location.origin}${casePath(lang, number)}`;
+  return (
+    <TicketWorkbench
+      {...props}
+      number={number}
+      store={courseTicketStore(recordStore, drillId)}
+      heading={{ title: text('case', { number }), back, link }}
+      next={() => ({ href: casePath(lang, drawCase(recordStore.record, [ticket])), label: text('again') })}
+    />
+  );
+}

@@ -1,0 +1,76 @@
+/** The result of a ticket: the help that was taken, the cost, and what is still wrong. */
+import { TriangleAlert } from 'lucide-preact';
+import { HELP_KINDS, helpVerdict } from '../../../course/record/help.ts';
+import type { Lang } from '../../../i18n/texts.ts';
+import { spanText } from '../../../simulator/story/span-text.ts';
+import { Figures } from '../../ui/readouts/Figures.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import { costTexts } from './costs.ts';
+import { drillTexts } from './texts.ts';
+import type { ClosedTicket } from './ticket-work.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly closing: ClosedTicket;
+}
+
+function helpText({ help, debrief }: ClosedTicket, lang: Lang): string | undefined {
+  const text = drillTexts(lang);
+  const verdict = helpVerdict(help);
+  if (verdict !== 'helped') return verdict === 'unaided' && debrief.isRestored ? text('unaided') : undefined;
+  const taken = HELP_KINDS.flatMap((kind) =>
+    help[kind] && kind !== 'retries' ? [text(`help.${kind}`, { count: help[kind] })] : [],
+  );
+  return text('helped', { help: taken.join(', ') });
+}
+
+function Costs({ lang, closing: { debrief } }: Props) {
+  const text = drillTexts(lang);
+  const costs = costTexts(debrief, lang);
+  const figures = (['elapsed', 'downtime', 'lost'] as const).map(
+    (name) => [text(name), costs[name]] as const,
+  );
+  return <Figures class="drill-figures" figures={figures} />;
+}
+
+export function Warnings({ title, items }: { readonly title: string; readonly items: readonly string[] }) {
+  if (items.length === 0) return null;
+  return (
+    <>
+      <h3>{title}</h3>
+      <ul class="drill-harms">
+        {items.map((item) => (
+          <li key={item} class="guide-warning">
+            <TriangleAlert />{' '}
+            <span>
+              <InlineMarkdown text={item} />
+            </span>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+export function TicketResult({ lang, closing }: Props) {
+  const text = drillTexts(lang);
+  const { harms, remains, dataErrors, downBefore } = closing.debrief;
+  const help = helpText(closing, lang);
+  const notes = [
+    ...downBefore.map(({ vmid, ms }) => text('downBefore', { vmid, span: spanText(ms, lang) })),
+    ...(harms.length === 0 ? [text(closing.help.undos ? 'noHarmLeft' : 'noHarm')] : []),
+  ];
+  const sentences = (found: readonly { readonly text: string }[]) => found.map((one) => `${one.text}.`);
+  return (
+    <>
+      {help && <p class="drill-help">{help}</p>}
+      <Costs {...{ lang, closing }} />
+      {notes.length > 0 && <p class="guide-note">{notes.join(' ')}</p>}
+      <Warnings title={text('harm')} items={sentences(harms)} />
+      <Warnings
+        title={text('remains')}
+        items={[...sentences(remains), ...dataErrors.map((errors) => text('dataErrors', errors))]}
+      />
+    </>
+  );
+}

@@ -1,0 +1,160 @@
+/** The drill workbench under exam rules: no hints, no undo and no case number. */
+import { useEffect, useMemo } from 'preact/hooks';
+import { debriefOf, isFixed } from '../../../course/drill/debrief.ts';
+import type { Incident } from '../../../course/drill/incident.ts';
+import type { Attempt } from '../../../course/exam/attempt.ts';
+import { INCIDENTS_TO_PASS } from '../../../course/exam/blueprint.ts';
+import {
+  type ExamIncident,
+  incidentsOf,
+  isIncidentPassed,
+  leaveIncident,
+  saveIncident,
+  withIncidentRevision,
+} from '../../../course/exam/incidents.ts';
+import type { Lang } from '../../../i18n/texts.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import { showTab } from '../../workbench/browser.ts';
+import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';
+import { onLearnerInput } from '../../workbench/scene/inputs.ts';
+import { asOwner } from '../../workbench/scene/owner.ts';
+import { openScene } from '../../workbench/scene/page-scenes.ts';
+import { quickSave } from '../../workbench/scene/quick-save.ts';
+import { useExercise } from '../../workbench/useExercise.ts';
+import { Workbench } from '../../workbench/Workbench.tsx';
+import { CauseQuestion } from '../drill/CauseQuestion.tsx';
+import { DebriefView } from '../drill/DebriefView.tsx';
+import type { LessonLinks } from '../drill/FurtherReading.tsx';
+import { saveReachedGoals } from '../drill/save-goals.ts';
+import { drillTexts } from '../drill/texts.ts';
+import { WaitButton } from '../drill/WaitButton.tsx';
+import '../drill/drill.css';
+import { ServerRoom } from '../drill/ServerRoom.tsx';
+import { TicketBrief, useGoalsMet } from '../drill/TicketBrief.tsx';
+import { hasOtherSetup } from '../drill/ticket-work.ts';
+import { answerIncident, changeAttempt, partWork } from './actions.ts';
+import { Submit } from './Submit.tsx';
+import { Timer } from './Timer.tsx';
+import { examTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly attempt: Attempt;
+  readonly drawn: ExamIncident;
+  readonly incident: Incident;
+  readonly lessons: LessonLinks;
+}
+
+let visits = 0;
+
+export function IncidentView({ lang, attempt, drawn, incident, lessons }: Props) {
+  const text = examTexts(lang);
+  const { verdict, result } = drawn;
+  const before = incidentsOf(attempt).slice(0, -1);
+  const name = `exam-incident-${before.length + 1}`;
+  // The incidents of a later attempt have the same names.
+  const visit = useMemo(() => visits++, []);
+  const scene = openScene(`${name} ${visit}`, { scenario: incident.start, lang });
+  const save = (run: string | undefined, closed?: ExamIncident['verdict']) => {
+    if (run !== undefined)
+      asOwner(scene, () =>
+        changeAttempt(attempt, (now) =>
+          saveIncident(withIncidentRevision(now, incident.exercise.revision), run, closed),
+        ),
+      );
+  };
+  const session = useExercise({
+    ...{ scene, name },
+    store: {
+      ...partWork(attempt, (latest) => incidentsOf(latest)[before.length]?.run),
+      read: () =>
+        drawn.run === undefined || hasOtherSetup(drawn.run, incident) ? undefined : { run: drawn.run },
+      write: ({ run }) => save(run),
+    },
+  });
+  useEffect(() => saveReachedGoals(incident, scene, session.save), [scene]);
+  // Waiting for the autosave would let a quick reload take an input back.
+  useEffect(() => onLearnerInput(scene, () => save(quickSave(scene))), [scene]);
+  useEffect(() => () => scene.setPace('paused'), [scene]);
+
+  const isReady = scene.runs.value > 0;
+  const isClosed = isReady && verdict !== undefined;
+  const judge = () => scene.world && debriefOf(incident, scene.world, scene.run?.entries ?? []);
+  const debrief = useMemo(() => isClosed && judge(), [isClosed]);
+  useEffect(() => {
+    if (!isClosed) return;
+    scene.setPace('paused');
+    showTab(scene, undefined);
+  }, [isClosed]);
+  const close = () => {
+    const judged = judge();
+    if (!judged) return;
+    save(quickSave(scene), { isSolved: isFixed(judged), isHarmless: judged.harms.length === 0 });
+  };
+  const met = useGoalsMet(incident, scene);
+  const isRestored = met.every(Boolean);
+
+  const isPassed = isIncidentPassed(drawn);
+  const guide = !isReady ? (
+    <p role="status">{text('preparing')}</p>
+  ) : !debrief ? (
+    <GuideFrame
+      class="drill drill-ticket"
+      stepKey="ticket"
+      takesFocus
+      title={incident.exercise.title}
+      position={
+        <>
+          <Timer lang={lang} attempt={attempt} onExpired={close} />
+          {drillTexts(lang)('from', { from: incident.from })}
+        </>
+      }
+      actions={
+        <>
+          <WaitButton {...{ lang, scene }} />
+          <Submit
+            lang={lang}
+            summary={text(isRestored ? 'incident.submit' : 'incident.submitOpen')}
+            isReady={isRestored}
+            onSubmit={close}
+          />
+        </>
+      }
+    >
+      <TicketBrief {...{ lang, incident, met }} />
+      <p class="guide-note">{text('incident.brief')}</p>
+    </GuideFrame>
+  ) : !result ? (
+    <CauseQuestion
+      {...{ lang, incident }}
+      onAnswer={(id) => answerIncident(attempt, id, incident.cause.id)}
+    />
+  ) : (
+    <DebriefView
+      {...{ lang, incident, lessons }}
+      closing={{ debrief, help: {}, isAsking: false, answer: result.answer }}
+      grade={{ isPassed, text: text(isPassed ? 'incident.passed' : 'incident.failed') }}
+      exit={(isPrimary) => (
+        <Button isPrimary={isPrimary} onClick={() => changeAttempt(attempt, leaveIncident)}>
+          {text('incident.leave')}
+        </Button>
+      )}
+    />
+  );
+  const hosts = useMemo(() => incident.start.cluster.hosts.map((host) => host.name), [incident]);
+  const number = before.filter(isIncidentPassed).length + 1;
+  return (
+    <Workbench
+      {...{ lang, name, scene, hosts, guide }}
+      layout="page"
+      title={text('incident.title', { number, total: INCIDENTS_TO_PASS })}
+      isFinal={!result}
+      conceal={!result}
+      isGuided
+      back={{ href: pagePath(lang, 'exam'), label: text('pause') }}
+      offersInputMode
+      picture={result ? undefined : <ServerRoom key={scene.runs.value} {...{ lang, incident, scene }} />}
+    />
+  );
+}

@@ -1,0 +1,87 @@
+/** A lab question with unlimited retries. A wrong answer gets feedback on the likely misconception. */
+
+import { useState } from 'preact/hooks';
+import { type Answer, type Grade, grade } from '../../../course/quiz/grade.ts';
+import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import type { Lang } from '../../../i18n/texts.ts';
+import { Entry } from '../../study/quiz/Entry.tsx';
+import { blankAnswer, verdictSentence } from '../../study/quiz/model.ts';
+import '../../study/quiz/quiz.css';
+import { quizTexts } from '../../study/quiz/texts.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import { reveal } from '../../workbench/guide/reveal.ts';
+import { wrongAnswerFeedback } from './answer-feedback.ts';
+import { labTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  /** Unique on the page. */
+  readonly id: string;
+  readonly question: LocalQuestion;
+  /** Scrolls the guide to the question when it appears. */
+  readonly isInView: boolean;
+  readonly onRight: (answer: Answer) => void;
+  readonly onWrong: () => void;
+}
+
+const SEED = 0;
+const FORM_ID = 'lab-question';
+
+/** Submits the question from the guide's row of buttons. */
+export function CheckButton({ lang, isPrimary }: { readonly lang: Lang; readonly isPrimary: boolean }) {
+  return (
+    <Button type="submit" form={FORM_ID} isPrimary={isPrimary}>
+      {quizTexts(lang)('submit')}
+    </Button>
+  );
+}
+
+export function LabQuestion({ lang, id, question, isInView, onRight, onWrong }: Props) {
+  const [draft, setDraft] = useState<Answer>(() => blankAnswer(question, SEED));
+  const [feedback, setFeedback] = useState<Grade>();
+  const check = () => {
+    const graded = grade(question, draft, lang);
+    setFeedback(graded);
+    if (graded.verdict === 'right') onRight(draft);
+    if (graded.verdict === 'wrong') onWrong();
+  };
+  return (
+    <form
+      class="question"
+      id={FORM_ID}
+      noValidate
+      ref={isInView ? reveal : null}
+      data-verdict={feedback?.verdict}
+      onSubmit={(event) => {
+        event.preventDefault();
+        check();
+      }}
+    >
+      <fieldset>
+        <legend>
+          <InlineMarkdown text={question.question} />
+        </legend>
+        <Entry
+          lang={lang}
+          id={id}
+          question={question}
+          seed={SEED}
+          answer={draft}
+          graded={undefined}
+          onChange={(answer) => {
+            setDraft(answer);
+            setFeedback(undefined);
+          }}
+        />
+      </fieldset>
+
+      <p class="question-verdict" id={`${id}-verdict`} role="status" ref={feedback ? reveal : null}>
+        {feedback ? verdictSentence(question, feedback, lang) : ''}
+        {feedback?.verdict === 'wrong' ? (
+          <InlineMarkdown text={` ${wrongAnswerFeedback(question, draft, feedback, labTexts(lang))}`} />
+        ) : null}
+      </p>
+    </form>
+  );
+}

@@ -1,0 +1,134 @@
+/** "Do it for me": plays moves in the learner's own run, at a pace that can be followed. */
+
+import type { Step } from '../../../../course/exercise/exercise.ts';
+import { type Pause, type ScriptFailure, timeToPass, type Wait } from '../../../../course/script/run.ts';
+import type { Condition } from '../../../../course/script/script.ts';
+import { controlOf } from '../../../../course/web-interface/browser.ts';
+import type { ClickTarget } from '../../../../course/web-interface/make-gesture.ts';
+import type { ClickPathMove } from '../../../../course/web-interface/path.ts';
+import { type ClickPause, runClicks } from '../../../../course/web-interface/run.ts';
+import type { Fault } from '../../../../simulator/hardware/types.ts';
+import { browserOf } from '../../../workbench/browser.ts';
+import { TICK_MS } from '../../../workbench/scene/page-clock.ts';
+import type { ClusterScene } from '../../../workbench/scene/page-scenes.ts';
+import type { TerminalController } from '../../../workbench/terminal/terminal-controller.ts';
+import { faultControl } from '../controls.ts';
+import type { Guide } from '../guide.ts';
+
+const GESTURE_MS = 900;
+const READING_MS = 2500;
+const ENTER_MS = 500;
+const CHARACTERS_PER_TICK = 3;
+/** Virtual time for which the step may show a warning before waiting any longer is pointless. */
+const WARNING_MS_MAX = 30_000;
+
+export interface AutoplayContext {
+  readonly guide: Guide;
+  readonly scene: ClusterScene;
+  readonly terminals: TerminalController;
+  readonly stage: ClickTarget;
+}
+
+export type AutoplayOutcome = 'done' | 'stuck' | 'stopped';
+
+/** Yields the real milliseconds to wait before it continues. */
+export type Autoplay = Generator<number, AutoplayOutcome, void>;
+
+const NO_REQUEST_RUNS: Condition = {
+  text: '',
+  isMet: ({ shell }) => !shell.requests?.some(({ exitCode }) => exitCode === undefined),
+};
+
+/** Like `runClicks`, with a pause before each fault, so that its button can be pointed at. */
+function* runOf(
+  moves: readonly ClickPathMove[],
+  { goals, guards, timeoutMs }: Step,
+  stage: ClickTarget,
+): Generator<
+  ClickPause | { readonly kind: 'fault'; readonly fault: Fault },
+  ScriptFailure | undefined,
+  void
+> {
+  let part: ClickPathMove[] = [{ kind: 'line', line: { kind: 'until', conditions: [NO_REQUEST_RUNS] } }];
+  for (const move of moves) {
+    if (move.kind === 'line' && move.line.kind === 'fault') {
+      const failure = yield* runClicks(part, stage, { timeoutMs });
+      if (failure) return failure;
+      yield move.line;
+      part = [];
+    }
+    part.push(move.kind === 'shell' ? { ...move, command: { ...move.command, isFresh: true } } : move);
+  }
+  return yield* runClicks(part, stage, { goals: [...goals, ...guards], timeoutMs });
+}
+
+function* typeLine(
+  pause: Pause & { kind: 'typing' },
+  { guide, scene, terminals }: AutoplayContext,
+  isAtOnce: boolean,
+) {
+  const { session, line, isSecret } = pause;
+  browserOf(scene).marker.value = undefined;
+  guide.subject.show('terminal');
+  try {
+    if (isAtOnce) return;
+    for (let length = 0; length < line.length && !isSecret; length += CHARACTERS_PER_TICK) {
+      terminals.demonstrate(session, line.slice(0, length + CHARACTERS_PER_TICK));
+      yield TICK_MS;
+    }
+    yield ENTER_MS;
+  } finally {
+    terminals.demonstrate(session, '');
+  }
+}
+
+function* pointAt(control: string, { scene }: AutoplayContext) {
+  const { marker } = browserOf(scene);
+  marker.value = { control, style: 'pointer' };
+  yield GESTURE_MS;
+}
+
+/** Advances the clock. Returns false if the learner has paused it meanwhile. */
+function* letTimePass(wait: Wait, { guide, scene, stage }: AutoplayContext, isAtOnce: boolean) {
+  if (isAtOnce) {
+    scene.advance(timeToPass(wait, stage.world, 'polled'));
+    yield 0;
+    return true;
+  }
+  browserOf(scene).marker.value = undefined;
+  guide.clock.wait();
+  yield TICK_MS;
+  // Once the goals are met, the clock also pauses by itself.
+  return scene.pace.peek() !== 'paused' || guide.view.peek().isReached;
+}
+
+/** Plays the moves. `isAtOnce` skips the pointer, the typing and all pauses. */
+export function* autoplayMoves(
+  moves: readonly ClickPathMove[],
+  step: Step,
+  context: AutoplayContext,
+  isAtOnce: boolean,
+): Autoplay {
+  const { guide, scene, stage } = context;
+  const run = runOf(moves, step, stage);
+  let lastProgressAtMs = scene.nowMs.peek();
+  for (let next = run.next(); ; next = run.next()) {
+    if (next.done) return next.value ? 'stuck' : 'done';
+    const pause = next.value;
+    if (pause.kind !== 'wait' || pause.for !== 'check' || guide.view.peek().warnings.length === 0)
+      lastProgressAtMs = scene.nowMs.peek();
+    if (scene.nowMs.peek() - lastProgressAtMs > WARNING_MS_MAX) return 'stuck';
+    // An input may have completed the step, and then nothing more must happen.
+    yield 0;
+    if (pause.kind === 'typing') yield* typeLine(pause, context, isAtOnce);
+    else if (pause.kind === 'wait') {
+      if (!(yield* letTimePass(pause, context, isAtOnce))) return 'stopped';
+    } else if (pause.kind === 'fault') {
+      if (!isAtOnce) yield* pointAt(faultControl(pause.fault), context);
+      guide.prepareFor(pause.fault);
+      guide.subject.show('cluster');
+    } else if (isAtOnce) continue;
+    else if (pause.kind === 'shown') yield READING_MS;
+    else yield* pointAt(controlOf(pause.gesture), context);
+  }
+}

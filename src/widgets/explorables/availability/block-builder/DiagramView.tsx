@@ -1,0 +1,92 @@
+/** Renders the block diagram as nested lists of buttons, so that screen readers get its structure. */
+
+import type { Diagram } from '../../../../availability/diagram.ts';
+import { formatAvailability } from '../../../../availability/notation/percent.ts';
+import type { BuilderView } from '../../../../course/models/block-diagram/model.ts';
+import { type Group, nameOf } from '../../../../course/models/block-diagram/tree.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
+import { Status } from '../../../ui/drawings/StatusIcon.tsx';
+import { groupRule } from './group-rule.ts';
+import { builderTexts } from './texts.ts';
+import type { Dragging } from './useDragging.ts';
+
+export interface DiagramViewProps {
+  readonly lang: Lang;
+  readonly view: BuilderView;
+  readonly selectedId: string;
+  readonly failedIds: readonly string[];
+  readonly dragging: Dragging;
+  readonly select: (id: string) => void;
+}
+
+export function DiagramView({ root, ...shared }: DiagramViewProps & { readonly root: Group }) {
+  return <Members {...shared} group={root} />;
+}
+
+function Members({ group, ...shared }: DiagramViewProps & { readonly group: Group }) {
+  return (
+    <ol class={`bb-members bb-${group.kind}`}>
+      {group.members.map((member) => (
+        <Node key={member.id} {...shared} node={member} axis={group.kind === 'series' ? 'row' : 'column'} />
+      ))}
+    </ol>
+  );
+}
+
+function Node({
+  node,
+  axis,
+  ...shared
+}: DiagramViewProps & { readonly node: Diagram; readonly axis: 'row' | 'column' }) {
+  const { dragging, lang, view } = shared;
+  const side = dragging.target?.id === node.id && dragging.draggedId !== node.id ? dragging.target.side : '';
+  const handlers = dragging.handlersOf(node.id, axis);
+  const value = view.result.nodes[node.id];
+  const isFailed = shared.failedIds.includes(node.id);
+  const availability = isFailed ? (
+    <Status tone="failed">{builderTexts(lang)('failed')}</Status>
+  ) : (
+    value && formatAvailability(value.unavailability, lang)
+  );
+  if (node.kind === 'block')
+    return (
+      <li class={`bb-node ${side ? `bb-drop-${side}` : ''}`} draggable {...handlers}>
+        <button
+          type="button"
+          class="draw-choice bb-block"
+          data-failed={isFailed}
+          aria-pressed={shared.selectedId === node.id}
+          onClick={() => shared.select(node.id)}
+        >
+          <span class="bb-name">{node.name}</span> <span class="bb-a">{availability}</span>
+          {view.best?.blockId === node.id ? <Gain lang={lang} /> : null}
+        </button>
+      </li>
+    );
+  return (
+    <li class={`bb-node bb-group ${side ? `bb-drop-${side}` : ''}`} draggable {...handlers}>
+      <button
+        type="button"
+        class="draw-choice bb-rule"
+        aria-pressed={shared.selectedId === node.id}
+        onClick={() => shared.select(node.id)}
+      >
+        <span class="bb-name">
+          {node.kind === 'series'
+            ? builderTexts(lang)('seriesOf', { name: nameOf(node) })
+            : groupRule(node, lang)}
+        </span>{' '}
+        <span class="bb-a">{availability}</span>
+      </button>
+      <Members {...shared} group={node} />
+    </li>
+  );
+}
+
+function Gain({ lang }: { readonly lang: Lang }) {
+  return (
+    <span class="bb-gain">
+      <Status tone="degraded">{builderTexts(lang)('gain')}</Status>
+    </span>
+  );
+}

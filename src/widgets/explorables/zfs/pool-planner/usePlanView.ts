@@ -1,0 +1,32 @@
+/** Runs the planner's search: small ones during rendering, also on the server, and large ones in time slices. */
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { type PlannerView, plannerView } from '../../../../course/models/pool-planner/model.ts';
+import type { PlanRequest } from '../../../../course/models/pool-planner/plan-request.ts';
+import { TaskRunner } from '../../../workbench/scene/task-runner.ts';
+
+/** The number of search steps run synchronously, which is enough for the presets. */
+const STEPS_AT_ONCE = 500;
+const PROGRESS_AT_ONCE = 0.01;
+
+export function beginSearch(request: PlanRequest) {
+  const task = plannerView(request);
+  for (let count = 0; count < STEPS_AT_ONCE; count++) {
+    const step = task.next();
+    if (step.done) return { task, view: step.value };
+    if (typeof step.value === 'number' && step.value > PROGRESS_AT_ONCE) break;
+  }
+  return { task };
+}
+
+/** Undefined while the search is running. */
+export function usePlanView(request: PlanRequest): PlannerView | undefined {
+  const search = useMemo(() => beginSearch(request), [request]);
+  const [late, setLate] = useState<{ readonly search: object; readonly view: PlannerView }>();
+  useEffect(() => {
+    if (search.view) return undefined;
+    const runner = new TaskRunner();
+    void runner.run(search.task, (view) => setLate({ search, view }));
+    return () => runner.abort();
+  }, [search]);
+  return search.view ?? (late?.search === search ? late.view : undefined);
+}

@@ -1,0 +1,144 @@
+/** Formats facts about the cluster as sentences. Loaded together with the simulator. */
+
+import type { Fact } from '../../../../course/models/faults/facts.ts';
+import { LOCALES } from '../../../../i18n/language.ts';
+import type { Lang, TextValues } from '../../../../i18n/texts.ts';
+import type { World } from '../../../../simulator/cluster.ts';
+import { memoize } from '../../../../simulator/kernel/memoize.ts';
+import type { Obstacle } from '../../../../simulator/story/outages.ts';
+import { spanText } from '../../../../simulator/story/span-text.ts';
+import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
+import { factTexts } from './fact-texts.ts';
+
+export interface FactSentence {
+  /** Stays the same while only its numbers change with time. */
+  readonly key: string;
+  readonly tone: Tone;
+  readonly text: string;
+}
+
+const TONES = {
+  off: 'unknown',
+  starting: 'degraded',
+  ending: 'degraded',
+  alone: 'unknown',
+  noCorosync: 'blocked',
+  quorate: 'healthy',
+  blocked: 'blocked',
+  misses: 'degraded',
+  linkDown: 'degraded',
+  slow: 'degraded',
+  reset: 'fenced',
+  resetUnless: 'fenced',
+  pool: 'degraded',
+  full: 'failed',
+  voteCounts: 'healthy',
+  voteMissing: 'degraded',
+  away: 'failed',
+  back: 'healthy',
+  obstacle: 'degraded',
+  returns: 'degraded',
+  stays: 'failed',
+  copyLate: 'degraded',
+  copyFailed: 'degraded',
+  copyBlocked: 'degraded',
+  copyFrozen: 'degraded',
+  copyDisabled: 'degraded',
+  copyLeft: 'degraded',
+  copyMissing: 'degraded',
+  cephBlocked: 'blocked',
+  cephPauses: 'degraded',
+  cephDegraded: 'degraded',
+} as const satisfies Record<Fact['code'], Tone>;
+
+/** Created on first use: a page's first `Intl` object loads the locale data, which would delay the first command. */
+const listFormat = memoize((locale: string) => new Intl.ListFormat(locale));
+
+/** Formats a remaining time, rounded up to whole seconds. */
+function countdown(ms: number, lang: Lang): string {
+  return spanText(Math.ceil(ms / 1000) * 1000, lang);
+}
+
+function copyValues(fact: Extract<Fact, { copy: unknown }>, lang: Lang): TextValues {
+  const { guest, from, to, ageMs = 0 } = fact.copy;
+  return { guest, from, host: to, age: spanText(Math.floor(ageMs / 1000) * 1000, lang) };
+}
+
+function valuesOf(fact: Fact, nowMs: number, lang: Lang): TextValues {
+  if ('copy' in fact) return copyValues(fact, lang);
+  if ('outage' in fact) {
+    const { sinceMs, untilAtMs = nowMs } = fact.outage;
+    const seconds = Math.floor((untilAtMs - sinceMs) / 1000);
+    return { guest: fact.guest, span: spanText(seconds * 1000, lang) };
+  }
+  return {
+    ...('host' in fact ? { host: fact.host } : {}),
+    ...('guest' in fact ? { guest: fact.guest } : {}),
+    ...('count' in fact ? fact.count : {}),
+    ...('names' in fact ? { names: listFormat(LOCALES[lang]).format(fact.names) } : {}),
+    ...('inMs' in fact ? { span: countdown(fact.inMs, lang) } : {}),
+    ...('network' in fact ? { network: fact.network } : {}),
+    ...('byMs' in fact ? { span: spanText(fact.byMs, lang) } : {}),
+    ...('pool' in fact ? { pool: fact.pool } : {}),
+    ...('state' in fact ? { state: fact.state } : {}),
+    ...('copies' in fact ? { copies: fact.copies } : {}),
+  };
+}
+
+/** A key for a fact that ignores values which change with time. */
+function keyOfFact(fact: Fact): string {
+  if ('copy' in fact) return `${fact.code} ${fact.copy.guest} ${fact.copy.to}`;
+  if ('guest' in fact) return `${fact.code} ${fact.guest}`;
+  if (fact.code === 'cephDegraded') return fact.code;
+  return 'inMs' in fact ? `${fact.code} ${fact.host}` : JSON.stringify(fact);
+}
+
+/** Facts whose sentence can name several hosts. */
+const SHARED = [
+  'off',
+  'starting',
+  'alone',
+  'noCorosync',
+  'quorate',
+  'blocked',
+  'misses',
+  'linkDown',
+] as const;
+
+/** Groups facts that differ only in their host. */
+function groupAcrossHosts(facts: readonly Fact[]): readonly (readonly [Fact, ...Fact[]])[] {
+  const groups = new Map<string, [Fact, ...Fact[]]>();
+  for (const fact of facts) {
+    const isShared = SHARED.some((code) => code === fact.code);
+    const key = isShared ? JSON.stringify({ ...fact, host: '' }) : keyOfFact(fact);
+    const group = groups.get(key);
+    if (group) group.push(fact);
+    else groups.set(key, [fact]);
+  }
+  return [...groups.values()];
+}
+
+/**
+ * Formats the facts in the reader's language, in order. The caller formats obstacles, so the timeline's texts load
+ * only where needed.
+ */
+export function describeFacts(
+  world: World,
+  facts: readonly Fact[],
+  lang: Lang,
+  describeObstacle: (obstacle: Obstacle) => string = ({ kind }) => kind,
+): readonly FactSentence[] {
+  const text = factTexts(lang);
+  return groupAcrossHosts(facts).map((group) => {
+    const [fact] = group;
+    const values = valuesOf(fact, world.kernel.nowMs, lang);
+    const shared = SHARED.find((code) => code === fact.code);
+    const hosts = group.flatMap((one) => ('host' in one ? [one.host] : []));
+    const sentence = () => {
+      if (fact.code === 'obstacle') return describeObstacle(fact.obstacle);
+      if (!shared || hosts.length === 1) return text(`fact.${fact.code}`, values);
+      return text(`fact.${shared}.many`, { ...values, host: listFormat(LOCALES[lang]).format(hosts) });
+    };
+    return { key: group.map(keyOfFact).join(), tone: TONES[fact.code], text: sentence() };
+  });
+}

@@ -1,0 +1,172 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { runSync } from '../../../../../../src/course/base/task.ts';
+import { diskCatalogue, versions } from '../../../../../../src/course/models/pool-design/design.ts';
+import { vdevKinds } from '../../../../../../src/course/models/pool-design/edit.ts';
+import { diskCount } from '../../../../../../src/course/models/pool-design/rows.ts';
+import { plannerView as search, taskOf } from '../../../../../../src/course/models/pool-planner/model.ts';
+import {
+  limits,
+  type PlanRequest,
+  type PuzzleName,
+  puzzleNames,
+  puzzles,
+} from '../../../../../../src/course/models/pool-planner/plan-request.ts';
+import type { Lang } from '../../../../../../src/i18n/texts.ts';
+import {
+  obstacleText,
+  summaryText,
+} from '../../../../../../src/widgets/explorables/zfs/pool-planner/answer-text.ts';
+import { planRequestCodec } from '../../../../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
+import { beginSearch } from '../../../../../../src/widgets/explorables/zfs/pool-planner/usePlanView.ts';
+
+const planView = (request: PlanRequest) => runSync(search(request));
+
+const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');
+
+/** Returns the plan's commands, or the rules that make it impossible. */
+function outcome(request: PlanRequest): readonly string[] {
+  const view = planView(request);
+  if (view.kind === 'unclear') return ['unclear'];
+  const { answer } = view;
+  return answer.ok ? answer.steps.map(({ command }) => command) : answer.obstacles.map(({ rule }) => rule);
+}
+
+const expectedPlans: Readonly<Record<PuzzleName, readonly string[]>> = {
+  grow: ['zpool add tank mirror sdc sdd mirror sde sdf mirror sdg sdh'],
+  expand: ['plan.needs-version'],
+  'undo-mirror': ['zpool remove tank sdc'],
+  'undo-raidz': ['plan.vdev-stays'],
+  swap: ['zpool replace tank sda sdc', 'zpool replace tank sdb sdd', 'zpool online -e tank sdd'],
+  parity: ['plan.parity-stays'],
+};
+
+describe('the puzzles of the course', () => {
+  it.each(puzzleNames)('%s', (name) => {
+    expect(outcome(puzzles[name])).toEqual(expectedPlans[name]);
+  });
+
+  it('the expansion is possible from 2.3 on, and is irreversible', () => {
+    const request = { ...puzzles.expand, version: '2.3' } as const;
+    expect(outcome(request)).toEqual(['zpool attach tank raidz1-0 sdd', 'zpool attach tank raidz1-0 sde']);
+    expect(plain(summaryText('de', request, planView(request)))).toBe(
+      'Aus „RAIDZ1, 3 × 4 TB“ soll „RAIDZ1, 5 × 4 TB“ werden, mit OpenZFS 2.3. Es geht mit 2 Befehlen. Davon nicht umkehrbar: 2.',
+    );
+  });
+
+  it('names the version that an expansion requires', () => {
+    const view = planView(puzzles.expand);
+    expect(summaryText('en', puzzles.expand, view)).toMatch(/This requires at least OpenZFS 2\.3\.$/);
+  });
+
+  it('a vdev is not removed if its data would not fit', () => {
+    const full = { ...puzzles['undo-mirror'], used: 95 };
+    expect(outcome(full)).not.toEqual(expectedPlans['undo-mirror']);
+  });
+});
+
+describe('an invalid plan request', () => {
+  it('is reported for a pool that is empty, impossible or too large', () => {
+    expect(planView({ ...puzzles.grow, wanted: [] }).kind).toBe('unclear');
+    const narrow = planView({
+      ...puzzles.grow,
+      wanted: [{ kind: 'raidz3', count: 2, sizes: [diskCatalogue.hdd4] }],
+    });
+    expect(narrow.kind === 'unclear' && narrow.problems).toMatchObject([
+      { side: 'wanted', row: 0, refusal: { rule: 'spec.too-few-devices' } },
+    ]);
+    const free = Array.from({ length: 3 }, () => ({ count: 8, sizes: [diskCatalogue.hdd4] }) as const);
+    expect(planView({ ...puzzles.grow, free })).toMatchObject({ kind: 'unclear', isTooLarge: true });
+  });
+});
+
+const sizes = fc.array(fc.constantFrom(...Object.values(diskCatalogue), 6e12), {
+  minLength: 1,
+  maxLength: 2,
+});
+const count = fc.integer({ min: 1, max: 8 });
+const vdevRows = fc.array(fc.record({ kind: fc.constantFrom(...vdevKinds), count, sizes }), {
+  maxLength: 4,
+});
+const anyRequest: fc.Arbitrary<PlanRequest> = fc.record({
+  version: fc.constantFrom(...versions),
+  ashift: fc.constantFrom(9, 12),
+  start: vdevRows,
+  wanted: vdevRows,
+  free: fc.array(fc.record({ count, sizes }), { maxLength: 4 }),
+  used: fc.integer({ min: 0, max: limits.used }),
+});
+
+describe('any plan request', () => {
+  const codec = planRequestCodec('from-a-to-b', puzzles.expand);
+
+  it('round-trips through the link', () => {
+    fc.assert(
+      fc.property(anyRequest, (request) => {
+        expect(codec.decode(codec.encode(request))).toEqual(request);
+      }),
+    );
+  });
+
+  it('names each disk once', () => {
+    fc.assert(
+      fc.property(anyRequest, (request) => {
+        const task = taskOf(request);
+        const names = [...task.start.flatMap(({ disks }) => disks), ...task.free].map(({ name }) => name);
+        expect(new Set(names).size).toBe(names.length);
+        expect(names).toHaveLength(diskCount([...request.start, ...request.free]));
+      }),
+    );
+  });
+
+  it('has an answer without unfilled placeholders, in both languages', () => {
+    const small = anyRequest.filter(({ start, free }) => diskCount([...start, ...free]) <= 8);
+    fc.assert(
+      fc.property(small, fc.constantFrom<Lang>('de', 'en'), (request, lang) => {
+        const view = planView(request);
+        const sentences = [summaryText(lang, request, view)];
+        if (view.kind === 'answer' && !view.answer.ok)
+          sentences.push(...view.answer.obstacles.map((obstacle) => obstacleText(lang, obstacle)));
+        expect(sentences.filter((sentence) => /\{\w+\}|undefined/.test(sentence))).toEqual([]);
+      }),
+      { numRuns: 60 },
+    );
+  });
+
+  it.each([
+    ['start', 'mirror.2'],
+    ['start', 'mirror.25.hdd4'],
+    ['start', 'mirror.2.0'],
+    ['start', 'mirror.2.'],
+    ['start', 'raidz9.2.hdd4'],
+    ['start', 'mirror.-2.hdd4'],
+    ['free', '1000000.hdd4'],
+    ['wanted', 'x'],
+    ['zfs', '3.0'],
+    ['used', '96'],
+    ['used', '-1'],
+  ])('is rejected with %s:%s in the link', (name, value) => {
+    expect(codec.decode({ [name]: value })).toBeNull();
+  });
+});
+
+it('answers every preset at once, and defers a long search', () => {
+  for (const puzzle of Object.values(puzzles)) expect(beginSearch(puzzle).view).toEqual(planView(puzzle));
+  const mirror = { kind: 'mirror', count: 2, sizes: [diskCatalogue.hdd4] } as const;
+  const large = beginSearch({
+    start: [mirror, mirror, mirror, mirror],
+    free: [
+      { count: 4, sizes: [diskCatalogue.hdd4] },
+      { count: 4, sizes: [diskCatalogue.hdd8] },
+    ],
+    wanted: [
+      { ...mirror, count: 3, sizes: [diskCatalogue.hdd8] },
+      { ...mirror, kind: 'raidz2', count: 5 },
+    ],
+    version: '2.4',
+    ashift: 12,
+    used: 10,
+  });
+  expect(large.view).toBeUndefined();
+  expect(large.task.next().done).toBe(false);
+});
