@@ -1,7 +1,7 @@
 /** The standard harms under the names that tickets written in TypeScript use. */
 
+import { standardHarms } from '../../course/drill/layout.ts';
 import { isDiskLost as isLost } from '../../course/exercise/facts/since-start.ts';
-import { standardHarms } from '../../course/judge/standard-harms.ts';
 import { finding } from './goals.ts';
 import type { Evidence, Finding } from './types.ts';
 

@@ -1,10 +1,9 @@
 /** The saved fields of a lab, drill or own exercise in an assignment, and what a hand-in takes from them. */
 
-import { parseJson } from '../base/json.ts';
+import { isObject, parseJson } from '../base/json.ts';
 import type { Task } from '../base/task.ts';
 import { revisionIn } from '../exercise/revision.ts';
 import { type Help, NO_HELP } from '../record/help.ts';
-import { isObject } from '../record/sections.ts';
 import { readRun } from '../run/saved-run.ts';
 import { type Moment, type TaskWork, workSchema } from './hand-in.ts';
 import { journalOf } from './journal.ts';

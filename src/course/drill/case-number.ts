@@ -1,8 +1,8 @@
 /** A case number selects a drill and seeds its names. One cannot read the cause from it. */
+
+import { CAUSES_MAX, TICKETS_MAX } from '../exercise/ticket-limits.ts';
 import type { TicketEntry } from './tickets.ts';
 
-export const TICKETS_MAX = 16;
-export const CAUSES_MAX = 8;
 const SLOTS = TICKETS_MAX * CAUSES_MAX;
 /** Seeds in this range give six-digit case numbers. */
 const FIRST_SEED = 1000;

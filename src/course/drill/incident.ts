@@ -4,9 +4,8 @@ import { bindExercise, bindGoals, conditionFinder, fillPlaceholders, scopeOf } f
 import type { CompiledExercise } from '../exercise/compile.ts';
 import type { Exercise, ExerciseCode, Goal, Step } from '../exercise/exercise.ts';
 import { type Path, withErrorPath } from '../exercise/problem.ts';
-import { standardHarms } from '../judge/standard-harms.ts';
 import { type Command, commandsOf, parseSolution, type ScriptLine } from '../script/script.ts';
-import { type Setting, settingOf } from './layout.ts';
+import { type Setting, settingOf, standardHarms } from './layout.ts';
 
 /** An exercise with a layout and variants, in one language. */
 export interface Ticket {

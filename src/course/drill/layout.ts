@@ -4,6 +4,7 @@ import { LAB, labCluster, labNode, QDEVICE_VERSION } from '../../simulator/scena
 import type { Layout, NodeRole } from '../exercise/drill-schema.ts';
 import { fill } from '../exercise/sentence.ts';
 import { type Names, namesOf } from '../exercise/ticket-names.ts';
+import { harmsTo, type WrittenHarm } from '../judge/standard-harms.ts';
 import { scriptEntries } from '../script/script.ts';
 import type { GuestSpec, Start } from '../start/start.ts';
 
@@ -118,4 +119,15 @@ export function settingOf(layout: Layout, script: string, seed: number): Setting
     vmids: guests.map(({ id }) => String(id)),
     start: { cluster, seed, workload: { pools: [pool], guests }, setup: [...WARM_UP, ...own] },
   };
+}
+
+export function standardHarms({ names, layout, nodes, vmids }: Omit<Setting, 'start'>): WrittenHarm[] {
+  return harmsTo({
+    guests: vmids.map((vmid) => `vm:${vmid}`),
+    replicated: layout.isReplicated ? [`vm:${names.vm}`] : [],
+    withHa: layout.hasHa ? [`vm:${names.vm}`] : [],
+    nodes,
+    members: nodes.filter((node) => !layout.hasOutsider || node !== names.c),
+    awaitingVote: layout.qdevice === 'host' ? nodes : [],
+  });
 }

@@ -1,5 +1,6 @@
 /** The practical part without the simulator: its tasks, their seeded values, and when it is passed. */
 import { textSeed } from '../../simulator/kernel/random.ts';
+import type { FailoverTimes } from '../exercise/facts/failovers.ts';
 import type { Measurement } from '../record/sections.ts';
 import type { Start } from '../start/start.ts';
 
@@ -40,17 +41,6 @@ export function assignmentOf(seed: number): Assignment {
     vmid: pick('vmid', ['110', '120', '205', '310', '420']),
     minutes: pick('minutes', [2, 3, 5]),
   };
-}
-
-/** The moments of a failover, in seconds since 1970. */
-export interface FailoverTimes {
-  /** The first write that was lost; the power cut if none was. */
-  readonly lostFromS: number;
-  readonly cutS: number;
-  /** The VM's process runs, and its operating system begins to boot. */
-  readonly startedS: number;
-  /** The guest's first response. */
-  readonly backS: number;
 }
 
 export const MISTAKES = [

@@ -1,7 +1,7 @@
 /** Makes a compiled exercise playable: fills its placeholders, parses its scripts and connects its checks. */
 import { memoize } from '../../simulator/kernel/memoize.ts';
 import type { Input } from '../../simulator/kernel/types.ts';
-import { isObject } from '../record/sections.ts';
+import { isObject } from '../base/json.ts';
 import { formatFault, parseFault, parseSpan } from '../script/directives.ts';
 import {
   type FindCondition,

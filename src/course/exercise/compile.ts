@@ -1,6 +1,6 @@
 /** Reduces a valid file to what a page needs: plain data in one language. */
 import { inLanguage, type Lang } from '../../i18n/language.ts';
-import { isObject } from '../record/sections.ts';
+import { isObject } from '../base/json.ts';
 import { HARM_CHECKS } from './checks/harms.ts';
 import type { ExerciseFile } from './schema.ts';
 import type { Wording } from './sentence.ts';

@@ -1,7 +1,7 @@
 /** The fields that make an exercise a ticket with several causes. `docs/authoring/drills.md` describes them. */
 import { z } from 'zod';
-import { CAUSES_MAX, TICKETS_MAX } from '../drill/case-number.ts';
 import { check, checkWith, fields, id, lesson, listById, script } from './schema-parts.ts';
+import { CAUSES_MAX, TICKETS_MAX } from './ticket-limits.ts';
 
 const role = z.enum(['a', 'b', 'c']);
 

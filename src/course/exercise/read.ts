@@ -11,7 +11,7 @@ import {
   parseDocument,
   visit,
 } from 'yaml';
-import { isObject } from '../record/sections.ts';
+import { isObject } from '../base/json.ts';
 import type { Path } from './problem.ts';
 import { type YamlWarning, yamlWarnings } from './yaml-warnings.ts';
 

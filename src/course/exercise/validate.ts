@@ -1,7 +1,7 @@
 /** Validates data against the exercise schema and reports the path of each problem. */
 
 import type { z } from 'zod';
-import { isObject } from '../record/sections.ts';
+import { isObject } from '../base/json.ts';
 import type { Path, Problem } from './problem.ts';
 import { type ExerciseFile, exerciseSchema } from './schema.ts';
 

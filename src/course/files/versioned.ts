@@ -1,7 +1,6 @@
 /** Reads and writes JSON files that begin with their format and version. */
 import type * as z from 'zod/mini';
-import { parseJson } from '../base/json.ts';
-import { isObject } from '../record/sections.ts';
+import { isObject, parseJson } from '../base/json.ts';
 import { FILE_KINDS, type FileKind, type FileProblem } from './problem.ts';
 
 const DEPTH_MAX = 40;

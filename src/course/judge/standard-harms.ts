@@ -1,6 +1,5 @@
 /** The harms that every drill checks. A harm has one entry for each guest or node that it can hit. */
 
-import type { Setting } from '../drill/layout.ts';
 import type { WrittenCheck } from '../exercise/check.ts';
 
 export type WrittenHarm = WrittenCheck & { readonly id: string; readonly losesData?: boolean | undefined };
@@ -51,15 +50,4 @@ export function harmsTo({
     ...each('key-checks-off', 'key-checks-off', nodes),
     ...each('dead-vote', 'qdevice-silent', awaitingVote),
   ];
-}
-
-export function standardHarms({ names, layout, nodes, vmids }: Omit<Setting, 'start'>): WrittenHarm[] {
-  return harmsTo({
-    guests: vmids.map((vmid) => `vm:${vmid}`),
-    replicated: layout.isReplicated ? [`vm:${names.vm}`] : [],
-    withHa: layout.hasHa ? [`vm:${names.vm}`] : [],
-    nodes,
-    members: nodes.filter((node) => !layout.hasOutsider || node !== names.c),
-    awaitingVote: layout.qdevice === 'host' ? nodes : [],
-  });
 }

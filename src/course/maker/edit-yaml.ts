@@ -1,6 +1,6 @@
 /** Changes values in a parsed YAML document, preserving its comments and the style of all other values. */
 import { type Document, isMap, isNode, isScalar, isSeq, visit, type YAMLMap, type YAMLSeq } from 'yaml';
-import { isObject } from '../record/sections.ts';
+import { isObject } from '../base/json.ts';
 
 /** Replaces aliases with copies, so that changing one text does not change the others. */
 function expandAliases(document: Document): void {

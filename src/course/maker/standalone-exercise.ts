@@ -1,7 +1,7 @@
 /** Reads a standalone exercise file that users share: a single YAML or JSON text without code. */
 import { FALLBACK_LANGUAGE, type Lang } from '../../i18n/language.ts';
 import { fingerprintOf } from '../base/fingerprint.ts';
-import { parseJson } from '../base/json.ts';
+import { isObject, parseJson } from '../base/json.ts';
 import { type Incident, incidentOf } from '../drill/incident.ts';
 import { bindExercise } from '../exercise/bind.ts';
 import { compileExercise } from '../exercise/compile.ts';
@@ -14,7 +14,6 @@ import type { Wording } from '../exercise/sentence.ts';
 import { validateExercise } from '../exercise/validate.ts';
 import { FILE_KINDS, type FileProblem } from '../files/problem.ts';
 import { namedKind } from '../files/versioned.ts';
-import { isObject } from '../record/sections.ts';
 import { SCRIPT_MS_MAX, totalWait } from '../script/script.ts';
 
 const VERSION = 1;

@@ -1,12 +1,11 @@
 /** Writes a recorded exercise as a file, and changes the texts or the id of an existing one. */
 import { Document, isMap, visit } from 'yaml';
 import type { Lang } from '../../i18n/language.ts';
-import { parseJson } from '../base/json.ts';
+import { isObject, parseJson } from '../base/json.ts';
 import type { WrittenCheck } from '../exercise/check.ts';
 import { textsIn } from '../exercise/compile.ts';
 import { readYaml } from '../exercise/read.ts';
 import type { ExerciseFile } from '../exercise/schema.ts';
-import { isObject } from '../record/sections.ts';
 import { editYaml } from './edit-yaml.ts';
 import type { RecordedExercise } from './record.ts';
 

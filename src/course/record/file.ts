@@ -1,12 +1,11 @@
 /** Reads an exported record, also after an editor has saved it in another encoding. */
 
-import { parseJson } from '../base/json.ts';
+import { isObject, parseJson } from '../base/json.ts';
 import { decodeFile } from '../files/decode-file.ts';
 import type { FileKind } from '../files/problem.ts';
 import { namedKind, withoutFence } from '../files/versioned.ts';
 import { type ParsedRecord, parseRecord } from './format.ts';
 import { listEntries } from './record.ts';
-import { isObject } from './sections.ts';
 
 export const FILE_MEGABYTES_MAX = 5;
 export const FILE_BYTES_MAX = FILE_MEGABYTES_MAX * 1_000_000;

@@ -1,7 +1,7 @@
 /** The record as text, in storage and in an exported file. */
-import { parseJson } from '../base/json.ts';
+import { isObject, parseJson } from '../base/json.ts';
 import { type Entry, type LearnerRecord, recordOf } from './record.ts';
-import { isCount, isObject, isStorable } from './sections.ts';
+import { isCount, isStorable } from './sections.ts';
 
 const FORMAT = 'quorate-record';
 /** A new section or field needs no new version. */

@@ -1,7 +1,9 @@
 /** Chooses the learner's next step through the course. `docs/using/self-study.md` describes the rule. */
+
+import { isObject } from '../base/json.ts';
 import { PASS_PERCENT, placedLessons } from './progress.ts';
 import { type LearnerRecord, readEntry, readSection, writtenAt } from './record.ts';
-import { isObject, type Section } from './sections.ts';
+import type { Section } from './sections.ts';
 import { bestExam } from './standing.ts';
 
 export interface LearningStep {

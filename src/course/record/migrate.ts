@@ -1,7 +1,7 @@
 /** Reads the storage keys of the first release into a record. */
-import { parseJson } from '../base/json.ts';
+import { isObject, parseJson } from '../base/json.ts';
 import { type LearnerRecord, recordOf } from './record.ts';
-import { isCount, isObject, isStorable, type Section } from './sections.ts';
+import { isCount, isStorable, type Section } from './sections.ts';
 
 const QUIZ_PREFIX = 'quorate.quiz.';
 

@@ -2,6 +2,8 @@
  * The sections of the learner record and their value types. Validated without a schema library, because every page
  * loads this file.
  */
+
+import { isObject } from '../base/json.ts';
 import type { Help } from './help.ts';
 
 export interface Score {
@@ -109,9 +111,6 @@ export interface Values {
 }
 
 export type Section = keyof Values;
-
-export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const COUNT_MAX = 8.64e15;
 

@@ -1,10 +1,10 @@
 /** The results in a record, short enough for a learning management system to store. */
 
-import { parseJson } from '../base/json.ts';
+import { isObject, parseJson } from '../base/json.ts';
 import { packFile, unpackFile } from '../files/packed.ts';
 import { drillResult } from './drills.ts';
 import { type LearnerRecord, readEntry, readSection, recordOf, withImported } from './record.ts';
-import { isObject, isStorable, type Section } from './sections.ts';
+import { isStorable, type Section } from './sections.ts';
 import { bestExam } from './standing.ts';
 
 /** The size of `cmi.suspend_data` in SCORM 1.2. */

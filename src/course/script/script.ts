@@ -2,8 +2,13 @@
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Input } from '../../simulator/kernel/types.ts';
 import { parseJson } from '../base/json.ts';
-import type { SetupLine } from '../start/start.ts';
 import { type Directive, parseDirective } from './directives.ts';
+
+/** A script line with the exit code it is expected to end with. `any` also lets it keep running. */
+export interface SetupLine {
+  readonly line: string;
+  readonly exit: number | 'any';
+}
 
 /** A statement about the World. */
 export interface Condition {

@@ -3,8 +3,9 @@ import type { ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
 import { type Task, waitFor } from '../base/task.ts';
 import { describeFailure, runScript, type Timing, timeToPass } from '../script/run.ts';
+import type { SetupLine } from '../script/script.ts';
 import { parseSetup, ScriptError, type ScriptLine } from '../script/script.ts';
-import type { SetupLine, Start, StepsReference } from './start.ts';
+import type { Start, StepsReference } from './start.ts';
 import { workloadPlan } from './workload.ts';
 
 const SETUP_MS_MAX = 86_400_000;

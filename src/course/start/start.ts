@@ -7,6 +7,7 @@ import type { ClusterSpec } from '../../simulator/scenario.ts';
 import { splitRelease, withRelease } from '../../simulator/scenarios/releases.ts';
 import { splitName } from '../../simulator/scenarios/zfs-sandbox-name.ts';
 import { fingerprintOf } from '../base/fingerprint.ts';
+import type { SetupLine } from '../script/script.ts';
 
 export const DEFAULT_SEED = 1;
 
@@ -37,12 +38,6 @@ export interface GuestSpec {
 export interface Workload {
   readonly pools?: readonly PoolSpec[];
   readonly guests?: readonly GuestSpec[];
-}
-
-/** A script line with the exit code it is expected to end with. `any` also lets it keep running. */
-export interface SetupLine {
-  readonly line: string;
-  readonly exit: number | 'any';
 }
 
 /** Refers to the setup of a built-in lab (revision 1 by default), or to the demo steps before the named one. */

@@ -1,8 +1,8 @@
 /** Turns pools and guests into the commands that create them, for any host names. */
 import type { ShellWorld } from '../../shell/types.ts';
-import { answersOn, isReplicated, isStartedByHa, memberCount } from '../exercise/facts/cluster.ts';
 import type { Condition, ScriptLine } from '../script/script.ts';
 import { parseSetup } from '../script/script.ts';
+import { answersOn, isReplicated, isStartedByHa, memberCount } from './readiness.ts';
 import type { GuestSpec, PoolSpec, Workload } from './start.ts';
 
 type World = Readonly<ShellWorld>;

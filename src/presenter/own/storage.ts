@@ -2,8 +2,7 @@
  * The presenter's custom decks in this browser, as unparsed text. This module loads no schema, so any page can list
  * them.
  */
-import { parseJson } from '../../course/base/json.ts';
-import { isObject } from '../../course/record/sections.ts';
+import { isObject, parseJson } from '../../course/base/json.ts';
 import { DocumentStore } from '../../widgets/ui/files/document-store.ts';
 
 export const DECK_LIST_KEY = 'quorate.presenter.decks';

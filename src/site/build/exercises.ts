@@ -1,9 +1,9 @@
 /** Compiles the built-in exercises for pages: one module for each revision and language, and an index of them. */
 import { join, resolve } from 'node:path';
-import { findTypeScriptTickets, headingOf } from '../../compat/drill/find-tickets.ts';
 import { LANGUAGES, type Lang } from '../../i18n/language.ts';
 import { type CatalogEntry, readCatalog } from '../exercises/catalog.ts';
 import { compileSource, LABS_FOLDER } from '../exercises/files.ts';
+import { findTypeScriptTickets, headingOf } from '../exercises/typescript-tickets.ts';
 
 const INDEX = 'virtual:exercises';
 const PREFIX = 'virtual:exercise/';

@@ -1,10 +1,10 @@
 /** Gives immediate feedback on a lesson's check questions. Without this script, the button leads to the solution. */
 
+import { isObject } from '../../course/base/json.ts';
 import { type Answer, type Grade, grade, type Note } from '../../course/quiz/grade.ts';
 import { isTooHigh } from '../../course/quiz/grade-number.ts';
 import { idOfKey } from '../../course/quiz/key.ts';
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
-import { isObject } from '../../course/record/sections.ts';
 import { toLang } from '../../i18n/language.ts';
 import { addMissedCard } from '../../widgets/study/quiz/missed.ts';
 import { answerNote } from '../../widgets/ui/controls/reading-note.ts';

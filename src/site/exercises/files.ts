@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import de from '../../../content/i18n/checks.de.json' with { type: 'json' };
 import en from '../../../content/i18n/checks.en.json' with { type: 'json' };
+import { isObject } from '../../course/base/json.ts';
 import { type CompiledExercise, compileExercise } from '../../course/exercise/compile.ts';
 import type { ExerciseCode } from '../../course/exercise/exercise.ts';
 import { lintExercise } from '../../course/exercise/lint.ts';
@@ -12,7 +13,6 @@ import type { ExerciseFile } from '../../course/exercise/schema.ts';
 import { validateExercise } from '../../course/exercise/validate.ts';
 import { WARNING_MESSAGES } from '../../course/exercise/yaml-warnings.ts';
 import { decodeFile } from '../../course/files/decode-file.ts';
-import { isObject } from '../../course/record/sections.ts';
 import { inLanguage, type Lang } from '../../i18n/language.ts';
 import { loadCode } from './code.ts';
 

@@ -2,8 +2,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fingerprintOf } from '../../course/base/fingerprint.ts';
+import { isObject } from '../../course/base/json.ts';
 import type { ExerciseFile } from '../../course/exercise/schema.ts';
-import { isObject } from '../../course/record/sections.ts';
 import { type ExerciseSource, LABS_FOLDER } from './files.ts';
 
 export const RELEASED_FOLDER = join(LABS_FOLDER, 'released');

@@ -1,14 +1,14 @@
 /** The tickets of the incident drills, found in `labs/drills/`, in the order of their positions. */
 import { join } from 'node:path';
 import { adaptTicket, type TicketModule } from '../../compat/drill/adapter.ts';
-import { findTypeScriptTickets, headingOf } from '../../compat/drill/find-tickets.ts';
-import { CAUSES_MAX, TICKETS_MAX } from '../../course/drill/case-number.ts';
 import type { Ticket } from '../../course/drill/incident.ts';
 import { drillIdsOf, type TicketSummary } from '../../course/drill/tickets.ts';
+import { CAUSES_MAX, TICKETS_MAX } from '../../course/exercise/ticket-limits.ts';
 import type { Lang } from '../../i18n/language.ts';
 import type { CatalogEntry } from './catalog.ts';
 import { codeOf, compileSource, LABS_FOLDER } from './files.ts';
 import { CATALOG } from './index.ts';
+import { findTypeScriptTickets, headingOf } from './typescript-tickets.ts';
 
 export interface LoadedTicket extends Ticket {
   readonly summary: TicketSummary;

@@ -5,9 +5,8 @@
  * refused commit therefore succeeds without sending anything. A refused value counts as saved only once a commit with
  * a different text for it has succeeded.
  */
-import { parseJson } from '../../course/base/json.ts';
+import { isObject, parseJson } from '../../course/base/json.ts';
 import type { LearnerRecord } from '../../course/record/record.ts';
-import { isObject } from '../../course/record/sections.ts';
 import { summarize } from '../../course/record/summary.ts';
 import { betterResult, type CmiValues, type Course } from './result.ts';
 

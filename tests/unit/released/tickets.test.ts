@@ -1,12 +1,12 @@
 /** Tickets written in TypeScript for version 0.2 are still found and played. */
 import { describe, expect, it } from 'vitest';
-import { findTypeScriptTickets } from '../../../src/compat/drill/find-tickets.ts';
 import { guestsRun } from '../../../src/course/drill/goals.ts';
 import { HARMS } from '../../../src/course/drill/harms.ts';
 import { incidentOf } from '../../../src/course/drill/incident.ts';
 import { eventsSinceStart, takeoverMs } from '../../../src/course/exercise/facts/since-start.ts';
 import { CATALOG } from '../../../src/site/exercises/index.ts';
 import { collectTickets } from '../../../src/site/exercises/tickets.ts';
+import { findTypeScriptTickets } from '../../../src/site/exercises/typescript-tickets.ts';
 import * as space from '../../released/ticket-space.ts';
 import * as thirdVote from '../../released/ticket-third-vote.ts';
 import { beginIncident, incidentFor, TICKETS } from '../labs/drills/play.ts';

@@ -4,7 +4,6 @@ import type { ShellWorld } from '../../../shell/types.ts';
 import { findGuest } from '../../../simulator/guests/config.ts';
 import { RULES, readLrmStatus, readText } from '../../../simulator/ha/live/files.ts';
 import { resourcesOf } from '../../../simulator/ha/live/resources.ts';
-import { haStatus } from '../../../simulator/ha/live/status.ts';
 import { compileRules } from '../../../simulator/ha/rules/compile.ts';
 import { readRules } from '../../../simulator/ha/rules/parse.ts';
 import { canReach, latencyMs } from '../../../simulator/hardware/reachability.ts';
@@ -20,6 +19,8 @@ import { volumeSnapshots } from '../../../simulator/storage/snapshots.ts';
 import { storageStatuses } from '../../../simulator/storage/status.ts';
 import { poolByName } from '../../../simulator/zfs/pool-state.ts';
 import { poolStateName } from '../../../simulator/zfs/views/pool-tree.ts';
+
+export { answersOn, isReplicated, isStartedByHa, memberCount } from '../../start/readiness.ts';
 
 type World = Readonly<ShellWorld>;
 
@@ -98,11 +99,6 @@ export function isQuorate(world: World, host: string): boolean {
   return quorumView(world, host)?.isQuorate === true;
 }
 
-/** How many members the host sees. */
-export function memberCount(world: World, host: string): number {
-  return quorumView(world, host)?.members.length ?? 0;
-}
-
 /** Votes as `pvecm status` of the host shows them: expected, present, and how many make a majority. */
 export function votes(
   world: World,
@@ -137,19 +133,6 @@ export function isStorageActive(world: World, host: string, id: string): boolean
 /** Is there a process of this guest on the host? */
 export function runsOn(world: World, host: string, vmid: string): boolean {
   return world.guests.running[host]?.[vmid] !== undefined;
-}
-
-/** Whether the guest runs on this host and responds to clients. */
-export function answersOn(world: World, host: string, vmid: string): boolean {
-  return world.guests.running[host]?.[vmid]?.phase === 'up';
-}
-
-/** Whether the last run of each given job succeeded. False if a job does not exist on this host or has never run. */
-export function isReplicated(world: World, host: string, ...jobs: readonly string[]): boolean {
-  const local = localJobs(world, host);
-  return jobs.every((id) =>
-    local.some(({ job, state }) => job.id === id && state.fail_count === 0 && state.last_sync > 0),
-  );
 }
 
 /** How many runs of a job of this host have failed in a row. */
@@ -187,19 +170,6 @@ export function areJobsOff(world: World, host: string, ...jobs: readonly string[
 export function haveSameSnapshot(world: World, volume: string, ...hosts: readonly string[]): boolean {
   const newest = new Set(hosts.map((host) => volumeSnapshots(world, host, volume).at(-1)?.guid));
   return newest.size === 1 && !newest.has(undefined);
-}
-
-/** Whether HA reports all these services as started on `host`, as seen from `seenBy`. */
-export function isStartedByHa(
-  world: World,
-  seenBy: string,
-  host: string,
-  ...sids: readonly string[]
-): boolean {
-  const lines = haStatus(world, seenBy, world.kernel.nowMs);
-  return sids.every((sid) =>
-    lines.some(({ id, node, state }) => id === sid && node === host && state === 'started'),
-  );
 }
 
 /** Does the host's local resource manager hold its lock? Only then is its watchdog armed. */

@@ -4,10 +4,20 @@ import { answeredSpans } from '../../../simulator/guests/client-reach.ts';
 import type { SimEvent } from '../../../simulator/kernel/types.ts';
 import { HEARTBEAT_INTERVAL_MS } from '../../../simulator/os/guest-workload.ts';
 import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
-import type { FailoverTimes } from '../../exam/tasks.ts';
 import type { Measurement } from '../../record/sections.ts';
 
 type World = Readonly<ShellWorld>;
+
+/** The moments of a failover, in seconds since 1970. */
+export interface FailoverTimes {
+  /** The first write that was lost; the power cut if none was. */
+  readonly lostFromS: number;
+  readonly cutS: number;
+  /** The VM's process runs, and its operating system begins to boot. */
+  readonly startedS: number;
+  /** The guest's first response. */
+  readonly backS: number;
+}
 
 /** A measured failover. Durations are differences of whole seconds, as in the client log. */
 export interface Failover extends Measurement {

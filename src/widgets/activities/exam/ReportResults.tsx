@@ -1,11 +1,6 @@
 /** The verdict on both measurements. A wrong one is explained with the times of the failover. */
-import {
-  type FailoverTimes,
-  MISTAKES,
-  type PracticalResult,
-  REPORTS,
-  type Reports,
-} from '../../../course/exam/tasks.ts';
+import { MISTAKES, type PracticalResult, REPORTS, type Reports } from '../../../course/exam/tasks.ts';
+import type { FailoverTimes } from '../../../course/exercise/facts/failovers.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { examTexts } from './texts.ts';

@@ -1,10 +1,10 @@
 /** Finds the tickets that are written in TypeScript. */
 import { globSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import type { Heading } from '../../compat/drill/adapter.ts';
 import { textsIn } from '../../course/exercise/compile.ts';
 import type { Lang } from '../../i18n/language.ts';
-import type { CatalogEntry } from '../../site/exercises/catalog.ts';
-import type { Heading } from './adapter.ts';
+import type { CatalogEntry } from './catalog.ts';
 
 /** The name of each file in the folder that exports a ticket. The name is the ticket's id. */
 export function findTypeScriptTickets(folder: string): readonly string[] {
