@@ -12,6 +12,7 @@ const layoutComponents = Object.values(starlightOptions().components ?? {});
 const entry = [
   'astro.config.mjs',
   'content.config.ts',
+  'src/authoring.ts',
   'content/**/*.mdx',
   ...layoutComponents,
   'src/site/presenter/{Slide,Notes,Cue}.astro',

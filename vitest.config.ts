@@ -39,7 +39,7 @@ const SLOW = [
  * In the modes `main` and `slow`, Node loads these itself. That saves transforming them, and a getter call on each use of
  * an import. They import no other layer, so no module exists twice. Plain `vitest` loads them, so that it can watch them.
  */
-const NATIVE = /\/src\/(availability|simulator|shell)\/.*\.ts$/;
+const NATIVE = /\/src\/(i18n|availability|simulator|shell)\/.*\.ts$/;
 
 /** Tests that call `vi.resetModules`, which has no effect on what Node has loaded. */
 const RELOADING = ['tests/unit/widgets/workbench/scene/on-demand.test.ts'];

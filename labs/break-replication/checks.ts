@@ -1,5 +1,4 @@
-import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
-import { localJobs } from '../../src/simulator/replication/due.ts';
+import { type ExerciseCode, localJobs } from '../../src/authoring.ts';
 
 export const answers: ExerciseCode['answers'] = {
   failures: (_, world) => ({

@@ -1,6 +1,4 @@
-import { formatNumber } from '../../src/availability/notation/format-number.ts';
-import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
-import { NEARFULL } from '../../src/simulator/ceph/fill-limits.ts';
+import { type ExerciseCode, formatNumber, NEARFULL } from '../../src/authoring.ts';
 
 const DISKS = 6;
 const DISK_TB = 1.92;

@@ -1,8 +1,12 @@
-import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
-import { type Architecture, architectures } from '../../src/course/worlds/architectures.ts';
-import { presetRun } from '../../src/course/worlds/preset-runs.ts';
-import type { FaultPreset } from '../../src/course/worlds/timeline.ts';
-import { downtimeMs, missingRecords } from '../../src/simulator/experiments/client-view.ts';
+import {
+  type Architecture,
+  architectures,
+  downtimeMs,
+  type ExerciseCode,
+  type FaultPreset,
+  missingRecords,
+  presetRun,
+} from '../../src/authoring.ts';
 
 /** Losses that differ by less count as the same. */
 const ALIKE_S = 60;

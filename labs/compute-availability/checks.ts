@@ -1,8 +1,12 @@
-import { downtimeIn, yearHours } from '../../src/availability/downtime.ts';
-import { exact, formatNumber } from '../../src/availability/notation/format-number.ts';
-import { availabilityFromRepair } from '../../src/availability/repair.ts';
-import { requiredMttr } from '../../src/availability/required.ts';
-import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
+import {
+  availabilityFromRepair,
+  downtimeIn,
+  type ExerciseCode,
+  exact,
+  formatNumber,
+  requiredMttr,
+  yearHours,
+} from '../../src/authoring.ts';
 
 const MTTF_HOURS = 2 * yearHours.common;
 const MTTR_HOURS = 12;

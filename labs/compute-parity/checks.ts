@@ -1,4 +1,4 @@
-import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
+import type { ExerciseCode } from '../../src/authoring.ts';
 
 const D1 = 0x47;
 const D2 = 0x93;

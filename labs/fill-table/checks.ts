@@ -1,8 +1,14 @@
-import { periodHours, unavailabilityFromDowntime } from '../../src/availability/downtime.ts';
-import { formatNumber, upToDecimals } from '../../src/availability/notation/format-number.ts';
-import { durationIn, type TimeUnit } from '../../src/availability/notation/time-unit.ts';
-import { fromAvailability } from '../../src/availability/step.ts';
-import type { ComputedAnswer, ExerciseCode } from '../../src/course/exercise/exercise.ts';
+import {
+  type ComputedAnswer,
+  durationIn,
+  type ExerciseCode,
+  formatNumber,
+  fromAvailability,
+  periodHours,
+  type TimeUnit,
+  unavailabilityFromDowntime,
+  upToDecimals,
+} from '../../src/authoring.ts';
 
 const QUARTER_HOURS = periodHours('year') / 4;
 const OUTAGE_HOURS = 0.5;

@@ -1,4 +1,4 @@
-import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
+import type { ExerciseCode } from '../../src/authoring.ts';
 import { AS_BUILT, isSinglePoint, type Part, WITH_WITNESS } from './rack.ts';
 
 const OPTIONS: readonly Part[] = ['switch', 'ups', 'PMX1', 'PMX2', 'psu', 'disk'];

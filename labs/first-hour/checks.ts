@@ -1,5 +1,4 @@
-import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
-import { measurePowerCut } from '../../src/course/exercise/facts/power-cut.ts';
+import { type ExerciseCode, measurePowerCut } from '../../src/authoring.ts';
 
 export const checks: ExerciseCode['checks'] = {
   measured: (world) => measurePowerCut(world) !== undefined,

@@ -1,10 +1,10 @@
 import {
+  downtimeIn,
+  type ExerciseCode,
   parallelUnavailability,
   redundantUnavailability,
   seriesUnavailability,
-} from '../../src/availability/combine.ts';
-import { downtimeIn } from '../../src/availability/downtime.ts';
-import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
+} from '../../src/authoring.ts';
 
 /** Unavailabilities in a small company. They are assumptions, like the prices. */
 const LINKS = { line: 0.005, router: 0.0005, server: 0.001, application: 0.001 } as const;

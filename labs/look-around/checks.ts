@@ -1,5 +1,4 @@
-import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
-import { versionsOf } from '../../src/course/exercise/facts/hosts.ts';
+import { type ExerciseCode, versionsOf } from '../../src/authoring.ts';
 
 export const answers: ExerciseCode['answers'] = {
   version: (_, world) => ({ values: versionsOf(world, 'PMX1') }),

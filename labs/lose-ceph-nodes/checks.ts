@@ -1,6 +1,4 @@
-import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
-import { runningOsds } from '../../src/course/exercise/facts/ceph.ts';
-import { lostDataMs, outageMs } from '../../src/course/exercise/facts/outages.ts';
+import { type ExerciseCode, lostDataMs, outageMs, runningOsds } from '../../src/authoring.ts';
 
 export const answers: ExerciseCode['answers'] = {
   osds: (_, world) => ({ value: runningOsds(world, 'PMX1') }),

@@ -1,5 +1,4 @@
-import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
-import { votes } from '../../src/course/exercise/facts/cluster.ts';
+import { type ExerciseCode, votes } from '../../src/authoring.ts';
 
 export const answers: ExerciseCode['answers'] = {
   quorum: (_, world) => ({ value: votes(world, 'PMX1')?.quorum ?? 0 }),

@@ -1,5 +1,4 @@
-import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
-import { lineCount } from '../../src/course/exercise/facts/datasets.ts';
+import { type ExerciseCode, lineCount } from '../../src/authoring.ts';
 
 export const answers: ExerciseCode['answers'] = {
   'missing-lines': (_, world) => {

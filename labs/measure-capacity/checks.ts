@@ -1,5 +1,4 @@
-import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
-import { availableBytes, reservedBytes } from '../../src/course/exercise/facts/pools.ts';
+import { availableBytes, type ExerciseCode, reservedBytes } from '../../src/authoring.ts';
 
 const MIB = 2 ** 20;
 const GIB = 2 ** 30;

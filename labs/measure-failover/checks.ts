@@ -1,6 +1,4 @@
-import { requiredMtbf } from '../../src/availability/required.ts';
-import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
-import { meanOutageMs, outageMs, pastOutages } from '../../src/course/exercise/facts/outages.ts';
+import { type ExerciseCode, meanOutageMs, outageMs, pastOutages, requiredMtbf } from '../../src/authoring.ts';
 
 const VM = '100';
 const AVAILABILITY = 0.9999;

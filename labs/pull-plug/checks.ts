@@ -1,5 +1,4 @@
-import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
-import { lostDataMs, outageMs } from '../../src/course/exercise/facts/outages.ts';
+import { type ExerciseCode, lostDataMs, outageMs } from '../../src/authoring.ts';
 
 export const answers: ExerciseCode['answers'] = {
   downtime: (_, world) => ({

@@ -1,4 +1,4 @@
-import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
+import type { ExerciseCode } from '../../src/authoring.ts';
 
 const TRANSFER_SECONDS = 40;
 const RPO_MINUTES = 10;

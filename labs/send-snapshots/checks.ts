@@ -1,5 +1,4 @@
-import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
-import { bytesSinceFirstSend } from '../../src/course/exercise/facts/snapshots.ts';
+import { bytesSinceFirstSend, type ExerciseCode } from '../../src/authoring.ts';
 
 const MIB = 2 ** 20;
 

@@ -1,5 +1,4 @@
-import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
-import { compressRatio } from '../../src/course/exercise/facts/datasets.ts';
+import { compressRatio, type ExerciseCode } from '../../src/authoring.ts';
 
 export const answers: ExerciseCode['answers'] = {
   magnitude: (_, world) => {

@@ -1,5 +1,4 @@
-import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
-import { diskBehind, readErrorsOf } from '../../src/course/exercise/facts/hosts.ts';
+import { diskBehind, type ExerciseCode, readErrorsOf } from '../../src/authoring.ts';
 
 const DIRECTORY = '/srv/backup';
 

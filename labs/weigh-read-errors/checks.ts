@@ -1,6 +1,11 @@
-import { formatNumber } from '../../src/availability/notation/format-number.ts';
-import { expectedReadErrors, readErrorProbability, TERABYTE } from '../../src/availability/read-errors.ts';
-import type { ComputedAnswer, ExerciseCode } from '../../src/course/exercise/exercise.ts';
+import {
+  type ComputedAnswer,
+  type ExerciseCode,
+  expectedReadErrors,
+  formatNumber,
+  readErrorProbability,
+  TERABYTE,
+} from '../../src/authoring.ts';
 
 const DISKS = 6;
 const DISK_TB = 4;

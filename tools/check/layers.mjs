@@ -1,138 +1,166 @@
-/**
- * The house: which part may import which others. A part is a folder or a file pattern below the project's root.
- * Arrows point down only; docs/code/architecture.md describes the same layers.
- */
+/** The import rules for dependency-cruiser. Imports point down; docs/code/architecture.md describes the layers. */
 
-const kernel = '^src/simulator/kernel/';
-const hardware = '^src/simulator/hardware/';
-const zfs = '^src/simulator/zfs/';
-const os = '^src/simulator/os/';
-const quorum = '^src/simulator/quorum/';
-const pmxcfs = '^src/simulator/pmxcfs/';
-const ceph = '^src/simulator/ceph/';
-const tasks = '^src/simulator/tasks/';
-const storage = '^src/simulator/storage/';
-const guests = '^src/simulator/guests/';
-const replication = '^src/simulator/replication/';
-const migration = '^src/simulator/migration/';
-const ha = '^src/simulator/ha/';
-/** `src/simulator/*.ts`, the start scenarios and whole runs: they put the rooms together. */
-const cluster = '^src/simulator/([^/]+\\.ts|scenarios/|experiments/)';
-const story = '^src/simulator/story/';
-const simulator = '^src/simulator/';
+/** @typedef {{ name: string, from: string, except?: string[], to: string[] }} Layer */
+
+const texts = '^content/i18n/';
+const i18n = '^src/i18n/';
 const availability = '^src/availability/';
-/** The list of languages, which every part may import. */
-const languages = '^src/availability/notation/language\\.ts$';
+const simulator = '^src/simulator/';
 const shell = '^src/shell/';
 const course = '^src/course/';
+const myCluster = '^src/my-cluster/';
+const authoring = '^src/authoring\\.ts$';
 const labs = '^labs/';
 const widgets = '^src/widgets/';
-/** Each group of widgets may import those before it. */
-const WIDGET_GROUPS = ['ui', 'workbench', 'study', 'explorables', 'activities'];
-const group = (/** @type {string} */ name) => `${widgets}${name}/`;
-const compat = '^src/compat/';
-/** The files that released labs and drills import. They may re-export from `src/compat/`. */
-const releasedPaths =
-  '^src/course/(demo/(\\w+-checks|checks|screenplay)|lab/(lab|question)|drill/(drill|goals|harms|tickets))\\.ts$';
-/** Reads links of released versions through their migration in `src/compat/`. */
-const clusterLink = '^src/widgets/activities/my-cluster/share-link\\.ts$';
 const presenter = '^src/presenter/';
+const compat = '^src/compat/';
 const site = '^src/site/';
-const texts = '^content/i18n/';
-const packages = 'node_modules/|^[a-z@]';
+const cli = '^src/cli/';
+const project = '^(src|labs|content|tools|tests)/';
 
-const belowWidgets = [course, labs, shell, simulator, availability, texts];
+/** The subsystems of the simulator, each with those that it may import. */
+const SUBSYSTEMS = {
+  kernel: '',
+  hardware: 'kernel',
+  os: 'kernel|hardware',
+  zfs: 'kernel|hardware|os',
+  quorum: 'kernel|hardware|os',
+  pmxcfs: 'kernel|hardware|os|quorum',
+  ceph: 'kernel|hardware|os|quorum|pmxcfs',
+  tasks: 'kernel|hardware|os|quorum|pmxcfs',
+  storage: 'kernel|hardware|os|zfs|quorum|pmxcfs|ceph|tasks',
+  guests: 'kernel|hardware|os|zfs|quorum|pmxcfs|tasks|storage',
+  replication: 'kernel|hardware|os|zfs|quorum|pmxcfs|tasks|storage|guests',
+  migration: 'kernel|hardware|os|zfs|quorum|pmxcfs|tasks|storage|guests|replication',
+  ha: 'kernel|hardware|os|zfs|quorum|pmxcfs|tasks|storage|guests|replication|migration',
+};
 
-/**
- * Part → what it may import besides itself. `src/compat/` is not listed: it may import anything.
- * @type {{ name: string, from: string, except?: string | string[], to: string[] }[]}
- */
-const LAYERS = [
-  { name: 'kernel', from: kernel, to: [] },
-  { name: 'hardware', from: hardware, to: [kernel] },
-  { name: 'os', from: os, to: [kernel, hardware] },
-  { name: 'zfs', from: zfs, to: [kernel, hardware, os] },
-  { name: 'quorum', from: quorum, to: [kernel, hardware, os] },
-  { name: 'pmxcfs', from: pmxcfs, to: [kernel, hardware, os, quorum] },
-  { name: 'ceph', from: ceph, to: [kernel, hardware, os, quorum, pmxcfs] },
-  { name: 'tasks', from: tasks, to: [kernel, hardware, os, quorum, pmxcfs] },
-  { name: 'storage', from: storage, to: [kernel, hardware, os, zfs, quorum, pmxcfs, ceph, tasks] },
-  { name: 'guests', from: guests, to: [kernel, hardware, os, zfs, quorum, pmxcfs, tasks, storage] },
-  {
-    name: 'replication',
-    from: replication,
-    to: [kernel, hardware, os, zfs, quorum, pmxcfs, tasks, storage, guests],
-  },
-  {
-    name: 'migration',
-    from: migration,
-    to: [kernel, hardware, os, zfs, quorum, pmxcfs, tasks, storage, guests, replication],
-  },
-  {
-    name: 'ha',
-    from: ha,
-    to: [kernel, hardware, os, zfs, quorum, pmxcfs, tasks, storage, guests, replication, migration],
-  },
-  { name: 'cluster', from: cluster, to: [simulator] },
-  { name: 'story', from: story, to: [simulator] },
-  { name: 'availability', from: availability, to: [] },
-  { name: 'shell', from: shell, to: [simulator] },
-  { name: 'course', from: course, except: releasedPaths, to: [shell, simulator, availability] },
-  { name: 'released-paths', from: releasedPaths, to: [compat, course, shell, simulator, availability] },
-  { name: 'labs', from: labs, to: [texts, compat, course, shell, simulator, availability] },
-  { name: 'widgets', from: widgets, except: WIDGET_GROUPS.map(group), to: belowWidgets },
-  ...WIDGET_GROUPS.map((name, at) => ({
-    name,
-    from: group(name),
-    except: clusterLink,
-    to: [...WIDGET_GROUPS.slice(0, at).map(group), ...belowWidgets],
-  })),
-  { name: 'cluster-link', from: clusterLink, to: [compat, group('ui'), course] },
-  { name: 'presenter', from: presenter, to: [widgets, course, labs, shell, simulator, availability, texts] },
-  {
-    name: 'site',
-    from: site,
-    to: [compat, presenter, widgets, course, labs, shell, simulator, availability, texts],
-  },
+/** Each folder of `src/course/` may import those before it. */
+export const COURSE_FOLDERS = [
+  'base',
+  'files',
+  'script',
+  'start',
+  'run',
+  'record',
+  'worlds',
+  'models',
+  'cards',
+  'quiz',
+  'web-interface',
+  'exercise',
+  'judge',
+  'demo',
+  'drill',
+  'maker',
+  'exam',
+  'advice',
+  'assignment',
 ];
 
-/** The pure parts reach neither Node nor the browser's libraries. */
-const PURE = [simulator, availability, shell, course];
-const PURE_MAY_USE = ['zod', 're2js', 'pure-rand', 'ts-fsrs', 'yaml', 'fflate'];
+/** Each group of widgets may import those before it. */
+const WIDGET_GROUPS = ['ui', 'workbench', 'study', 'explorables', 'activities'];
 
-const arrows = LAYERS.map(({ name, from, except, to }) => ({
-  name: `arrow-up-from-${name}`,
-  comment: `${name} may import only itself and what lies below it.`,
-  severity: 'error',
-  from: { path: from, ...(except && { pathNot: except }) },
-  to: { path: '^(src|labs|content|tools|tests)/', pathNot: [from, ...to, languages] },
-}));
+/** Files that only re-export under a released path. They may import from anywhere. */
+const releasedPaths = [
+  '^src/course/(demo/(\\w+-checks|checks|screenplay)|lab/(lab|question)|drill/(drill|goals|harms))\\.ts$',
+  '^labs/([^/]+|drills/scripts|live-demo/(?!checks)[^/]+)\\.ts$',
+];
+
+const belowCourse = [shell, simulator, availability];
+const belowWidgets = [myCluster, course, ...belowCourse, texts];
+
+/**
+ * Creates a layer for each folder, which may import the folders before it and everything in `below`.
+ * @type {(parent: string, folders: string[], below: string[]) => Layer[]}
+ */
+const ordered = (parent, folders, below) =>
+  folders.map((name, index) => ({
+    name,
+    from: `${parent}${name}/`,
+    to: [...folders.slice(0, index).map((lower) => `${parent}${lower}/`), ...below],
+  }));
+
+/**
+ * Each layer may import itself, `src/i18n/` and its `to`.
+ * @type {Layer[]}
+ */
+const LAYERS = [
+  { name: 'i18n', from: i18n, to: [] },
+  { name: 'availability', from: availability, to: [] },
+  ...Object.entries(SUBSYSTEMS).map(([name, lower]) => ({
+    name,
+    from: `${simulator}${name}/`,
+    to: [`${simulator}(${lower})/`],
+  })),
+  {
+    name: 'simulator',
+    from: simulator,
+    except: [`${simulator}(${Object.keys(SUBSYSTEMS).join('|')})/`],
+    to: [],
+  },
+  { name: 'shell', from: shell, to: [simulator] },
+  ...ordered(course, COURSE_FOLDERS, belowCourse),
+  { name: 'my-cluster', from: myCluster, to: [course, ...belowCourse] },
+  { name: 'authoring', from: authoring, to: [myCluster, course, ...belowCourse] },
+  { name: 'widgets', from: widgets, except: [`${widgets}(${WIDGET_GROUPS.join('|')})/`], to: belowWidgets },
+  ...ordered(widgets, WIDGET_GROUPS, belowWidgets),
+  { name: 'presenter', from: presenter, to: [widgets, ...belowWidgets] },
+  { name: 'site', from: site, to: [compat, presenter, widgets, labs, ...belowWidgets] },
+  { name: 'cli', from: cli, to: [site, ...belowWidgets] },
+];
+
+const PURE = [i18n, availability, simulator, shell, course, myCluster];
+const PURE_MAY_USE = ['zod', 're2js', 'pure-rand', 'ts-fsrs', 'yaml', 'fflate'];
 
 /** @type {import('dependency-cruiser').IConfiguration} */
 export default {
   forbidden: [
-    ...arrows,
+    ...LAYERS.map(({ name, from, except = [], to }) => ({
+      name: `upward-import-from-${name}`,
+      comment: `${name} may import only itself and lower layers.`,
+      severity: 'error',
+      from: { path: from, pathNot: [...except, ...releasedPaths] },
+      to: { path: project, pathNot: [from, ...to, i18n] },
+    })),
     {
-      name: 'circle',
-      comment: 'Files must not import each other in a circle.',
+      name: 'unlisted-course-folder',
+      comment: 'Add each folder of src/course to COURSE_FOLDERS.',
+      severity: 'error',
+      from: { path: course, pathNot: [`${course}(${COURSE_FOLDERS.join('|')})/`, ...releasedPaths] },
+      to: {},
+    },
+    {
+      name: 'exercises-import-only-authoring',
+      comment: 'An exercise imports only src/authoring.ts and files in its own folder.',
+      severity: 'error',
+      from: {
+        path: '^(labs/.+/)[^/]+$',
+        // Labs and tickets in the released TypeScript format keep their imports.
+        pathNot: ['/lab\\.ts$', '^labs/drills/[^/]+$', ...releasedPaths],
+      },
+      to: { pathNot: [authoring, '^$1'] },
+    },
+    {
+      name: 'cycle',
+      comment: 'Files must not import each other in a cycle.',
       severity: 'error',
       from: {},
       to: { circular: true },
     },
     {
       name: 'pure-parts-stay-pure',
-      comment:
-        'Simulator, shell, availability and course use no library that reaches the clock, the DOM or the network.',
+      comment: 'The layers below the widgets use no library that accesses the clock, the DOM or the network.',
       severity: 'error',
       from: { path: PURE },
       to: {
-        path: packages,
-        pathNot: ['^(src|labs|content|tools|tests)/', ...PURE_MAY_USE.map((name) => `node_modules/${name}/`)],
+        path: 'node_modules/|^[a-z@]',
+        pathNot: [project, ...PURE_MAY_USE.map((name) => `node_modules/${name}/`)],
       },
     },
     {
       name: 'not-found',
-      comment: 'Every import leads somewhere.',
+      comment: 'Every import must resolve.',
       severity: 'error',
       from: {},
       to: { couldNotResolve: true, pathNot: '^(astro|virtual):' },

@@ -49,7 +49,7 @@ it('does not export over anything', async () => {
   expect(readdirSync(folder)).toEqual(['.hidden']);
 });
 
-it('bundles no code that needs more than Node 20 and tools/cli/node-20.ts', () => {
+it('bundles no code that needs more than Node 20 and src/cli/node-20.ts', () => {
   const newer =
     /Object\.groupBy|withResolvers|fromAsync|Promise\.try|RegExp\.escape|Iterator\.|(?<!\bz|\.\.)\.(union|intersection|difference|symmetricDifference|is(Subset|Superset)Of|isDisjointFrom)\(|\.(keys|values|entries)\(\)\.(?!next)\w+\(/;
   const folders = [
@@ -59,7 +59,9 @@ it('bundles no code that needs more than Node 20 and tools/cli/node-20.ts', () =
     'src/availability',
     'labs',
     'src/cli',
-    'src/cli/shell',
+    'src/my-cluster',
+    'src/i18n',
+    'src/site/exercises',
   ];
   expect(filesBelow(folders, /\.ts$/).filter((file) => newer.test(readFileSync(file, 'utf8')))).toEqual([]);
 });
