@@ -2,7 +2,7 @@ import 'astro';
 
 declare module 'astro' {
   interface AstroClientDirectives {
-    /** See `scripts/reached-directive.ts`. */
+    /** See `client/reached-directive.ts`. */
     'client:reached'?: boolean;
   }
 }

@@ -1,6 +1,6 @@
 /// <reference types="@astrojs/starlight" />
 
-/** The slides of every lesson in the order of the course (see `integrations/slides.ts`). */
+/** The slides of every lesson in the order of the course (see `build/slides.ts`). */
 declare module 'virtual:quorate-slides' {
   export const slides: readonly {
     readonly lang: import('../i18n/language.ts').Lang;

@@ -94,7 +94,7 @@ export interface Values {
   readonly scores: Score;
   /** By card id: its schedule. */
   readonly cards: { readonly due: number };
-  /** `bet`: the text of `writeWager`. */
+  /** `bet`: the text of `writeBet`. */
   readonly bet: string;
   /** By drill id: the best attempt. */
   readonly drills: DrillResult;

@@ -11,7 +11,7 @@ export function simulationOf(start: Start): Simulation<ShellWorld> {
   return runSync(buildStart(start, { define: shellDefinition }));
 }
 
-/** For a Start that may refer to a lab or the demo; `loadSetup` is in `labs/index.ts`. */
+/** For a Start that may refer to a lab or the demo; `loadSetup` is in `src/site/exercises/index.ts`. */
 export function loadSimulation(
   start: Start,
   loadSetup: BuildTools['loadSetup'],

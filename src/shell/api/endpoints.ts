@@ -61,7 +61,7 @@ export interface Endpoint {
   readonly options?: readonly OptionDeclaration[];
   /**
    * Computes the response. Below `/nodes/{node}`, `host` is that node.
-   * @throws Failure
+   * @throws PveError
    */
   readonly get: (world: World, host: string, parameters: ApiParameters) => ApiValue;
 }

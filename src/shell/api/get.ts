@@ -40,7 +40,7 @@ export function nodeOf({ pattern, names }: FoundPath, host: string): string | un
 
 /**
  * Runs a GET request on a host.
- * @throws Failure if the request fails or is not simulated.
+ * @throws PveError if the request fails or is not simulated.
  */
 export function runApiGet(world: World, host: string, path: FoundPath, options: ApiParameters) {
   const endpoint = endpointOf(path);

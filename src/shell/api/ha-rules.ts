@@ -15,7 +15,7 @@ export function areGroupsMigrated(world: World, host: string): boolean {
   return isPveAtLeast(world.os[host], '9') && groupSections(world, host).length === 0;
 }
 
-/** @throws Failure if groups have been migrated to rules */
+/** @throws PveError if groups have been migrated to rules */
 export function requireGroups(
   world: World,
   host: string,
@@ -36,7 +36,7 @@ export function haRuleRows(world: World, host: string): HaRuleRow[] {
 
 /**
  * `/cluster/ha/groups`.
- * @throws Failure if groups have been migrated to rules
+ * @throws PveError if groups have been migrated to rules
  */
 export function haGroupRows(world: World, host: string): HaRuleRow[] {
   requireGroups(world, host, 'index');

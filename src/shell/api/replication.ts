@@ -41,7 +41,7 @@ export function replicationJobRows(world: World, host: string): ReplicationJobRo
 
 /**
  * Returns one job.
- * @throws Failure if the id is unknown
+ * @throws PveError if the id is unknown
  */
 export function replicationJob(world: World, host: string, id: string): ReplicationJobRow {
   return jobRow(findJob(world, host, id) ?? fail(`no such replication job '${id}'`));

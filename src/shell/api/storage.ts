@@ -28,7 +28,7 @@ export function storageRows(world: World, host: string): StorageRow[] {
   }));
 }
 
-/** `/storage/NAME`. @throws Failure when there is none of this name */
+/** `/storage/NAME`. @throws PveError when there is none of this name */
 export function storageConfig(world: World, host: string, { storage = '' }): StorageRow {
   const row = storageRows(world, host).find((one) => one.storage === storage);
   return row ?? fail(`storage '${storage}' does not exist`);

@@ -43,7 +43,7 @@ export function clusterTasks(world: World, host: string): TaskRow[] {
 
 /**
  * Reads a task's log.
- * @throws Failure if the UPID is invalid or unknown
+ * @throws PveError if the UPID is invalid or unknown
  */
 function requireLog(world: World, node: string, upid: string): string {
   if (parseUpid(upid) === undefined) failParameter('upid', 'unable to parse worker upid');
@@ -56,7 +56,7 @@ export type TaskLogRow = { readonly n: number; readonly t: string };
 
 /**
  * Up to `limit` lines of a task's log from index `start`.
- * @throws Failure if there is no such task
+ * @throws PveError if there is no such task
  */
 export function taskLog(
   world: World,
@@ -76,7 +76,7 @@ export type TaskStatus = Omit<TaskRow, 'endtime' | 'status'> & {
   readonly exitstatus?: string;
 };
 
-/** Whether a task runs, and how it ended. @throws Failure when there is no such task */
+/** Whether a task runs, and how it ended. @throws PveError when there is no such task */
 export function taskStatus(world: World, node: string, upid: string): TaskStatus {
   requireLog(world, node, upid);
   const task = tasksOfNode(world, node).find((one) => one.upid === upid);

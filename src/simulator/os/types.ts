@@ -136,7 +136,7 @@ export interface DeviceNumber {
 }
 
 /**
- * A file system as seen from one host. The local one (os/filesystem.ts) and `/etc/pve` (pmxcfs/) both implement this
+ * A file system as seen from one host. The local one (os/files/filesystem.ts) and `/etc/pve` (pmxcfs/) both implement this
  * interface, and the shell picks one by path. Paths are absolute and normalised, and include the mount point.
  */
 export interface FileSystem<C> {

@@ -10,7 +10,7 @@ const reached: ClientDirective = (load, _options, island) => {
     if (listeners.signal.aborted) return;
     listeners.abort();
     observer.disconnect();
-    // `integrations/preload.ts` lists the scripts of a workbench, so that they load in parallel.
+    // `build/preload.ts` lists the scripts of a workbench, so that they load in parallel.
     const scripts = document.getElementById(`${island.querySelector('[data-workbench]')?.id}-scripts`);
     if (scripts instanceof HTMLTemplateElement) document.head.append(scripts.content);
     const hydrate = await load();

@@ -1,4 +1,4 @@
-/** Written by `src/site/integrations/exercises.ts`. */
+/** Written by `src/site/build/exercises.ts`. */
 declare module 'virtual:exercises' {
   const loaders: readonly {
     readonly id: string;

@@ -17,7 +17,7 @@ export interface Archive {
 
 /**
  * Opens a backup by path or volume ID (`local:backup/…`).
- * @throws Failure if it is missing or for another guest type
+ * @throws PveError if it is missing or for another guest type
  */
 export function openArchive(process: Process, { type }: GuestKind, name: string): Archive {
   const { ctx, host } = process;
@@ -35,7 +35,7 @@ export function openArchive(process: Process, { type }: GuestKind, name: string)
 
 /**
  * Whether the restore overwrites an existing guest.
- * @throws Failure if the VMID is taken and the restore is not forced, or that guest has another node or type
+ * @throws PveError if the VMID is taken and the restore is not forced, or that guest has another node or type
  */
 export function checkOverwrite(
   { ctx, host }: Process,

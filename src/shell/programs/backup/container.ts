@@ -47,7 +47,7 @@ function takeSnapshots({ worker: { ctx, host } }: BackupJob, volumes: readonly V
 
 /**
  * Copies the volumes' current content, or that of `snapshot`.
- * @throws Failure
+ * @throws PveError
  */
 function copyFiles(job: BackupJob, snapshot?: string): readonly SavedVolume[] {
   const { ctx, host } = job.worker;
@@ -128,7 +128,7 @@ function removeOldSnapshots({ worker: { ctx, host }, logLine }: BackupJob, volum
 
 /**
  * Backs up a container and returns the saved volumes.
- * @throws Failure
+ * @throws PveError
  */
 export function* backUpContainer(job: BackupJob): Steps<readonly SavedVolume[]> {
   const { logLine } = job;

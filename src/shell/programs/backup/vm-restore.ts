@@ -48,7 +48,7 @@ function describe(worker: Process, { path, backup }: Archive): void {
   out(`CTIME: ${asctimeText(wallTime(ctx.world, host, atMs))}\n`);
 }
 
-/** Makes the volume of a disk. @throws Failure */
+/** Makes the volume of a disk. @throws PveError */
 function makeVolume(worker: Process, vmid: string, disk: SavedVolume, storage: string | undefined): VolumeId {
   const { ctx, host, out } = worker;
   const on = storage ?? storageOf(disk.volume);
@@ -62,7 +62,7 @@ function makeVolume(worker: Process, vmid: string, disk: SavedVolume, storage: s
 
 /**
  * Writes a disk's content.
- * @throws Failure if there is not enough space
+ * @throws PveError if there is not enough space
  */
 function fillVolume({ ctx, host }: Process, id: VolumeId, { content }: SavedVolume): void {
   const found = findGuestDisk(ctx.world, host, id);
@@ -89,7 +89,7 @@ function* extract({ out }: Process, { backup }: Archive, limit: number): Generat
 
 /**
  * Frees the disks that the backup replaces. The VM's other disks stay but lose their snapshots.
- * @throws Failure if the VM is running
+ * @throws PveError if the VM is running
  */
 function clearOld(worker: Process, vmid: string, { backup }: Archive): void {
   const { ctx, host } = worker;
@@ -174,7 +174,7 @@ function withOwnDrive(config: GuestConfig, vmid: string): GuestConfig {
 
 /**
  * Restores a VM. `isOverwriting` replaces the existing VM with that VMID.
- * @throws Failure
+ * @throws PveError
  */
 export function* restoreVm(
   worker: Process,

@@ -53,7 +53,7 @@ function* transfer({ logLine }: BackupJob, volumes: readonly SavedVolume[]): Gen
   logLine(`transferred ${bytesText(total)} in ${lastsS} seconds (${speed(total, lastsS)})`);
 }
 
-/** The disks as they are now. @throws Failure */
+/** The disks as they are now. @throws PveError */
 function copyDisks(job: BackupJob): readonly SavedVolume[] {
   const { ctx, host } = job.worker;
   return includedDisks(job).map(
@@ -79,7 +79,7 @@ function* quiesce({ worker, vmid, mode, logLine, text }: BackupJob): Generator<W
 
 /**
  * Backs up a VM and returns the saved volumes.
- * @throws Failure
+ * @throws PveError
  */
 export function* backUpVm(job: BackupJob): Generator<Wait, readonly SavedVolume[], Resume> {
   const { worker, kind, vmid, mode, isRunning, archive, logLine } = job;

@@ -30,7 +30,7 @@ const EXTENSIONS: Readonly<Record<string, string>> = {
 
 /**
  * Looks up the target storage.
- * @throws Failure if it cannot hold backups
+ * @throws PveError if it cannot hold backups
  */
 function dumpStorage(process: Process, id: string): Storage {
   const storage = requireStorage(process, id);

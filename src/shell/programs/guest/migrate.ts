@@ -26,7 +26,7 @@ type Options = Readonly<Record<string, string | undefined>>;
 
 /**
  * Chooses live, offline or restart migration.
- * @throws Failure if the guest is running and the options do not allow that
+ * @throws PveError if the guest is running and the options do not allow that
  */
 function migrationModeOf(
   process: Process,

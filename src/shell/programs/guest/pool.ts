@@ -26,7 +26,7 @@ function join({ ctx, host }: Process, vmid: string, name: string): void {
 
 /**
  * Creates a guest with `make` and adds it to the pool, if one is given.
- * @throws Failure if the pool does not exist
+ * @throws PveError if the pool does not exist
  */
 export function* createInPool(
   process: Process,

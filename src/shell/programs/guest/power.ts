@@ -88,7 +88,7 @@ function* restart(subject: PowerRequest, timeoutS: number): ProgramRun {
 /**
  * Checks that a container is running or stopped as required. `pct` checks before it starts a task; `qm` leaves that
  * to the task.
- * @throws Failure
+ * @throws PveError
  */
 function requireState(subject: PowerRequest, mustBeRunning: boolean): void {
   const { process, kind, vmid } = subject;

@@ -7,7 +7,7 @@ import { withHaLock } from '../ha-manager/ha-lock.ts';
 import { removeResource } from '../ha-manager/remove-resource.ts';
 import { isHaConfigured } from './guest-helpers.ts';
 
-/** @throws Failure if an HA resource or a replication job refers to the guest */
+/** @throws PveError if an HA resource or a replication job refers to the guest */
 export function requireUnreferenced(process: Process, kind: GuestKind, vmid: string): void {
   if (isHaConfigured(process, kind, vmid)) {
     fail(`unable to remove ${kind.noun} ${vmid} - used in HA resources and purge parameter not set.`);

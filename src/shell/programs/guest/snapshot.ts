@@ -48,7 +48,7 @@ interface SnapshotTarget {
 
 /**
  * Locks the guest and returns its configuration file as it was before locking.
- * @throws Failure if it is already locked
+ * @throws PveError if it is already locked
  */
 function* lock(
   worker: Process,
@@ -64,7 +64,7 @@ function* lock(
 
 /**
  * Writes the resulting configuration file. This releases the lock, unless the operation failed partway.
- * @throws Failure
+ * @throws PveError
  */
 function finish(
   worker: Process,

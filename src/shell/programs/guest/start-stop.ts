@@ -46,7 +46,7 @@ function* startOnceReady({ ctx, host }: Process, vmid: string): Generator<Wait, 
 
 /**
  * Starts a guest on this node.
- * @throws Failure with the reason why it cannot start
+ * @throws PveError with the reason why it cannot start
  */
 export function* startLocalGuest(process: Process, kind: GuestKind, vmid: string): ProgramRun {
   const { ctx, host } = process;

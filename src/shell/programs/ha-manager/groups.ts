@@ -36,7 +36,7 @@ const SETTINGS: readonly OptionDeclaration[] = [
 
 /**
  * Changes the groups while holding the HA lock.
- * @throws Failure if the change fails or groups have been migrated to rules
+ * @throws PveError if the change fails or groups have been migrated to rules
  */
 function* edit(
   process: Process,

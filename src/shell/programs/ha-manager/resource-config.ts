@@ -32,7 +32,7 @@ export function knownSids({ ctx, host }: Pick<Process, 'ctx' | 'host'>): string[
 
 /**
  * Resolves `vm:100` or a bare VMID such as `100` to a resource id.
- * @throws Failure if the id is malformed or the bare VMID does not exist
+ * @throws PveError if the id is malformed or the bare VMID does not exist
  */
 export function resolveSid({ ctx, host }: Pick<Process, 'ctx' | 'host'>, typed: string): string {
   if (/^(vm|ct):[1-9]\d{2,8}$/.test(typed)) return typed;
@@ -54,7 +54,7 @@ export function writeHaResources(ctx: ShellContext, host: string, resources: rea
   writeText(ctx, host, RESOURCES, formatResources(resources));
 }
 
-/** @throws Failure if the resource is not managed by HA or its state is `ignored` */
+/** @throws PveError if the resource is not managed by HA or its state is `ignored` */
 export function requireManaged({ ctx, host }: Pick<Process, 'ctx' | 'host'>, sid: string): void {
   const resource = readHaResources(ctx, host).find((one) => one.sid === sid);
   if (resource === undefined || resource.properties.state === 'ignored') {
@@ -62,7 +62,7 @@ export function requireManaged({ ctx, host }: Pick<Process, 'ctx' | 'host'>, sid
   }
 }
 
-/** @throws Failure if the service is in the error state and the requested state is not `disabled` */
+/** @throws PveError if the service is in the error state and the requested state is not `disabled` */
 export function requireNoErrorState(
   { ctx, host }: Pick<Process, 'ctx' | 'host'>,
   sid: string,

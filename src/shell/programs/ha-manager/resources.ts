@@ -60,7 +60,7 @@ function requireGuest(process: Process, sid: string): void {
   }
 }
 
-/** @throws Failure if the group does not exist or groups have been migrated to rules */
+/** @throws PveError if the group does not exist or groups have been migrated to rules */
 function requireGroup(process: Process, name: string | undefined): void {
   if (name === undefined) return;
   if (areGroupsMigrated(process.ctx.world, process.host))
@@ -85,7 +85,7 @@ function* add(process: Process, typed: string, { type, ...settings }: Settings):
 
 /**
  * Applies new and deleted settings.
- * @throws Failure if `--delete` names an unknown option
+ * @throws PveError if `--delete` names an unknown option
  */
 function applySettings(before: Settings, { delete: typed = '', ...settings }: Settings): Settings {
   const toDelete = splitList(typed);

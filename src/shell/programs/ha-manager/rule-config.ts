@@ -130,7 +130,7 @@ export function droppedRules(where: HostContext, rules: readonly Rule[]): readon
   return compileRules(rules, clusterNodes(where)).dropped;
 }
 
-/** @throws Failure if the rule `id` cannot be satisfied */
+/** @throws PveError if the rule `id` cannot be satisfied */
 function requireFeasible(where: HostContext, sections: readonly Section[], id: string): void {
   const reasons = droppedRules(where, readRules(formatRuleSections(sections)))
     .filter(({ rule }) => rule === id)
@@ -138,7 +138,7 @@ function requireFeasible(where: HostContext, sections: readonly Section[], id: s
   if (reasons.length > 0) fail(`400 Rule '${id}' is invalid.\nresources: ${reasons.join(', ')}`);
 }
 
-/** @throws Failure if a resource is not configured or a node is not in the cluster */
+/** @throws PveError if a resource is not configured or a node is not in the cluster */
 function requireKnown(where: HostContext, { properties }: Section): void {
   const [rule] = readRules(formatRuleSections([{ type: 'node-affinity', id: 'new', properties }]));
   const sids = knownSids(where);
@@ -152,7 +152,7 @@ function requireKnown(where: HostContext, { properties }: Section): void {
 
 /**
  * Validates the rule that `changes` describes, then writes all rules.
- * @throws Failure if that rule is invalid or cannot be satisfied
+ * @throws PveError if that rule is invalid or cannot be satisfied
  */
 export function writeRule(process: Process, sections: readonly Section[], changes: Section): void {
   requireKnown(process, changes);

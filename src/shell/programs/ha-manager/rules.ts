@@ -53,7 +53,7 @@ function* add(process: Process, { type, id, properties }: RuleArguments): Progra
   });
 }
 
-/** @throws Failure if one of the properties cannot be deleted */
+/** @throws PveError if one of the properties cannot be deleted */
 function requireDeletable(type: Rule['type'], { toDelete, properties }: RuleArguments): void {
   for (const name of toDelete) {
     const isKnown = [

@@ -41,7 +41,7 @@ import {
 
 const REQUIRED = ['memory', 'ostype', 'rootfs'];
 
-/** @throws Failure if the storage operation failed */
+/** @throws PveError if the storage operation failed */
 function unwrap<T>(result: StorageResult<T>): T {
   return result.ok ? result.value : fail(storageRefusalText(result.refusal));
 }

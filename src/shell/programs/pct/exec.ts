@@ -17,7 +17,7 @@ import { openContainer } from './mounts.ts';
 
 /**
  * Returns the view of a container running on this node.
- * @throws Failure if it is not running
+ * @throws PveError if it is not running
  */
 function requireRunning(process: Process, vmid: string, errorMessage: string): ContainerView {
   const container = openContainer(process, vmid, requireGuest(process, CT, vmid));
@@ -59,7 +59,7 @@ interface Copy {
   readonly perms: string | undefined;
 }
 
-/** @throws Failure if the file cannot be read or written, or the mode is invalid */
+/** @throws PveError if the file cannot be read or written, or the mode is invalid */
 function copy({ from, path, to, target, perms }: Copy): number {
   const content = readFile(from, path);
   if (!content.ok) return fail(`failed to open ${path}: ${strerror(content.errno)}`);

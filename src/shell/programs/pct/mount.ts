@@ -14,7 +14,7 @@ const LOCK = 'mounted';
 
 /**
  * The bind mounts to create on the host, root directory first.
- * @throws Failure if the root disk is missing
+ * @throws PveError if the root disk is missing
  */
 function bindMountsOf(process: Process, vmid: string, config: GuestConfig): readonly BindMount[] {
   const { root, mounts } =

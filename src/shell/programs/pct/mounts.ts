@@ -63,7 +63,7 @@ export function openContainer(
 
 /**
  * Returns a mount point's configuration value. `vmdata:4` allocates a new 4 GiB volume, which is appended to `made`.
- * @throws Failure
+ * @throws PveError
  */
 function allocateMount(
   process: Process,
@@ -81,7 +81,7 @@ function allocateMount(
 
 /**
  * Allocates the volumes that the mount points request. Returns the updated settings and the new volumes.
- * @throws Failure after freeing any volumes already allocated
+ * @throws PveError after freeing any volumes already allocated
  */
 export function allocateMounts(
   process: Process,

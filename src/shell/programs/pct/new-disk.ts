@@ -12,7 +12,7 @@ import { printVolumeCreated } from '../pvesm/arguments.ts';
 
 /**
  * Creates a volume containing `files` and returns its id.
- * @throws Failure
+ * @throws PveError
  */
 export function newContainerDisk(process: Process, wanted: NewDisk, files: FilesToUnpack): VolumeId {
   const { ctx, host, out } = process;

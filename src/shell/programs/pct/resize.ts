@@ -24,7 +24,7 @@ import {
 import { isRunning } from '../guest/start-stop.ts';
 import { printVolumeResized } from '../pvesm/arguments.ts';
 
-/** @throws Failure if the storage operation failed */
+/** @throws PveError if the storage operation failed */
 function unwrap<T>(result: StorageResult<T>): T {
   return result.ok ? result.value : fail(storageRefusalText(result.refusal));
 }
@@ -55,7 +55,7 @@ function growFileSystem(
 
 /**
  * Computes the new size from `12G` or `+4G`.
- * @throws Failure if it is invalid or not larger than the current size
+ * @throws PveError if it is invalid or not larger than the current size
  */
 function newSize(text: string, bytes: number): number {
   const read = readSize(text.replace(/^\+/, ''));

@@ -71,7 +71,7 @@ export const unsimulatedSettings: readonly OptionDeclaration[] = UNSIMULATED.map
   ...(name.endsWith('[n]') ? { highestNumber: 255 } : {}),
 }));
 
-/** @throws Failure if an unsimulated setting was given */
+/** @throws PveError if an unsimulated setting was given */
 export function rejectUnsimulatedSettings(settings: Settings): void {
   const name = Object.keys(settings).find((key) => UNSIMULATED_NAME.test(key));
   if (name !== undefined) fail(`pct --${name}: not simulated yet`);

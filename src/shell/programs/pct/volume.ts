@@ -42,7 +42,7 @@ function diskNamed(config: GuestConfig, key: string): GuestDisk {
   return disk ?? fail(`unable to parse volume '${key}'`);
 }
 
-/** @throws Failure */
+/** @throws PveError */
 function copyOf(worker: Process, vmid: string, volume: VolumeId, storage: string): VolumeId {
   const { ctx, host } = worker;
   const source = findVolume(ctx.world, host, volume);

@@ -38,7 +38,7 @@ function dots(bytes: number): string {
 
 /**
  * Simulates a download with the output of `wget --progress=dot:giga`.
- * @throws Failure if the server is unreachable
+ * @throws PveError if the server is unreachable
  */
 function* wget(worker: Process, template: Template, path: string): ProgramRun {
   const { ctx, host, out } = worker;
@@ -74,7 +74,7 @@ Saving to: '${path}'
 
 /**
  * Downloads a template to a storage, as a task.
- * @throws Failure
+ * @throws PveError
  */
 export function* downloadTemplate(process: Process, storage: string, name: string): ProgramRun {
   if (isUnsimulatedTemplate(name)) throw new NotSimulated(`download ${name}`);

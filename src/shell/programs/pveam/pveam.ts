@@ -83,7 +83,7 @@ const downloadCommand: CommandDeclaration = {
     catchPveError(process, () => downloadTemplate(process, storage, template)),
 };
 
-/** @throws Failure if the volume does not exist or is not a template */
+/** @throws PveError if the volume does not exist or is not a template */
 function remove({ ctx, host }: Process, id: string): number {
   const found = findVolume(ctx.world, host, id);
   if (!found.ok) return fail(storageRefusalText(found.refusal));

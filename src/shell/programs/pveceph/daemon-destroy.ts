@@ -49,7 +49,7 @@ function* destroyManager(process: Process, id: string): ProgramRun {
 
 /**
  * Whether the metadata server `id` exists.
- * @throws Failure if it is on another node. Upstream would remove its key and leave it running, which is not
+ * @throws PveError if it is on another node. Upstream would remove its key and leave it running, which is not
  * simulated.
  */
 function hasMds({ host }: Process, { metadataServers }: CephCluster, id: string): boolean {

@@ -12,7 +12,7 @@ interface Daemon {
   readonly kind: 'mds' | 'mgr';
   /**
    * Returns the task's log lines before the service starts.
-   * @throws Failure if the node already has such a daemon
+   * @throws PveError if the node already has such a daemon
    */
   readonly steps: (host: string, hasOne: boolean) => readonly string[];
 }

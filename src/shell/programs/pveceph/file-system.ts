@@ -40,7 +40,7 @@ function poolsOf(name: string, pgCount: number): readonly NewPool[] {
   ];
 }
 
-/** @throws Failure if no standby metadata server is available, or a pool or storage name is taken */
+/** @throws PveError if no standby metadata server is available, or a pool or storage name is taken */
 function requireCreatable(
   { ctx, host }: Process,
   cluster: CephCluster,

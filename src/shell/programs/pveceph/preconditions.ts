@@ -14,7 +14,7 @@ export function requireBinary({ ctx, host }: Process): void {
 
 /**
  * Returns the node's Ceph cluster.
- * @throws Failure if Ceph is not installed or not initialised
+ * @throws PveError if Ceph is not installed or not initialised
  */
 export function requireCeph(process: Process): CephCluster {
   requireBinary(process);
@@ -32,7 +32,7 @@ export const WORKER_TIMEOUT_MS = 60_000;
 
 /**
  * Waits for a monitor quorum.
- * @throws Failure on timeout
+ * @throws PveError on timeout
  */
 export function* requireMonitors(
   process: Process,

@@ -42,7 +42,7 @@ function requireFreeAddresses(links: Links, nodes: readonly KnownNode[], name: s
 
 /**
  * Adds the node and returns the new corosync.conf.
- * @throws Failure with the reason why the cluster rejects it
+ * @throws PveError with the reason why the cluster rejects it
  */
 export function* addNodeToCluster(
   ctx: ShellContext,

@@ -34,7 +34,7 @@ function rowOf({ id, type, properties }: Section) {
 
 /**
  * Replaces the `--data` file name with the file's API settings in Base64.
- * @throws Failure if the file does not exist
+ * @throws PveError if the file does not exist
  */
 function settingsOf(process: Process, { data, ...given }: Parameters['text']): Parameters['text'] {
   if (data === undefined) return given;

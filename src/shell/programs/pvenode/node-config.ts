@@ -5,7 +5,7 @@ import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Process } from '../../types.ts';
 
-/** Replaces the options of this node. @throws Failure without quorum */
+/** Replaces the options of this node. @throws PveError without quorum */
 export function writeNodeConfig({ ctx, host }: Pick<Process, 'ctx' | 'host'>, config: NodeConfig): void {
   const path = nodeConfigPath(host);
   if (!isWritable(ctx.world, host)) {

@@ -39,7 +39,7 @@ function readAnswer(printed: string): ApiValue {
 
 /**
  * Runs pvesh on another node over SSH and parses its JSON output.
- * @throws Failure if the remote command fails
+ * @throws PveError if the remote command fails
  */
 function* runOnNode(
   process: Process,
@@ -73,7 +73,7 @@ export interface PveshRequest {
 /**
  * Forwards a request to the node in its path and returns the response. Returns undefined if the path names this node
  * or none.
- * @throws Failure if the request cannot be forwarded or fails
+ * @throws PveError if the request cannot be forwarded or fails
  */
 export function* proxyToNode(
   process: Process,

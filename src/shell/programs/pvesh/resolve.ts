@@ -26,7 +26,7 @@ export function resolvePath(
 
 /**
  * Resolves a path.
- * @throws Failure if it is not simulated or, with `unknownMessage`, does not exist
+ * @throws PveError if it is not simulated or, with `unknownMessage`, does not exist
  */
 export function requirePath(
   where: HostContext,

@@ -58,7 +58,7 @@ export function printVolumeResized(
 
 /**
  * Activates and returns the named storage.
- * @throws Failure if it cannot be used on this node
+ * @throws PveError if it cannot be used on this node
  */
 export function requireStorage(process: Pick<Process, 'ctx' | 'host' | 'err'>, id: string): Storage {
   const { ctx, host } = process;

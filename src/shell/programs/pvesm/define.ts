@@ -49,7 +49,7 @@ function changeUnderLock(
 
 /**
  * Validates the properties for a storage type and drops unsupported content types with a warning.
- * @throws Failure if a property is unknown or the remaining content is invalid
+ * @throws PveError if a property is unknown or the remaining content is invalid
  */
 function checkedProperties(process: Process, type: string, properties: StorageProperties): StorageProperties {
   const options = storageOptions(type) ?? fail(`storages of type ${type}: not simulated yet`);
@@ -82,7 +82,7 @@ function withMountpoint(
 
 /**
  * Adds a storage to storage.cfg.
- * @throws Failure if a property is invalid or this node cannot activate the storage
+ * @throws PveError if a property is invalid or this node cannot activate the storage
  */
 export function* addStorage(
   process: Process,
@@ -119,7 +119,7 @@ function isFor(host: string, nodes: string | undefined): boolean {
   return nodes === undefined || splitList(nodes).includes(host);
 }
 
-/** @throws Failure if one of the properties cannot be deleted */
+/** @throws PveError if one of the properties cannot be deleted */
 function requireDeletable(type: string, names: readonly string[], properties: StorageProperties): void {
   const { required, optional = [] } = storageOptions(type) ?? {};
   for (const name of names) {
@@ -152,7 +152,7 @@ function* set(process: Process, { text }: Parameters): ProgramRun {
 
 /**
  * Removes a storage from storage.cfg.
- * @throws Failure if it does not exist
+ * @throws PveError if it does not exist
  */
 export function* removeStorage(process: Process, id: string): ProgramRun {
   yield* waitForDelivery(process.ctx, process.host);

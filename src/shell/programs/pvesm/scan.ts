@@ -20,7 +20,7 @@ function scanLvm({ ctx, host, out }: Process): number {
 
 /**
  * Scans for LVM thin pools, of which the simulator has none.
- * @throws Failure if the volume group does not exist
+ * @throws PveError if the volume group does not exist
  */
 function scanThin({ ctx, host, err }: Process, name: string): number {
   if (physicalVolumesOf(ctx.world, host).some(({ group }) => group.name === name)) return 0;

@@ -24,7 +24,7 @@ interface Values {
 
 /**
  * The storage and dataset of a ZFS volume.
- * @throws Failure for other stream formats and storage types
+ * @throws PveError for other stream formats and storage types
  */
 function locateVolume(
   process: Process,

@@ -20,7 +20,7 @@ const PBS_PORT = '8007';
 
 /**
  * Simulates an attempt to add such a storage.
- * @throws Failure always, naming the missing option or the unreachable backend
+ * @throws PveError always, naming the missing option or the unreachable backend
  */
 export function* failUnavailableStorage(
   process: Process,

@@ -45,7 +45,7 @@ function allocate(process: Process, { text }: Parameters): number {
 
 /**
  * Splits a volume id into its storage and name.
- * @throws Failure if the id is malformed or the storage does not exist
+ * @throws PveError if the id is malformed or the storage does not exist
  */
 function resolveVolumeId(
   { ctx, host }: Process,

@@ -66,7 +66,7 @@ export const settingOptions: readonly OptionDeclaration[] = [
 
 /**
  * Runs a change to replication.cfg once its lock is available.
- * @throws Failure without quorum
+ * @throws PveError without quorum
  */
 export function* withReplicationLock(process: Process, act: () => void): ProgramRun {
   yield* waitForDelivery(process.ctx, process.host);

@@ -29,7 +29,7 @@ function failParameters(problems: Readonly<Record<string, string>>): never {
 
 /**
  * The groups, users and tokens named in the options.
- * @throws Failure if one does not exist
+ * @throws PveError if one does not exist
  */
 function subjectsOf(
   config: UserConfig,

@@ -56,7 +56,7 @@ function deleteGroup(process: Process, { groupid = '' }: Text): ProgramRun {
   });
 }
 
-/** @throws Failure for a built-in role */
+/** @throws PveError for a built-in role */
 function requireCustomRole({ ctx, host }: Process, role: string, what: string): void {
   if (specialRoles(ctx.world.os[host])[role]) fail(`auto-generated role '${role}' cannot be ${what}`);
 }

@@ -29,7 +29,7 @@ function add(process: Process, { poolid = '', comment = '' }: Text): ProgramRun 
 
 /**
  * A guest can belong to only one pool.
- * @throws Failure if a guest is already in this pool, or in another one without `mayMove`
+ * @throws PveError if a guest is already in this pool, or in another one without `mayMove`
  */
 function requireAddable(
   { pools }: UserConfig,

@@ -44,7 +44,7 @@ const OPTIONAL: Readonly<Record<string, readonly string[]>> = {
     ),
 };
 
-/** @throws Failure if a property is unknown for this realm type or a required one is missing */
+/** @throws PveError if a property is unknown for this realm type or a required one is missing */
 function checked(type: string, properties: Text): Text {
   const known = [...(OPTIONAL[type] ?? []), ...COMMON_PROPERTIES];
   const unexpected = Object.keys(properties).find((key) => !known.includes(key));

@@ -43,7 +43,7 @@ function changedUser(before: User, { enable, expire, ...given }: Parameters['tex
 
 /**
  * Adds a user to groups and, with `isExact`, removes the user from all others.
- * @throws Failure if a group does not exist
+ * @throws PveError if a group does not exist
  */
 function inGroups(config: UserConfig, user: string, names: readonly string[], isExact: boolean): UserConfig {
   const missing = names.find((name) => config.groups[name] === undefined);

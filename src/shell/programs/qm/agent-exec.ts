@@ -35,7 +35,7 @@ function withResults(view: ContainerView): ContainerView {
   return { ...view, mounts: [{ at: GUEST_DIRECTORY, source: HOST_DIRECTORY }] };
 }
 
-/** @throws Failure with the agent's error message if the program does not exist in the VM */
+/** @throws PveError with the agent's error message if the program does not exist in the VM */
 function* requireProgram(process: Process, container: ContainerView, words: readonly string[]): Steps<void> {
   const [name = ''] = words;
   const quoted = shellQuoted(name);
@@ -94,7 +94,7 @@ function* inputOf(process: Process, isPassed: boolean): Steps<string> {
   return input;
 }
 
-/** `qm guest exec`. @throws Failure */
+/** `qm guest exec`. @throws PveError */
 export function* execute(process: Process, { text, rest }: Parameters): ProgramRun {
   const { vmid = '', synchronous = '1', timeout, 'pass-stdin': passes } = text;
   if (timeout !== undefined && synchronous === '0')
@@ -124,7 +124,7 @@ export function* execute(process: Process, { text, rest }: Parameters): ProgramR
   return 0;
 }
 
-/** `qm guest exec-status`. @throws Failure */
+/** `qm guest exec-status`. @throws PveError */
 export function printExecStatus(process: Process, { text: { vmid = '', pid = '' } }: Parameters): number {
   const status = statusOf(process, requireAgent(process, vmid), Number(pid));
   process.out(prettyJson(status ?? fail(`Agent error: PID ${Number(pid)} does not exist`)));

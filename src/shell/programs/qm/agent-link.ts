@@ -15,7 +15,7 @@ export interface AgentLink {
 
 /**
  * Connects to a VM's guest agent.
- * @throws Failure if the agent is not configured or not running
+ * @throws PveError if the agent is not configured or not running
  */
 export function requireAgent(process: Process, vmid: string): AgentLink {
   const config = requireVm(process, vmid);
@@ -28,7 +28,7 @@ export function requireAgent(process: Process, vmid: string): AgentLink {
   return { guest, config, view: { vmid, isVm: true, root: `vm:${vmid}`, hostname, mounts: [] } };
 }
 
-/** @throws Failure if the VM does not run Linux, the only guest system that is simulated */
+/** @throws PveError if the VM does not run Linux, the only guest system that is simulated */
 export function requireLinux(process: Process, { config, guest: { vmid } }: AgentLink, what: string): void {
   const isOther = /^(?:w|solaris|other)/.test(config.ostype ?? 'l26');
   if (isOther || !vmTree(process.ctx.world, process.host, vmid)) fail(`${what}: not simulated yet`);

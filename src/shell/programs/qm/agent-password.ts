@@ -14,7 +14,7 @@ function withLine(text: string, user: string, line: string): string {
   return `${[line.trimEnd(), ...others].join('\n')}\n`;
 }
 
-/** @throws Failure */
+/** @throws PveError */
 export function* setPassword(process: Process, { text }: Parameters): ProgramRun {
   const { vmid = '', username = '' } = text;
   const password = yield* askNewPassword(process);

@@ -100,7 +100,7 @@ function* runCloneTask(
   return 0;
 }
 
-/** @throws Failure if the VM cannot be cloned with these options */
+/** @throws PveError if the VM cannot be cloned with these options */
 function requireCopyable(process: Process, source: GuestConfig, { storage, isLinked }: CloneOptions): void {
   if (storage !== undefined) requireStorage(process, storage);
   if (!isLinked) return;

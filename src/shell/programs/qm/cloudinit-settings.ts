@@ -71,7 +71,7 @@ export const cloudInitOptions: readonly OptionDeclaration[] = [
 
 /**
  * Converts settings to their stored form: reads and encodes the `sshkeys` file and hashes `cipassword`.
- * @throws Failure if the key file cannot be read
+ * @throws PveError if the key file cannot be read
  */
 export function encodeCloudInitSettings(process: Process, settings: GuestConfig): GuestConfig {
   const { sshkeys, cipassword } = settings;

@@ -72,7 +72,7 @@ function* mirror(
 
 /**
  * Allocates and fills a volume for a VM, and returns its id.
- * @throws Failure after freeing the new volume
+ * @throws PveError after freeing the new volume
  */
 export function* copyToNewVolume(process: Process, copy: Copy): Generator<Wait, VolumeId, Resume> {
   const { ctx, host } = process;

@@ -20,7 +20,7 @@ import { purgeReferences, requireUnreferenced } from '../guest/references.ts';
 import { isRunning } from '../guest/start-stop.ts';
 import { requireQuorum, requireVm, vmidArgument } from './vm-helpers.ts';
 
-/** @throws Failure if the VM is protected, running or, without purging, referenced by HA or replication */
+/** @throws PveError if the VM is protected, running or, without purging, referenced by HA or replication */
 function requireDestroyable(process: Process, vmid: string, hasToPurge: boolean): void {
   if (requireVm(process, vmid).protection === '1') fail(`can't remove VM ${vmid} - protection mode enabled`);
   if (!hasToPurge) requireUnreferenced(process, VM, vmid);

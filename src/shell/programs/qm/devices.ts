@@ -29,7 +29,7 @@ function drivesOf(settings: GuestConfig): readonly string[] {
   return DRIVE_NAMES.filter((name) => settings[name] !== undefined).sort();
 }
 
-/** @throws Failure if a disk is requested on a storage that does not exist or does not support VM images */
+/** @throws PveError if a disk is requested on a storage that does not exist or does not support VM images */
 export function checkDisks(process: Process, { settings, storage }: DiskRequest): void {
   for (const key of drivesOf(settings)) {
     const { volume, options } = parseDiskEntry(key, settings[key] ?? '');
@@ -62,7 +62,7 @@ export function completeCards(process: Process, settings: GuestConfig): GuestCon
 
 /**
  * Sets up one disk and prints a message if a volume was allocated.
- * @throws Failure
+ * @throws PveError
  */
 function makeDisk(
   process: Process,
@@ -91,7 +91,7 @@ function makeDisk(
 
 /**
  * Allocates the volumes of all disks and returns the settings to store.
- * @throws Failure after freeing any volumes already allocated
+ * @throws PveError after freeing any volumes already allocated
  */
 export function makeDisks(process: Process, wanted: DiskRequest): GuestConfig {
   const made: VolumeId[] = [];

@@ -9,7 +9,7 @@ import type { Process } from '../../types.ts';
 
 /**
  * Frees volumes that a VM no longer uses.
- * @throws Failure if a snapshot still needs one
+ * @throws PveError if a snapshot still needs one
  */
 export function freeVolumes(
   { ctx, host }: Process,

@@ -19,7 +19,7 @@ import { vmidArgument } from './vm-helpers.ts';
 
 const FORMATS = ['qcow2', 'raw', 'vmdk'];
 
-/** @throws Failure always, with the reason why the source cannot be imported */
+/** @throws PveError always, with the reason why the source cannot be imported */
 function importFrom(process: Process, vmid: string, source: string): number {
   requireFreeVmid(process, VM, vmid);
   const found = findVolume(process.ctx.world, process.host, source);

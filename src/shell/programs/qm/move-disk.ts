@@ -32,7 +32,7 @@ interface Move {
 
 /**
  * Returns the disk to move.
- * @throws Failure if it cannot be moved to the target storage
+ * @throws PveError if it cannot be moved to the target storage
  */
 function requireMovableDisk(process: Process, { vmid, key, storage, isSourceDeleted }: Move): GuestDisk {
   const config = requireUnlocked(process, VM, vmid);

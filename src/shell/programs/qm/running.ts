@@ -13,7 +13,7 @@ import { requireUnlocked } from '../guest/guest-helpers.ts';
 import { isRunning } from '../guest/start-stop.ts';
 import { requireVm, vmidArgument } from './vm-helpers.ts';
 
-/** @throws Failure when the VM is off */
+/** @throws PveError when the VM is off */
 function requireRunning(process: Process, vmid: string): void {
   if (!isRunning(process, vmid)) fail(`VM ${vmid} not running`);
 }

@@ -17,7 +17,7 @@ const LETTERS = 0x40;
 
 /**
  * Parses the escape character from `^O`, `0xf` or `15`. 0 means none.
- * @throws Failure
+ * @throws PveError
  */
 function escapeByte(text: string): number {
   const [, letter] = /^\^([@-z])$/.exec(text) ?? [];
@@ -28,7 +28,7 @@ function escapeByte(text: string): number {
 
 /**
  * Returns the requested port, or the first one configured as a socket.
- * @throws Failure
+ * @throws PveError
  */
 function portOf(process: Process, vmid: string, asked: string | undefined): string {
   const config = requireGuest(process, VM, vmid);

@@ -38,7 +38,7 @@ export interface StoredObject {
   /** The object number, which is a file's inode number. It survives a rename. */
   readonly id: number;
   readonly kind: 'file' | 'directory' | 'symlink' | 'volume';
-  /** File or volume: its content (see os/content.ts); symlink: the target; directory: empty. */
+  /** File or volume: its content (see os/files/content.ts); symlink: the target; directory: empty. */
   readonly content: string;
   /** The block size: recordsize or volblocksize, or the size of a small file's only block. */
   readonly blockBytes: number;

@@ -1,4 +1,4 @@
-/** Finds a lab's saved work from any page. The storage entries are those written by `frame/kept-part.ts`. */
+/** Finds a lab's saved work from any page. The storage entries are those written by `frame/saved-part.ts`. */
 
 import { readSessionStorage, writeSessionStorage } from '../../ui/browser/web-storage.ts';
 import { inRootLanguage } from '../../ui/frame/page-path.ts';

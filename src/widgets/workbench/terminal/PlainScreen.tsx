@@ -110,7 +110,7 @@ function Entry({ text, terminals, view }: Props) {
 
   useLayoutEffect(() => {
     const early = field.current?.value ?? '';
-    // Entered before this script arrived: see `site/scripts/early-lines.ts`.
+    // Entered before this script arrived: see `site/client/early-lines.ts`.
     const lines = field.current?.dataset.earlyLines;
     delete field.current?.dataset.earlyLines;
     if (lines) terminals.paste(host, lines);

@@ -146,7 +146,7 @@ class AwkParser extends AwkExpressions {
 
 /**
  * Parses a program into its rules.
- * @throws Failure with awk's message on a syntax error.
+ * @throws GnuError with awk's message on a syntax error.
  */
 export function parseAwk(source: string): AwkRule[] {
   return new AwkParser(tokenizeAwk(source)).rules();

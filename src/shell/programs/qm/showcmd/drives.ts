@@ -44,7 +44,7 @@ function numberOf(key: string): number {
 
 /**
  * The VM's drives in the order in which QEMU receives them.
- * @throws Failure if one is not simulated
+ * @throws PveError if one is not simulated
  */
 function drivesOf(config: GuestConfig): readonly GuestDisk[] {
   const drives = DRIVE_NAMES.flatMap((key) =>

@@ -25,7 +25,7 @@ interface Vm {
   readonly initiator: string | undefined;
 }
 
-/** @throws Failure for settings whose options are not simulated */
+/** @throws PveError for settings whose options are not simulated */
 function rejectUnsimulatedSettings({ numa = '0', ...config }: GuestConfig): void {
   const unsimulated =
     numa === '0'
@@ -111,7 +111,7 @@ function when(isTrue: boolean, ...option: KvmOption): readonly KvmOption[] {
   return isTrue ? [option] : [];
 }
 
-/** All options, in their order. @throws Failure for settings whose options are not simulated */
+/** All options, in their order. @throws PveError for settings whose options are not simulated */
 export function kvmOptions(vm: Vm): readonly KvmOption[] {
   const { vmid, config, initiator } = vm;
   rejectUnsimulatedSettings(config);
