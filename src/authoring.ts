@@ -3,33 +3,131 @@
  * Once released, a name stays available here, wherever its implementation moves.
  */
 
+// The types of what a `checks.ts` exports, and the declaration of a named check.
+
+export { type CheckDefinition, defineCheck } from './course/exercise/checks/define.ts';
+export type { ComputedAnswer, ExerciseCode, Values, World } from './course/exercise/exercise.ts';
+export type { Lang } from './i18n/language.ts';
+
+// Facts: functions that read the World, for `checks` and `answers`.
+
+export {
+  agreeingMonitors,
+  cephIo,
+  copiesOfWrites,
+  hostsWithDisks,
+  isCephHealthy,
+  neededCopies,
+  runningOsds,
+  wantedCopies,
+} from './course/exercise/facts/ceph.ts';
+export {
+  answersOn,
+  areInOneCluster,
+  connectedLinks,
+  failedRuns,
+  guestNode,
+  hasDeviceVote,
+  hasPackage,
+  hasPveFile,
+  haveSameSnapshot,
+  haveSameVersion,
+  isCutOff,
+  isInCluster,
+  isLrmActive,
+  isOff,
+  isPoolHealthy,
+  isQuorate,
+  isReplicated,
+  isRunning,
+  isStartedByHa,
+  isStorageActive,
+  isUp,
+  linkAddresses,
+  memberCount,
+  prefersNode,
+  replicationIntervalS,
+  replicationTarget,
+  roundTripMs,
+  runsOn,
+  secondsSinceSync,
+  votes,
+} from './course/exercise/facts/cluster.ts';
+export {
+  compressRatio,
+  damagedNames,
+  fileSize,
+  isSynchronous,
+  lineCount,
+  usedBytes,
+} from './course/exercise/facts/datasets.ts';
+export { diskBehind, fileBytes, readErrorsOf, versionsOf } from './course/exercise/facts/hosts.ts';
+export {
+  lostDataMs,
+  meanOutageMs,
+  outageCount,
+  outageMs,
+  pastOutages,
+} from './course/exercise/facts/outages.ts';
+export {
+  arcLimitBytes,
+  availableBytes,
+  canWidenRaidz,
+  commonSnapshots,
+  damagedMembers,
+  dataVdevs,
+  errorCounts,
+  hasFile,
+  hasMember,
+  hasPool,
+  isReadOnly,
+  lostFiles,
+  membersWithErrors,
+  missingMembers,
+  poolStateOf,
+  referencedBytes,
+  repairedBytes,
+  reservedBytes,
+  reservedShare,
+  snapshotBytes,
+  survivesAnyDisk,
+  volumeBlockBytes,
+} from './course/exercise/facts/pools.ts';
+export { measurePowerCut } from './course/exercise/facts/power-cut.ts';
+export { bytesSinceFirstSend, snapshotsOf } from './course/exercise/facts/snapshots.ts';
+export { downtimeMs, missingRecords } from './simulator/experiments/client-view.ts';
+export { localJobs } from './simulator/replication/due.ts';
+
+// Constants of the simulated programs.
+
+export { NEARFULL } from './simulator/ceph/fill-limits.ts';
+export { ACTIVE_ROUND_MS } from './simulator/ha/live/rounds.ts';
+
+// Availability formulas, for `results`.
+
 export {
   parallelUnavailability,
   redundantUnavailability,
   seriesUnavailability,
 } from './availability/combine.ts';
 export { downtimeIn, periodHours, unavailabilityFromDowntime, yearHours } from './availability/downtime.ts';
-export { exact, formatNumber, upToDecimals } from './availability/notation/format-number.ts';
-export { durationIn, type TimeUnit } from './availability/notation/time-unit.ts';
 export { expectedReadErrors, readErrorProbability, TERABYTE } from './availability/read-errors.ts';
 export { availabilityFromRepair } from './availability/repair.ts';
 export { requiredMtbf, requiredMttr } from './availability/required.ts';
 export { fromAvailability } from './availability/step.ts';
-export { assignmentOf } from './course/exam/tasks.ts';
-export type { ComputedAnswer, ExerciseCode, World } from './course/exercise/exercise.ts';
-export { runningOsds } from './course/exercise/facts/ceph.ts';
-export { votes } from './course/exercise/facts/cluster.ts';
-export { compressRatio, lineCount } from './course/exercise/facts/datasets.ts';
-export { diskBehind, readErrorsOf, versionsOf } from './course/exercise/facts/hosts.ts';
-export { lostDataMs, meanOutageMs, outageMs, pastOutages } from './course/exercise/facts/outages.ts';
-export { availableBytes, canWidenRaidz, errorCounts, reservedBytes } from './course/exercise/facts/pools.ts';
-export { measurePowerCut } from './course/exercise/facts/power-cut.ts';
-export { bytesSinceFirstSend } from './course/exercise/facts/snapshots.ts';
+
+// Numbers and durations in the reader's notation.
+
+export { exact, formatNumber, upToDecimals } from './availability/notation/format-number.ts';
+export { durationIn, type TimeUnit } from './availability/notation/time-unit.ts';
+
+// The three architectures under the same faults.
+
 export { type Architecture, architectures } from './course/worlds/architectures.ts';
 export { presetRun } from './course/worlds/preset-runs.ts';
 export type { FaultPreset } from './course/worlds/timeline.ts';
+
+// The `values` of the exam and of the lab on the learner's own hardware.
+
+export { assignmentOf } from './course/exam/tasks.ts';
 export { COURSE_NAMES, valuesOf } from './my-cluster/lab-check/names.ts';
-export { NEARFULL } from './simulator/ceph/fill-limits.ts';
-export { downtimeMs, missingRecords } from './simulator/experiments/client-view.ts';
-export { ACTIVE_ROUND_MS } from './simulator/ha/live/rounds.ts';
-export { localJobs } from './simulator/replication/due.ts';
