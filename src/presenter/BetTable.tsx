@@ -7,6 +7,7 @@ import { demoTexts } from '../widgets/activities/demo/texts.ts';
 import { type GuessKind, guessKinds } from '../widgets/study/bet/model.ts';
 import { betTexts } from '../widgets/study/bet/texts.ts';
 import { usePlacedBet } from '../widgets/study/bet/usePlacedBet.ts';
+import { withErrorBoundary } from '../widgets/ui/frame/ErrorBoundary.tsx';
 import { demoResult } from './demo-result.ts';
 
 export interface BetRow extends Readonly<Record<GuessKind, string>> {
@@ -20,7 +21,7 @@ interface Props {
   readonly rows: readonly BetRow[];
 }
 
-export default function BetTable({ lang, rows }: Props) {
+function BetTable({ lang, rows }: Props) {
   const text = demoTexts(lang);
   const betText = betTexts(lang);
   const wager = usePlacedBet();
@@ -71,3 +72,5 @@ export default function BetTable({ lang, rows }: Props) {
     </table>
   );
 }
+
+export default withErrorBoundary(BetTable);

@@ -2,6 +2,7 @@
 
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Lang } from '../i18n/texts.ts';
+import { withErrorBoundary } from '../widgets/ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
 import { useModule } from '../widgets/ui/frame/useModule.ts';
 import type { Dialog } from './Controls.tsx';
@@ -103,7 +104,7 @@ function useCommands(lang: Lang, talk: Talk | undefined, demos: Demos, open: (di
   return command;
 }
 
-export default function SlideViewport({ lang }: { readonly lang: Lang }) {
+function SlideViewport({ lang }: { readonly lang: Lang }) {
   const [talk, setTalk] = useState<Talk | undefined>(undefined);
   const [dialog, setDialog] = useState<Dialog | undefined>(undefined);
   useEffect(() => void openTalk(lang).then(setTalk), []);
@@ -113,3 +114,5 @@ export default function SlideViewport({ lang }: { readonly lang: Lang }) {
   if (!talk || !Controls) return null;
   return <Controls {...{ lang, talk, demos, dialog, command }} onClose={() => setDialog(undefined)} />;
 }
+
+export default withErrorBoundary(SlideViewport);

@@ -1,16 +1,19 @@
 /** The QR code with the course's address on a closing slide. Only the presenter's browser knows that address. */
 import { render } from 'preact';
 import type { Lang } from '../i18n/texts.ts';
+import { withErrorBoundary } from '../widgets/ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
 import { publicAddress } from '../widgets/ui/frame/public-address.ts';
 import { AddressCode } from './AddressCode.tsx';
+
+const CourseCode = withErrorBoundary(AddressCode);
 
 /** Renders the code into each placeholder, and again when another window changes the public address. */
 export function showCourseCodes(lang: Lang): void {
   const show = () => {
     const address = publicAddress(pagePath(lang, ''));
     for (const place of document.querySelectorAll('.slide .course-code'))
-      render(<AddressCode lang={lang} address={address} warns={false} />, place);
+      render(<CourseCode lang={lang} address={address} warns={false} />, place);
   };
   show();
   addEventListener('storage', show);

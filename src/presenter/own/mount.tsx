@@ -2,6 +2,7 @@
 import { render } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Lang } from '../../i18n/texts.ts';
+import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
 import type { OwnDeck, SlideOf } from './deck.ts';
 import { registerDeckDemos } from './demo-plan.ts';
@@ -57,6 +58,8 @@ function OwnSlideContent({ lang, slide, images, Player }: SlideProps) {
   );
 }
 
+const SlideRoot = withErrorBoundary(OwnSlideContent);
+
 function addOwnSlide(props: SlideProps): HTMLElement {
   const { lang, slide } = props;
   const section = Object.assign(document.createElement('section'), { id: slide.id, className: 'slide' });
@@ -66,7 +69,7 @@ function addOwnSlide(props: SlideProps): HTMLElement {
   if (slide.kind === 'exercise') section.dataset.exercise = exercisePath(lang, slide.exercise);
   if (slide.kind === 'demo' && props.Player) section.dataset.demo = '';
   document.querySelector('.deck')?.append(section);
-  render(<OwnSlideContent {...props} />, section);
+  render(<SlideRoot {...props} />, section);
   section.querySelector('.slide-notes')?.setAttribute('tabindex', '0');
   return section;
 }

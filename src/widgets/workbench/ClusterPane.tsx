@@ -1,6 +1,7 @@
 /** The views of the cluster. All but the picture are downloaded when they are first opened. */
+import type { RenderableProps } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { ErrorBoundary } from '../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../ui/frame/ErrorBoundary.tsx';
 import { useModule } from '../ui/frame/useModule.ts';
 import { ClusterPicture } from './picture/ClusterPicture.tsx';
 import { MIN_INTERVAL_MS } from './picture/usePicture.ts';
@@ -20,6 +21,9 @@ interface Props
   readonly revealKey: number | undefined;
   readonly onView: (view: PictureView) => void;
 }
+
+/** If a picture fails, the terminal and the other views stay usable. */
+const View = withErrorBoundary(({ children }: RenderableProps<Pick<Props, 'lang'>>) => <>{children}</>);
 
 export function ClusterPane(props: Props) {
   const { lang, scene, host, conceal, canFault, picture, adaptPicture, onView } = props;
@@ -83,7 +87,7 @@ export function ClusterPane(props: Props) {
         {text(isCollapsed ? 'expand' : 'collapse')}
       </button>
       <div key={view} inert={isPreview} class="wb-view">
-        <ErrorBoundary lang={lang}>{(view === 'cluster' && picture) || content}</ErrorBoundary>
+        <View lang={lang}>{(view === 'cluster' && picture) || content}</View>
       </div>
     </div>
   );

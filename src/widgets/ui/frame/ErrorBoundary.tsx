@@ -15,7 +15,7 @@ interface State {
   readonly message: string | null;
 }
 
-export class ErrorBoundary extends Component<Props, State> {
+class ErrorBoundary extends Component<Props, State> {
   override state: State = { message: null };
 
   static override getDerivedStateFromError(error: unknown): State {
@@ -37,7 +37,10 @@ export class ErrorBoundary extends Component<Props, State> {
   }
 }
 
-/** Wraps a whole widget, hooks included. Use it for every island: `export default withErrorBoundary(Calculator)`. */
+/**
+ * Protects a component, including its own hooks and render function. Every island needs it, and a test checks that:
+ * `export default withErrorBoundary(Calculator)`.
+ */
 export function withErrorBoundary<Props extends { lang: Lang }>(
   Widget: FunctionComponent<Props>,
 ): FunctionComponent<Props> {

@@ -7,7 +7,7 @@ import de from '../../../../content/i18n/frame.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/frame.en.json' with { type: 'json' };
 import { CopyEmbed } from './CopyEmbed.tsx';
 import { CopyLink } from './CopyLink.tsx';
-import { ErrorBoundary } from './ErrorBoundary.tsx';
+import { withErrorBoundary } from './ErrorBoundary.tsx';
 import './frame.css';
 import './compact.css';
 import './staging.css';
@@ -79,11 +79,7 @@ export function WidgetFrame(props: WidgetFrameProps) {
           {props.notice ?? text('damagedLink')}
         </p>
       ) : null}
-      <ErrorBoundary lang={props.lang}>
-        {props.presets ? <div class="widget-presets">{props.presets}</div> : null}
-        <Body {...props} />
-        {props.details}
-      </ErrorBoundary>
+      <Content {...props} />
       <p class={`widget-happened${props.isCompact ? ' sr-only' : ''}`}>
         <span class="widget-happened-label">{text('happened')}</span>
         <span aria-live="polite" aria-atomic="true">
@@ -111,6 +107,15 @@ export function WidgetFrame(props: WidgetFrameProps) {
     </section>
   );
 }
+
+/** If the content fails, Reset stays available. A restart alone would read the same settings from the link again. */
+const Content = withErrorBoundary((props: WidgetFrameProps) => (
+  <>
+    {props.presets ? <div class="widget-presets">{props.presets}</div> : null}
+    <Body {...props} />
+    {props.details}
+  </>
+));
 
 function Body(props: WidgetFrameProps) {
   const stage = <div class="widget-stage">{props.stage}</div>;

@@ -4,7 +4,6 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { tabOf } from '../../../course/web-interface/browser.ts';
 import type { Lang } from '../../../i18n/texts.ts';
-import { ErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { browserOf } from '../browser.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import type { OutputOptions } from '../terminal/line-style.ts';
@@ -44,11 +43,9 @@ export function BrowserPane(props: Props) {
   const { lang, scene, front, highlight, outputFrom } = props;
   return (
     <div data-pane="web" onClickCapture={focusShell}>
-      <ErrorBoundary lang={lang}>
-        <HighlightContext.Provider value={highlight}>
-          <WebInterface {...{ lang, scene, outputFrom }} host={front} shell={<NodeShell {...props} />} />
-        </HighlightContext.Provider>
-      </ErrorBoundary>
+      <HighlightContext.Provider value={highlight}>
+        <WebInterface {...{ lang, scene, outputFrom }} host={front} shell={<NodeShell {...props} />} />
+      </HighlightContext.Provider>
     </div>
   );
 }

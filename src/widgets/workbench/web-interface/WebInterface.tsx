@@ -7,6 +7,7 @@ import { makeGesture } from '../../../course/web-interface/make-gesture.ts';
 import { isWebInterfaceUp } from '../../../course/web-interface/press.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { latestRequest, requestError } from '../../../shell/requests.ts';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useIsShown } from '../../ui/frame/useIsShown.ts';
 import { browserOf } from '../browser.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
@@ -37,7 +38,7 @@ interface Props {
   readonly outputFrom?: number | undefined;
 }
 
-export default function WebInterface({ lang, scene, host, shell, onTab, outputFrom = 0 }: Props) {
+function WebInterface({ lang, scene, host, shell, onTab, outputFrom = 0 }: Props) {
   const text = useMemo(() => clusterViewTexts(lang), [lang]);
   const root = useRef<HTMLDivElement>(null);
   const { state, marker, isScripted } = browserOf(scene);
@@ -107,3 +108,5 @@ export default function WebInterface({ lang, scene, host, shell, onTab, outputFr
     </div>
   );
 }
+
+export default withErrorBoundary(WebInterface);

@@ -4,6 +4,7 @@ import type { Lang } from '../../../../i18n/texts.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Card } from './Card.tsx';
@@ -12,7 +13,7 @@ import { LOW_RPOS, meetsOneMinute, missedRpo } from './guess.ts';
 import { CASES, codecFor, STOPS, TOPICS, type Topic } from './settings.ts';
 import { chooserTexts, describeChoice, minutesText, quantityText } from './texts.ts';
 
-export default function ArchitectureChooser({ lang, topic }: { readonly lang: Lang; readonly topic: Topic }) {
+function ArchitectureChooser({ lang, topic }: { readonly lang: Lang; readonly topic: Topic }) {
   const text = chooserTexts(lang);
   const linked = useLinkedSettings(codecFor(topic));
   const needs = linked.settings;
@@ -86,3 +87,5 @@ export default function ArchitectureChooser({ lang, topic }: { readonly lang: La
     </LinkedFrame>
   );
 }
+
+export default withErrorBoundary(ArchitectureChooser);

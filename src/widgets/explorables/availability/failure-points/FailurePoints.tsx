@@ -10,6 +10,7 @@ import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Drawing, SERVICE_TONES, type View } from './Drawing.tsx';
@@ -48,7 +49,7 @@ function Score({ view: { text, outcome, found }, total }: { readonly view: View;
   );
 }
 
-export default function FailurePoints({ lang, topic }: { readonly lang: Lang; readonly topic: Topic }) {
+function FailurePoints({ lang, topic }: { readonly lang: Lang; readonly topic: Topic }) {
   const text = failureTexts(lang);
   const linked = useLinkedSettings(codecFor(topic));
   const { settings } = linked;
@@ -118,3 +119,5 @@ export default function FailurePoints({ lang, topic }: { readonly lang: Lang; re
     </LinkedFrame>
   );
 }
+
+export default withErrorBoundary(FailurePoints);

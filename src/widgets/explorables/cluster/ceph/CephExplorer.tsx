@@ -2,12 +2,15 @@
 import '../../../workbench/picture/picture.css';
 import '../../../ui/controls/fields.css';
 import type { Lang } from '../../../../i18n/texts.ts';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import './ceph-explorer.css';
 import { FailureTest } from './FailureTest.tsx';
 import type { Topic } from './settings.ts';
 import './side.css';
 import { WritePath } from './WritePath.tsx';
 
-export default function CephExplorer({ lang, topic }: { readonly lang: Lang; readonly topic: Topic }) {
+function CephExplorer({ lang, topic }: { readonly lang: Lang; readonly topic: Topic }) {
   return topic === 'write' ? <WritePath lang={lang} /> : <FailureTest lang={lang} />;
 }
+
+export default withErrorBoundary(CephExplorer);

@@ -6,6 +6,7 @@ import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { Player } from '../../../ui/controls/Player.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { fragmentTo } from '../../../ui/frame/fragment.ts';
 import '../timed.css';
 import type { Lang } from '../../../../i18n/texts.ts';
@@ -32,7 +33,7 @@ function clickerSteps(setup: Setup): readonly Settings[] {
   ];
 }
 
-export default function FailoverExplorer({ lang, ...setup }: Setup & { readonly lang: Lang }) {
+function FailoverExplorer({ lang, ...setup }: Setup & { readonly lang: Lang }) {
   const { topic } = setup;
   const text = failoverTexts(lang);
   const linked = useLinkedSettings(codecFor(setup));
@@ -127,3 +128,5 @@ export default function FailoverExplorer({ lang, ...setup }: Setup & { readonly 
     </LinkedFrame>
   );
 }
+
+export default withErrorBoundary(FailoverExplorer);

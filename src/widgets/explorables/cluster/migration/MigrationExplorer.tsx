@@ -10,6 +10,7 @@ import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { Player } from '../../../ui/controls/Player.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import '../timed.css';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
@@ -72,7 +73,7 @@ const STEPS = [
   ...Object.values(PRESETS).slice(1),
 ];
 
-export default function MigrationExplorer({ lang }: { readonly lang: Lang }) {
+function MigrationExplorer({ lang }: { readonly lang: Lang }) {
   const text = migrationTexts(lang);
   const linked = useLinkedSettings(codec);
   const { settings } = linked;
@@ -155,3 +156,5 @@ export default function MigrationExplorer({ lang }: { readonly lang: Lang }) {
     </LinkedFrame>
   );
 }
+
+export default withErrorBoundary(MigrationExplorer);

@@ -1,6 +1,7 @@
 /** Cut links and power off nodes to see which nodes keep quorum, which may write and which fence themselves. */
 import { useState } from 'preact/hooks';
 import { Presets } from '../../../ui/controls/Presets.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import '../../../workbench/picture/picture.css';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
@@ -15,7 +16,7 @@ import { Setup } from './Setup.tsx';
 import { codecFor, PRESETS, type Settings, TOPICS, type Topic } from './settings.ts';
 import { describeFile, describeOutcome, quorumTexts } from './texts.ts';
 
-export default function QuorumExplorer({ lang, topic }: { readonly lang: Lang; readonly topic: Topic }) {
+function QuorumExplorer({ lang, topic }: { readonly lang: Lang; readonly topic: Topic }) {
   const text = quorumTexts(lang);
   const linked = useLinkedSettings(codecFor(topic));
   const { settings } = linked;
@@ -69,3 +70,5 @@ export default function QuorumExplorer({ lang, topic }: { readonly lang: Lang; r
     </LinkedFrame>
   );
 }
+
+export default withErrorBoundary(QuorumExplorer);

@@ -1,4 +1,6 @@
 /** Drag the crash along an hour of replication runs and see what is lost. */
+
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { Figures } from '../../../ui/readouts/Figures.tsx';
 import '../../../ui/drawings/drawing.css';
 import '../timed.css';
@@ -45,7 +47,7 @@ function Loss({ lang, hour, isHealthy }: LossProps) {
   return <Figures class="rx-figures" figures={[[text('lost'), lost], ...figures]} />;
 }
 
-export default function ReplicationExplorer({ lang }: { readonly lang: Lang }) {
+function ReplicationExplorer({ lang }: { readonly lang: Lang }) {
   const text = replicationTexts(lang);
   const linked = useLinkedSettings(codec);
   const { settings } = linked;
@@ -103,3 +105,5 @@ export default function ReplicationExplorer({ lang }: { readonly lang: Lang }) {
     </LinkedFrame>
   );
 }
+
+export default withErrorBoundary(ReplicationExplorer);

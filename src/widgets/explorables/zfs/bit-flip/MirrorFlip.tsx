@@ -13,6 +13,7 @@ import type { Lang } from '../../../../i18n/texts.ts';
 import { useActionLog } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { BlockFrame, Lane, Moves, Result } from '../parts/parts.tsx';
 import { BitGrid, printable } from './BitGrid.tsx';
 import './mirror.css';
@@ -141,7 +142,7 @@ function ZfsLane({ view }: { readonly view: View }) {
   );
 }
 
-export default function MirrorFlip({ lang }: { readonly lang: Lang }) {
+function MirrorFlip({ lang }: { readonly lang: Lang }) {
   const text = bitFlipTexts(lang);
   const { linked, actions, run, isFull } = useActionLog(mirrorCodec);
   const view = { text, run, state: actions.reduce(applyToMirrors, INTACT_MIRRORS) };
@@ -179,3 +180,5 @@ export default function MirrorFlip({ lang }: { readonly lang: Lang }) {
     </BlockFrame>
   );
 }
+
+export default withErrorBoundary(MirrorFlip);

@@ -23,6 +23,7 @@ import { Button } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { Status, StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { BlockFrame, Moves, Result } from '../parts/parts.tsx';
 import { blockInFocus, isAskedPool, TREE_PRESETS, treeCodec, treeOutcome } from './settings.ts';
 import { type BitFlipTexts, bitFlipTexts, COPY_TONES } from './texts.ts';
@@ -182,7 +183,7 @@ function Drawing({ view }: { readonly view: View }) {
   );
 }
 
-export default function TreeFlip({ lang }: { readonly lang: Lang }) {
+function TreeFlip({ lang }: { readonly lang: Lang }) {
   const text = bitFlipTexts(lang);
   const { linked, actions, run, isFull } = useActionLog(treeCodec);
   const tree = actions.reduce(applyToTree, INTACT_TREE);
@@ -246,3 +247,5 @@ export default function TreeFlip({ lang }: { readonly lang: Lang }) {
     </BlockFrame>
   );
 }
+
+export default withErrorBoundary(TreeFlip);

@@ -17,6 +17,7 @@ import type { Lang } from '../../../../i18n/texts.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Stepper } from '../../../ui/controls/Stepper.tsx';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { BlockFrame, Lane, Moves, Result } from '../parts/parts.tsx';
 import './power-cut.css';
@@ -190,7 +191,7 @@ function StripeMoves({ view: { text, failure, change } }: { readonly view: View 
   );
 }
 
-export default function StripeCut({ lang }: { readonly lang: Lang }) {
+function StripeCut({ lang }: { readonly lang: Lang }) {
   const text = powerCutTexts(lang);
   const linked = useLinkedSettings<StripeFailure>(stripeCodec);
   const failure = linked.settings;
@@ -234,3 +235,5 @@ export default function StripeCut({ lang }: { readonly lang: Lang }) {
     </BlockFrame>
   );
 }
+
+export default withErrorBoundary(StripeCut);

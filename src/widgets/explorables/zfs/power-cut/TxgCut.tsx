@@ -6,6 +6,7 @@ import { Button } from '../../../ui/controls/Button.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Stepper } from '../../../ui/controls/Stepper.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { BlockFrame, Lane, Result } from '../parts/parts.tsx';
 import './power-cut.css';
@@ -92,7 +93,7 @@ function Server({ text, after, isPowered }: Props) {
   );
 }
 
-export default function TxgCut({ lang }: { readonly lang: Lang }) {
+function TxgCut({ lang }: { readonly lang: Lang }) {
   const text = powerCutTexts(lang);
   const linked = useLinkedSettings(txgCodec);
   const { step, mode, isPowered } = linked.settings;
@@ -147,3 +148,5 @@ export default function TxgCut({ lang }: { readonly lang: Lang }) {
     </BlockFrame>
   );
 }
+
+export default withErrorBoundary(TxgCut);

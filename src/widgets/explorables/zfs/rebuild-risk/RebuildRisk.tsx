@@ -1,5 +1,6 @@
 /** Shows how long a rebuild takes, how likely it is to hit a read error, and what data that loses. */
 
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import '../../../ui/drawings/disk.css';
 import de from '../../../../../content/i18n/rebuild-risk.de.json' with { type: 'json' };
@@ -142,7 +143,7 @@ function Curve({ view: { text, setup, rebuild, values } }: Props) {
   );
 }
 
-export default function RebuildRisk({ lang }: { readonly lang: Lang }) {
+function RebuildRisk({ lang }: { readonly lang: Lang }) {
   const linked = useLinkedSettings<RebuildSettings>(codec);
   const setup = linked.settings;
   const view = viewOf(lang, setup);
@@ -199,3 +200,5 @@ export default function RebuildRisk({ lang }: { readonly lang: Lang }) {
     </BlockFrame>
   );
 }
+
+export default withErrorBoundary(RebuildRisk);

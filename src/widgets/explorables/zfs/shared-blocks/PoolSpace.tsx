@@ -18,6 +18,7 @@ import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { indices } from '../../../ui/controls/indices.ts';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { BlockFrame, Lane } from '../parts/parts.tsx';
 import './pool-space.css';
@@ -68,7 +69,7 @@ function Side({ text, name, demand, stored, areas }: SideProps) {
   );
 }
 
-export default function PoolSpace({ lang }: { readonly lang: Lang }) {
+function PoolSpace({ lang }: { readonly lang: Lang }) {
   const text = sharedBlockTexts(lang);
   const linked = useLinkedSettings(poolCodec);
   const demand = linked.settings;
@@ -135,3 +136,5 @@ export default function PoolSpace({ lang }: { readonly lang: Lang }) {
     </BlockFrame>
   );
 }
+
+export default withErrorBoundary(PoolSpace);

@@ -13,6 +13,7 @@ import { useActionLog } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { indices } from '../../../ui/controls/indices.ts';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { BlockFrame, Moves } from '../parts/parts.tsx';
 import { BlockTable } from './BlockTable.tsx';
 import { SNAPSHOT_PRESETS, snapshotCodec, snapshotOutcome } from './settings.ts';
@@ -21,7 +22,7 @@ import { describePool, sharedBlockTexts } from './texts.ts';
 
 const COMMANDS = ['rollback', 'clone', 'send', 'delete'] as const;
 
-export default function SnapshotBlocks({ lang }: { readonly lang: Lang }) {
+function SnapshotBlocks({ lang }: { readonly lang: Lang }) {
   const text = sharedBlockTexts(lang);
   const { linked, actions, run, isFull } = useActionLog(snapshotCodec);
   const moves = useRef<HTMLDivElement>(null);
@@ -101,3 +102,5 @@ export default function SnapshotBlocks({ lang }: { readonly lang: Lang }) {
     </BlockFrame>
   );
 }
+
+export default withErrorBoundary(SnapshotBlocks);

@@ -13,6 +13,7 @@ import {
   traceFault,
 } from '../../../../course/models/architecture/storage-layers.ts';
 import { type Lang, textsFor } from '../../../../i18n/texts.ts';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { codec, layersOutcome, type Selection } from './settings.ts';
@@ -81,7 +82,7 @@ function Column({
   );
 }
 
-export default function StorageLayers({ lang }: { readonly lang: Lang }) {
+function StorageLayers({ lang }: { readonly lang: Lang }) {
   const text = textsFor(lang, { de, en });
   const linked = useLinkedSettings(codec);
   const fault = linked.settings;
@@ -119,3 +120,5 @@ export default function StorageLayers({ lang }: { readonly lang: Lang }) {
     </LinkedFrame>
   );
 }
+
+export default withErrorBoundary(StorageLayers);

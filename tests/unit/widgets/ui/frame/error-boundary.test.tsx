@@ -1,7 +1,7 @@
 import { options } from 'preact';
 import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
-import { ErrorBoundary, withErrorBoundary } from '../../../../../src/widgets/ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../../../../src/widgets/ui/frame/ErrorBoundary.tsx';
 import { WidgetFrame } from '../../../../../src/widgets/ui/frame/WidgetFrame.tsx';
 
 // The server renderer needs this option. In the browser, error boundaries are always on.
@@ -18,11 +18,8 @@ describe('the error boundary', () => {
   });
 
   it('shows an alert in the reader’s language when a widget throws, and offers a restart', () => {
-    const html = render(
-      <ErrorBoundary lang="de">
-        <Broken />
-      </ErrorBoundary>,
-    );
+    const Widget = withErrorBoundary(Broken);
+    const html = render(<Widget lang="de" />);
     expect(html).toContain('role="alert"');
     expect(html).toContain('Der Rest der Seite funktioniert weiter.');
     expect(html).toContain('no disk');
@@ -46,9 +43,13 @@ describe('the error boundary', () => {
     expect(html).toContain('Reset');
   });
 
-  it('turns any error into a message', () => {
-    expect(ErrorBoundary.getDerivedStateFromError(new Error('no disk'))).toEqual({ message: 'no disk' });
-    expect(ErrorBoundary.getDerivedStateFromError('a string')).toEqual({ message: 'a string' });
+  it.each([new Error('no disk'), 'no disk'])('turns %o into a message', (error) => {
+    const Widget = withErrorBoundary(() => {
+      throw error;
+    });
+    const html = render(<Widget lang="en" />);
+    expect(html).toContain('no disk');
+    expect(html).not.toContain('Error: no disk');
   });
 });
 
