@@ -36,6 +36,17 @@ describe.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...pages])('%s', 
   });
 });
 
+it.each(pages.filter((page) => page.startsWith('docs/using/')))('%s names no source or test file', (page) => {
+  expect(matches(read(page), /(\b(?:src|tests)\/[\w./-]*|[\w-]+\.(?:tsx?|astro)\b)/g)).toEqual([]);
+});
+
+it('a changelog entry begins with its upgrade steps', () => {
+  const entries = read('CHANGELOG.md').split(/^## /m).slice(1);
+  const upgrades = entries.filter((entry) => entry.includes('### Upgrading'));
+  expect(upgrades.length).toBeGreaterThan(0);
+  for (const entry of upgrades) expect(entry).toMatch(/^.+\n\n### Upgrading\n/);
+});
+
 it('the README lists every page of the manual', () => {
   expect(pages.filter((page) => !read('README.md').includes(`](${page})`))).toEqual([]);
 });
