@@ -94,7 +94,7 @@ test("the failover plays automatically, and the run survives the user's commands
 });
 
 test('a failed download of the script can be retried', async ({ page, network }) => {
-  const restore = await network.fail('**/_astro/performer.*.js');
+  const restore = await network.fail('**/_astro/demo-playback.*.js');
   await page.goto('/en/live-demo/setting-up/#live-demo');
   const notice = page.locator('.download-notice');
   await expect(notice).toBeVisible();
