@@ -12,25 +12,36 @@ function jsonSchema(): string {
   return `${JSON.stringify(z.toJSONSchema(exerciseSchema, { io: 'input' }))}\n`;
 }
 
-function checkList(): string {
+function checkItem(name: string): string {
   const templates: Readonly<Record<string, string>> = sentences;
-  const rows = Object.entries(CHECKS).map(([name, { parameters, evidence }]) => {
-    const args = Object.entries(parameters).map(
-      ([parameter, kind]) => `${parameter}${kind.endsWith('?') ? '?' : ''}`,
-    );
-    return `| \`${name}: { ${args.join(', ')} }\` | ${templates[name]} | ${evidence.map((command) => `\`${command}\``).join(', ')} | ${name in SHOWN_CHECKS ? 'yes' : ''} |`;
-  });
+  return `- \`${name}\`${name in SHOWN_CHECKS ? ' (pasted)' : ''}: ${templates[name]}`;
+}
+
+/** One section for each set of commands whose output decides a check. */
+function checkSections(): readonly string[] {
+  const itemsByHeading = new Map<string, readonly string[]>();
+  for (const [name, { evidence }] of Object.entries(CHECKS)) {
+    const heading = evidence.map((command) => `\`${command}\``).join(', ') || 'Without a deciding command';
+    itemsByHeading.set(heading, [...(itemsByHeading.get(heading) ?? []), checkItem(name)]);
+  }
+  return [...itemsByHeading]
+    .sort(([one], [other]) => one.localeCompare(other, 'en'))
+    .map(([heading, items]) => `## ${heading}\n\n${items.join('\n')}`);
+}
+
+function checkList(): string {
   return `# Checks
 
-The checks that an [exercise](exercises.md#checks) can name. \`npm run exercise -- schema\` writes this page.
+\`npm run exercise -- schema\` writes this page.
 
-An argument with \`?\` is optional. Write a guest as \`100\`, \`vm:100\` or \`ct:101\`, a size as \`50 GiB\` and a time as \`90s\`.
-"Real output" names the output that decides the check on a real cluster; where it is empty, only the simulator can.
-"Pasted" marks the checks that are [judged from pasted output](exercises.md#checks-on-pasted-output).
+A [check](exercises.md#checks) holds when its sentence is true. The words in braces are its arguments, optional inside square brackets:
+write \`members: { node: PMX1, count: 2 }\`, or \`quorate: PMX1\` if only one is required.
+Write guests as \`100\`, \`vm:100\` or \`ct:101\`, sizes as \`50 GiB\` and times as \`90s\`.
 
-| Check | True when | Real output | Pasted |
-| --- | --- | --- | --- |
-${rows.join('\n')}
+Headings name the commands that decide a check on a real cluster; the last group needs the simulator.
+Checks marked "pasted" are also [judged from pasted output](exercises.md#checks-on-pasted-output).
+
+${checkSections().join('\n\n')}
 `;
 }
 

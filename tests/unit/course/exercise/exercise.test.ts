@@ -27,6 +27,14 @@ describe('a check', () => {
       expect(new Set(sentence.match(/(?<=\{)\w+/g))).toEqual(new Set(Object.keys(parameters)));
   });
 
+  // The manual's list of checks shows arguments only through these sentences.
+  it.each(Object.entries(CHECKS))('%s brackets exactly its optional arguments', (name, { parameters }) => {
+    const names = Object.keys(parameters);
+    const required = names.filter((parameter) => !parameters[parameter].endsWith('?'));
+    expect(new Set(en[name].replace(/\[.*?\]/g, '').match(/(?<=\{)\w+/g))).toEqual(new Set(required));
+    expect(required[0]).toBe(names[0]);
+  });
+
   it.each([
     [{ 'guest-runs': 'vm:100' }, 'VM 100 responds', 'VM 100 antwortet'],
     [
