@@ -219,3 +219,8 @@ it.each(Object.entries(generatedFiles()))(
     expect(readFileSync(path, 'utf8') === text).toBe(true);
   },
 );
+
+it('the manual quotes a real checks.ts', () => {
+  const path = 'labs/lose-quorum/checks.ts';
+  expect(readFileSync(path, 'utf8')).toContain(docExample('docs/authoring/exercises.md', path));
+});
