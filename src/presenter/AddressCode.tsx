@@ -1,6 +1,6 @@
 /** Shows a URL as a QR code for the audience. */
 
-import type { Lang } from '../i18n/texts.ts';
+import type { Lang } from '../i18n/language.ts';
 import { reachOf } from '../widgets/ui/frame/public-address.ts';
 import { addressTexts, readableAddress } from './audience-address.ts';
 import { QrCode } from './QrCode.tsx';

@@ -1,6 +1,6 @@
 /** The interface around the slides: the speaker's bar, dialogs, the blackout screen and the laser pointer. */
 import { useLayoutEffect } from 'preact/hooks';
-import type { Lang } from '../i18n/texts.ts';
+import type { Lang } from '../i18n/language.ts';
 import { planOnPage } from '../widgets/activities/demo/page-plan.ts';
 import { AddressCode } from './AddressCode.tsx';
 import { audienceUrlOf } from './audience-url.ts';

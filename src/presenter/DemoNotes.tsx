@@ -1,7 +1,7 @@
 /** The speaker's part of the demo: its controls, the notes for the step on the screen, and what comes next. */
 import { createPortal } from 'preact/compat';
 import { useEffect, useRef } from 'preact/hooks';
-import type { Lang } from '../i18n/texts.ts';
+import type { Lang } from '../i18n/language.ts';
 import { usePlayback } from '../widgets/activities/demo/controls.ts';
 import { saveTalkInputMode } from '../widgets/activities/demo/demo-input-mode.ts';
 import type { DemoPlayback } from '../widgets/activities/demo/demo-playback.ts';

@@ -5,10 +5,11 @@
 
 import { useId, useLayoutEffect, useState } from 'preact/hooks';
 import { planOfDeck } from '../course/demo/plan.ts';
+import type { Lang } from '../i18n/language.ts';
 import { saveTalkInputMode, talkInputMode } from '../widgets/activities/demo/demo-input-mode.ts';
 import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
 import '../widgets/ui/controls/fields.css';
-import type { Lang, Texts } from '../i18n/texts.ts';
+import type { Texts } from '../i18n/texts.ts';
 import { CopyControls } from '../widgets/study/offline/CopyControls.tsx';
 import { useOffline } from '../widgets/study/offline/useOffline.ts';
 import { Select } from '../widgets/ui/controls/Select.tsx';

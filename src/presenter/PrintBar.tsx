@@ -1,6 +1,6 @@
 /** The controls above a deck that is laid out for printing. */
 import { useEffect, useState } from 'preact/hooks';
-import type { Lang } from '../i18n/texts.ts';
+import type { Lang } from '../i18n/language.ts';
 import { useModule } from '../widgets/ui/frame/useModule.ts';
 // Imported as a string, because a normal style sheet import would load with every deck before its first slide.
 import styles from './print-view.css?inline';

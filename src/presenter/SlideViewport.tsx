@@ -1,7 +1,7 @@
 /** Opens the talk and handles its keyboard, mouse and touch input. The visible controls load after the first slide. */
 
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Lang } from '../i18n/texts.ts';
+import type { Lang } from '../i18n/language.ts';
 import { withErrorBoundary } from '../widgets/ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
 import { useModule } from '../widgets/ui/frame/useModule.ts';

@@ -1,7 +1,8 @@
 /** Checks whether the audience can reach the course's address, from its text alone. No request is sent. */
 import de from '../../content/i18n/address-check.de.json' with { type: 'json' };
 import en from '../../content/i18n/address-check.en.json' with { type: 'json' };
-import { type Lang, textsFor } from '../i18n/texts.ts';
+import type { Lang } from '../i18n/language.ts';
+import { textsFor } from '../i18n/texts.ts';
 import { parsePublicAddress, reachOf } from '../widgets/ui/frame/public-address.ts';
 import type { Mark } from './Check.tsx';
 

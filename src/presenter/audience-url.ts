@@ -1,6 +1,6 @@
 /** The URL at which the audience can open a slide's content. */
 
-import type { Lang } from '../i18n/texts.ts';
+import type { Lang } from '../i18n/language.ts';
 import type { DemoPlayback } from '../widgets/activities/demo/demo-playback.ts';
 import { partsInAddress } from '../widgets/ui/frame/address.ts';
 import { fragmentTo } from '../widgets/ui/frame/fragment.ts';

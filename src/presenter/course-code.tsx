@@ -1,6 +1,6 @@
 /** The QR code with the course's address on a closing slide. Only the presenter's browser knows that address. */
 import { render } from 'preact';
-import type { Lang } from '../i18n/texts.ts';
+import type { Lang } from '../i18n/language.ts';
 import { withErrorBoundary } from '../widgets/ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
 import { publicAddress } from '../widgets/ui/frame/public-address.ts';

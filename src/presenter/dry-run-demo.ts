@@ -8,7 +8,7 @@ import { DEMO_ID } from '../course/exercise/play.ts';
 import { type ScriptTarget, simulationTarget } from '../course/script/target.ts';
 import { simulationOf } from '../course/start/simulation.ts';
 import { NEW_BROWSER } from '../course/web-interface/browser.ts';
-import type { Lang } from '../i18n/texts.ts';
+import type { Lang } from '../i18n/language.ts';
 import type { OutputChunk } from '../shell/types.ts';
 import { stepNumber } from '../widgets/activities/demo/model.ts';
 import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';

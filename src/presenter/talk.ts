@@ -1,6 +1,6 @@
 /** Opens a talk in this window: selects its slides, creates its state and synchronises it with the other windows. */
 import { effect } from '@preact/signals';
-import type { Lang } from '../i18n/texts.ts';
+import type { Lang } from '../i18n/language.ts';
 import { talkBet } from '../widgets/study/bet/talk-bet.ts';
 import { anchorInAddress, onAddressChange, writeAnchor } from '../widgets/ui/frame/address.ts';
 import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';

@@ -2,8 +2,8 @@
 
 import de from '../../content/i18n/site.de.json' with { type: 'json' };
 import en from '../../content/i18n/site.en.json' with { type: 'json' };
-import { LANGUAGES, ROOT_LANGUAGE } from '../i18n/language.ts';
-import type { Lang, Texts } from '../i18n/texts.ts';
+import { LANGUAGES, type Lang, ROOT_LANGUAGE } from '../i18n/language.ts';
+import type { Texts } from '../i18n/texts.ts';
 import { textsFor } from '../i18n/texts.ts';
 
 export { toLang } from '../i18n/language.ts';

@@ -3,8 +3,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { parseFrontmatter } from 'astro/markdown';
-import { LANGUAGES } from '../../src/i18n/language.ts';
-import type { Lang } from '../../src/i18n/texts.ts';
+import { LANGUAGES, type Lang } from '../../src/i18n/language.ts';
 import { stringsIn } from './lesson-page.ts';
 
 const CONTENT = fileURLToPath(new URL('../../content/', import.meta.url));

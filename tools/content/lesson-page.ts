@@ -3,8 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { parseFrontmatter } from 'astro/markdown';
 import { type MdastNode, mdxToMdast } from 'satteri';
-import { languageFolder, splitLanguage } from '../../src/i18n/language.ts';
-import type { Lang } from '../../src/i18n/texts.ts';
+import { type Lang, languageFolder, splitLanguage } from '../../src/i18n/language.ts';
 import { COURSE, lessonSlug } from '../../src/site/course/course-map.ts';
 import { workedText } from '../../src/site/figures/worked/worked-value.ts';
 import { workedValue } from '../../src/site/figures/worked/worked-values.ts';

@@ -1,6 +1,5 @@
 /** Counts the words of each lesson in both languages and checks them against the course's limits. */
-import { LANGUAGES } from '../../src/i18n/language.ts';
-import type { Lang } from '../../src/i18n/texts.ts';
+import { LANGUAGES, type Lang } from '../../src/i18n/language.ts';
 import { findLesson, LESSONS } from '../../src/site/course/course-map.ts';
 import { lessonSlugs, proseOf, readPage, slugsOf, wordCount } from './lesson-page.ts';
 

@@ -3,7 +3,7 @@
  */
 
 import { textsIn } from '../../src/course/exercise/compile.ts';
-import type { Lang } from '../../src/i18n/texts.ts';
+import type { Lang } from '../../src/i18n/language.ts';
 import { slideSources, webinarSources } from '../../src/site/build/slides.ts';
 import { readExercise } from '../../src/site/exercises/files.ts';
 import { WORDS_PER_MINUTE } from '../../src/site/presenter/speaking-rate.ts';

@@ -1,8 +1,7 @@
 /** The built pages of the course, put together as one document that can be printed. */
 
 import { readFileSync } from 'node:fs';
-import { languageFolder } from '../../src/i18n/language.ts';
-import type { Lang } from '../../src/i18n/texts.ts';
+import { type Lang, languageFolder } from '../../src/i18n/language.ts';
 import { COURSE, lessonSlug } from '../../src/site/course/course-map.ts';
 
 /** Where `npm run build` puts the site. */

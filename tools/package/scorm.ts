@@ -2,8 +2,7 @@
 
 import manifest from '../../package.json' with { type: 'json' };
 import { PASS_PERCENT } from '../../src/course/record/progress.ts';
-import { languageFolder, splitLanguage } from '../../src/i18n/language.ts';
-import type { Lang } from '../../src/i18n/texts.ts';
+import { type Lang, languageFolder, splitLanguage } from '../../src/i18n/language.ts';
 import { bundleScript } from '../../src/site/build/bundle-script.ts';
 import { withPolicy } from '../../src/site/build/csp.ts';
 import { BASE_PLACEHOLDER } from '../../src/site/build/placeholder.ts';

@@ -1,6 +1,6 @@
 /** The report as JSON. Rows are not merged, and each lists every running guest. */
 
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import type { Cluster, Guest } from '../../my-cluster/inventory.ts';
 import { runningGuests } from '../../my-cluster/report/running.ts';
 import type { Outcome, Row } from '../../my-cluster/report/types.ts';

@@ -1,6 +1,6 @@
 /** The report as plain text, with the page's own sentences. */
 
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import type { Cluster } from '../../my-cluster/inventory.ts';
 import type { Paste } from '../../my-cluster/parse/paste.ts';
 import { assumedSentences } from '../../my-cluster/sentences/assumed-text.ts';

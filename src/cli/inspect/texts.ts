@@ -1,7 +1,7 @@
 import de from '../../../content/i18n/my-cluster.de.json' with { type: 'json' };
 import en from '../../../content/i18n/my-cluster.en.json' with { type: 'json' };
-import { languageFolder } from '../../i18n/language.ts';
-import { type Lang, textsFor } from '../../i18n/texts.ts';
+import { type Lang, languageFolder } from '../../i18n/language.ts';
+import { textsFor } from '../../i18n/texts.ts';
 
 export const inspectTexts = (lang: Lang) => textsFor(lang, { de, en });
 

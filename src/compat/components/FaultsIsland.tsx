@@ -5,7 +5,7 @@ import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
 import { ownerships } from '../../widgets/workbench/scene/owner.ts';
 import { useExercise } from '../../widgets/workbench/useExercise.ts';
 import '../../widgets/ui/frame/frame.css';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { ClockControls } from '../../widgets/workbench/ClockControls.tsx';
 import { ClusterPicture } from '../../widgets/workbench/picture/ClusterPicture.tsx';
 import { Description } from '../../widgets/workbench/picture/Description.tsx';

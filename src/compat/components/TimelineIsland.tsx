@@ -1,7 +1,7 @@
 /** The timeline of a scene as a widget of its own, with its event list open. */
 import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
 import '../../widgets/ui/frame/frame.css';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { openScene } from '../../widgets/workbench/scene/page-scenes.ts';
 import { TimelinePane } from '../../widgets/workbench/timeline/TimelinePane.tsx';
 

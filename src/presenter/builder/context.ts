@@ -1,5 +1,5 @@
 import type { TicketSummary } from '../../course/drill/tickets.ts';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import type { DeckSlide } from '../own/deck.ts';
 import { titleOf } from '../own/OwnSheet.tsx';
 import type { DeckTexts } from '../own/texts.ts';

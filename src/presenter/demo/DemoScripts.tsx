@@ -1,7 +1,7 @@
 /** In the print view, each demo slide is followed by its script. */
 import type { ComponentChildren } from 'preact';
 import { createPortal } from 'preact/compat';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { planOnPage } from '../../widgets/activities/demo/page-plan.ts';
 import { DEMO_SLIDE, recordedDemos } from '../own/demo-plan.ts';
 import type { SlideInfo } from '../slides.ts';

@@ -1,5 +1,5 @@
 import { useId } from 'preact/hooks';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { Select } from '../../widgets/ui/controls/Select.tsx';
 import { demoStepTexts } from './texts.ts';
 

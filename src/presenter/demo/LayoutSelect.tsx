@@ -1,6 +1,6 @@
 import { useId } from 'preact/hooks';
 import { type DemoLayout, LAYOUTS } from '../../course/demo/plan.ts';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { Select, SelectInput } from '../../widgets/ui/controls/Select.tsx';
 import { demoStepTexts } from './texts.ts';
 

@@ -2,7 +2,7 @@
 import { chosenIndexes, type DemoPlan } from '../../course/demo/plan.ts';
 import { commandOf, type RecordedStep } from '../../course/demo/recording.ts';
 import type { Step } from '../../course/exercise/exercise.ts';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { faultSentence } from '../../widgets/workbench/fault-sentence.ts';
 import { actionText } from '../own/step-action.ts';
 

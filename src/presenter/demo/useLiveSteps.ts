@@ -1,5 +1,5 @@
 import type { Step } from '../../course/exercise/exercise.ts';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { useModule } from '../../widgets/ui/frame/useModule.ts';
 
 /** The steps of the course's live demo; undefined until they have loaded. */

@@ -1,6 +1,6 @@
 /** The pre-flight check of a custom deck: replays each recorded demo. */
 import { useMemo, useState } from 'preact/hooks';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { Check } from '../Check.tsx';
 import { presenterTexts } from '../texts.ts';
 import { changedText } from './changed-text.ts';

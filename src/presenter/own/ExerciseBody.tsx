@@ -1,6 +1,6 @@
 /** The body of an exercise slide: the task, its duration, and a QR code and link to the exercise. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import { publicAddress } from '../../widgets/ui/frame/public-address.ts';
 import { readableAddress } from '../audience-address.ts';

@@ -1,6 +1,6 @@
 /** Renders the content of a slide that the presenter has created. */
 import type { ComponentChildren } from 'preact';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import type { DeckSlide, SlideOf } from './deck.ts';
 import { ExerciseBody } from './ExerciseBody.tsx';
 import { FittedBody } from './FittedBody.tsx';

@@ -1,7 +1,7 @@
 /** A quiz question on a slide. Its answer is the slide's one reveal step. */
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
 import { shownOrder } from '../../course/quiz/shuffle.ts';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { valueText } from '../../widgets/study/quiz/model.ts';
 import { InlineMarkdown } from '../../widgets/ui/text/InlineMarkdown.tsx';
 import { deckTexts } from './texts.ts';

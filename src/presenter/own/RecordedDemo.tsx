@@ -2,7 +2,7 @@
 import { useMemo } from 'preact/hooks';
 import { fingerprintOf } from '../../course/base/fingerprint.ts';
 import { planOfRecording, playableSteps } from '../../course/demo/recording.ts';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import Demo from '../../widgets/activities/demo/Demo.tsx';
 import type { SlideOf } from './deck.ts';
 

@@ -12,7 +12,7 @@ import { checkEntries } from '../../course/run/replay.ts';
 import { readRun } from '../../course/run/saved-run.ts';
 import { type Start, toStart } from '../../course/start/start.ts';
 import '../../shell/programs/index.ts';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { buildCluster, openSessions } from '../../widgets/workbench/scene/cluster-scene.ts';
 import { isLimit, limitText } from '../../widgets/workbench/scene/notice-text.ts';
 import { sceneTexts } from '../../widgets/workbench/scene/texts.ts';

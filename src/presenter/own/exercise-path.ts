@@ -1,4 +1,4 @@
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { exerciseLink } from '../../widgets/activities/shared-exercise/read.ts';
 import { casePath } from '../../widgets/ui/frame/case-path.ts';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';

@@ -1,7 +1,7 @@
 /** Adds the presenter's own slides, notes and logo to the page that holds the course's slides. */
 import { render } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
 import type { OwnDeck, SlideOf } from './deck.ts';

@@ -1,5 +1,5 @@
 import { commandOf, type RecordedStep } from '../../course/demo/recording.ts';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { faultSentence } from '../../widgets/workbench/fault-sentence.ts';
 import { deckTexts } from './texts.ts';
 

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { moduleOfKey } from '../../course/quiz/key.ts';
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { loadQuestions } from '../../widgets/study/quiz/load-bank.ts';
 import { loadWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
 

@@ -1,6 +1,6 @@
 /** Keeps the link of `NextLink.astro` in step with the learner record. */
 import type { LearningPath } from '../../course/record/learning-path.ts';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { nextLink } from '../../widgets/study/progress/next-link.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';
 

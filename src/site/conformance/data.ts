@@ -2,7 +2,8 @@
 import stored from '../../../content/conformance.json' with { type: 'json' };
 import de from '../../../content/i18n/conformance.de.json' with { type: 'json' };
 import en from '../../../content/i18n/conformance.en.json' with { type: 'json' };
-import { type Lang, tableFor, textsFor } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
+import { tableFor, textsFor } from '../../i18n/texts.ts';
 import { conformanceSchema } from './schema.ts';
 
 export const conformance = conformanceSchema.parse(stored);

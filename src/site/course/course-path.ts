@@ -2,7 +2,7 @@
 
 import { PLACEMENT_QUIZ } from '../../course/advice/placement.ts';
 import type { LearningPath, LearningStep } from '../../course/record/learning-path.ts';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { pathTexts } from '../../widgets/study/progress/path-texts.ts';
 import { FIRST_HOUR_ID } from '../exercises/catalog.ts';
 import { COURSE, lessonSlug, quizSlug } from './course-map.ts';

@@ -1,7 +1,7 @@
 /** The course as the progress widgets need it. */
 
 import type { ModuleOutline } from '../../course/record/progress.ts';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import type { TitledCourse, TitledModule } from '../../widgets/study/progress/outline.ts';
 import { CATALOG, loadExercise } from '../exercises/index.ts';
 import { loadTickets } from '../exercises/tickets.ts';

@@ -2,8 +2,7 @@
 
 import { parseFrontmatter } from 'astro/markdown';
 import { z } from 'astro/zod';
-import { languageFolder } from '../../i18n/language.ts';
-import type { Lang } from '../../i18n/texts.ts';
+import { type Lang, languageFolder } from '../../i18n/language.ts';
 import { findLesson, readCourse } from '../course/course-map.ts';
 
 const requiredText = (what: string) => z.string(`${what} is missing`).min(1, `${what} must not be empty`);

@@ -2,8 +2,7 @@
 
 import type { Exercise } from '../../course/exercise/exercise.ts';
 import { labMinutes } from '../../course/exercise/minutes.ts';
-import { FALLBACK_LANGUAGE } from '../../i18n/language.ts';
-import type { Lang } from '../../i18n/texts.ts';
+import { FALLBACK_LANGUAGE, type Lang } from '../../i18n/language.ts';
 import type { LessonLink, StepLessons } from '../../widgets/activities/lab/guide-props.ts';
 import { labTexts } from '../../widgets/activities/lab/texts.ts';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';

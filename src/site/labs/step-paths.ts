@@ -3,7 +3,7 @@
 import type { Exercise } from '../../course/exercise/exercise.ts';
 import { playStep } from '../../course/exercise/play.ts';
 import { loadSimulation } from '../../course/start/simulation.ts';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { stepPath } from '../../widgets/activities/lab/click/step-path.ts';
 import { describePath } from '../../widgets/workbench/click-path/describe.ts';
 import type { PathStep } from '../../widgets/workbench/click-path/step.ts';

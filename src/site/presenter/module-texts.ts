@@ -1,7 +1,8 @@
 /** The texts that the title, goals and summary slides of all modules share. */
 import de from '../../../content/i18n/module-slides.de.json' with { type: 'json' };
 import en from '../../../content/i18n/module-slides.en.json' with { type: 'json' };
-import { type Lang, type Texts, textsFor } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
+import { type Texts, textsFor } from '../../i18n/texts.ts';
 
 export function moduleSlideTexts(lang: Lang): Texts<keyof typeof de> {
   return textsFor(lang, { de, en });

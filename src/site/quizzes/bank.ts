@@ -6,7 +6,7 @@ import type { BankQuestion } from '../../course/quiz/local-bank.ts';
 import { localQuestion } from '../../course/quiz/local-question.ts';
 import type { Question } from '../../course/quiz/question.ts';
 import { TEMPLATES } from '../../course/quiz/templates/index.ts';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { checkQuizFiles } from './quiz-files.ts';
 
 /** Resolved from the project root, where every build and test starts, because bundling moves this file. */

@@ -4,7 +4,7 @@ import { parseFrontmatter } from 'astro/markdown';
 import { z } from 'astro/zod';
 import { KEY_FIGURES } from '../../course/cards/figures.ts';
 import { fill } from '../../course/quiz/template.ts';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import type { CardFace } from '../../widgets/study/cards/model.ts';
 import { COURSE, lessonSlug } from '../course/course-map.ts';
 import { pagePath, siteTexts } from '../lang.ts';

@@ -2,8 +2,7 @@
 
 import { getEntry, render } from 'astro:content';
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
-import { languageFolder } from '../../i18n/language.ts';
-import type { Lang } from '../../i18n/texts.ts';
+import { type Lang, languageFolder } from '../../i18n/language.ts';
 import { COURSE, lessonSlug } from '../course/course-map.ts';
 
 const LESSONS = new Map(

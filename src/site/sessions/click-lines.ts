@@ -2,7 +2,7 @@
 
 import type { Command } from '../../course/script/script.ts';
 import { clickPath } from '../../course/web-interface/path.ts';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import { describeMove } from '../../widgets/workbench/click-path/describe.ts';
 import { ARROW, type PathStep } from '../../widgets/workbench/click-path/step.ts';

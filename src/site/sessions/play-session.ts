@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { inputsSince, type TranscriptStep } from '../../course/run/transcript.ts';
 import { parseScriptLine, playLine, type ScriptLine } from '../../course/script/play.ts';
 import { simulationOf } from '../../course/start/simulation.ts';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { openSessions } from '../../widgets/workbench/scene/cluster-scene.ts';
 import { type ClickLine, clickLines } from './click-lines.ts';
 import { linesUntil } from './demo-stages.ts';

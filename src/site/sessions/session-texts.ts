@@ -3,7 +3,8 @@ import de from '../../../content/i18n/session.de.json' with { type: 'json' };
 import en from '../../../content/i18n/session.en.json' with { type: 'json' };
 import { formatNumber, significant } from '../../availability/notation/format-number.ts';
 import type { ScriptLine } from '../../course/script/play.ts';
-import { type Lang, type Texts, tableFor, textsFor } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
+import { type Texts, tableFor, textsFor } from '../../i18n/texts.ts';
 import { faultSentence } from '../../widgets/workbench/fault-sentence.ts';
 import type { DemoStage } from './demo-stages.ts';
 

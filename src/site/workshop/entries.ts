@@ -1,4 +1,4 @@
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import type { Slot } from './plan.ts';
 import { workshopTexts } from './texts.ts';

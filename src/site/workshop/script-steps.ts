@@ -1,5 +1,5 @@
 import type { ScriptLine } from '../../course/script/script.ts';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { faultSentence } from '../../widgets/workbench/fault-sentence.ts';
 import { workshopTexts } from './texts.ts';
 

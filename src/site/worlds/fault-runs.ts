@@ -6,7 +6,7 @@ import { worstLossMs } from '../../course/exercise/facts/power-cut.ts';
 import type { Architecture } from '../../course/worlds/architectures.ts';
 import { presetRun } from '../../course/worlds/preset-runs.ts';
 import type { FaultPreset } from '../../course/worlds/timeline.ts';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import {
   type ArchitectureResult,
   type ComparisonResult,

@@ -1,7 +1,7 @@
 /** Lists a learner's actions with their simulated times. */
 import type { Journal } from '../../course/assignment/hand-in.ts';
 import { plainText } from '../../course/assignment/plain-text.ts';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import type { Input } from '../../simulator/kernel/types.ts';
 import { actionText } from './action-text.ts';
 import './action-list.css';

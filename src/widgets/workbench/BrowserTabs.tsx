@@ -3,7 +3,7 @@ import { computed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import '../ui/drawings/tones.css';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { isReachedByClients } from '../../simulator/guests/client-reach.ts';
 import { useModule } from '../ui/frame/useModule.ts';
 import { browserOf, showTab } from './browser.ts';

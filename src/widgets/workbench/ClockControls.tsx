@@ -2,7 +2,7 @@
 import { useComputed } from '@preact/signals';
 import { Clock, Hourglass, Pause, Play, SkipForward, Undo2 } from 'lucide-preact';
 import { useEffect } from 'preact/hooks';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { Button } from '../ui/controls/Button.tsx';
 import { Menu } from '../ui/controls/Menu.tsx';
 import { clockText } from './scene/clock-text.ts';

@@ -1,7 +1,8 @@
 /** The choice between working in the web interface and working in the terminal. */
 import de from '../../../content/i18n/input-mode.de.json' with { type: 'json' };
 import en from '../../../content/i18n/input-mode.en.json' with { type: 'json' };
-import { type Lang, textsFor } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
+import { textsFor } from '../../i18n/texts.ts';
 import { INPUT_MODES, type InputMode } from './input-mode.ts';
 import './input-mode.css';
 

@@ -1,6 +1,6 @@
 /** The menu entries that hand the current run to the deck builder or to the page that makes exercises. */
 
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { fragmentTo } from '../ui/frame/fragment.ts';
 import { pagePath } from '../ui/frame/page-path.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';

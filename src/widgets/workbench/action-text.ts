@@ -1,6 +1,7 @@
 import de from '../../../content/i18n/session.de.json' with { type: 'json' };
 import en from '../../../content/i18n/session.en.json' with { type: 'json' };
-import { type Lang, textsFor } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
+import { textsFor } from '../../i18n/texts.ts';
 import { requestText } from '../../shell/requests.ts';
 import type { Input } from '../../simulator/kernel/types.ts';
 import { faultSentence } from './fault-sentence.ts';

@@ -1,7 +1,7 @@
 /** The props that an activity (lesson, lab, demo, sandbox) passes to the workbench. */
 
 import type { ComponentChildren } from 'preact';
-import type { Lang } from '../../i18n/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
 import type { ClusterView, Conceal } from './picture/view.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 import type { Phase } from './timeline/phases.ts';

@@ -1,4 +1,4 @@
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { VERSIONS, type Version } from './opening.ts';
 import { demoTexts } from './texts.ts';
 

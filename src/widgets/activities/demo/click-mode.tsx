@@ -6,7 +6,8 @@ import en from '../../../../content/i18n/click-path.en.json' with { type: 'json'
 import { stepMoves } from '../../../course/demo/clicked-step.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { ShellReason } from '../../../course/web-interface/shell-reasons.ts';
-import { type Lang, textsFor } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import { textsFor } from '../../../i18n/texts.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
 import { describePath } from '../../workbench/click-path/describe.ts';

@@ -1,6 +1,6 @@
 /** Props and helpers shared by the demo player's components. */
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import type { DemoPlayback } from './demo-playback.ts';
 import type { PlaybackStatus } from './model.ts';
 import type { ShownStep } from './outline.ts';

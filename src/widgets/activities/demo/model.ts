@@ -7,8 +7,8 @@ import type { Step } from '../../../course/exercise/exercise.ts';
 import type { PowerCut } from '../../../course/exercise/facts/power-cut.ts';
 import type { ScriptFailure } from '../../../course/script/run.ts';
 import type { ShellReason } from '../../../course/web-interface/shell-reasons.ts';
-import { inLanguage } from '../../../i18n/language.ts';
-import type { Lang, Texts } from '../../../i18n/texts.ts';
+import { inLanguage, type Lang } from '../../../i18n/language.ts';
+import type { Texts } from '../../../i18n/texts.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';
 import type { DemoText } from './texts.ts';
 

@@ -6,7 +6,7 @@ import { typedCommands } from '../../../course/demo/typed-commands.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { NEW_BROWSER } from '../../../course/web-interface/browser.ts';
 import type { ShellReason } from '../../../course/web-interface/shell-reasons.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { browserOf, type SceneBrowser, showTab } from '../../workbench/browser.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';

@@ -1,7 +1,7 @@
 /** Asks for the incident's cause after the ticket is closed and before the debrief. */
 import { useId, useState } from 'preact/hooks';
 import type { Incident } from '../../../course/drill/incident.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';

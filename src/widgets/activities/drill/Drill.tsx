@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { type DrillCase, parseCase } from '../../../course/drill/case-number.ts';
 import type { Incident } from '../../../course/drill/incident.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { onAddressChange, partInAddress } from '../../ui/frame/address.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';

@@ -5,7 +5,7 @@ import { parseCase } from '../../../course/drill/case-number.ts';
 import type { TicketSummary } from '../../../course/drill/tickets.ts';
 import { drillTally } from '../../../course/record/drills.ts';
 import type { LearnerRecord } from '../../../course/record/record.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { casePath, drawCase, unfinishedCase } from './cases.ts';

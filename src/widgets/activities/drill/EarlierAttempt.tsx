@@ -5,7 +5,7 @@
 import { useMemo } from 'preact/hooks';
 import { journalOf } from '../../../course/assignment/journal.ts';
 import { decodeRun } from '../../../course/run/saved-run.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { type Fields, fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { ActionList } from '../../workbench/ActionList.tsx';

@@ -1,7 +1,7 @@
 /** Links to the lesson and the how-to guide for an incident's cause. */
 import { Fragment } from 'preact';
 import type { Incident } from '../../../course/drill/incident.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { drillTexts } from './texts.ts';
 
 /** By the id of a lesson or how-to guide. */

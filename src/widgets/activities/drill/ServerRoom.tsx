@@ -7,7 +7,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import '../../ui/drawings/disk.css';
 import type { Incident } from '../../../course/drill/incident.ts';
 import { doJob, type HardwarePart, JOB_MS, JOBS, type Job } from '../../../course/drill/remote-hands.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import type { ClusterSpec, HostSpec, NetworkSpec } from '../../../simulator/scenario.ts';
 import { NodeBox, PowerButton } from '../../ui/drawings/Node.tsx';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';

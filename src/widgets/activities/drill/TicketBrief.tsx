@@ -1,7 +1,7 @@
 /** The text of an open ticket: the report, the goals and the login details. */
 import { useComputed } from '@preact/signals';
 import type { Incident } from '../../../course/drill/incident.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { ROOT_PASSWORD } from '../../../simulator/scenarios/root-password.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { Goals } from '../../workbench/guide/Goals.tsx';

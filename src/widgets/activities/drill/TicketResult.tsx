@@ -1,7 +1,7 @@
 /** The result of a ticket: the help that was taken, the cost, and what is still wrong. */
 import { TriangleAlert } from 'lucide-preact';
 import { HELP_KINDS, helpVerdict } from '../../../course/record/help.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
 import { Figures } from '../../ui/readouts/Figures.tsx';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';

@@ -1,6 +1,6 @@
 /** Skips ahead while the cluster boots, replicates or recovers. */
 
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';

@@ -1,5 +1,5 @@
 import type { Debrief } from '../../../course/drill/debrief.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
 import { drillTexts } from './texts.ts';
 

@@ -1,6 +1,6 @@
 import { useMemo } from 'preact/hooks';
 import type { Incident } from '../../../course/drill/incident.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { inputMode } from '../../workbench/input-mode.ts';
 import { type Directions, typedDirections } from './directions.ts';

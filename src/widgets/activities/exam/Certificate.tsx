@@ -4,7 +4,7 @@ import { type Attempt, gradeOf, repeatsOf } from '../../../course/exam/attempt.t
 import type { WrittenScore } from '../../../course/exam/blueprint.ts';
 import { hasIncidents, passedIncidents } from '../../../course/exam/incidents.ts';
 import { EXAM_RELEASE, metTasks, type PracticalResult, REPORTS, TASKS } from '../../../course/exam/tasks.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { changeAttempt } from './actions.ts';
 import './certificate.css';
 import { Button } from '../../ui/controls/Button.tsx';

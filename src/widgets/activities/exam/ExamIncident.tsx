@@ -4,7 +4,7 @@ import { caseNumberOf, parseCase } from '../../../course/drill/case-number.ts';
 import type { Attempt } from '../../../course/exam/attempt.ts';
 import type { ExamIncident as Drawn } from '../../../course/exam/incidents.ts';
 import { revisionOfPart } from '../../../course/exercise/revision.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { playableRevision } from '../../workbench/exercises.ts';
 import { loadIncident } from '../drill/load-incident.ts';

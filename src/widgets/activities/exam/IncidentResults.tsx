@@ -8,7 +8,7 @@ import {
   missingIncidents,
   passedIncidents,
 } from '../../../course/exam/incidents.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { beginIncident } from './actions.ts';
 import { type ExamCourseData, ticketTitle } from './course.ts';
 import { RULES } from './Intro.tsx';

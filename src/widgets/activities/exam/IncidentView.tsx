@@ -12,7 +12,7 @@ import {
   saveIncident,
   withIncidentRevision,
 } from '../../../course/exam/incidents.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { showTab } from '../../workbench/browser.ts';

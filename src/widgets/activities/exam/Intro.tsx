@@ -11,7 +11,7 @@ import {
 } from '../../../course/exam/blueprint.ts';
 import { EXTENSION_MINUTES } from '../../../course/exam/clock.ts';
 import { TASKS, TASKS_TO_PASS } from '../../../course/exam/tasks.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { startExam } from './actions.ts';
 import { type ModuleTitles, moduleName, writtenRule } from './module-names.ts';

@@ -8,7 +8,8 @@ import {
   metTasks,
   TASKS_TO_PASS,
 } from '../../../course/exam/tasks.ts';
-import { fillPlaceholders, type Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import { fillPlaceholders } from '../../../i18n/texts.ts';
 import { changeAttempt, newSeed } from './actions.ts';
 import type { ExamCourseData } from './course.ts';
 import { RULES } from './Intro.tsx';

@@ -3,7 +3,7 @@ import { useEffect } from 'preact/hooks';
 import type { Attempt } from '../../../course/exam/attempt.ts';
 import { assignmentOf, EXAM_ID, practicalStart } from '../../../course/exam/tasks.ts';
 import { revisionOfPart } from '../../../course/exercise/revision.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { loadExercise, playableRevision } from '../../workbench/exercises.ts';

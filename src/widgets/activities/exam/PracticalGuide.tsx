@@ -6,7 +6,7 @@ import { checkTasks, gradedFailover, gradePractical } from '../../../course/exam
 import { assignmentOf, REPORTS, TASKS_TO_PASS } from '../../../course/exam/tasks.ts';
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import { type Failover, failoversOf } from '../../../course/exercise/facts/failovers.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { recordStore } from '../../ui/record/store.ts';
 import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';

@@ -1,6 +1,6 @@
 /** One task of the practical build, with the facts that it needs and whether it is complete now. */
 import type { Step } from '../../../course/exercise/exercise.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { TaskList } from './TaskList.tsx';
 import { examTexts } from './texts.ts';

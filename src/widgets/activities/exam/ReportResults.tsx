@@ -1,7 +1,7 @@
 /** The verdict on both measurements. A wrong one is explained with the times of the failover. */
 import { MISTAKES, type PracticalResult, REPORTS, type Reports } from '../../../course/exam/tasks.ts';
 import type { FailoverTimes } from '../../../course/exercise/facts/failovers.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { examTexts } from './texts.ts';
 

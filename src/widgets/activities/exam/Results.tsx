@@ -5,7 +5,7 @@ import { EXAM_MODULES, scoreWritten } from '../../../course/exam/blueprint.ts';
 import { hasIncidents } from '../../../course/exam/incidents.ts';
 import { isPracticalPassed } from '../../../course/exam/tasks.ts';
 import { nextStep } from '../../../course/record/learning-path.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { NextStepButton } from '../../study/progress/NextStepButton.tsx';
 import { AnswerReview } from '../../study/quiz/AnswerReview.tsx';
 import { useRecord } from '../../ui/record/useRecord.ts';

@@ -1,7 +1,7 @@
 /** Warns before an attempt starts if it cannot be saved. */
 import { TriangleAlert } from 'lucide-preact';
 import { useMemo } from 'preact/hooks';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { hasStorageSpaceFor } from '../../ui/record/storage-space.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { examTexts } from './texts.ts';

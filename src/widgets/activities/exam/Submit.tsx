@@ -1,6 +1,6 @@
 /** The button that submits an exam part after confirmation. */
 import { useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Dialog } from '../../ui/frame/Dialog.tsx';
 import { examTexts } from './texts.ts';

@@ -1,7 +1,7 @@
 /** Tasks of the practical part, and which of them are done. */
 import { Square, SquareCheck } from 'lucide-preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { examTexts } from './texts.ts';
 

@@ -10,7 +10,7 @@ import {
   resumeClock,
   tickClock,
 } from '../../../course/exam/clock.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { changeAttempt } from './actions.ts';
 import { examTexts } from './texts.ts';

@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Attempt } from '../../../course/exam/attempt.ts';
 import { type Answer, grade, matchesQuestionType } from '../../../course/quiz/grade.ts';
 import type { Questions } from '../../../course/quiz/round.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { verdictSentence } from '../../study/quiz/model.ts';
 import { QuestionFields } from '../../study/quiz/QuestionFields.tsx';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';

@@ -1,6 +1,6 @@
 /** The score of the written part, module by module. */
 import { CORE_PERCENT, type WrittenScore } from '../../../course/exam/blueprint.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { blockName, type ModuleTitles, moduleName, writtenRule } from './module-names.ts';
 import { examTexts } from './texts.ts';
 

@@ -22,7 +22,7 @@ import {
 import { seenQuestions } from '../../../course/exam/seen.ts';
 import type { Questions } from '../../../course/quiz/round.ts';
 import { withDrillHelp } from '../../../course/record/drills.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { loadBank } from '../../study/quiz/load-bank.ts';
 import { addMissedCard } from '../../study/quiz/missed.ts';
 import { recordStore } from '../../ui/record/store.ts';

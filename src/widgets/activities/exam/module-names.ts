@@ -1,7 +1,7 @@
 /** Formats the module names by which the exam groups its questions. */
 import { BLOCKS, type Block, CORE_PERCENT } from '../../../course/exam/blueprint.ts';
 import { PASS_PERCENT } from '../../../course/record/progress.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { examTexts } from './texts.ts';
 
 export type ModuleTitles = readonly { readonly id: string; readonly title: string }[];

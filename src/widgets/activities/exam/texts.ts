@@ -1,7 +1,7 @@
 import de from '../../../../content/i18n/exam.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/exam.en.json' with { type: 'json' };
-import { LOCALES } from '../../../i18n/language.ts';
-import { type Lang, type Texts, textsFor } from '../../../i18n/texts.ts';
+import { type Lang, LOCALES } from '../../../i18n/language.ts';
+import { type Texts, textsFor } from '../../../i18n/texts.ts';
 
 export function examTexts(lang: Lang): Texts<keyof typeof de> {
   return textsFor(lang, { de, en });

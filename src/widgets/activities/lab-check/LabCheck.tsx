@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { CompiledExercise } from '../../../course/exercise/compile.ts';
 import { readEntry } from '../../../course/record/record.ts';
 import type { PastedResult } from '../../../course/record/sections.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import type { LabPart, LabRequest } from '../../../my-cluster/lab-check/judge.ts';
 import { storedResult, type Task, withStoredVerdicts } from '../../../my-cluster/lab-check/result.ts';
 import { refusalText } from '../../../my-cluster/sentences/input-text.ts';

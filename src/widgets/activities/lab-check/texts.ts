@@ -1,7 +1,8 @@
 /** The texts of the check on the learner's own machines. */
 import de from '../../../../content/i18n/lab-check.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/lab-check.en.json' with { type: 'json' };
-import { type Lang, type Texts, textsFor } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import { type Texts, textsFor } from '../../../i18n/texts.ts';
 
 export type LabCheckTexts = Texts<keyof typeof en>;
 

@@ -3,7 +3,7 @@
 import { labStatus } from '../../../course/exercise/credit.ts';
 import { HELP_KINDS, type Help } from '../../../course/record/help.ts';
 import { readEntry } from '../../../course/record/record.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import type { LessonLink } from './guide-props.ts';

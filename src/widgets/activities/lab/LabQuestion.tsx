@@ -3,7 +3,7 @@
 import { useState } from 'preact/hooks';
 import { type Answer, type Grade, grade } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Entry } from '../../study/quiz/Entry.tsx';
 import { blankAnswer, verdictSentence } from '../../study/quiz/model.ts';
 import '../../study/quiz/quiz.css';

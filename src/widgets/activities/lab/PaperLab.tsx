@@ -1,7 +1,7 @@
 /** A lab that needs no cluster: the same guide, with pen and paper. */
 
 import { useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { ContinueHere } from '../../ui/frame/ContinueHere.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';

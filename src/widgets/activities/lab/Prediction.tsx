@@ -5,7 +5,7 @@
 import { useState } from 'preact/hooks';
 import type { Prediction } from '../../../course/exercise/exercise.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { labTexts } from './texts.ts';

@@ -1,7 +1,7 @@
 /** The questions of the current step, asked one at a time. */
 import type { Answer } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { reveal } from '../../workbench/guide/reveal.ts';
 import { Answered } from './Answered.tsx';
 import { LabQuestion } from './LabQuestion.tsx';

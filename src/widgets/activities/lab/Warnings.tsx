@@ -1,6 +1,6 @@
 /** Advice after a near miss. */
 import type { Warning } from '../../../course/exercise/attempt.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { reveal } from '../../workbench/guide/reveal.ts';
 import { labTexts } from './texts.ts';

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import type { Guide } from './guide.ts';
 

@@ -3,7 +3,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Exercise } from '../../../course/exercise/exercise.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { inputMode } from '../../workbench/input-mode.ts';
 import { linkedFields, type SceneLinkOptions } from '../../workbench/scene/linked-run.ts';

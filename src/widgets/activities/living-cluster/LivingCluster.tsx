@@ -1,7 +1,7 @@
 /** The cluster picture on its own, for a lesson or a slide. The simulator loads when the reader approaches it. */
 
 import type { Start } from '../../../course/start/start.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { ClockControls } from '../../workbench/ClockControls.tsx';
 import { ClusterPicture } from '../../workbench/picture/ClusterPicture.tsx';

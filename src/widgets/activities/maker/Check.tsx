@@ -1,7 +1,7 @@
 /** Checks exercise files in the worker, and explains what it finds. */
 import { useEffect, useRef } from 'preact/hooks';
 import type { CheckRequest, CheckResult } from '../../../course/maker/check-file.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { JobBar } from '../../ui/job/JobBar.tsx';
 import { useJob } from '../../ui/job/useJob.ts';

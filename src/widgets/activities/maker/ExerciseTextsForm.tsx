@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
 import type { FormTexts, StepFormTexts } from '../../../course/maker/write-file.ts';
 import '../../ui/controls/fields.css';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { makerTexts } from './texts.ts';
 
 const TITLE_MAX = 120;

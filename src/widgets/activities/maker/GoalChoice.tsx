@@ -1,7 +1,7 @@
 /** The checks that changed in each step, to choose its goals from. */
 import type { GoalOffer } from '../../../course/maker/goals.ts';
 import type { RecordedExercise } from '../../../course/maker/record.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import type { Draft } from './draft.ts';

@@ -3,7 +3,7 @@
  * exercise.
  */
 import { useEffect, useRef } from 'preact/hooks';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { useModule } from '../../ui/frame/useModule.ts';

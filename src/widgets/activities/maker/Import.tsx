@@ -2,7 +2,7 @@
 import { useState } from 'preact/hooks';
 import { DRAFT_BYTES_MAX } from '../../../course/files/draft-file.ts';
 import type { CheckResult } from '../../../course/maker/check-file.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Status } from '../../ui/drawings/StatusIcon.tsx';
 import { ownExercises } from '../../ui/files/document-store.ts';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';

@@ -2,7 +2,7 @@
 import { Flag } from 'lucide-preact';
 import { useMemo, useState } from 'preact/hooks';
 import { type Action, actionsOf, busyHost, type Mark } from '../../../course/maker/marks.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { Select } from '../../ui/controls/Select.tsx';

@@ -1,7 +1,7 @@
 /** Shares a validated exercise as a link, as a file or in an assignment. */
 import { Download } from 'lucide-preact';
 import { useMemo } from 'preact/hooks';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { saveFile } from '../../ui/browser/save-file.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { ShareLink } from '../../ui/files/ShareLink.tsx';

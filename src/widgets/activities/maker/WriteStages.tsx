@@ -3,7 +3,7 @@ import { useMemo, useState } from 'preact/hooks';
 import type { CheckResult } from '../../../course/maker/check-file.ts';
 import type { RecordedExercise } from '../../../course/maker/record.ts';
 import type { FormTexts } from '../../../course/maker/write-file.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Choice } from '../../ui/controls/Choice.tsx';
 import { Status } from '../../ui/drawings/StatusIcon.tsx';

@@ -8,7 +8,7 @@ import type { Mark } from '../../../course/maker/marks.ts';
 import { type RecordedExercise, type RecordProblem, recordExercise } from '../../../course/maker/record.ts';
 import type { Start } from '../../../course/start/start.ts';
 import '../../../shell/programs/index.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { loadSetup } from '../../workbench/exercises.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
 import { wordingOf } from './wording.ts';

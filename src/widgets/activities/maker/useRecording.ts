@@ -1,7 +1,7 @@
 /** Writes the marked run as scripts and finds its goals, again whenever the marks change. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Mark } from '../../../course/maker/marks.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { TaskRunner } from '../../workbench/scene/task-runner.ts';
 import type { Recording } from './recorder.ts';

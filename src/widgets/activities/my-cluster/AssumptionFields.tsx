@@ -11,7 +11,7 @@ import {
 import { withAssumedStorage } from '../../../my-cluster/twin/guests.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import '../../ui/controls/fields.css';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { lacksDiskSize } from '../../../my-cluster/sentences/assumed-text.ts';
 import { Select } from '../../ui/controls/Select.tsx';
 import { WholeNumberField } from '../../ui/controls/WholeNumberField.tsx';

@@ -1,6 +1,6 @@
 /** The table of failures and their effects, with equal rows merged. */
 import { useMemo, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import type { Cluster } from '../../../my-cluster/inventory.ts';
 import type { Row } from '../../../my-cluster/report/types.ts';
 import type { ClusterTexts } from '../../../my-cluster/sentences/names.ts';

@@ -1,6 +1,6 @@
 /** The page "My cluster". The pasted text stays in its box; only the inventory made from it goes anywhere else. */
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { type Cluster, defaultAssumptions } from '../../../my-cluster/inventory.ts';
 import type { LineRange, Paste } from '../../../my-cluster/parse/paste.ts';
 import { importCluster } from '../../../my-cluster/resolve/resolve.ts';

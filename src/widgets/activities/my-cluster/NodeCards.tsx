@@ -1,6 +1,6 @@
 /** The nodes with their guests and pools, and the links that open a pool in the vdev tools. */
 
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import type { Cluster, Guest, Pool } from '../../../my-cluster/inventory.ts';
 import { poolText } from '../../../my-cluster/sentences/input-text.ts';
 import { guestLabel, guestMarks } from '../../../my-cluster/sentences/names.ts';

@@ -1,6 +1,6 @@
 /** Everything below the paste box: the verdict, the risks, what was not checked, the failures, and the input. */
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import type { Assumptions, Cluster } from '../../../my-cluster/inventory.ts';
 import type { LineRange, Paste } from '../../../my-cluster/parse/paste.ts';
 import { assumedSentences } from '../../../my-cluster/sentences/assumed-text.ts';

@@ -1,7 +1,7 @@
 /** The risks by severity, each with its fix. */
 import { Fragment } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import type { Cluster } from '../../../my-cluster/inventory.ts';
 import type { Row } from '../../../my-cluster/report/types.ts';
 import { withFix } from '../../../my-cluster/risks/fixed.ts';

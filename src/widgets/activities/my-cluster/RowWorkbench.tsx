@@ -3,7 +3,7 @@
  * reach the URL or storage.
  */
 import { useCallback, useEffect, useMemo, useRef } from 'preact/hooks';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import type { Cluster } from '../../../my-cluster/inventory.ts';
 import type { Row } from '../../../my-cluster/report/types.ts';
 import { guestLabel, nameList } from '../../../my-cluster/sentences/names.ts';

@@ -8,7 +8,7 @@ import { gradedJournal } from '../../../course/assignment/table.ts';
 import { fingerprintOf } from '../../../course/base/fingerprint.ts';
 import { encodeRun } from '../../../course/run/saved-run.ts';
 import type { Start } from '../../../course/start/start.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { resetTabs } from '../../workbench/browser.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { terminalControllerOf } from '../../workbench/terminal/terminal-controller.ts';

@@ -5,7 +5,7 @@ import { plainText } from '../../../course/assignment/plain-text.ts';
 import { type ReceivedHandIn, workOf } from '../../../course/assignment/received.ts';
 import type { TaskResult } from '../../../course/assignment/result.ts';
 import type { Start } from '../../../course/start/start.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Dialog } from '../../ui/frame/Dialog.tsx';
 import { useModule } from '../../ui/frame/useModule.ts';

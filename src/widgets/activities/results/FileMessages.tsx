@@ -1,7 +1,7 @@
 /** A message for each file that is not in the table, with its name and the cause. */
 import { HAND_INS_MAX, type Inbox, type RejectedFile } from '../../../course/assignment/inbox.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { StatusIcon } from '../../ui/drawings/StatusIcon.tsx';
 import { fileProblemText } from '../../ui/files/texts.ts';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';

@@ -4,7 +4,7 @@ import { plainText } from '../../../course/assignment/plain-text.ts';
 import type { GradedItem, TaskResult } from '../../../course/assignment/result.ts';
 import { isAttempt } from '../../../course/assignment/table.ts';
 import { PASS_PERCENT } from '../../../course/record/progress.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Status } from '../../ui/drawings/StatusIcon.tsx';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { costTexts } from '../drill/costs.ts';

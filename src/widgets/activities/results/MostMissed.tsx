@@ -2,7 +2,7 @@
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
 import { type Grades, missedItems } from '../../../course/assignment/table.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { isQuestions, resultsTexts, taskTitle } from './texts.ts';
 

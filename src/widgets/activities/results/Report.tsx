@@ -8,7 +8,7 @@ import type { ReceivedHandIn } from '../../../course/assignment/received.ts';
 import { rowsOf } from '../../../course/assignment/table.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import { fileNameOf } from '../../../course/files/file-name.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { saveFile } from '../../ui/browser/save-file.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { JobBar } from '../../ui/job/JobBar.tsx';

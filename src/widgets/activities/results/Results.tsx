@@ -9,7 +9,7 @@ import {
 } from '../../../course/assignment/inbox.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Select } from '../../ui/controls/Select.tsx';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';

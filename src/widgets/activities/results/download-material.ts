@@ -6,7 +6,7 @@ import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import { pickRevision } from '../../../course/exercise/revision.ts';
 import { moduleOfKey } from '../../../course/quiz/key.ts';
 import type { Questions } from '../../../course/quiz/round.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { loadQuestions } from '../../study/quiz/load-bank.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { checkSentences } from '../../ui/text/check-sentences.ts';

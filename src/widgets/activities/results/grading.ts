@@ -3,7 +3,7 @@ import type { Assignment } from '../../../course/assignment/assignment.ts';
 import type { GradingMaterial } from '../../../course/assignment/grade/material.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import type { Start } from '../../../course/start/start.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 
 export type { GradePart, GradeRequest, GradingMaterial } from '../../../course/assignment/grade/material.ts';

@@ -5,7 +5,7 @@ import { plainText } from '../../../course/assignment/plain-text.ts';
 import type { ReceivedHandIn } from '../../../course/assignment/received.ts';
 import type { TaskResult } from '../../../course/assignment/result.ts';
 import { type Grades, isAttempt, metCount, type Row, scoreOf } from '../../../course/assignment/table.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { helpText, isQuestions, noteTexts, type ResultsTexts, resultsTexts, taskTitle } from './texts.ts';
 
 const PERSON_COLUMNS = ['name', 'time', 'file', 'namesake', 'passed', 'checked'] as const;

@@ -5,8 +5,8 @@ import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import type { TaskVerdict } from '../../../course/assignment/grade/material.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
 import { HELP_KINDS, type Help, helpVerdict } from '../../../course/record/help.ts';
-import { LOCALES } from '../../../i18n/language.ts';
-import { type Lang, type Texts, textsFor } from '../../../i18n/texts.ts';
+import { type Lang, LOCALES } from '../../../i18n/language.ts';
+import { type Texts, textsFor } from '../../../i18n/texts.ts';
 
 export type ResultsTexts = Texts<keyof typeof en>;
 

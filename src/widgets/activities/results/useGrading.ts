@@ -4,7 +4,7 @@ import type { Assignment } from '../../../course/assignment/assignment.ts';
 import { Gradebook, nextBatch } from '../../../course/assignment/gradebook.ts';
 import type { ReceivedHandIn } from '../../../course/assignment/received.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { type Phase, useJob } from '../../ui/job/useJob.ts';
 import { type GradePart, type GradeRequest, type GradingMaterial, loadMaterial } from './grading.ts';
 

@@ -1,6 +1,6 @@
 /** The page of a shared exercise: plays the one in the address, or asks for a file. */
 import { useEffect, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { fragmentTo } from '../../ui/frame/fragment.ts';

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { TaskVerdict } from '../../../course/assignment/grade/material.ts';
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import type { Start } from '../../../course/start/start.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { TaskRunner } from '../../workbench/scene/task-runner.ts';
 import { Warnings } from '../drill/TicketResult.tsx';

@@ -6,7 +6,7 @@ import { BYTES_MAX } from '../../../course/exercise/read.ts';
 import { packFile, unpackFile } from '../../../course/files/packed.ts';
 import type { FileProblem } from '../../../course/files/problem.ts';
 import { readStandaloneExercise, type StandaloneProblem } from '../../../course/maker/standalone-exercise.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { readText } from '../../ui/files/read-text.ts';
 import { linkWith } from '../../ui/frame/address.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';

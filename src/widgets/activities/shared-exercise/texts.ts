@@ -1,6 +1,7 @@
 import de from '../../../../content/i18n/shared-exercise.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/shared-exercise.en.json' with { type: 'json' };
-import { type Lang, type Texts, textsFor } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import { type Texts, textsFor } from '../../../i18n/texts.ts';
 
 /** The name of this page's part of the URL fragment. */
 export const EXERCISE_PART = 'exercise';

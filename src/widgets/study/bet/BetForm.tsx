@@ -1,7 +1,7 @@
 /** The bet form: a guess of downtime and of data loss for each architecture. */
 
 import type { Architecture } from '../../../course/worlds/architectures.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { ArchitecturePicture } from '../../ui/drawings/ArchitecturePicture.tsx';
 import { GuessField } from './GuessField.tsx';
 import { type BetDraft, guessKinds, withGuess } from './model.ts';

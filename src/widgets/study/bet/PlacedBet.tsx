@@ -2,7 +2,7 @@
 
 import { formatDuration } from '../../../availability/notation/duration.ts';
 import { type Architecture, architectures } from '../../../course/worlds/architectures.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Table } from '../../ui/readouts/Table.tsx';

@@ -1,6 +1,6 @@
 /** The bet on a power cut. It is saved in the learner record, so that later simulations can show it too. */
 import { type Architecture, architectures } from '../../../course/worlds/architectures.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { WidgetFrame } from '../../ui/frame/WidgetFrame.tsx';
 import { BetForm } from './BetForm.tsx';

@@ -7,7 +7,7 @@ import { begunToday, dailyCards, NEW_CARDS_PER_DAY } from '../../../course/cards
 import { Button } from '../../ui/controls/Button.tsx';
 import { Select } from '../../ui/controls/Select.tsx';
 import '../../ui/controls/fields.css';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import '../quiz/quiz.css';
 import { Card, showCard } from './Card.tsx';

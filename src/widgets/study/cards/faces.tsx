@@ -1,7 +1,7 @@
 /** Renders the front and back of each kind of flash card. */
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import { shownOrder } from '../../../course/quiz/shuffle.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { valueText } from '../quiz/model.ts';
 import { QuestionLinks } from '../quiz/QuestionLinks.tsx';

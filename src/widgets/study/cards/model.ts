@@ -9,7 +9,7 @@ import {
 import type { DailyCards } from '../../../course/cards/today.ts';
 import { missedCardId, moduleOfKey } from '../../../course/quiz/key.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { cardTexts } from './texts.ts';
 
 export const KINDS = ['term', 'command', 'figure', 'question'] as const;

@@ -5,7 +5,7 @@ import { type Grade, withGrade } from '../../../course/cards/schedule.ts';
 import type { CardSchedule } from '../../../course/cards/today.ts';
 import type { Questions } from '../../../course/quiz/round.ts';
 import { readSection, withEntry } from '../../../course/record/record.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { recordStore } from '../../ui/record/store.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { loadQuestions } from '../quiz/load-bank.ts';

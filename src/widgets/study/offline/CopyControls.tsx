@@ -1,6 +1,6 @@
 /** Status, progress and buttons of one language's offline copy. */
 import { useId } from 'preact/hooks';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import './offline.css';
 import { megabytes, offlineTexts } from './texts.ts';
 import type { CopyState } from './useOffline.ts';

@@ -2,8 +2,7 @@
 
 import { CircleCheck, CloudDownload, RefreshCw } from 'lucide-preact';
 import { useEffect, useState } from 'preact/hooks';
-import { LANGUAGES } from '../../../i18n/language.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import { LANGUAGES, type Lang } from '../../../i18n/language.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { CopyControls } from './CopyControls.tsx';
 import { offlineTexts } from './texts.ts';

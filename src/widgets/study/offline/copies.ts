@@ -1,5 +1,5 @@
 /** Offline copies in the Cache API: one cache per language and version. Pages and the service worker both use this. */
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { CATALOG_PATH, type Catalog, type Offer, unpack } from './pack.ts';
 
 /** Only the cache in use has this entry. It is written last, so an interrupted download changes nothing. */

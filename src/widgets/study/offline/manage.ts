@@ -1,7 +1,6 @@
 /** Saves, updates and removes offline copies from a page. */
 
-import { LANGUAGES } from '../../../i18n/language.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import { LANGUAGES, type Lang } from '../../../i18n/language.ts';
 import { requestPersistence } from '../../ui/browser/persist.ts';
 import { OfflineCopies, type Versions } from './copies.ts';
 import type { Catalog } from './pack.ts';

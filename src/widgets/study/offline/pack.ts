@@ -2,7 +2,7 @@
  * An offline pack holds all files of one language in one download. It is a gzip stream of a JSON header, a newline and
  * the pieces that the files are made of. Pages share most of their markup, and each piece is stored once.
  */
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 
 /** Older offline copies read this file to find their update, so its address and fields must not change. */
 export const CATALOG_PATH = 'offline/packs.json';

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import type { Versions } from './copies.ts';
 import { languagesToLoad, outdatedLanguages, removeCopy, saveCopy, siteCopies } from './manage.ts';
 import type { Catalog } from './pack.ts';

@@ -5,7 +5,7 @@ import { isGuessed, placementScore } from '../../../course/advice/placement.ts';
 import { idOfKey } from '../../../course/quiz/key.ts';
 import { parseRound } from '../../../course/quiz/saved-round.ts';
 import type { PlacementResult as Result } from '../../../course/record/sections.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { NextStepButton } from '../progress/NextStepButton.tsx';
 import type { TitledCourse } from '../progress/outline.ts';
 import { AnswerReview } from '../quiz/AnswerReview.tsx';

@@ -13,7 +13,7 @@ import { type BankQuestion, byKey } from '../../../course/quiz/local-bank.ts';
 import { currentQuestionId, startRound } from '../../../course/quiz/round.ts';
 import { parseRound, toSavedRound } from '../../../course/quiz/saved-round.ts';
 import { readEntry, withEntry } from '../../../course/record/record.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { recordStore } from '../../ui/record/store.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { loadBank } from '../quiz/load-bank.ts';

@@ -2,7 +2,7 @@
 import { Download, Trash2 } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { FILE_MEGABYTES_MAX } from '../../../course/record/file.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Dialog } from '../../ui/frame/Dialog.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useRecord } from '../../ui/record/useRecord.ts';

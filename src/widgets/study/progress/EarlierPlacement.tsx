@@ -5,7 +5,7 @@
 import { placementScore } from '../../../course/advice/placement.ts';
 import { idOfKey } from '../../../course/quiz/key.ts';
 import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import type { TitledCourse } from './outline.ts';
 import { progressTexts } from './texts.ts';
 

@@ -2,8 +2,7 @@
 import { useMemo, useRef } from 'preact/hooks';
 import { importChanges } from '../../../course/record/import-changes.ts';
 import type { LearnerRecord } from '../../../course/record/record.ts';
-import { LOCALES } from '../../../i18n/language.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import { type Lang, LOCALES } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Dialog } from '../../ui/frame/Dialog.tsx';
 import { Table } from '../../ui/readouts/Table.tsx';

@@ -13,7 +13,7 @@ import { moduleLevel } from '../../../course/advice/levels.ts';
 import { labStatus } from '../../../course/exercise/credit.ts';
 import { completionOf, isQuizPassed, placedLessons } from '../../../course/record/progress.ts';
 import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { basisOf } from './basis.ts';
 import { type StepLink, stepLinks, type TitledCourse, type TitledModule } from './outline.ts';
 import { progressTexts } from './texts.ts';

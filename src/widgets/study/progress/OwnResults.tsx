@@ -7,7 +7,7 @@ import { useState } from 'preact/hooks';
 import { hoursOf } from '../../../availability/notation/time-unit.ts';
 import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
 import type { Measurement } from '../../../course/record/sections.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';

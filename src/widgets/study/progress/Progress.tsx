@@ -1,7 +1,7 @@
 /** The progress page: the next step, what is done so far, and the level in each module. */
 import { evidenceOf } from '../../../course/advice/evidence.ts';
 import { savedAssignmentIds } from '../../../course/assignment/saved-ids.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { coursePercent } from '../../../course/record/progress.ts';
 import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { NextStepButton } from './NextStepButton.tsx';
 import type { TitledCourse } from './outline.ts';

@@ -9,7 +9,7 @@ import { cardsDue, completionOf } from '../../../course/record/progress.ts';
 import { type LearnerRecord, readEntry, readSection } from '../../../course/record/record.ts';
 import type { Section } from '../../../course/record/sections.ts';
 import { bestExam } from '../../../course/record/standing.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { TitledCourse } from './outline.ts';
 import { progressTexts } from './texts.ts';

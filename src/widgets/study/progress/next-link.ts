@@ -7,7 +7,7 @@ import {
   stepFrom,
 } from '../../../course/record/learning-path.ts';
 import { type LearnerRecord, readEntry, withEntry } from '../../../course/record/record.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { pathTexts } from './path-texts.ts';
 

@@ -3,7 +3,7 @@
 import type { CourseOutline } from '../../../course/advice/outline.ts';
 import { labName } from '../../../course/exercise/lab-name.ts';
 import type { LearningPath } from '../../../course/record/learning-path.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { progressTexts } from './texts.ts';
 

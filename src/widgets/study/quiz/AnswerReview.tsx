@@ -5,7 +5,7 @@ import { useState } from 'preact/hooks';
 import { type Answer, isSkipped } from '../../../course/quiz/grade.ts';
 import { moduleOfKey } from '../../../course/quiz/key.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import './answer-review.css';

@@ -1,7 +1,7 @@
 /** The result of a quiz round: the score, the missed questions and links to read about them. */
 import { type Questions, type Round, wrongIds } from '../../../course/quiz/round.ts';
 import type { Score } from '../../../course/record/sections.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';

@@ -3,7 +3,7 @@
  * reason.
  */
 import type { SettledGrade } from '../../../course/quiz/grade.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { quizTexts } from './texts.ts';
 

@@ -2,7 +2,7 @@
 import { moduleOfKey } from '../../../course/quiz/key.ts';
 import { type BankQuestion, byKey } from '../../../course/quiz/local-bank.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 
 const cache = new Map<string, Promise<readonly BankQuestion[]>>();

@@ -4,8 +4,7 @@ import { exact, formatNumber } from '../../../availability/notation/format-numbe
 import type { Answer, Grade } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import { shownOrder } from '../../../course/quiz/shuffle.ts';
-import { narrowNoBreakSpace, noBreakSpace } from '../../../i18n/language.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import { type Lang, narrowNoBreakSpace, noBreakSpace } from '../../../i18n/language.ts';
 import { unitQuestion } from '../../ui/controls/reading-note.ts';
 import { quizTexts } from './texts.ts';
 

@@ -16,7 +16,7 @@ import {
 } from '../../../course/quiz/round.ts';
 import { parseRound, toSavedRound, withKnownQuestions } from '../../../course/quiz/saved-round.ts';
 import { readEntry } from '../../../course/record/record.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { recordStore } from '../../ui/record/store.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { loadBank, loadQuestions } from './load-bank.ts';

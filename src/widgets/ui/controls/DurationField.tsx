@@ -5,7 +5,7 @@ import { type Issue, type Range, rangeIssue } from '../../../availability/issue.
 import { formatDuration, formatHours, readDuration } from '../../../availability/notation/duration.ts';
 import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
 import { type Duration, hoursOf, type TimeUnit } from '../../../availability/notation/time-unit.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { nearestStop } from './duration-stops.ts';
 import { fieldNote } from './reading-note.ts';
 import { SelectInput } from './Select.tsx';

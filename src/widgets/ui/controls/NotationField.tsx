@@ -4,7 +4,7 @@
  */
 import type { ComponentChildren } from 'preact';
 import type { Issue } from '../../../availability/issue.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import type { FieldNotation } from './issue-text.ts';
 import { TextField } from './TextField.tsx';
 import { type DraftOptions, useDraft } from './useDraft.ts';

@@ -1,6 +1,6 @@
 /** Buttons that load ready-made settings. The one in use is marked. */
 
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import type { LinkedSettings } from '../frame/useLinkedSettings.ts';
 import { Button } from './Button.tsx';
 import { explorableTexts } from './step-texts.ts';

@@ -1,6 +1,6 @@
 /** Moves through a fixed sequence of steps. */
 import { ChevronLeft, ChevronRight } from 'lucide-preact';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Button } from './Button.tsx';
 import './steps.css';
 import { explorableTexts } from './step-texts.ts';

@@ -1,7 +1,7 @@
 /** A labelled text input with its validation error, note and hint, linked by `aria-describedby`. */
 import type { ComponentChildren } from 'preact';
 import type { Issue } from '../../../availability/issue.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import './fields.css';
 import { type FieldNotation, issueText } from './issue-text.ts';
 import { sharedTexts } from './texts.ts';

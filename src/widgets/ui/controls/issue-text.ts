@@ -1,7 +1,7 @@
 /** Localised validation messages for input fields. */
 
 import type { Issue } from '../../../availability/issue.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { unitQuestion } from './reading-note.ts';
 import { sharedTexts } from './texts.ts';
 

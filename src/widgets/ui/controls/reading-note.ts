@@ -11,8 +11,8 @@ import {
   type Quantity,
   type Unit,
 } from '../../../availability/notation/units.ts';
-import { narrowNoBreakSpace, noBreakSpace, separators } from '../../../i18n/language.ts';
-import { type Lang, textsFor } from '../../../i18n/texts.ts';
+import { type Lang, narrowNoBreakSpace, noBreakSpace, separators } from '../../../i18n/language.ts';
+import { textsFor } from '../../../i18n/texts.ts';
 
 /** Groups digits with spaces, because the separator is what was ambiguous. */
 function format({ value, unit }: Quantity, lang: Lang): string {

@@ -1,7 +1,7 @@
 /** A button that opens files. Files that are dropped anywhere on the page count too, so a page has only one. */
 import { Upload } from 'lucide-preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import './file-drop.css';
 import { fileTexts } from './texts.ts';
 

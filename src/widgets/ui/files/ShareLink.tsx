@@ -2,7 +2,8 @@
 import de from '../../../../content/i18n/share-link.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/share-link.en.json' with { type: 'json' };
 import { SAFE_LINK_LENGTH } from '../../../course/files/packed.ts';
-import { type Lang, textsFor } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import { textsFor } from '../../../i18n/texts.ts';
 import { CopyButton } from '../frame/CopyButton.tsx';
 import { pagePath } from '../frame/page-path.ts';
 import { publicAddress, reachOf } from '../frame/public-address.ts';

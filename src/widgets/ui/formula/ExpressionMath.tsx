@@ -2,7 +2,7 @@
 import { type ComponentChild, Fragment } from 'preact';
 import type { Expression, Quantity } from '../../../availability/expression.ts';
 import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { sharedTexts } from '../controls/texts.ts';
 import { binomialTerms } from './chunks.ts';
 import { precedenceOf } from './precedence.ts';

@@ -1,7 +1,7 @@
 /** One line of a computation: symbol = formula = formula with numbers = result. */
 import { type Expression, type Quantity, quantity } from '../../../availability/expression.ts';
 import type { CalculationStep } from '../../../availability/step.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { chunksOf } from './chunks.ts';
 import { ExpressionMath, QuantityMath, type Shown } from './ExpressionMath.tsx';
 import './formula.css';

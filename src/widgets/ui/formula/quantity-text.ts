@@ -3,7 +3,7 @@ import type { Quantity } from '../../../availability/expression.ts';
 import { formatDuration } from '../../../availability/notation/duration.ts';
 import { formatNumber, significant } from '../../../availability/notation/format-number.ts';
 import { formatAvailability } from '../../../availability/notation/percent.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 
 type Measured = Pick<Quantity, 'value' | 'unit'>;
 

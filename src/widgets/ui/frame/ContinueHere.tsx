@@ -2,7 +2,8 @@
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import de from '../../../../content/i18n/ownership.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/ownership.en.json' with { type: 'json' };
-import { type Lang, textsFor } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import { textsFor } from '../../../i18n/texts.ts';
 import './continue-here.css';
 import type { Ownership } from '../record/ownership.ts';
 

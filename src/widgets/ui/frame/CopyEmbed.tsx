@@ -1,7 +1,8 @@
 /** A button that copies the HTML for embedding a widget in another site. */
 import de from '../../../../content/i18n/embed.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/embed.en.json' with { type: 'json' };
-import { type Lang, textsFor } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import { textsFor } from '../../../i18n/texts.ts';
 import { CopyButton } from './CopyButton.tsx';
 import { embedCode } from './embed-code.ts';
 

@@ -1,15 +1,13 @@
 /** Copies the link that reproduces a widget's settings; shows it for selection where copying is not allowed. */
 import { useState } from 'preact/hooks';
-import de from '../../../../content/i18n/frame.de.json' with { type: 'json' };
-import en from '../../../../content/i18n/frame.en.json' with { type: 'json' };
-import type { Lang } from '../../../i18n/texts.ts';
-import { textsFor } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { copyText } from './copy-text.ts';
+import { frameTexts } from './frame-texts.ts';
 
 type Outcome = { kind: 'idle' } | { kind: 'copied' } | { kind: 'shown'; link: string };
 
 export function CopyLink({ lang, link }: { readonly lang: Lang; readonly link: () => string }) {
-  const text = textsFor(lang, { de, en });
+  const text = frameTexts(lang);
   const [outcome, setOutcome] = useState<Outcome>({ kind: 'idle' });
   const copy = async () => {
     const address = link();

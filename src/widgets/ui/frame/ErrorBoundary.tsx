@@ -1,10 +1,8 @@
 /** Catches a widget's errors and shows a message with a retry button, so that the rest of the page keeps working. */
 import type { ComponentChildren, FunctionComponent } from 'preact';
 import { Component } from 'preact';
-import de from '../../../../content/i18n/frame.de.json' with { type: 'json' };
-import en from '../../../../content/i18n/frame.en.json' with { type: 'json' };
-import type { Lang } from '../../../i18n/texts.ts';
-import { textsFor } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import { frameTexts } from './frame-texts.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -24,7 +22,7 @@ class ErrorBoundary extends Component<Props, State> {
 
   override render() {
     if (this.state.message === null) return this.props.children;
-    const text = textsFor(this.props.lang, { de, en });
+    const text = frameTexts(this.props.lang);
     return (
       <div class="widget-broken" role="alert">
         <p>{text('broken')}</p>

@@ -1,8 +1,7 @@
 /** Asks for a guess before the reader acts, and compares it with the first outcome. */
 import { useRef, useState } from 'preact/hooks';
-import de from '../../../../content/i18n/frame.de.json' with { type: 'json' };
-import en from '../../../../content/i18n/frame.en.json' with { type: 'json' };
-import { type Lang, textsFor } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import { frameTexts } from './frame-texts.ts';
 
 export interface GuessProps {
   /** Two to four short answers to the widget's question, by id. */
@@ -24,7 +23,7 @@ export function Guess({
   isOffTrack,
   onGuess,
 }: GuessProps & { readonly lang: Lang }) {
-  const text = textsFor(lang, { de, en });
+  const text = frameTexts(lang);
   const [guess, setGuess] = useState<string>();
   const first = useRef<string | undefined>(undefined);
   first.current ??= outcome;

@@ -3,11 +3,10 @@
  * lesson, the presets, the details and everything with the class `widget-later` are hidden too.
  */
 import type { ComponentChildren } from 'preact';
-import de from '../../../../content/i18n/frame.de.json' with { type: 'json' };
-import en from '../../../../content/i18n/frame.en.json' with { type: 'json' };
+import type { Lang } from '../../../i18n/language.ts';
+import { frameTexts } from './frame-texts.ts';
 import { MoreControls } from './MoreControls.tsx';
 import './more-in-column.css';
-import { type Lang, textsFor } from '../../../i18n/texts.ts';
 import type { LinkedSettings } from './useLinkedSettings.ts';
 
 interface Props {
@@ -17,7 +16,7 @@ interface Props {
 }
 
 export function MoreInColumn({ lang, linked: { id, phase }, children }: Props) {
-  const label = textsFor(lang, { de, en })('more');
+  const label = frameTexts(lang)('more');
   return (
     <MoreControls id={`${id}-more`} label={label} isFromLink={phase === 'linked'}>
       {children}

@@ -1,8 +1,7 @@
 /** A link from a widget to a terminal that is set up with the widget's current state. */
-import de from '../../../../content/i18n/frame.de.json' with { type: 'json' };
-import en from '../../../../content/i18n/frame.en.json' with { type: 'json' };
-import type { Lang } from '../../../i18n/texts.ts';
-import { textsFor } from '../../../i18n/texts.ts';
+
+import type { Lang } from '../../../i18n/language.ts';
+import { frameTexts } from './frame-texts.ts';
 
 export interface TerminalLink {
   readonly href: string;
@@ -11,7 +10,7 @@ export interface TerminalLink {
 }
 
 export function TryInTerminal({ lang, href, lines }: TerminalLink & { readonly lang: Lang }) {
-  const text = textsFor(lang, { de, en });
+  const text = frameTexts(lang);
   return (
     <>
       <a href={href}>{text('terminal')}</a>

@@ -3,16 +3,14 @@
  * summary, and a footer with Reset, Copy link and the sandbox link.
  */
 import type { ComponentChildren } from 'preact';
-import de from '../../../../content/i18n/frame.de.json' with { type: 'json' };
-import en from '../../../../content/i18n/frame.en.json' with { type: 'json' };
 import { CopyEmbed } from './CopyEmbed.tsx';
 import { CopyLink } from './CopyLink.tsx';
 import { withErrorBoundary } from './ErrorBoundary.tsx';
+import { frameTexts } from './frame-texts.ts';
 import './frame.css';
 import './compact.css';
 import './staging.css';
-import type { Lang } from '../../../i18n/texts.ts';
-import { textsFor } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { MoreControls } from './MoreControls.tsx';
 import { type TerminalLink, TryInTerminal } from './TryInTerminal.tsx';
 import type { SettingsPhase } from './useLinkedSettings.ts';
@@ -56,7 +54,7 @@ export interface WidgetFrameProps {
 }
 
 export function WidgetFrame(props: WidgetFrameProps) {
-  const text = textsFor(props.lang, { de, en });
+  const text = frameTexts(props.lang);
   const heading = `${props.id}-title`;
   return (
     <section
@@ -121,7 +119,7 @@ function Body(props: WidgetFrameProps) {
   const stage = <div class="widget-stage">{props.stage}</div>;
   const controls = props.controls ? (
     <fieldset class="widget-controls">
-      <legend class="sr-only">{textsFor(props.lang, { de, en })('controls')}</legend>
+      <legend class="sr-only">{frameTexts(props.lang)('controls')}</legend>
       {props.controls}
     </fieldset>
   ) : null;

@@ -1,6 +1,6 @@
 /** The URL of a drill's case. */
 
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { fragmentTo } from './fragment.ts';
 import { pagePath } from './page-path.ts';
 

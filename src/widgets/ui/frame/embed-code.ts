@@ -1,5 +1,4 @@
-import { ROOT_LANGUAGE } from '../../../i18n/language.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import { type Lang, ROOT_LANGUAGE } from '../../../i18n/language.ts';
 import { formatFragment, parseFragment } from './fragment.ts';
 import { pagePath } from './page-path.ts';
 

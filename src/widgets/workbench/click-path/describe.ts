@@ -14,7 +14,8 @@ import { type Field, type Form, isEditable, itemsOf } from '../../../course/web-
 import type { LabelText } from '../../../course/web-interface/labels.ts';
 import { DATACENTER, kindOf, MENUS } from '../../../course/web-interface/menus.ts';
 import type { ClickPathMove } from '../../../course/web-interface/path.ts';
-import { type Lang, type Texts, textsFor } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import { type Texts, textsFor } from '../../../i18n/texts.ts';
 import { clusterResources, type ResourceRow } from '../../../shell/api/resources.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { clusterViewTexts } from '../web-interface/texts.ts';

@@ -1,5 +1,6 @@
 /** The form for building the cluster that a scene starts with. Lessons use it as `<Begin>`. */
 import { useEffect, useId, useState } from 'preact/hooks';
+import type { Lang } from '../../../i18n/language.ts';
 import { canHaveCeph, NODES_MAX, topologiesOf } from '../../../simulator/scenarios/own-cluster-name.ts';
 import { RELEASES, releaseLabel } from '../../../simulator/scenarios/releases.ts';
 import '../../ui/controls/fields.css';
@@ -7,7 +8,7 @@ import { Select } from '../../ui/controls/Select.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import '../../ui/frame/frame.css';
 import type { Start } from '../../../course/start/start.ts';
-import type { Lang, Texts } from '../../../i18n/texts.ts';
+import type { Texts } from '../../../i18n/texts.ts';
 import { initialPart } from '../../ui/frame/saved-part.ts';
 import { openScene } from '../scene/page-scenes.ts';
 import { applyChosenRelease } from '../scene/release.ts';

@@ -1,6 +1,6 @@
 /** The checklist of a step or ticket. */
 import { Square, SquareCheck } from 'lucide-preact';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { workbenchTexts } from '../texts.ts';
 

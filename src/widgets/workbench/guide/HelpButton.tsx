@@ -1,6 +1,6 @@
 /** The Help button. Its label names the kind of help that the next click gives. */
 
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { workbenchTexts } from '../texts.ts';
 

@@ -1,7 +1,7 @@
 /** Shows the learner's position among the steps, as a menu and a progress bar. */
 import { Check, ChevronDown, Circle } from 'lucide-preact';
 import { Fragment } from 'preact';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Menu } from '../../ui/controls/Menu.tsx';
 import { workbenchTexts } from '../texts.ts';

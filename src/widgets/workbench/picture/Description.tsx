@@ -1,6 +1,6 @@
 /** The state of the cluster in words, with a forecast for guests that are down. */
 import { useEffect, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { StatusIcon } from '../../ui/drawings/StatusIcon.tsx';
 import { useIsShown } from '../../ui/frame/useIsShown.ts';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';

@@ -1,7 +1,7 @@
 /** The box around a picture: loading and error states, and the fault menu. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { FaultMenu, type OpenMenu } from './FaultMenu.tsx';
 import type { Controls } from './Part.tsx';
 import './picture.css';

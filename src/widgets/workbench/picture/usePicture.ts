@@ -2,7 +2,7 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import type { World } from '../../../simulator/cluster.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';

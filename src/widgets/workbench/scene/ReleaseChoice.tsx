@@ -1,6 +1,6 @@
 /** A drop-down for the Proxmox VE release that runs on the nodes. */
 import { useId } from 'preact/hooks';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { RELEASES, releaseLabel, splitRelease } from '../../../simulator/scenarios/releases.ts';
 import type { ClusterScene } from './page-scenes.ts';
 import { chooseRelease } from './release.ts';

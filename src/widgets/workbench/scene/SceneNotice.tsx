@@ -1,6 +1,6 @@
 /** The scene's status line: progress of a setup or replay, and errors with a way to retry. */
 import { useEffect, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import type { Notice } from './notice.ts';
 import { noticeText } from './notice-text.ts';
 import type { ClusterScene } from './page-scenes.ts';

@@ -5,7 +5,7 @@
  */
 
 import { type Start, scenarioName } from '../../../course/start/start.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import {
   readZfsSandbox,
   writeZfsSandbox,

@@ -2,7 +2,7 @@
 
 import { ArrowDownToLine, ArrowUpToLine } from 'lucide-preact';
 import { useCallback, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { KeyRow } from './KeyRow.tsx';
 import type { OutputOptions } from './line-style.ts';

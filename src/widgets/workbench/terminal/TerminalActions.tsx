@@ -1,6 +1,6 @@
 /** The terminal's entries in the workbench menu. */
 
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { ReportDifference } from './ReportDifference.tsx';

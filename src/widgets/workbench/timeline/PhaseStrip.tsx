@@ -1,7 +1,7 @@
 /** The run as a row of phases, with a slider over it that rewinds the cluster. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import '../../ui/drawings/tones.css';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { clockText } from '../scene/clock-text.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { useShownTime } from '../scene/shown-time.ts';

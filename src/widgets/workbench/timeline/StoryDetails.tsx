@@ -1,7 +1,7 @@
 /** The event list. After a fault it also shows the downtime and alternative outcomes. */
 
 import { useRef } from 'preact/hooks';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { useIsShown } from '../../ui/frame/useIsShown.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { useShownTime } from '../scene/shown-time.ts';

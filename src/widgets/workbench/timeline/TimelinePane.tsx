@@ -1,7 +1,7 @@
 /** The workbench's timeline: the latest event, the phases of the run, and on request the event list. */
 
 import { useRef } from 'preact/hooks';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { useIsShown } from '../../ui/frame/useIsShown.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';

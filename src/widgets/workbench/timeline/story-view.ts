@@ -3,7 +3,7 @@
  * simulator.
  */
 
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { typedLine } from '../../../shell/typed-line.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { lostRecords } from '../../../simulator/guests/heartbeat.ts';

@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import type { WhatIfChange } from '../../../course/run/what-if.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { useThrottledView } from '../scene/useThrottledView.ts';

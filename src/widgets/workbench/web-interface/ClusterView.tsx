@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { type TreeView, withTab } from '../../../course/web-interface/browser.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { initialPart } from '../../ui/frame/saved-part.ts';
 import { useModule } from '../../ui/frame/useModule.ts';

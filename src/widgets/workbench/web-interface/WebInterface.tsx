@@ -5,7 +5,7 @@ import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { type Gesture, type TreeView, tabOf, withTab } from '../../../course/web-interface/browser.ts';
 import { makeGesture } from '../../../course/web-interface/make-gesture.ts';
 import { isWebInterfaceUp } from '../../../course/web-interface/press.ts';
-import type { Lang } from '../../../i18n/texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { latestRequest, requestError } from '../../../shell/requests.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useIsShown } from '../../ui/frame/useIsShown.ts';

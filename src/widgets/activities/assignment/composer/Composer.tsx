@@ -12,7 +12,7 @@ import {
 import type { NewTask, TrainerSyllabus } from '../../../../course/assignment/syllabus.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import '../../../ui/controls/fields.css';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { ownAssignments } from '../../../ui/files/document-store.ts';
 import { FileDrop } from '../../../ui/files/FileDrop.tsx';
 import { fileProblemText } from '../../../ui/files/texts.ts';

@@ -3,7 +3,7 @@ import { ArrowDown, ArrowUp, X } from 'lucide-preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { AssignedTask } from '../../../../course/assignment/assignment.ts';
 import { type Draft, withMovedTask } from '../../../../course/assignment/draft.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { taskFacts, totalText } from '../texts.ts';
 import { composerTexts } from './texts.ts';

@@ -1,7 +1,7 @@
 /** Chooses one of the trainer's own exercises in this browser. */
 import { useEffect, useState } from 'preact/hooks';
 import type { NewTask } from '../../../../course/assignment/syllabus.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { ownExercises } from '../../../ui/files/document-store.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';

@@ -3,7 +3,7 @@ import { Download } from 'lucide-preact';
 import { useMemo } from 'preact/hooks';
 import { type Assignment, assignmentId, writeAssignment } from '../../../../course/assignment/assignment.ts';
 import { packFile } from '../../../../course/files/packed.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { ShareLink } from '../../../ui/files/ShareLink.tsx';
 import { Dialog } from '../../../ui/frame/Dialog.tsx';

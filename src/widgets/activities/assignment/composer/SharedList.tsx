@@ -1,7 +1,7 @@
 /** Earlier assignments: pass them on again, see their results, reuse or delete them. */
 import { useState } from 'preact/hooks';
 import type { Assignment } from '../../../../course/assignment/assignment.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Confirm } from '../../../ui/controls/Confirm.tsx';
 import { fileProblemText } from '../../../ui/files/texts.ts';

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { NewTask, TrainerSyllabus } from '../../../../course/assignment/syllabus.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { assignmentTexts } from '../texts.ts';
 import { ExercisePicker } from './ExercisePicker.tsx';

@@ -3,7 +3,7 @@ import type { NewTask } from '../../../../course/assignment/syllabus.ts';
 import { labMinutes } from '../../../../course/exercise/minutes.ts';
 import { readYaml } from '../../../../course/exercise/read.ts';
 import { bindStandalone, readStandaloneExercise } from '../../../../course/maker/standalone-exercise.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { exerciseProblemText, exerciseWarningTexts } from '../../shared-exercise/read.ts';
 
 export function readExerciseTask(lang: Lang, file: string): NewTask | string {

@@ -6,7 +6,7 @@ import type { TaskChoice } from '../../../../course/assignment/choice.ts';
 import type { TrainerSyllabus } from '../../../../course/assignment/syllabus.ts';
 import { EXAM_SIZE } from '../../../../course/exam/blueprint.ts';
 import { PASS_PERCENT } from '../../../../course/record/progress.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { assignmentTexts } from '../texts.ts';
 import { composerTexts } from './texts.ts';

@@ -3,7 +3,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { savedAssignment, withoutAssignment } from '../../../../course/assignment/saved.ts';
 import { savedAssignmentIds } from '../../../../course/assignment/saved-ids.ts';
 import type { Syllabus } from '../../../../course/assignment/syllabus.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { FileDrop } from '../../../ui/files/FileDrop.tsx';
 import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';

@@ -1,6 +1,6 @@
 /** One assignment: its note, its tasks with their status, the next step and the hand-in. */
 import { Circle, CircleCheck, CircleDot, CircleSlash, CircleX } from 'lucide-preact';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { recordStore } from '../../../ui/record/store.ts';
 import { assignmentTexts, taskFacts, totalText } from '../texts.ts';

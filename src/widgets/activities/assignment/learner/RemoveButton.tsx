@@ -1,6 +1,6 @@
 /** Removes an assignment with its work, after asking. */
 import { useState } from 'preact/hooks';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Confirm } from '../../../ui/controls/Confirm.tsx';
 import { assignmentTexts } from '../texts.ts';
 

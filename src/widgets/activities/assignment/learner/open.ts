@@ -3,7 +3,7 @@ import { ASSIGNMENT_FILE, assignmentId, readAssignment } from '../../../../cours
 import { savedAssignment, withAssignment } from '../../../../course/assignment/saved.ts';
 import { unpackFile } from '../../../../course/files/packed.ts';
 import type { FileProblem } from '../../../../course/files/problem.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { readText } from '../../../ui/files/read-text.ts';
 import { fileProblemText } from '../../../ui/files/texts.ts';
 import { recordStore } from '../../../ui/record/store.ts';

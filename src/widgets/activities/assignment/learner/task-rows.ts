@@ -3,7 +3,7 @@ import type { AssignedTask, Assignment } from '../../../../course/assignment/ass
 import { courseTitle, type Syllabus } from '../../../../course/assignment/syllabus.ts';
 import { hasFailed, progressOf, type TaskProgress } from '../../../../course/assignment/task-progress.ts';
 import type { LearnerRecord } from '../../../../course/record/record.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { savedAssignmentFragment, taskPath } from '../links.ts';
 import { assignmentTexts } from '../texts.ts';
 

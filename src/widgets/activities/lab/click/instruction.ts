@@ -11,7 +11,7 @@ import { nextGesture } from '../../../../course/web-interface/next-gesture.ts';
 import type { ClickPathMove } from '../../../../course/web-interface/path.ts';
 import { isWebInterfaceUp, readDialog } from '../../../../course/web-interface/press.ts';
 import { isReady } from '../../../../course/web-interface/run.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import type { Fault } from '../../../../simulator/hardware/types.ts';
 import { describeValue, resourceLabel, rowLabel } from '../../../workbench/click-path/describe.ts';
 import { faultControl, WAIT_CONTROL } from '../controls.ts';

@@ -1,5 +1,5 @@
 /** The one button that takes the learner, and the keyboard focus, to where the next move is made. */
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import type { ClickGuide, HostView } from './click-guide.ts';
 import { focusControl, focusTerminal } from './focus.ts';
 import { clickTexts } from './texts.ts';

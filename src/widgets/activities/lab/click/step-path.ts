@@ -1,6 +1,6 @@
 import type { Step } from '../../../../course/exercise/exercise.ts';
 import { type ClickPathMove, clickPath } from '../../../../course/web-interface/path.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';
 import { clickTexts } from './texts.ts';
 

@@ -1,7 +1,8 @@
 /** The texts of a lab in Click mode. */
 import de from '../../../../../content/i18n/lab-click.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/lab-click.en.json' with { type: 'json' };
-import { type Lang, type Texts, textsFor } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
+import { type Texts, textsFor } from '../../../../i18n/texts.ts';
 
 export function clickTexts(lang: Lang): Texts<keyof typeof de> {
   return textsFor(lang, { de, en });

@@ -1,6 +1,6 @@
 /** Set recovery targets, hardware and skills to see which architecture fits, and why the others do not. */
 import { assess, recommend, SKILLS } from '../../../../course/models/architecture/choose.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';

@@ -4,7 +4,7 @@
  */
 
 import type { Assessment, Needs } from '../../../../course/models/architecture/choose.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { ArchitecturePicture } from '../../../ui/drawings/ArchitecturePicture.tsx';
 import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';

@@ -10,8 +10,8 @@ import {
   type Needs,
   recommend,
 } from '../../../../course/models/architecture/choose.ts';
-import { LOCALES } from '../../../../i18n/language.ts';
-import { type Lang, textsFor } from '../../../../i18n/texts.ts';
+import { type Lang, LOCALES } from '../../../../i18n/language.ts';
+import { textsFor } from '../../../../i18n/texts.ts';
 
 export const chooserTexts = (lang: Lang) => textsFor(lang, { de, en });
 

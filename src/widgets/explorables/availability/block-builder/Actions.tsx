@@ -2,7 +2,7 @@
 import { addInParallel, blockLimit } from '../../../../course/models/block-diagram/edit.ts';
 import { isWorking } from '../../../../course/models/block-diagram/failure.ts';
 import { blockCount, findNode, type Group, nameOf } from '../../../../course/models/block-diagram/tree.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { builderTexts } from './texts.ts';

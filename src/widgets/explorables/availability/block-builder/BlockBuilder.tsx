@@ -4,7 +4,7 @@
  */
 import { useState } from 'preact/hooks';
 import { formatHours } from '../../../../availability/notation/duration.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';

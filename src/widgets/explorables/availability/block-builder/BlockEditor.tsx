@@ -9,7 +9,7 @@ import {
 } from '../../../../availability/notation/time-unit.ts';
 import { asAvailability, asRepair } from '../../../../course/models/block-diagram/model.ts';
 import { nameLimit } from '../../../../course/models/block-diagram/notation.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { DurationField } from '../../../ui/controls/DurationField.tsx';
 import { PercentField } from '../../../ui/controls/PercentField.tsx';

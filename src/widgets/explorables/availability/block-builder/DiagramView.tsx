@@ -4,7 +4,7 @@ import type { Diagram } from '../../../../availability/diagram.ts';
 import { formatAvailability } from '../../../../availability/notation/percent.ts';
 import type { BuilderView } from '../../../../course/models/block-diagram/model.ts';
 import { type Group, nameOf } from '../../../../course/models/block-diagram/tree.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { groupRule } from './group-rule.ts';
 import { builderTexts } from './texts.ts';

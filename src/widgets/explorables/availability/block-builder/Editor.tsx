@@ -17,7 +17,7 @@ import {
   nameOf,
   positionOf,
 } from '../../../../course/models/block-diagram/tree.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { BlockEditor } from './BlockEditor.tsx';

@@ -4,7 +4,7 @@ import { yearHours } from '../../../../availability/downtime.ts';
 import { type FieldIssue, rangeIssue } from '../../../../availability/issue.ts';
 import { hoursOf, timeUnits } from '../../../../availability/notation/time-unit.ts';
 import { goalRange, timeRange } from '../../../../course/models/calculator.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { DurationField } from '../../../ui/controls/DurationField.tsx';
 import { stopsBetween } from '../../../ui/controls/duration-stops.ts';

@@ -1,7 +1,7 @@
 /** Ready-made settings, as buttons and as steps for a presenter's clicker. */
 import type { JSX } from 'preact';
 import type { CalculatorSettings } from '../../../../course/models/calculator.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';

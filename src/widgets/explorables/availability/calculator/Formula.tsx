@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import type { Expression } from '../../../../availability/expression.ts';
 import type { CalculationStep } from '../../../../availability/step.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { ExpressionMath } from '../../../ui/formula/ExpressionMath.tsx';
 
 /** The model calls the operating time MTTF. The field and the lesson's formula call it MTBF. */

@@ -16,7 +16,7 @@ import {
   soughtKinds,
   yearLengths,
 } from '../../../../course/models/calculator.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { sharedTexts } from '../../../ui/controls/texts.ts';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';

@@ -1,7 +1,7 @@
 /** The calculator's output: the formula, the result, its availability class and the requirements of the next class. */
 import type { JSX } from 'preact';
 import type { CalculatorResult } from '../../../../course/models/calculator.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { InlineMarkdown } from '../../../ui/text/InlineMarkdown.tsx';
 import { Ruler } from '../nines-ruler/Ruler.tsx';
 import type { CalculatorState } from './comparison.ts';

@@ -13,7 +13,7 @@ import {
   calculate,
 } from '../../../../course/models/calculator.ts';
 import { advise, neededTime } from '../../../../course/models/calculator-advice.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { sharedTexts } from '../../../ui/controls/texts.ts';
 import { secondsText } from '../../../ui/text/units.ts';
 import type { CalculatorState } from './comparison.ts';

@@ -2,7 +2,7 @@
 import { useMemo } from 'preact/hooks';
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import type { CalculatorSettings } from '../../../../course/models/calculator.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import type { GuessProps } from '../../../ui/frame/Guess.tsx';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { type CalculatorState, inputKey } from './comparison.ts';

@@ -5,7 +5,7 @@ import {
   QDEVICE_PLACES,
   singlePointsOf,
 } from '../../../../course/models/architecture/failure-points.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';

@@ -1,7 +1,7 @@
 /** The two downtime grids of the nines ruler: the period in hours, and one hour in seconds. */
 
 import { formatHours } from '../../../../availability/notation/duration.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { CellPicture } from './CellPicture.tsx';
 import type { RulerSettings, RulerView } from './model.ts';

@@ -5,7 +5,7 @@ import { downtimeIn, type YearLength } from '../../../../availability/downtime.t
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import { formatPercentExactly } from '../../../../availability/notation/percent.ts';
 import { fromAvailability } from '../../../../availability/step.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import './ruler.css';
 import { availabilityAt, positionOf, RESULT_ENDS, rulerSteps, SLIDER_ENDS, sliderStepOf } from './scale.ts';

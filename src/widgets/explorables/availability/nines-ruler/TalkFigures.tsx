@@ -3,7 +3,7 @@ import { slideClasses } from '../../../../availability/classes.ts';
 import { formatDuration } from '../../../../availability/notation/duration.ts';
 import { significant } from '../../../../availability/notation/format-number.ts';
 import { formatPercentExactly } from '../../../../availability/notation/percent.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { Table } from '../../../ui/readouts/Table.tsx';
 import { rulerTexts } from './texts.ts';

@@ -2,7 +2,7 @@
 import '../../../ui/drawings/meter.css';
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import type { Architecture } from '../../../../course/worlds/architectures.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { ArchitectureTable } from '../three-worlds/ArchitectureTable.tsx';
 import { comparisonTexts } from '../three-worlds/texts.ts';

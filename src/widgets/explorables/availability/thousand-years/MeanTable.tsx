@@ -1,7 +1,7 @@
 /** A table of the simulated mean annual downtime beside the formula's or the talk's figures. */
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import { formatAvailability } from '../../../../availability/notation/percent.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { ArchitectureTable } from '../three-worlds/ArchitectureTable.tsx';
 import { comparisonTexts } from '../three-worlds/texts.ts';
 import { type DowntimeStatistics, type Expectation, hoursOf, unavailabilityOf } from './model.ts';

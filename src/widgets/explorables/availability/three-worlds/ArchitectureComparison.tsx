@@ -4,7 +4,7 @@
  */
 import { architectures } from '../../../../course/worlds/architectures.ts';
 import { masterLocations, presetNames } from '../../../../course/worlds/timeline.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { usePlacedBet } from '../../../study/bet/usePlacedBet.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';

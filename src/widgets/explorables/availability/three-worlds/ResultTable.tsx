@@ -4,7 +4,7 @@
 import { formatDuration } from '../../../../availability/notation/duration.ts';
 import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
 import { type Architecture, architectures } from '../../../../course/worlds/architectures.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import type { Bet } from '../../../study/bet/model.ts';
 import { ArchitectureTable } from './ArchitectureTable.tsx';
 import type { ArchitectureResult } from './result.ts';

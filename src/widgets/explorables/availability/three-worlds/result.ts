@@ -4,7 +4,7 @@
  */
 import type { Architecture } from '../../../../course/worlds/architectures.ts';
 import type { TimelineRun } from '../../../../course/worlds/run.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { typedLine } from '../../../../shell/typed-line.ts';
 import { downtimeMs, missingRecords } from '../../../../simulator/experiments/client-view.ts';
 import type { Span } from '../../../../simulator/guests/client-reach.ts';

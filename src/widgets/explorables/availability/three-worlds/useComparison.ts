@@ -4,7 +4,7 @@
  */
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import type { Architecture } from '../../../../course/worlds/architectures.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { useJob } from '../../../ui/job/useJob.ts';
 import type { ComparisonPart, ComparisonRequest } from './request.ts';

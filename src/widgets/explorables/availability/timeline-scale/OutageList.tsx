@@ -7,7 +7,7 @@ import {
   startRange,
   type TimelineSettings,
 } from '../../../../course/models/outage-record/model.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { DurationField } from '../../../ui/controls/DurationField.tsx';
 import { RowList } from '../../../ui/controls/RowList.tsx';
 import { timelineTexts } from './texts.ts';

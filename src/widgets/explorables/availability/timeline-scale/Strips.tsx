@@ -10,7 +10,7 @@ import {
   type TimelineSettings,
   type TimelineView,
 } from '../../../../course/models/outage-record/model.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Strip } from './Strip.tsx';
 import { hoursText } from './summary.ts';
 import { timelineTexts } from './texts.ts';

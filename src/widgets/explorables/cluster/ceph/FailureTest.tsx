@@ -9,7 +9,7 @@ import {
   OUT_SECONDS,
   POOL_SIZE,
 } from '../../../../course/models/architecture/ceph-model.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';

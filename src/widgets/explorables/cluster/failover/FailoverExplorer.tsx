@@ -9,7 +9,7 @@ import { Slider } from '../../../ui/controls/Slider.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { fragmentTo } from '../../../ui/frame/fragment.ts';
 import '../timed.css';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';

@@ -1,6 +1,6 @@
 /** Both nodes with the guest's memory pages. */
 import { MoveRight } from 'lucide-preact';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { NodePair, PairedNode } from '../../../ui/drawings/NodePair.tsx';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import { COLUMNS, type MigrationState, type Page, ROWS } from './model.ts';

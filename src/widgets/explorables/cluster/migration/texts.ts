@@ -2,7 +2,8 @@
 import de from '../../../../../content/i18n/migration.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/migration.en.json' with { type: 'json' };
 import type { MigrationPlan } from '../../../../course/models/cluster/migration-plan.ts';
-import { type Lang, textsFor } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
+import { textsFor } from '../../../../i18n/texts.ts';
 import { durationText } from '../../../ui/text/units.ts';
 
 export const migrationTexts = (lang: Lang) => textsFor(lang, { de, en });

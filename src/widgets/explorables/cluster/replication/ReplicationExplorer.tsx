@@ -4,7 +4,7 @@ import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { Figures } from '../../../ui/readouts/Figures.tsx';
 import '../../../ui/drawings/drawing.css';
 import '../timed.css';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Chart } from '../../../ui/chart/Chart.tsx';
 import { NO_SCALE } from '../../../ui/chart/Lanes.tsx';
 import { Button } from '../../../ui/controls/Button.tsx';

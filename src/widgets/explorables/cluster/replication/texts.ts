@@ -1,7 +1,8 @@
 /** The explorer's texts, and the live sentence that describes the loss. */
 import de from '../../../../../content/i18n/replication.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/replication.en.json' with { type: 'json' };
-import { type Lang, textsFor } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
+import { textsFor } from '../../../../i18n/texts.ts';
 import { durationText } from '../../../ui/text/units.ts';
 import { clockText, type ReplicationHour } from './model.ts';
 

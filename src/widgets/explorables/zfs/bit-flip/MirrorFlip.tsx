@@ -9,7 +9,7 @@ import {
   type Mirrors,
   WRITTEN,
 } from '../../../../course/models/storage/mirrors.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { useActionLog } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';

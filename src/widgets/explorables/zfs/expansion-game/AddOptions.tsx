@@ -1,7 +1,7 @@
 /** The two options of `zpool add` that moving disks cannot express: the vdev type and `-f`. */
 import type { JSX } from 'preact';
 import { type AddMove, VDEV_TYPES } from '../../../../course/models/expansion/move.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { SelectInput } from '../../../ui/controls/Select.tsx';
 import { gameTexts } from './texts.ts';

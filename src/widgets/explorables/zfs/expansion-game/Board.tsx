@@ -5,7 +5,7 @@ import { contentsOf, poolScale } from '../../../../course/models/expansion/conte
 import { POOL } from '../../../../course/models/expansion/levels.ts';
 import { formatMove } from '../../../../course/models/expansion/move.ts';
 import { lostBlocks, rowsOf } from '../../../../course/models/pool-design/blocks.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';
 import type { DrawnGroup, Part } from '../pool-drawing/parts.ts';
 import { drop, EMPTY_DRAFT, grab, moveTo, pick, vdevAt } from './draft.ts';

@@ -1,7 +1,7 @@
 /** The command with zpool's answer, and the buttons. They use aria-disabled so that they keep the focus. */
 import type { JSX, Ref } from 'preact';
 import { formatMove } from '../../../../course/models/expansion/move.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { EMPTY_DRAFT } from './draft.ts';
 import { failureTestInput, type GameView, type Input } from './game-view.ts';

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { GAME_VERSIONS, type Game, type Position } from '../../../../course/models/expansion/game.ts';
 import { LEVEL_IDS } from '../../../../course/models/expansion/levels.ts';
 import { EXAMPLE_IDS, EXAMPLES } from '../../../../course/models/expansion/own-pool.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { SelectInput } from '../../../ui/controls/Select.tsx';
 import { exampleOf } from './settings.ts';

@@ -1,7 +1,7 @@
 /** A level's requirements in words. */
 import type { JSX } from 'preact';
 import type { Requirement } from '../../../../course/models/expansion/goal.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { requirementText } from './feedback.ts';
 import { gameTexts } from './texts.ts';

@@ -1,7 +1,7 @@
 /** The drawing as a list, and the commands that have run. */
 import type { JSX } from 'preact';
 import { formatMove, type Move } from '../../../../course/models/expansion/move.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { ProgramOutput } from '../../../ui/drawings/Verdict.tsx';
 import type { DrawnDisk, DrawnGroup } from '../pool-drawing/parts.ts';
 import { diskSizeText, drawingTexts, unusedText } from '../pool-drawing/texts.ts';

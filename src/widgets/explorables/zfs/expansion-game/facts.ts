@@ -3,7 +3,7 @@ import { listedBytes, rewrittenBytes, usableBytes } from '../../../../course/mod
 import { poolSurvival, worstDisks } from '../../../../course/models/expansion/failure.ts';
 import type { Pool } from '../../../../course/models/expansion/pool.ts';
 import { reversalOf } from '../../../../course/models/expansion/reversal.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import { diskSizeText } from '../pool-drawing/texts.ts';
 import type { GameView } from './game-view.ts';

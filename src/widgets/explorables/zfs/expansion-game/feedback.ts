@@ -6,7 +6,7 @@ import type { Requirement } from '../../../../course/models/expansion/goal.ts';
 import { formatMove, type Move } from '../../../../course/models/expansion/move.ts';
 import { geometryOf, type PoolVdev } from '../../../../course/models/expansion/pool.ts';
 import type { Rule } from '../../../../course/models/expansion/result.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { vdevName } from '../../../../simulator/zfs/planner/format.ts';
 import { deflateRatio } from '../../../../simulator/zfs/space/allocation.ts';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';

@@ -3,7 +3,7 @@ import { contentsOf } from '../../../../course/models/expansion/contents.ts';
 import { isLost } from '../../../../course/models/expansion/failure.ts';
 import type { Move } from '../../../../course/models/expansion/move.ts';
 import { byName, type PoolVdev } from '../../../../course/models/expansion/pool.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { vdevName } from '../../../../simulator/zfs/planner/format.ts';
 import type { DrawnDisk, DrawnGroup } from '../pool-drawing/parts.ts';
 import { groupName, incomingDisksOf, NEW_VDEV, OUTSIDE, outgoingDisksOf } from './draft.ts';

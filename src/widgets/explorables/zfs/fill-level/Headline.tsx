@@ -2,7 +2,7 @@
 
 import { formatPercent } from '../../../../availability/notation/percent.ts';
 import type { FillView } from '../../../../course/models/fill-level/model.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { fillTexts } from './texts.ts';
 

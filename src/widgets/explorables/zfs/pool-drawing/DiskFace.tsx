@@ -3,7 +3,7 @@
  */
 import type { JSX } from 'preact';
 import { rowsOf, type Scale } from '../../../../course/models/pool-design/blocks.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import type { DrawnDisk } from './parts.ts';
 import { diskSizeText, drawingTexts, unusedText } from './texts.ts';
 

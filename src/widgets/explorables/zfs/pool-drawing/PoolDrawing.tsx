@@ -3,7 +3,7 @@ import { LogOut, Plus } from 'lucide-preact';
 import type { ComponentProps, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Scale } from '../../../../course/models/pool-design/blocks.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Disk, Disks, Vdev, Vdevs } from '../../../ui/drawings/Pool.tsx';
 import { DiskFace } from './DiskFace.tsx';
 import { beginDrag, type DragHandlers } from './drag.ts';

@@ -1,6 +1,6 @@
 /** Explains the kinds of sector that a drawing contains. */
 import type { JSX } from 'preact';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import type { DrawnGroup } from './parts.ts';
 import { drawingTexts } from './texts.ts';

@@ -1,6 +1,6 @@
 /** The planner's result: the list of commands, or the obstacles and the commands for rebuilding the pool instead. */
 
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import type { PlanAnswer, PlanStep } from '../../../../simulator/zfs/planner/task.ts';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { CopyButton } from '../../../ui/frame/CopyButton.tsx';

@@ -1,7 +1,7 @@
 /** The pool planner: finds the `zpool` commands that turn the current pool (A) into a target pool (B). */
 import { versions } from '../../../../course/models/pool-design/design.ts';
 import { plannerAdapter } from '../../../../course/models/pool-planner/adapter.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { vdevKinds } from '../../../../course/models/pool-design/edit.ts';
 import { diskCount, sizesOf } from '../../../../course/models/pool-design/rows.ts';
 import { limits, type PlanRequest } from '../../../../course/models/pool-planner/plan-request.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { PoolFields } from '../pool-setup/PoolFields.tsx';
 import { ONE_MIRROR, RowsEditor } from '../pool-setup/RowsEditor.tsx';

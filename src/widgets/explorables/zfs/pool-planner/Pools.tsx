@@ -4,7 +4,7 @@ import { unassignedSlots } from '../../../../course/models/pool-design/design.ts
 import { disksAt, fromRows } from '../../../../course/models/pool-design/rows.ts';
 import type { RowProblem } from '../../../../course/models/pool-planner/model.ts';
 import { type PlanRequest, startSetup } from '../../../../course/models/pool-planner/plan-request.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';
 import { PoolLegend } from '../pool-drawing/PoolLegend.tsx';
 import type { DrawnDisk, DrawnGroup } from '../pool-drawing/parts.ts';

@@ -3,7 +3,7 @@
 import type { VdevRow } from '../../../../course/models/pool-design/rows.ts';
 import type { PlannerView } from '../../../../course/models/pool-planner/model.ts';
 import type { PlanRequest } from '../../../../course/models/pool-planner/plan-request.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import type { Obstacle } from '../../../../simulator/zfs/planner/task.ts';
 import { disksText, sizeText } from '../pool-setup/size-notation.ts';
 import { setupTexts } from '../pool-setup/texts.ts';

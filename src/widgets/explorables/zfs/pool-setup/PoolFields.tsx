@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import type { VdevKind } from '../../../../course/models/pool-design/edit.ts';
 import { diskCount, MAX_USED, type PoolRows, sizesOf } from '../../../../course/models/pool-design/rows.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
 import { ONE_MIRROR, RowsEditor, TWO_DISKS } from './RowsEditor.tsx';
 import { setupTexts } from './texts.ts';

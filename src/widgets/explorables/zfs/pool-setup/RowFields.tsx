@@ -4,7 +4,7 @@ import { type Checked, rangeIssue, refused } from '../../../../availability/issu
 import { diskCatalogue, diskSizeRange } from '../../../../course/models/pool-design/design.ts';
 import type { VdevKind } from '../../../../course/models/pool-design/edit.ts';
 import { type DiskRow, requiredDisks, type VdevRow } from '../../../../course/models/pool-design/rows.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Select, SelectInput } from '../../../ui/controls/Select.tsx';
 import { TextField } from '../../../ui/controls/TextField.tsx';
 import { useDraft } from '../../../ui/controls/useDraft.ts';

@@ -10,7 +10,7 @@ import {
   toRows,
 } from '../../../../course/models/pool-design/rows.ts';
 import type { PoolSetup } from '../../../../course/models/pool-design/setup.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { PoolFields, type PoolForm } from './PoolFields.tsx';
 
 interface Props {

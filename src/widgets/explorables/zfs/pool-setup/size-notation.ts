@@ -4,7 +4,7 @@ import { chooseReading, quantityReadings } from '../../../../availability/notati
 import { convert } from '../../../../availability/notation/units.ts';
 import { diskCatalogue, diskSizeRange } from '../../../../course/models/pool-design/design.ts';
 import { type DiskRow, equalRuns, sizesOf } from '../../../../course/models/pool-design/rows.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { decimalText } from '../../../ui/text/byte-text.ts';
 
 const CATALOGUE_SIZES: readonly number[] = Object.values(diskCatalogue);

@@ -8,7 +8,7 @@ import type {
   SetupProblem,
   SharedPool,
 } from '../../../../course/models/pool-design/handover.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';
 import { formatFragment, parseFragment, withPart } from '../../../ui/frame/fragment.ts';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';

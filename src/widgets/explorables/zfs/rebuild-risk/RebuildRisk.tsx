@@ -1,5 +1,6 @@
 /** Shows how long a rebuild takes, how likely it is to hit a read error, and what data that loses. */
 
+import type { Lang } from '../../../../i18n/language.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import '../../../ui/drawings/disk.css';
@@ -18,7 +19,7 @@ import {
   errorChance,
   rebuildOf,
 } from '../../../../course/models/storage/rebuild.ts';
-import { type Lang, textsFor } from '../../../../i18n/texts.ts';
+import { textsFor } from '../../../../i18n/texts.ts';
 import { Chart } from '../../../ui/chart/Chart.tsx';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { fillDisks, sampleBlocks, scaleOf } from '../../../../course/models/pool-design/blocks.ts';
 import type { ShownVdev } from '../../../../course/models/remove-check/model.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';
 import { PoolLegend } from '../pool-drawing/PoolLegend.tsx';
 import type { DrawnGroup } from '../pool-drawing/parts.ts';

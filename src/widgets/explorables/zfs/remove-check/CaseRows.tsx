@@ -4,7 +4,7 @@ import { ashiftRange, diskCatalogue } from '../../../../course/models/pool-desig
 import { diskCount, KINDS_WITHOUT_DRAID, sizesOf } from '../../../../course/models/pool-design/rows.ts';
 import { type CaseRow, limits, purposes } from '../../../../course/models/remove-check/case.ts';
 import { isAuxiliary } from '../../../../course/models/remove-check/vdevs.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { RowList } from '../../../ui/controls/RowList.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { RowFields } from '../pool-setup/RowFields.tsx';

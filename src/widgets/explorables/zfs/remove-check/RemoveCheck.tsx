@@ -4,7 +4,7 @@ import { versions } from '../../../../course/models/pool-design/design.ts';
 import { removalAdapter } from '../../../../course/models/remove-check/adapter.ts';
 import { limits, presets, type RemovePreset, troubles } from '../../../../course/models/remove-check/case.ts';
 import { removeView } from '../../../../course/models/remove-check/model.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';

@@ -2,7 +2,7 @@
 
 import type { Verdict } from '../../../../course/models/remove-check/model.ts';
 import { poolName } from '../../../../course/models/remove-check/sample-pool.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { reasonText } from '../../../../shell/programs/zpool/refusal-text.ts';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { Verdict as Box, ProgramOutput } from '../../../ui/drawings/Verdict.tsx';

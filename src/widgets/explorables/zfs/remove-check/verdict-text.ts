@@ -1,7 +1,7 @@
 /** Localised sentences that say whether `zpool remove` is allowed, and which ZFS rule decides it. */
 
 import type { RemoveView, Verdict } from '../../../../course/models/remove-check/model.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import type { PoolRefusal } from '../../../../simulator/zfs/pool/refusal.ts';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { removeTexts } from './texts.ts';

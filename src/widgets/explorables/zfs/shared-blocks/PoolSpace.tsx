@@ -12,8 +12,7 @@ import {
   TOTAL_BLOCKS,
   VAR_QUOTA,
 } from '../../../../course/models/storage/shared-space.ts';
-import { LOCALES } from '../../../../i18n/language.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import { type Lang, LOCALES } from '../../../../i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { indices } from '../../../ui/controls/indices.ts';
 import { Slider } from '../../../ui/controls/Slider.tsx';

@@ -8,7 +8,7 @@ import {
   POSITIONS,
   spaceOf,
 } from '../../../../course/models/storage/shared-blocks.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { useActionLog } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { indices } from '../../../ui/controls/indices.ts';

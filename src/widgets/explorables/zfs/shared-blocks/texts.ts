@@ -6,7 +6,8 @@ import {
   POSITIONS,
   SNAPSHOTS_MAX,
 } from '../../../../course/models/storage/shared-blocks.ts';
-import { type Lang, textsFor } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
+import { textsFor } from '../../../../i18n/texts.ts';
 
 export const sharedBlockTexts = (lang: Lang) => textsFor(lang, { de, en });
 export type SharedBlockTexts = ReturnType<typeof sharedBlockTexts>;

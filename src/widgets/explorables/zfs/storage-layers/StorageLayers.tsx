@@ -12,7 +12,8 @@ import {
   type Trace,
   traceFault,
 } from '../../../../course/models/architecture/storage-layers.ts';
-import { type Lang, textsFor } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
+import { textsFor } from '../../../../i18n/texts.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';

@@ -2,7 +2,7 @@
 
 import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
 import type { BuilderResult } from '../../../../course/models/pool-design/model.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import type { Chance } from '../../../../simulator/zfs/vdev/survival.ts';
 import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
 import { Table } from '../../../ui/readouts/Table.tsx';

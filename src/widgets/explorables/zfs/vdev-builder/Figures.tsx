@@ -3,7 +3,7 @@
 import '../../../ui/drawings/meter.css';
 import { effectiveBytes } from '../../../../course/models/pool-design/capacity.ts';
 import type { BuilderResult } from '../../../../course/models/pool-design/model.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Figures } from '../../../ui/readouts/Figures.tsx';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { binaryText } from '../../../ui/text/byte-text.ts';

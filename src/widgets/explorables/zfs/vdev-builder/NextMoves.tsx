@@ -5,7 +5,7 @@
 import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { ShownMove } from '../../../../course/models/pool-design/model.ts';
 import { moveCommand } from '../../../../course/models/pool-design/move-command.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { refusalText } from './refusal-text.ts';
 import { type BuilderText, builderTexts } from './texts.ts';

@@ -5,7 +5,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { BuilderResult } from '../../../../course/models/pool-design/model.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { Failures } from './Failures.tsx';
 import { NextMoves } from './NextMoves.tsx';

@@ -2,7 +2,7 @@
 
 import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { Problems, VdevProblem } from '../../../../course/models/pool-design/problems.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { overridableText, specText } from '../../../../shell/programs/zpool/spec-text.ts';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { ProgramOutput, Verdict } from '../../../ui/drawings/Verdict.tsx';

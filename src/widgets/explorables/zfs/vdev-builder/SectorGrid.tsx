@@ -1,7 +1,7 @@
 /** Draws the sectors of one block across the disks of a vdev, with a text description. */
 
 import type { BlockFacts } from '../../../../course/models/pool-design/capacity.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { blockSectors } from '../../../../simulator/zfs/blocks/sectors.ts';
 import type { Geometry } from '../../../../simulator/zfs/vdev/layout.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';

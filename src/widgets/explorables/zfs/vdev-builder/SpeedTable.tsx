@@ -3,7 +3,7 @@
 import { formatNumber, upToDecimals } from '../../../../availability/notation/format-number.ts';
 import type { Design } from '../../../../course/models/pool-design/design.ts';
 import { poolSpeed, speedKinds } from '../../../../course/models/pool-design/speed.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Table } from '../../../ui/readouts/Table.tsx';
 import { builderTexts } from './texts.ts';
 

@@ -6,7 +6,7 @@ import { builderAdapter } from '../../../../course/models/pool-design/adapter.ts
 import { unassignedSlots } from '../../../../course/models/pool-design/design.ts';
 import { view } from '../../../../course/models/pool-design/model.ts';
 import { type BuilderPreset, presetDesigns } from '../../../../course/models/pool-design/presets.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';

@@ -1,7 +1,7 @@
 /** The steps from the disks' nominal size to the space that datasets can use, each with its calculation. */
 
 import type { Capacity, MeasuredVdev } from '../../../../course/models/pool-design/capacity.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import { builderTexts } from './texts.ts';
 

@@ -4,7 +4,7 @@ import { type Design, slotOfDisk, unassignedSlots } from '../../../../course/mod
 import type { Target } from '../../../../course/models/pool-design/edit.ts';
 import { problemsOf } from '../../../../course/models/pool-design/problems.ts';
 import { disksAt } from '../../../../course/models/pool-design/rows.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { toleratedFailures } from '../../../../simulator/zfs/vdev/survival.ts';
 import type { DrawnGroup, Part } from '../pool-drawing/parts.ts';
 import { drawnDisks } from '../pool-setup/drawn-disks.ts';

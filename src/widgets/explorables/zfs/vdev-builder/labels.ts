@@ -3,8 +3,7 @@
  */
 import { formatNumber, upToDecimals } from '../../../../availability/notation/format-number.ts';
 import { type Design, vdevKeyword } from '../../../../course/models/pool-design/design.ts';
-import { narrowNoBreakSpace } from '../../../../i18n/language.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import { type Lang, narrowNoBreakSpace } from '../../../../i18n/language.ts';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import { builderTexts } from './texts.ts';
 

@@ -2,7 +2,7 @@
 
 import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { LineIssue } from '../../../../course/models/pool-design/line-issue.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { diskName } from '../../../../simulator/hardware/disk-name.ts';
 import type { MoveRefusal } from '../../../../simulator/zfs/next-moves.ts';
 import type { SpecRefusal } from '../../../../simulator/zfs/vdev/parse-vdev-spec.ts';

@@ -4,7 +4,7 @@ import { effectiveBytes } from '../../../../course/models/pool-design/capacity.t
 import { type Design, unassignedSlots } from '../../../../course/models/pool-design/design.ts';
 import { kindOf } from '../../../../course/models/pool-design/edit.ts';
 import type { BuilderView } from '../../../../course/models/pool-design/model.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { countText, failuresText } from './labels.ts';
 import { refusalText } from './refusal-text.ts';

@@ -10,7 +10,7 @@ import {
   type Rack,
 } from '../../../../course/models/faults/parts.ts';
 import { rackOf } from '../../../../course/models/faults/rack.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import type { Fault } from '../../../../simulator/hardware/types.ts';
 import type { FaultAction } from '../view.ts';

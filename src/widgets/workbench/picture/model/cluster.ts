@@ -4,7 +4,7 @@ import { canReplicate } from '../../../../course/models/faults/copies.ts';
 import { type Fact, factsOf } from '../../../../course/models/faults/facts.ts';
 import { type HostUnit, isHostUnit } from '../../../../course/models/faults/parts.ts';
 import { rackOf, referenceNodeOf } from '../../../../course/models/faults/rack.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { ClusterFileError } from '../../../../simulator/ha/cluster-error.ts';
 import { readManagerStatus } from '../../../../simulator/ha/live/files.ts';

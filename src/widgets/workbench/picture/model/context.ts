@@ -1,7 +1,7 @@
 /** The context and helpers shared by the picture model. */
 
 import { keyOf, type Part } from '../../../../course/models/faults/parts.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { spanText } from '../../../../simulator/story/span-text.ts';
 import { type PictureTexts, pictureTexts } from '../texts.ts';

@@ -2,7 +2,7 @@
 import { type Fact, factsOf } from '../../../../course/models/faults/facts.ts';
 import { findPart } from '../../../../course/models/faults/parts.ts';
 import { rackOf } from '../../../../course/models/faults/rack.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import type { Forecast } from '../../../../shell/forecast.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { obstacleText, type StoryFormatOptions } from '../../../../simulator/story/format.ts';

@@ -1,8 +1,8 @@
 /** Formats facts about the cluster as sentences. Loaded together with the simulator. */
 
 import type { Fact } from '../../../../course/models/faults/facts.ts';
-import { LOCALES } from '../../../../i18n/language.ts';
-import type { Lang, TextValues } from '../../../../i18n/texts.ts';
+import { type Lang, LOCALES } from '../../../../i18n/language.ts';
+import type { TextValues } from '../../../../i18n/texts.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { memoize } from '../../../../simulator/kernel/memoize.ts';
 import type { Obstacle } from '../../../../simulator/story/outages.ts';

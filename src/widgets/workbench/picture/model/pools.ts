@@ -2,7 +2,7 @@
 
 import { type DrawnPool, keyOf } from '../../../../course/models/faults/parts.ts';
 import { storageOf } from '../../../../course/models/faults/storage.ts';
-import type { Lang } from '../../../../i18n/texts.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { bytesText } from '../../../../simulator/os/format.ts';
 import { isLeafOnDisk } from '../../../../simulator/zfs/pool/event-daemon.ts';

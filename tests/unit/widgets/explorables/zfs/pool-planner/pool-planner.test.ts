@@ -12,7 +12,7 @@ import {
   puzzleNames,
   puzzles,
 } from '../../../../../../src/course/models/pool-planner/plan-request.ts';
-import type { Lang } from '../../../../../../src/i18n/texts.ts';
+import type { Lang } from '../../../../../../src/i18n/language.ts';
 import {
   obstacleText,
   summaryText,

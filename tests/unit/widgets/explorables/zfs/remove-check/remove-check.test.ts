@@ -13,7 +13,7 @@ import {
 } from '../../../../../../src/course/models/remove-check/case.ts';
 import { removeView } from '../../../../../../src/course/models/remove-check/model.ts';
 import { samplePool } from '../../../../../../src/course/models/remove-check/sample-pool.ts';
-import type { Lang } from '../../../../../../src/i18n/texts.ts';
+import type { Lang } from '../../../../../../src/i18n/language.ts';
 import { poolRawSpace } from '../../../../../../src/simulator/zfs/space/space.ts';
 import { removeCodec } from '../../../../../../src/widgets/explorables/zfs/remove-check/settings.ts';
 import { summaryText } from '../../../../../../src/widgets/explorables/zfs/remove-check/verdict-text.ts';

@@ -7,7 +7,7 @@ import {
   type BuilderPreset,
   presetDesigns,
 } from '../../../../../../src/course/models/pool-design/presets.ts';
-import type { Lang } from '../../../../../../src/i18n/texts.ts';
+import type { Lang } from '../../../../../../src/i18n/language.ts';
 import { capacityStepsOf } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/capacity-steps.ts';
 import { shareText } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/labels.ts';
 import {
