@@ -1,8 +1,8 @@
 /** The bet beside the results. The dual node's figures are those of the live demo, if its power cut was shown. */
 import { formatDuration } from '../availability/notation/duration.ts';
 import type { Architecture } from '../course/worlds/architectures.ts';
+import { spanText } from '../i18n/duration.ts';
 import type { Lang } from '../i18n/language.ts';
-import { spanText } from '../simulator/story/span-text.ts';
 import { demoTexts } from '../widgets/activities/demo/texts.ts';
 import { type GuessKind, guessKinds } from '../widgets/study/bet/model.ts';
 import { betTexts } from '../widgets/study/bet/texts.ts';

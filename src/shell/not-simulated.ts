@@ -35,19 +35,24 @@ export function rejectIfListed(list: string, word: string): void {
 
 /** The note for an option or setting that is accepted although its effect is not simulated. */
 export function ignoredNote(lang: Lang, what: string): string {
-  return `Quorate: ${what}: ${lang === 'de' ? 'nicht simuliert (not simulated), bleibt hier ohne Wirkung' : 'not simulated, has no effect here'}\n`;
+  return {
+    de: `Quorate: ${what}: nicht simuliert (not simulated), bleibt hier ohne Wirkung\n`,
+    en: `Quorate: ${what}: not simulated, has no effect here\n`,
+  }[lang];
 }
 
 /** The note below a list that is longer on a real host. */
 export function partialNote(lang: Lang): string {
-  return lang === 'de'
-    ? 'Quorate: Auf einem echten Host ist diese Liste länger. Der Rest ist nicht simuliert (not simulated).\n'
-    : 'Quorate: This list is longer on a real host. The rest is not simulated.\n';
+  return {
+    de: 'Quorate: Auf einem echten Host ist diese Liste länger. Der Rest ist nicht simuliert (not simulated).\n',
+    en: 'Quorate: This list is longer on a real host. The rest is not simulated.\n',
+  }[lang];
 }
 
 /** The note printed after rejecting a name that may be valid: there are too many packages and manual pages to list. */
 export function unlistedNote(lang: Lang): string {
-  return lang === 'de'
-    ? 'Quorate: Falls der Name stimmt: Der Simulator kennt nur eine Auswahl, der Rest ist nicht simuliert (not simulated).\n'
-    : 'Quorate: If the name is right: the simulator has only a selection, and the rest is not simulated.\n';
+  return {
+    de: 'Quorate: Falls der Name stimmt: Der Simulator kennt nur eine Auswahl, der Rest ist nicht simuliert (not simulated).\n',
+    en: 'Quorate: If the name is right: the simulator has only a selection, and the rest is not simulated.\n',
+  }[lang];
 }

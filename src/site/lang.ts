@@ -3,8 +3,7 @@
 import de from '../../content/i18n/site.de.json' with { type: 'json' };
 import en from '../../content/i18n/site.en.json' with { type: 'json' };
 import { LANGUAGES, type Lang, ROOT_LANGUAGE } from '../i18n/language.ts';
-import type { Texts } from '../i18n/texts.ts';
-import { textsFor } from '../i18n/texts.ts';
+import { type Texts, textsFor } from '../i18n/texts.ts';
 
 export { toLang } from '../i18n/language.ts';
 export { pagePath } from '../widgets/ui/frame/page-path.ts';

@@ -1,7 +1,6 @@
 /**
  * Generates the grading benchmark's input: an assignment of five exercises, and a different hand-in for each learner.
  */
-import sentences from '../../content/i18n/checks.en.json' with { type: 'json' };
 import { type AssignedTask, assignmentId } from '../../src/course/assignment/assignment.ts';
 import { collectMaterial } from '../../src/course/assignment/grade/collect.ts';
 import type { TaskMaterial } from '../../src/course/assignment/grade/material.ts';
@@ -22,6 +21,7 @@ import { drawInt } from '../../src/simulator/kernel/random.ts';
 import { codeOf, compileSource } from '../../src/site/exercises/files.ts';
 import { CATALOG, loadExercise, loadSetup } from '../../src/site/exercises/index.ts';
 import { loadTickets } from '../../src/site/exercises/tickets.ts';
+import { checkSentences } from '../../src/widgets/ui/text/check-sentences.ts';
 
 const LABS = ['LAB-08', 'LAB-11'];
 const DRILLS = ['replication-1', 'red-node-1'];
@@ -69,7 +69,7 @@ async function collect() {
   ].map((task, index): AssignedTask => ({ ...task, id: `t${index + 1}`, title: task.kind }));
   const assignment = { title: 'Class', note: '', createdAt: 0, tasks };
   const material = await collectMaterial(assignment, {
-    ...{ lang: 'en', sentences, tickets, exercise: builtIn },
+    ...{ lang: 'en', sentences: checkSentences('en'), tickets, exercise: builtIn },
     paperLab: async () => undefined,
     questions: async () => new Map(),
   });
@@ -78,7 +78,7 @@ async function collect() {
 
 async function exerciseOf(task: TaskMaterial): Promise<Exercise> {
   if (task.kind === 'lab') return loadExercise(task.compiled.id);
-  if (task.kind === 'exercise') return bindStandalone(task.file, 'en', sentences);
+  if (task.kind === 'exercise') return bindStandalone(task.file, 'en', checkSentences('en'));
   const ticket = task.kind === 'drill' && (await builtIn(task.compiled.id));
   if (!ticket) throw new RangeError(`The benchmark cannot play a task of kind '${task.kind}'.`);
   return incidentOf(ticket, task.cause, task.seed).exercise;

@@ -101,7 +101,7 @@ const LAYERS = [
   },
   { name: 'shell', from: shell, to: [simulator] },
   ...ordered(course, COURSE_FOLDERS, belowCourse),
-  { name: 'my-cluster', from: myCluster, to: [course, ...belowCourse] },
+  { name: 'my-cluster', from: myCluster, to: [course, ...belowCourse, texts] },
   { name: 'authoring', from: authoring, to: [myCluster, course, ...belowCourse] },
   { name: 'widgets', from: widgets, except: [`${widgets}(${WIDGET_GROUPS.join('|')})/`], to: belowWidgets },
   ...ordered(widgets, WIDGET_GROUPS, belowWidgets),

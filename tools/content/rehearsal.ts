@@ -3,7 +3,9 @@
  */
 
 import { textsIn } from '../../src/course/exercise/compile.ts';
+import { minuteClockText } from '../../src/i18n/duration.ts';
 import type { Lang } from '../../src/i18n/language.ts';
+import { plural } from '../../src/i18n/plural.ts';
 import { slideSources, webinarSources } from '../../src/site/build/slides.ts';
 import { readExercise } from '../../src/site/exercises/files.ts';
 import { WORDS_PER_MINUTE } from '../../src/site/presenter/speaking-rate.ts';
@@ -118,8 +120,7 @@ export function shortTalk(slides: readonly RehearsedSlide[]): readonly Rehearsed
   );
 }
 
-const clock = (seconds: number): string =>
-  `${Math.floor(seconds / 60)}:${String(Math.round(seconds) % 60).padStart(2, '0')}`;
+const clock = (seconds: number): string => minuteClockText(Math.round(seconds));
 
 function row(slide: RehearsedSlide): string {
   const { n, lesson, title, targetS, spokenS, cues } = slide;
@@ -141,7 +142,7 @@ export function rehearsalReport(lang: Lang): readonly string[] {
   const sum = (name: string, some: readonly RehearsedSlide[]) => {
     const { all, spoken } = talkTime(some);
     const times = [spoken, all].map((seconds) => clock(seconds).padStart(6)).join(' ');
-    return `${name.padEnd(16)} ${times}  ${some.length} ${some.length === 1 ? 'slide' : 'slides'}`;
+    return `${name.padEnd(16)} ${times}  ${some.length} ${plural('en', some.length, { one: 'slide', other: 'slides' })}`;
   };
   const modules = [...new Set(slides.map(({ module }) => module))];
   const steps = Object.values(textsIn(readExercise('labs/live-demo').file, lang).steps ?? {});

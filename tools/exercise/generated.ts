@@ -1,10 +1,10 @@
 /** The files that are derived from the schema and the checks. */
 import { z } from 'zod';
-import sentences from '../../content/i18n/checks.en.json' with { type: 'json' };
 import { CHECKS } from '../../src/course/exercise/checks/index.ts';
 import { exerciseSchema } from '../../src/course/exercise/schema.ts';
 import { textsSchema } from '../../src/course/exercise/texts-schema.ts';
 import { SHOWN_CHECKS } from '../../src/my-cluster/lab-check/observable-checks.ts';
+import { checkSentences } from '../../src/widgets/ui/text/check-sentences.ts';
 
 /** For editors. `#/$defs/texts` describes a language file. */
 function jsonSchema(): string {
@@ -13,7 +13,7 @@ function jsonSchema(): string {
 }
 
 function checkItem(name: string): string {
-  const templates: Readonly<Record<string, string>> = sentences;
+  const templates = checkSentences('en');
   return `- \`${name}\`${name in SHOWN_CHECKS ? ' (pasted)' : ''}: ${templates[name]}`;
 }
 

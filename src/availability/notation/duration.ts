@@ -1,5 +1,6 @@
 /** Parses durations such as `8 h`, `52,6 min`, `3 a` and `2 min 10 s`, and formats them with a no-break space. */
 
+import { unitSymbol } from '../../i18n/duration.ts';
 import { type Lang, LOCALES, noBreakSpace } from '../../i18n/language.ts';
 import { accepted, type Checked, type Range } from '../issue.ts';
 import { type Digits, exact, formatNumber, significant } from './format-number.ts';
@@ -28,14 +29,9 @@ export function readDuration(
   return read.ok ? accepted(durationOf(read.value)) : read;
 }
 
-/** English readers do not know “a” for years. */
-function symbolOf(unit: TimeUnit, lang: Lang): string {
-  return unit === 'a' && lang === 'en' ? 'yr' : unit;
-}
-
 /** Formats a duration with its unit symbol: `52,6 min`. */
 export function formatDuration({ value, unit }: Duration, lang: Lang, digits: Digits = exact): string {
-  return `${formatNumber(value, lang, digits)}${noBreakSpace}${symbolOf(unit, lang)}`;
+  return `${formatNumber(value, lang, digits)}${noBreakSpace}${unitSymbol(unit, lang)}`;
 }
 
 const INTL_UNITS: Readonly<Record<TimeUnit, string>> = {

@@ -10,10 +10,9 @@ import { LIMITS } from '../../my-cluster/limits.ts';
 import { parsePaste } from '../../my-cluster/parse/parse.ts';
 import { importCluster } from '../../my-cluster/resolve/resolve.ts';
 import { refusalText } from '../../my-cluster/sentences/input-text.ts';
-import type { ClusterTexts } from '../../my-cluster/sentences/names.ts';
+import { type ClusterTexts, myClusterTexts } from '../../my-cluster/sentences/texts.ts';
 import { jsonLines } from './json.ts';
 import { reportLines } from './report.ts';
-import { inspectTexts } from './texts.ts';
 import { INSPECT_USAGE } from './usage.ts';
 
 async function readFile(text: ClusterTexts, file: string): Promise<string> {
@@ -64,7 +63,7 @@ export async function inspect(args: readonly string[]): Promise<void> {
   if (values.json && values.facts) throw new Error('Use either --json or --facts.');
   if (positionals.length === 0 && process.stdin.isTTY)
     throw new Error(`Name a file: inspect ${INSPECT_USAGE}`);
-  const text = inspectTexts(lang);
+  const text = myClusterTexts(lang);
   const files = positionals.length > 0 ? positionals : ['-'];
   const pasted = (await Promise.all(files.map((file) => readFile(text, file)))).join('\n');
   if (values.facts) {

@@ -7,9 +7,10 @@ import type { Outcome, Row } from '../../my-cluster/report/types.ts';
 import { assumedSentences } from '../../my-cluster/sentences/assumed-text.ts';
 import { assess, isoDay } from '../../my-cluster/sentences/report-text.ts';
 import { rowText } from '../../my-cluster/sentences/row-text.ts';
+import { myClusterTexts } from '../../my-cluster/sentences/texts.ts';
 import { withAssumedStorage } from '../../my-cluster/twin/guests.ts';
 import { simulateRows } from './simulate.ts';
-import { inspectTexts, sitePath } from './texts.ts';
+import { sitePath } from './site-path.ts';
 
 const OUTCOMES = { paused: 'runs', back: 'restarts', down: 'down', unknown: 'unknown' } as const;
 
@@ -44,7 +45,7 @@ function* listLines<T>(key: string, items: readonly T[], entryOf: (item: T) => u
 
 /** @throws Error if the cluster cannot be simulated; nothing has been yielded then. */
 export async function* jsonLines(lang: Lang, pasted: Cluster): AsyncGenerator<string> {
-  const text = inspectTexts(lang);
+  const text = myClusterTexts(lang);
   const cluster = withAssumedStorage(pasted);
   const { inventory } = cluster;
   const rows = await simulateRows(text, cluster);

@@ -5,7 +5,7 @@ import type { Cluster } from '../../my-cluster/inventory.ts';
 import type { Paste } from '../../my-cluster/parse/paste.ts';
 import { assumedSentences } from '../../my-cluster/sentences/assumed-text.ts';
 import { poolText, rangeText } from '../../my-cluster/sentences/input-text.ts';
-import { type ClusterTexts, guestLabel, guestMarks } from '../../my-cluster/sentences/names.ts';
+import { guestLabel, guestMarks } from '../../my-cluster/sentences/names.ts';
 import {
   assess,
   commandBlocks,
@@ -16,9 +16,10 @@ import {
   tableOf,
   titleText,
 } from '../../my-cluster/sentences/report-text.ts';
+import { type ClusterTexts, myClusterTexts } from '../../my-cluster/sentences/texts.ts';
 import { withAssumedStorage } from '../../my-cluster/twin/guests.ts';
 import { simulateRows } from './simulate.ts';
-import { inspectTexts, sitePath } from './texts.ts';
+import { sitePath } from './site-path.ts';
 
 /** Caps the lists that describe the input. Risks and failures are never truncated. */
 const ENTRIES_MAX = 200;
@@ -45,7 +46,7 @@ function nodeLines(text: ClusterTexts, { inventory }: Cluster): string[] {
 
 function riskLines(lang: Lang, finding: Finding): string[] {
   const { risk, title, why, fix, page } = finding;
-  const text = inspectTexts(lang);
+  const text = myClusterTexts(lang);
   return [
     '',
     `  ${text(`severity.${risk.severity}`)}: ${title}`,
@@ -105,7 +106,7 @@ function* inputLines(text: ClusterTexts, cluster: Cluster, paste: Paste): Genera
  * @throws Error if the cluster cannot be simulated.
  */
 export async function* reportLines(lang: Lang, paste: Paste, pasted: Cluster): AsyncGenerator<string> {
-  const text = inspectTexts(lang);
+  const text = myClusterTexts(lang);
   const cluster = withAssumedStorage(pasted);
   const { date } = cluster.inventory;
   yield* [titleText(text, cluster), dateText(text, lang, isoDay(new Date()), date), text('disclaimer')];

@@ -1,6 +1,6 @@
 import type { Cluster } from '../../my-cluster/inventory.ts';
 import type { Row } from '../../my-cluster/report/types.ts';
-import type { ClusterTexts } from '../../my-cluster/sentences/names.ts';
+import type { ClusterTexts } from '../../my-cluster/sentences/texts.ts';
 
 /**
  * The whole failure table. The simulator is loaded only here, so that the first verdict does not wait for it.

@@ -1,6 +1,4 @@
 /** Turns a ticket written in TypeScript into an exercise whose goals and harms are checks of its own. */
-import de from '../../../content/i18n/checks.de.json' with { type: 'json' };
-import en from '../../../content/i18n/checks.en.json' with { type: 'json' };
 import type { Ticket as AdaptedTicket } from '../../course/drill/incident.ts';
 import type { Setting } from '../../course/drill/layout.ts';
 import { compileExercise } from '../../course/exercise/compile.ts';
@@ -9,6 +7,7 @@ import { eventsSinceStart, takeoverMs } from '../../course/exercise/facts/since-
 import type { ExerciseFile } from '../../course/exercise/schema.ts';
 import type { Texts } from '../../course/exercise/texts-schema.ts';
 import { inLanguage, type Lang } from '../../i18n/language.ts';
+import { checkSentences } from '../../widgets/ui/text/check-sentences.ts';
 import { HARMS } from './harms.ts';
 import type { BothLanguages, Finding, Ticket } from './types.ts';
 
@@ -81,7 +80,7 @@ function codeOf(ticket: Ticket, setting: Setting): ExerciseCode {
 export function adaptTicket(module: TicketModule, heading: Heading, lang: Lang): AdaptedTicket {
   const file = { ...logicOf(module.ticket, heading.id), texts: { [lang]: textsOf(module, heading, lang) } };
   return {
-    compiled: compileExercise(file, lang, { sentences: inLanguage({ de, en }, lang) ?? en }),
+    compiled: compileExercise(file, lang, { sentences: checkSentences(lang) }),
     code: (setting) => codeOf(module.ticket, setting),
   };
 }

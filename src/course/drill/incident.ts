@@ -1,6 +1,6 @@
 /** Turns a ticket, a cause and a seed into the exercise that is played. */
 import { drawInt } from '../../simulator/kernel/random.ts';
-import { bindExercise, bindGoals, conditionFinder, fillPlaceholders, scopeOf } from '../exercise/bind.ts';
+import { bindExercise, bindGoals, conditionFinder, fillStrings, scopeOf } from '../exercise/bind.ts';
 import type { CompiledExercise } from '../exercise/compile.ts';
 import type { Exercise, ExerciseCode, Goal, Step } from '../exercise/exercise.ts';
 import { type Path, withErrorPath } from '../exercise/problem.ts';
@@ -74,7 +74,7 @@ export function incidentOf(ticket: Ticket, cause: number, seed: number): Inciden
   const setting = settingOf({ ...compiled.layout, ...written.layout, nodes }, written.setup ?? '', seed);
   const { names, start } = setting;
   const code = typeof ticket.code === 'function' ? ticket.code(setting) : ticket.code;
-  const { variant, texts, harms } = fillPlaceholders(
+  const { variant, texts, harms } = fillStrings(
     { variant: written, texts: compiled.texts, harms: compiled.harms ?? [] },
     names,
   );

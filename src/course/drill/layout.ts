@@ -1,8 +1,9 @@
 /** Turns a layout, a setup and a seed into the Start of a drill. Stored attempts restart if the result changes. */
+
+import { fillShellText } from '../../i18n/placeholders.ts';
 import type { ClusterSpec, HostSpec } from '../../simulator/scenario.ts';
 import { LAB, labCluster, labNode, QDEVICE_VERSION } from '../../simulator/scenarios/lab-world.ts';
 import type { Layout, NodeRole } from '../exercise/drill-schema.ts';
-import { fill } from '../exercise/sentence.ts';
 import { type Names, namesOf } from '../exercise/ticket-names.ts';
 import { harmsTo, type WrittenHarm } from '../judge/standard-harms.ts';
 import { scriptEntries } from '../script/script.ts';
@@ -109,10 +110,10 @@ export function settingOf(layout: Layout, script: string, seed: number): Setting
   const guests = guestSpecs(names, layout);
   const pool = {
     name: names.pool,
-    vdevs: fill(layout.vdevs ?? 'mirror {disk1} {disk2}', names),
+    vdevs: fillShellText(layout.vdevs ?? 'mirror {disk1} {disk2}', names),
     storage: names.storage,
   };
-  const own = script.trim() === '' ? [] : scriptEntries(fill(script.trimEnd(), names));
+  const own = script.trim() === '' ? [] : scriptEntries(fillShellText(script.trimEnd(), names));
   return {
     ...{ names, layout },
     nodes: cluster.hosts.filter(({ role }) => role === 'pve').map(({ name }) => name),

@@ -3,11 +3,11 @@
  * way.
  */
 import type { Lang } from '../../i18n/language.ts';
+import { fillShellText } from '../../i18n/placeholders.ts';
 import type { LocalQuestion } from '../quiz/local-question.ts';
 import { predicateOf, readCheck } from './check.ts';
 import type { ComputedAnswer, ExerciseCode, Prediction, Question, World } from './exercise.ts';
 import type { QuestionFile } from './schema.ts';
-import { fill } from './sentence.ts';
 import type { QuestionTexts } from './texts-schema.ts';
 
 const DECIMALS_MAX = 12;
@@ -49,7 +49,7 @@ export function bindQuestion(
   const text = texts.question ?? '';
   const ask = (world?: World): LocalQuestion => {
     const computed = compute(file.computed, code, lang, world);
-    const fillValues = (template = '') => fill(template, computed.values ?? {});
+    const fillValues = (template = '') => fillShellText(template, computed.values ?? {});
     const common = { id, lesson: '', anchor: '', question: text };
     if (pairs) {
       const matched = pairs.flatMap((pair) => texts.pairs?.[pair] ?? []);

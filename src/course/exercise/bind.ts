@@ -1,4 +1,6 @@
 /** Makes a compiled exercise playable: fills its placeholders, parses its scripts and connects its checks. */
+
+import { fillShellText } from '../../i18n/placeholders.ts';
 import { memoize } from '../../simulator/kernel/memoize.ts';
 import type { Input } from '../../simulator/kernel/types.ts';
 import { isObject } from '../base/json.ts';
@@ -18,7 +20,7 @@ import type { CompiledExercise } from './compile.ts';
 import type { Exercise, ExerciseCode, Goal, Step, Values } from './exercise.ts';
 import { type Path, withErrorPath } from './problem.ts';
 import type { StepFile } from './schema.ts';
-import { faultLabel, fill, sentenceOf, type Wording } from './sentence.ts';
+import { faultLabel, sentenceOf, type Wording } from './sentence.ts';
 import type { StepTexts } from './texts-schema.ts';
 
 const DEFAULT_TIMEOUT = '5m';
@@ -29,12 +31,13 @@ interface Scope extends Wording {
   readonly conditions: readonly Goal[];
 }
 
-export function fillPlaceholders<T>(data: T, values: Values): T {
-  if (typeof data === 'string') return fill(data, values) as T;
-  if (Array.isArray(data)) return data.map((item: unknown) => fillPlaceholders(item, values)) as T;
+/** Fills the placeholders of every string in `data`. */
+export function fillStrings<T>(data: T, values: Values): T {
+  if (typeof data === 'string') return fillShellText(data, values) as T;
+  if (Array.isArray(data)) return data.map((item: unknown) => fillStrings(item, values)) as T;
   if (!isObject(data)) return data;
   return Object.fromEntries(
-    Object.entries(data).map(([key, value]) => [key, fillPlaceholders(value, values)]),
+    Object.entries(data).map(([key, value]) => [key, fillStrings(value, values)]),
   ) as T;
 }
 
@@ -166,7 +169,7 @@ export function bindExercise(
   values: Values = {},
 ): Exercise {
   const data = {
-    ...fillPlaceholders(compiled, { ...code.values?.(compiled.lang), ...values }),
+    ...fillStrings(compiled, { ...code.values?.(compiled.lang), ...values }),
     sentences: compiled.sentences,
   };
   const { id, kind, lesson, minutes, view, needsNewest, guided, tool, lang, texts, mistake } = data;

@@ -1,5 +1,6 @@
 /** Finds hosts, guests, pools and units that an exercise names but that never exist when it is played. */
 
+import { fillShellText } from '../../i18n/placeholders.ts';
 import { validateHardwareFault } from '../../simulator/hardware/faults.ts';
 import type { Fault } from '../../simulator/hardware/types.ts';
 import { unitDefinition, unitName } from '../../simulator/os/unit-table.ts';
@@ -8,7 +9,6 @@ import { leavesOf, readCheck, type WrittenCheck } from './check.ts';
 import { kindOf, listOf, vmidOf } from './checks/define.ts';
 import type { Values, World } from './exercise.ts';
 import type { Path, Problem } from './problem.ts';
-import { fill } from './sentence.ts';
 import { suggestion } from './suggestion.ts';
 
 export interface PlacedCheck {
@@ -26,7 +26,7 @@ function* named(checks: readonly PlacedCheck[], wanted: 'host' | 'guest' | 'pool
           leaf.args[parameter] !== undefined
         )
           for (const name of listOf(leaf.args[parameter]))
-            yield { name: fill(name, values), path: [...path, leaf.name] };
+            yield { name: fillShellText(name, values), path: [...path, leaf.name] };
     }
 }
 

@@ -1,21 +1,14 @@
 /** Puts checks and faults into words, from the templates in `content/i18n/checks.<lang>.json`. */
 import { type Lang, LOCALES } from '../../i18n/language.ts';
+import { fillPlaceholders } from '../../i18n/placeholders.ts';
 import type { Fault } from '../../simulator/hardware/types.ts';
 import type { Check, NamedCheck } from './check.ts';
 import { type ArgumentKind, kindOf, listOf, vmidOf } from './checks/define.ts';
-import type { Values } from './exercise.ts';
 
 export interface Wording {
   readonly lang: Lang;
   /** Templates, capitalised as in mid-sentence. A part in square brackets is omitted if its argument is absent. */
   readonly sentences: Readonly<Record<string, string>>;
-}
-
-/** Fills `{name}`. Other braces stay, because scripts need them. */
-export function fill(template: string, values: Values): string {
-  return template.replace(/(?<!\$)\{(\w+)\}/g, (place, name: string) =>
-    Object.hasOwn(values, name) ? String(values[name]) : place,
-  );
 }
 
 /** A page's first use of `Intl` is slow, so single items and whole numbers go without it. */
@@ -24,7 +17,9 @@ const joined = (parts: readonly string[], lang: Lang, type: Intl.ListFormatType 
 
 /** `VM 100` for `vm:100`. */
 export function guestName(guest: string, { sentences }: Pick<Wording, 'sentences'>): string {
-  return fill(sentences[`guest.${/^(vm|ct):/.exec(guest)?.[1] ?? 'any'}`] ?? '', { id: vmidOf(guest) });
+  return fillPlaceholders(sentences[`guest.${/^(vm|ct):/.exec(guest)?.[1] ?? 'any'}`] ?? '', {
+    id: vmidOf(guest),
+  });
 }
 
 function argumentText(kind: ArgumentKind, value: unknown, { lang, sentences }: Wording): string {
@@ -60,7 +55,7 @@ function namedSentence(
   const beginsWithHost = given.some(
     ([parameter, kind]) => kind.startsWith('host') && template.startsWith(`{${parameter}}`),
   );
-  const sentence = fill(template, values);
+  const sentence = fillPlaceholders(template, values);
   return isFirst && !beginsWithHost ? sentence.charAt(0).toUpperCase() + sentence.slice(1) : sentence;
 }
 
@@ -75,7 +70,7 @@ function clause(
   if (check.kind === 'not') return clause(check.check, !isNegated, isFirst, wording, isNested);
   if (check.kind === 'own') {
     const sentence = wording.sentences[`own.${check.name}`] ?? check.name;
-    return isNegated ? fill(wording.sentences.not ?? '', { sentence }) : sentence;
+    return isNegated ? fillPlaceholders(wording.sentences.not ?? '', { sentence }) : sentence;
   }
   const parts = check.checks.map((part, index) =>
     clause(part, isNegated, isFirst && index === 0, wording, true),
@@ -100,5 +95,5 @@ export function faultLabel(fault: Fault, { lang, sentences }: Wording): string {
     const [first = '', ...others] = fault.groups.map((group) => joined(group, lang));
     Object.assign(values, { first, others: joined(others, lang) });
   }
-  return fill(sentences[`fault.${fault.kind}`] ?? fault.kind, values);
+  return fillPlaceholders(sentences[`fault.${fault.kind}`] ?? fault.kind, values);
 }

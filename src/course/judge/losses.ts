@@ -1,4 +1,6 @@
 /** Defines the loss of each guest, disk and file that the cluster had at the start as a possible harm. */
+
+import { fillPlaceholders } from '../../i18n/placeholders.ts';
 import { clusterGuests, type GuestConfig, guestConfig, locateGuest } from '../../simulator/guests/config.ts';
 import { attachedDisks, systemVolume } from '../../simulator/guests/disks.ts';
 import { isAnswering } from '../../simulator/guests/heartbeat.ts';
@@ -7,7 +9,7 @@ import { findVolume } from '../../simulator/storage/volumes.ts';
 import { vmidOf } from '../exercise/checks/define.ts';
 import type { World } from '../exercise/exercise.ts';
 import { hasBlankDisk, isDiskLost, nodesOf } from '../exercise/facts/since-start.ts';
-import { fill, guestName, type Wording } from '../exercise/sentence.ts';
+import { guestName, type Wording } from '../exercise/sentence.ts';
 import type { PossibleHarm } from './harm.ts';
 import { DATA_LOSS } from './standard-harms.ts';
 
@@ -21,7 +23,7 @@ export function guestsOf(world: World): readonly string[] {
 }
 
 const guestText = (id: string, guest: string, wording: Wording): string =>
-  fill(wording.sentences[`harm.${id}`] ?? id, { guest: guestName(guest, wording) });
+  fillPlaceholders(wording.sentences[`harm.${id}`] ?? id, { guest: guestName(guest, wording) });
 
 /** The guest's node and configuration. Undefined while the node cannot read it. */
 function locationOf(
@@ -123,7 +125,7 @@ export function lostFiles(start: World, world: World, { sentences }: Wording): P
     .filter((file) => !exists(file))
     .map((file) => ({
       id: 'file-lost',
-      text: fill(sentences['harm.file-lost'] ?? file.path, { ...file }),
+      text: fillPlaceholders(sentences['harm.file-lost'] ?? file.path, { ...file }),
       losesData: true,
       isMet: (other) => !fileFinder(other, true)(file),
       isExcusedBy: (sample) => !fileFinder(sample, false)(file),

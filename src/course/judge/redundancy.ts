@@ -1,4 +1,6 @@
 /** Measures how many failures a cluster tolerates, and finds where that is less than at the start. */
+
+import { fillPlaceholders } from '../../i18n/placeholders.ts';
 import { cephClusterOf } from '../../simulator/ceph/config.ts';
 import { corosyncConfig, linkViews, quorumView } from '../../simulator/quorum/views.ts';
 import { localJobs } from '../../simulator/replication/due.ts';
@@ -7,7 +9,7 @@ import { liveTopLevels } from '../../simulator/zfs/vdev/tree.ts';
 import type { Values, World } from '../exercise/exercise.ts';
 import { copiesOfWrites } from '../exercise/facts/ceph.ts';
 import { hasDiskOn, nodesOf } from '../exercise/facts/since-start.ts';
-import { fill, type Wording } from '../exercise/sentence.ts';
+import type { Wording } from '../exercise/sentence.ts';
 import type { PossibleHarm } from './harm.ts';
 
 /** By harm id: the standard harms that describe the same loss. */
@@ -96,7 +98,7 @@ export function lostRedundancy(start: World, world: World, { sentences }: Wordin
       if (amount >= (before.get(key)?.amounts[index] ?? amount)) return [];
       return {
         id,
-        text: fill(sentences[`harm.${id}`] ?? id, subject),
+        text: fillPlaceholders(sentences[`harm.${id}`] ?? id, subject),
         isMet: (other: World) => (reservesOf(other).get(key)?.amounts[index] ?? amount) <= amount,
         coveredBy: COVERED_BY[id],
       };

@@ -2,6 +2,7 @@
 
 import { formatNumber, significant } from '../../availability/notation/format-number.ts';
 import { isLang, type Translated } from '../../i18n/language.ts';
+import { ownValue, replacePlaceholders } from '../../i18n/placeholders.ts';
 import { textSeed } from '../../simulator/kernel/random.ts';
 import { shuffled } from './shuffle.ts';
 
@@ -27,8 +28,6 @@ export function valuesOf(id: string, { compute }: Template, variant: number): Va
   });
 }
 
-const PLACEHOLDER = /\{(\w+)\}/g;
-
 /**
  * Fills the placeholders in a question's data. In a text under `de` or `en`, a number is formatted for that language.
  * Any other field that is just one placeholder takes the value itself.
@@ -40,12 +39,12 @@ export function fill(data: unknown, values: Values, field = ''): unknown {
     return Object.fromEntries(Object.entries(data).map(([key, item]) => [key, fill(item, values, key)]));
   if (typeof data !== 'string') return data;
   const lookUp = (name: string) => {
-    const value = values[name];
+    const value = ownValue(values, name);
     if (value === undefined) throw new RangeError(`the template computes no value {${name}}`);
     return value;
   };
   if (!isLang(field)) return /^\{\w+\}$/.test(data) ? lookUp(data.slice(1, -1)) : data;
-  return data.replaceAll(PLACEHOLDER, (_, name: string) => {
+  return replacePlaceholders(data, (name) => {
     const value = lookUp(name);
     if (typeof value === 'number') return formatNumber(value, field, significant(10));
     return typeof value === 'object' ? value[field] : String(value);

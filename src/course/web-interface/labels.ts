@@ -7,6 +7,7 @@ import type guests from '../../../content/i18n/proxmox-ve-guests.en.json';
 import type ha from '../../../content/i18n/proxmox-ve-ha.en.json';
 import type menus from '../../../content/i18n/proxmox-ve-menus.en.json';
 import type storage from '../../../content/i18n/proxmox-ve-storage.en.json';
+import type { Texts } from '../../i18n/texts.ts';
 
 export type Label = keyof (typeof own &
   typeof common &
@@ -17,4 +18,4 @@ export type Label = keyof (typeof own &
   typeof ha &
   typeof ceph);
 
-export type LabelText = (label: Label, values?: Readonly<Record<string, string | number>>) => string;
+export type LabelText = Texts<Label>;

@@ -1,6 +1,6 @@
 /** Judges the goals of an exercise on the simulated copy of a pasted cluster. */
 
-import { bindExercise, fillPlaceholders } from '../../course/exercise/bind.ts';
+import { bindExercise, fillStrings } from '../../course/exercise/bind.ts';
 import {
   type Check,
   leavesOf,
@@ -105,7 +105,7 @@ export function judgeLab({ exercise, inventory }: LabRequest): LabPart {
   try {
     const values = valuesOf(namesIn(inventory));
     const bound = bindExercise(exercise, {}, values);
-    const files = fillPlaceholders(exercise.steps, values);
+    const files = fillStrings(exercise.steps, values);
     const copy = buildCopy(inventory, guestsNamedIn(files));
     const judge: Judge = (check) => truthOf(check, inventory, copy);
     const tasks = tasksOf(bound).flatMap((task, at) => {

@@ -4,7 +4,8 @@ import type { Cluster, Guest, Node, Pool } from '../inventory.ts';
 import { hasUnknownStorage, runningGuests } from '../report/running.ts';
 import { isRead } from '../topics.ts';
 import { withAssumedStorage } from '../twin/guests.ts';
-import { type ClusterTexts, guestLabel, nameList } from './names.ts';
+import { guestLabel, nameList } from './names.ts';
+import type { ClusterTexts } from './texts.ts';
 
 type Sentence = string | false | undefined;
 

@@ -1,9 +1,10 @@
 /** Describes how a fix changes the failure table and the list of risks. */
 import type { Inventory } from '../inventory.ts';
 import type { Outcome, Row } from '../report/types.ts';
-import { type ClusterTexts, nameList } from './names.ts';
+import { nameList } from './names.ts';
 import type { Finding } from './report-text.ts';
 import { groupText, mergeKey, type RowText } from './row-text.ts';
+import type { ClusterTexts } from './texts.ts';
 
 export interface FailureTable {
   readonly inventory: Inventory;

@@ -3,7 +3,8 @@ import type { Cluster, Guest, InputIssue, Inventory } from '../inventory.ts';
 import { LIMITS } from '../limits.ts';
 import type { Gap } from '../report/gaps.ts';
 import type { ClusterTopic, NodeTopic, Topic } from '../topics.ts';
-import { type ClusterTexts, guestLabel, nameList } from './names.ts';
+import { guestLabel, nameList } from './names.ts';
+import type { ClusterTexts } from './texts.ts';
 
 function inputIssueText(text: ClusterTexts, { inventory }: Cluster, flaw: InputIssue): string {
   const guest = inventory.guests.find(({ id }) => id === flaw.guest);

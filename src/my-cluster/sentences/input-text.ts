@@ -3,7 +3,7 @@
 import type { Pool, Vdev } from '../inventory.ts';
 import { LIMITS } from '../limits.ts';
 import type { LineRange, Refusal } from '../parse/paste.ts';
-import type { ClusterTexts } from './names.ts';
+import type { ClusterTexts } from './texts.ts';
 
 export function refusalText(text: ClusterTexts, refusal: Refusal): string {
   return text(`refusal.${refusal}`, { ...LIMITS, megabytes: LIMITS.bytes / 2 ** 20 });

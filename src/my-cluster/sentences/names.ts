@@ -1,11 +1,6 @@
 /** Name formatting shared by "My cluster" and `quorate inspect`. The caller supplies the translated texts. */
-import type table from '../../../content/i18n/my-cluster.de.json';
 import type { Guest } from '../inventory.ts';
-
-export type ClusterTexts = (
-  key: keyof typeof table,
-  values?: Readonly<Record<string, string | number>>,
-) => string;
+import type { ClusterTexts } from './texts.ts';
 
 const NAMES_MAX = 12;
 

@@ -2,7 +2,8 @@
 import type { Tone } from '../../course/base/tone.ts';
 import type { Guest, Inventory } from '../inventory.ts';
 import type { Outcome, Row } from '../report/types.ts';
-import { type ClusterTexts, guestLabel, nameList } from './names.ts';
+import { guestLabel, nameList } from './names.ts';
+import type { ClusterTexts } from './texts.ts';
 import { timeRangeText, timeText } from './time-text.ts';
 
 export interface Statement {

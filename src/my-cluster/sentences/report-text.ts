@@ -1,13 +1,15 @@
 /** The parts of the report that the page and the command line share. */
+
+import { type Lang, LOCALES } from '../../i18n/language.ts';
 import { type Cluster, UNNAMED_CLUSTER } from '../inventory.ts';
 import { gapsOf } from '../report/gaps.ts';
 import type { Row } from '../report/types.ts';
 import { verdictOf } from '../report/verdict.ts';
 import { type Risk, risksOf } from '../risks/risks.ts';
 import { gapTexts } from './gap-text.ts';
-import type { ClusterTexts } from './names.ts';
 import { riskText } from './risk-text.ts';
 import { groupRows, groupText, mergeKey, type RowGroup, type RowText } from './row-text.ts';
+import type { ClusterTexts } from './texts.ts';
 import { verdictText } from './verdict-text.ts';
 
 export type Finding = ReturnType<typeof riskText> & { readonly risk: Risk };
@@ -83,11 +85,11 @@ export function isoDay(date: Date): string {
 }
 
 /** When the report was made, and how old its data is. Both days are in ISO format. */
-export function dateText(text: ClusterTexts, lang: string, today: string, dataDay?: string): string {
+export function dateText(text: ClusterTexts, lang: Lang, today: string, dataDay?: string): string {
   const format = (day: string) => {
     const date = new Date(day);
     if (Number.isNaN(date.getTime())) return day;
-    return date.toLocaleDateString(lang === 'en' ? 'en-GB' : lang, { dateStyle: 'long', timeZone: 'UTC' });
+    return date.toLocaleDateString(LOCALES[lang], { dateStyle: 'long', timeZone: 'UTC' });
   };
   const data = dataDay ? text('report.dataDate', { date: format(dataDay) }) : text('report.noDataDate');
   return `${text('report.date', { date: format(today) })} ${data}`;

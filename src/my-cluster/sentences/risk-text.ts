@@ -1,4 +1,6 @@
 /** A risk in words: what is wrong, why it matters, and how to fix it. */
+
+import { durationText } from '../../i18n/duration.ts';
 import type { Cluster, Guest, Pool } from '../inventory.ts';
 import { RISK_KINDS } from '../risks/codes.ts';
 import { distinct } from '../risks/finding.ts';
@@ -6,7 +8,8 @@ import { failedDisks, isLoneDisk, replacedDisks } from '../risks/pools.ts';
 import { PLACEHOLDER } from '../risks/remedies/plan.ts';
 import { remedyOf } from '../risks/remedies/remedies.ts';
 import type { Risk } from '../risks/risks.ts';
-import { type ClusterTexts, guestLabel, nameList } from './names.ts';
+import { guestLabel, nameList } from './names.ts';
+import type { ClusterTexts } from './texts.ts';
 import { timeText } from './time-text.ts';
 
 interface CommandText {
@@ -30,7 +33,9 @@ const PLACES_MAX = 32;
 
 function ageText(text: ClusterTexts, seconds: number): string {
   if (seconds >= 2 * 86_400) return timeText(text, seconds);
-  return seconds >= 2 * 3600 ? `${Math.floor(seconds / 3600)}\u00A0h` : `${Math.ceil(seconds / 60)}\u00A0min`;
+  return seconds >= 2 * 3600
+    ? durationText(seconds, ['h'])
+    : durationText(Math.ceil(seconds / 60) * 60, ['min']);
 }
 
 function poolLabel(text: ClusterTexts, { code }: Risk, pool: Pool): string {

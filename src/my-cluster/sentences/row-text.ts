@@ -1,7 +1,7 @@
 /** Formats a row of the failure report, and merges equivalent rows of several nodes. */
 import type { Inventory } from '../inventory.ts';
 import type { Impact, Row } from '../report/types.ts';
-import { type ClusterTexts, nameList } from './names.ts';
+import { nameList } from './names.ts';
 import {
   type AffectedGuest,
   affectedGuestsOf,
@@ -13,6 +13,7 @@ import {
   outcomeKeyOf,
   type Statement,
 } from './outcome-text.ts';
+import type { ClusterTexts } from './texts.ts';
 
 export interface RowText {
   readonly title: string;

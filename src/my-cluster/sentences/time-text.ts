@@ -1,4 +1,5 @@
-import type { ClusterTexts } from './names.ts';
+import { durationText } from '../../i18n/duration.ts';
+import type { ClusterTexts } from './texts.ts';
 
 const DAY_S = 86_400;
 
@@ -6,17 +7,7 @@ const DAY_S = 86_400;
 export function timeText(text: ClusterTexts, exactSeconds: number): string {
   const seconds = Math.round(exactSeconds);
   if (seconds >= 2 * DAY_S) return text('effect.days', { count: Math.ceil(seconds / DAY_S) });
-  const parts = [
-    [Math.floor(seconds / 3600), 'h'],
-    [Math.floor(seconds / 60) % 60, 'min'],
-    [seconds % 60, 's'],
-  ];
-  return (
-    parts
-      .filter(([count]) => count !== 0)
-      .flat()
-      .join('\u00A0') || '0\u00A0s'
-  );
+  return durationText(seconds);
 }
 
 /** From the shortest to the longest. */

@@ -2,7 +2,8 @@
 import type { Gap } from '../report/gaps.ts';
 import { verdictOf } from '../report/verdict.ts';
 import type { Risk } from '../risks/risks.ts';
-import { type ClusterTexts, nameList } from './names.ts';
+import { nameList } from './names.ts';
+import type { ClusterTexts } from './texts.ts';
 
 interface TitledRisk {
   readonly title: string;
@@ -37,7 +38,7 @@ function foundText(text: ClusterTexts, findings: readonly TitledRisk[]): string 
   const serious = findings.filter(({ risk }) => risk.severity !== 'note');
   const counts = (['critical', 'warning'] as const).flatMap((severity) => {
     const count = serious.filter(({ risk }) => risk.severity === severity).length;
-    return count === 0 ? [] : [text(`verdict.${severity}.${count === 1 ? 'one' : 'many'}`, { count })];
+    return count === 0 ? [] : [text.plural(`verdict.${severity}`, count)];
   });
   return text(serious.length === 1 ? 'verdict.only' : 'verdict.worst', {
     counts: counts.join(text('verdict.and')),

@@ -3,10 +3,10 @@ import { Plus } from 'lucide-preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import '../../widgets/ui/controls/fields.css';
 import type { FileProblem } from '../../course/files/problem.ts';
+import { clockText } from '../../i18n/duration.ts';
 import { saveJsonFile } from '../../widgets/ui/browser/save-file.ts';
 import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
-import { clockText } from '../../widgets/workbench/scene/clock-text.ts';
 import { DECK_FILE, type DeckSlide, LIMITS } from '../own/deck.ts';
 import { deckProblemText } from '../own/problem-text.ts';
 import { deckFileName } from '../own/saved-deck.ts';
@@ -66,8 +66,7 @@ function Summary({ editing: { lang, id, text, deck, canUndo, undo, failure } }: 
     <div class="builder-summary">
       <p role="status">
         <b>
-          {text(count === 1 ? 'total.one' : 'total.many', {
-            count,
+          {text.plural('total', count, {
             time: clockText(totalSeconds(deck) * 1000),
           })}
         </b>

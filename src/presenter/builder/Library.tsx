@@ -1,5 +1,5 @@
 /** The course's slides by module. Ticking one adds it to the deck. */
-import { clockText } from '../../widgets/workbench/scene/clock-text.ts';
+import { clockText } from '../../i18n/duration.ts';
 import { Thumbnail } from '../Thumbnail.tsx';
 import type { Props } from './context.ts';
 import { toDeckSlide } from './course-slides.ts';

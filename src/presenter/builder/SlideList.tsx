@@ -1,7 +1,7 @@
 /** The deck's slides in order. */
 import { ArrowDown, ArrowUp, X } from 'lucide-preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { clockText } from '../../widgets/workbench/scene/clock-text.ts';
+import { clockText } from '../../i18n/duration.ts';
 import type { DeckSlide } from '../own/deck.ts';
 import type { Fit } from '../own/FittedBody.tsx';
 import { OwnSheet } from '../own/OwnSheet.tsx';

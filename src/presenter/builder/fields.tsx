@@ -3,8 +3,8 @@ import type { ComponentChildren } from 'preact';
 import { useId, useState } from 'preact/hooks';
 import { readDuration } from '../../availability/notation/duration.ts';
 import { hoursOf } from '../../availability/notation/time-unit.ts';
+import { clockText } from '../../i18n/duration.ts';
 import type { Lang } from '../../i18n/language.ts';
-import { clockText } from '../../widgets/workbench/scene/clock-text.ts';
 import { deckTexts } from '../own/texts.ts';
 
 interface TextProps {

@@ -50,7 +50,8 @@ export function substituteNote(shell: Shell, program: string, word?: string): st
   const name = word === undefined ? program : `${program}:${word}`;
   const substitute = Object.keys(SUBSTITUTES).find((line) => isListed(SUBSTITUTES[line] ?? '', name));
   if (substitute === undefined || !findProgram(shell, substitute.replace(/ .*/, ''))) return '';
-  return shell.session.readerLang === 'de'
-    ? `Quorate: Verwenden Sie stattdessen „${substitute}“.\n`
-    : `Quorate: Use "${substitute}" instead.\n`;
+  return {
+    de: `Quorate: Verwenden Sie stattdessen „${substitute}“.\n`,
+    en: `Quorate: Use "${substitute}" instead.\n`,
+  }[shell.session.readerLang];
 }

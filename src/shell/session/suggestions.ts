@@ -38,9 +38,10 @@ export function suggestionNote(shell: Shell, [name = '', next = '']: readonly st
       .filter((line) => findProgram(shell, line.replace(/ .*/, '')))
       .slice(0, SUGGESTIONS_MAX);
     if (found.length === 0) continue;
-    return shell.session.readerLang === 'de'
-      ? `Quorate: Meinten Sie „${found.join('“ oder „')}“?\n`
-      : `Quorate: Did you mean "${found.join('" or "')}"?\n`;
+    return {
+      de: `Quorate: Meinten Sie „${found.join('“ oder „')}“?\n`,
+      en: `Quorate: Did you mean "${found.join('" or "')}"?\n`,
+    }[shell.session.readerLang];
   }
   return '';
 }

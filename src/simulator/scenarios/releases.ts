@@ -46,5 +46,5 @@ export function atRelease(lab: ClusterSpec, release: OlderRelease): ClusterSpec 
 /** The name to show for a release. The newest is 9.1 with later HA and cluster packages, so it has `disarm-ha` of 9.2. */
 export function releaseLabel(release: PveRelease, lang: Lang): string {
   if (release !== '9.1') return release;
-  return `${release} + ${lang === 'de' ? 'Updates' : 'updates'}`;
+  return { de: `${release} + Updates`, en: `${release} + updates` }[lang];
 }

@@ -1,10 +1,11 @@
 /** Formats the steps, waits and obstacles of a fault story as sentences. */
 
-import type { Lang } from '../../i18n/language.ts';
+import { spanText } from '../../i18n/duration.ts';
+import type { Lang, Translated } from '../../i18n/language.ts';
+import { plural } from '../../i18n/plural.ts';
 import { obstacles } from './obstacle-sentences.ts';
 import type { Obstacle } from './outages.ts';
 import { type SentenceParams, sentences, waits } from './sentences.ts';
-import { spanText } from './span-text.ts';
 import type { StepDetailsOf, StepKind, StoryStep, Wait } from './step.ts';
 
 /** The language and the formatters for times and guests. */
@@ -16,11 +17,14 @@ export interface StoryFormatOptions {
   readonly guest: (vmid: string) => string;
 }
 
+const AND: Translated = { de: 'und', en: 'and' };
+const WAITED: Translated = { de: 'Gewartet', en: 'Waited' };
+
 /** Formats a list, such as `PMX1, PMX2 and PMX3`. */
 function listText(names: readonly string[], lang: Lang): string {
   const last = names.at(-1) ?? '';
   if (names.length < 2) return last;
-  return `${names.slice(0, -1).join(', ')} ${lang === 'de' ? 'und' : 'and'} ${last}`;
+  return `${names.slice(0, -1).join(', ')} ${AND[lang]} ${last}`;
 }
 
 function sentenceFor<K extends StepKind>(
@@ -32,7 +36,7 @@ function sentenceFor<K extends StepKind>(
   const params: SentenceParams<K> = {
     what,
     names: listText(about, lang),
-    isMany: about.length > 1,
+    form: (one, other, count = about.length) => plural(lang, count, { one, other }),
     guests: listText(about.map(guest), lang),
     host,
     list: (names) => listText(names, lang),
@@ -49,7 +53,7 @@ export function stepText(step: StoryStep, options: StoryFormatOptions): string {
 /** The wait before a step, as a sentence. */
 export function waitText({ what, ms, sinceMs }: Wait, { lang, clock }: StoryFormatOptions): string {
   const phrase = waits[what][lang](spanText(ms, lang), sinceMs === undefined ? '' : clock(sinceMs));
-  return `${lang === 'de' ? 'Gewartet' : 'Waited'}: ${phrase}.`;
+  return `${WAITED[lang]}: ${phrase}.`;
 }
 
 /** Explains in one or two sentences why a guest is still unavailable. */

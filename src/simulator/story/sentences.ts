@@ -1,4 +1,6 @@
 /** German and English sentences for each step of a fault story and each kind of wait. */
+
+import { plural } from '../../i18n/plural.ts';
 import type { StepDetailsOf, StepKind, WaitReason } from './step.ts';
 
 /** The parameters of a sentence. */
@@ -6,8 +8,8 @@ export interface SentenceParams<K extends StepKind> {
   readonly what: StepDetailsOf<K>;
   /** The affected hosts or devices, as a formatted list. */
   readonly names: string;
-  /** Whether the list needs a plural. */
-  readonly isMany: boolean;
+  /** Picks the form that agrees with `count`, by default the number of `names`. */
+  readonly form: (one: string, other: string, count?: number) => string;
   /** The same as `names` for guests: `VM 100 and CT 101`. */
   readonly guests: string;
   /** The host on which the step happened, or that performed it. */
@@ -23,10 +25,10 @@ type Sentences = {
   };
 };
 
-export const votesDe = (count: number) => (count === 1 ? '1 Stimme' : `${count} Stimmen`);
-export const votesEn = (count: number) => (count === 1 ? '1 vote' : `${count} votes`);
-const neededDe = (count: number) => `nötig ${count === 1 ? 'ist' : 'sind'} ${count}`;
-const neededEn = (count: number) => `${count} ${count === 1 ? 'is' : 'are'} needed`;
+export const votesDe = (count: number) => plural('de', count, { one: '1 Stimme', other: `${count} Stimmen` });
+export const votesEn = (count: number) => plural('en', count, { one: '1 vote', other: `${count} votes` });
+const neededDe = (count: number) => `nötig ${plural('de', count, { one: 'ist', other: 'sind' })} ${count}`;
+const neededEn = (count: number) => `${count} ${plural('en', count, { one: 'is', other: 'are' })} needed`;
 
 /** Whole MiB, at least one; a no-break space before the unit. */
 const mibText = (bytes: number) => `${Math.max(1, Math.round(bytes / 2 ** 20))}\u00a0MiB`;
@@ -48,28 +50,28 @@ const DEVICE_STATE = {
 
 export const sentences: Sentences = {
   'power-cut': {
-    de: ({ names, isMany }) => `${names} ${isMany ? 'sind' : 'ist'} ohne Strom.`,
-    en: ({ names, isMany }) => `${names} ${isMany ? 'have' : 'has'} lost power.`,
+    de: ({ names, form }) => `${names} ${form('ist', 'sind')} ohne Strom.`,
+    en: ({ names, form }) => `${names} ${form('has', 'have')} lost power.`,
   },
   reset: {
-    de: ({ names, isMany }) => `${names} ${isMany ? 'werden' : 'wird'} zurückgesetzt und neu gestartet.`,
-    en: ({ names, isMany }) => `${names} ${isMany ? 'are' : 'is'} reset and rebooted.`,
+    de: ({ names, form }) => `${names} ${form('wird', 'werden')} zurückgesetzt und neu gestartet.`,
+    en: ({ names, form }) => `${names} ${form('is', 'are')} reset and rebooted.`,
   },
   'watchdog-reset': {
     de: ({ names }) => `Der Watchdog startet ${names} neu. Alle Gäste dort werden hart beendet.`,
     en: ({ names }) => `The watchdog resets ${names}. All guests there are stopped.`,
   },
   'shut-down': {
-    de: ({ names, isMany }) => `${names} ${isMany ? 'sind' : 'ist'} heruntergefahren.`,
-    en: ({ names, isMany }) => `${names} ${isMany ? 'have' : 'has'} shut down.`,
+    de: ({ names, form }) => `${names} ${form('ist', 'sind')} heruntergefahren.`,
+    en: ({ names, form }) => `${names} ${form('has', 'have')} shut down.`,
   },
   'powered-on': {
-    de: ({ names, isMany }) => `${names} ${isMany ? 'werden' : 'wird'} eingeschaltet.`,
-    en: ({ names, isMany }) => `${names} ${isMany ? 'are' : 'is'} switched on.`,
+    de: ({ names, form }) => `${names} ${form('wird', 'werden')} eingeschaltet.`,
+    en: ({ names, form }) => `${names} ${form('is', 'are')} switched on.`,
   },
   booted: {
-    de: ({ names, isMany }) => `${names} ${isMany ? 'sind' : 'ist'} wieder hochgefahren.`,
-    en: ({ names, isMany }) => `${names} ${isMany ? 'have' : 'has'} booted.`,
+    de: ({ names, form }) => `${names} ${form('ist', 'sind')} wieder hochgefahren.`,
+    en: ({ names, form }) => `${names} ${form('has', 'have')} booted.`,
   },
   'cable-out': {
     de: ({ names, what }) => `${names}: ${what.nic} hat keine Verbindung mehr.`,
@@ -112,28 +114,28 @@ export const sentences: Sentences = {
     en: () => 'The network is no longer split.',
   },
   'disk-out': {
-    de: ({ names, isMany, host }) =>
-      `Aus ${host} ${isMany ? 'wurden die Disks' : 'wurde die Disk'} ${names} entfernt.`,
-    en: ({ names, isMany, host }) =>
-      `The ${isMany ? 'disks' : 'disk'} ${names} ${isMany ? 'have' : 'has'} been removed from ${host}.`,
+    de: ({ names, form, host }) =>
+      `Aus ${host} ${form('wurde die Disk', 'wurden die Disks')} ${names} entfernt.`,
+    en: ({ names, form, host }) =>
+      `The ${form('disk', 'disks')} ${names} ${form('has', 'have')} been removed from ${host}.`,
   },
   'disk-in': {
-    de: ({ names, isMany, host }) =>
-      `Die ${isMany ? 'Disks' : 'Disk'} ${names} ${isMany ? 'stecken' : 'steckt'} wieder in ${host}.`,
-    en: ({ names, isMany, host }) =>
-      `The ${isMany ? 'disks' : 'disk'} ${names} ${isMany ? 'are' : 'is'} back in ${host}.`,
+    de: ({ names, form, host }) =>
+      `Die ${form('Disk', 'Disks')} ${names} ${form('steckt', 'stecken')} wieder in ${host}.`,
+    en: ({ names, form, host }) =>
+      `The ${form('disk', 'disks')} ${names} ${form('is', 'are')} back in ${host}.`,
   },
   'disk-errors': {
-    de: ({ names, isMany, host }) =>
-      `Die ${isMany ? 'Disks' : 'Disk'} ${names} in ${host} ${isMany ? 'melden' : 'meldet'} I/O-Fehler.`,
-    en: ({ names, isMany, host }) =>
-      `The ${isMany ? 'disks' : 'disk'} ${names} in ${host} ${isMany ? 'report' : 'reports'} I/O errors.`,
+    de: ({ names, form, host }) =>
+      `Die ${form('Disk', 'Disks')} ${names} in ${host} ${form('meldet', 'melden')} I/O-Fehler.`,
+    en: ({ names, form, host }) =>
+      `The ${form('disk', 'disks')} ${names} in ${host} ${form('reports', 'report')} I/O errors.`,
   },
   'disk-well': {
-    de: ({ names, isMany, host }) =>
-      `Die ${isMany ? 'Disks' : 'Disk'} ${names} in ${host} ${isMany ? 'arbeiten' : 'arbeitet'} wieder fehlerfrei.`,
-    en: ({ names, isMany, host }) =>
-      `The ${isMany ? 'disks' : 'disk'} ${names} in ${host} ${isMany ? 'work' : 'works'} without errors again.`,
+    de: ({ names, form, host }) =>
+      `Die ${form('Disk', 'Disks')} ${names} in ${host} ${form('arbeitet', 'arbeiten')} wieder fehlerfrei.`,
+    en: ({ names, form, host }) =>
+      `The ${form('disk', 'disks')} ${names} in ${host} ${form('works', 'work')} without errors again.`,
   },
   'unit-died': {
     de: ({ names, what }) => `Auf ${names} stürzt der Dienst ${what.unit} ab.`,
@@ -160,56 +162,55 @@ export const sentences: Sentences = {
     en: ({ what }) => `Corosync loses link ${what.linkNumber} and switches to link ${what.bestLink}.`,
   },
   'left-out': {
-    de: ({ names, isMany, what, list }) =>
-      `${names} ${isMany ? 'verlieren' : 'verliert'} die Verbindung zu ${list(what.gone)}.`,
-    en: ({ names, isMany, what, list }) =>
-      `${names} ${isMany ? 'lose' : 'loses'} contact with ${list(what.gone)}.`,
+    de: ({ names, form, what, list }) =>
+      `${names} ${form('verliert', 'verlieren')} die Verbindung zu ${list(what.gone)}.`,
+    en: ({ names, form, what, list }) => `${names} ${form('loses', 'lose')} contact with ${list(what.gone)}.`,
   },
   left: {
-    de: ({ what, list }) =>
-      `${list(what.gone)} ${what.gone.length > 1 ? 'haben' : 'hat'} sich vom Cluster abgemeldet.`,
-    en: ({ what, list }) =>
-      `${list(what.gone)} ${what.gone.length > 1 ? 'have' : 'has'} left the cluster cleanly.`,
+    de: ({ form, what, list }) =>
+      `${list(what.gone)} ${form('hat', 'haben', what.gone.length)} sich vom Cluster abgemeldet.`,
+    en: ({ form, what, list }) =>
+      `${list(what.gone)} ${form('has', 'have', what.gone.length)} left the cluster cleanly.`,
   },
   joined: {
     de: ({ names }) => `${names} sind wieder verbunden.`,
     en: ({ names }) => `${names} are connected again.`,
   },
   'quorum-kept': {
-    de: ({ names, isMany, what: { votes, quorum } }) =>
-      `${names} ${isMany ? 'behalten' : 'behält'} das Quorum: ${votesDe(votes)}, ${neededDe(quorum)}.`,
-    en: ({ names, isMany, what: { votes, quorum } }) =>
-      `${names} ${isMany ? 'keep' : 'keeps'} quorum: ${votesEn(votes)}, ${neededEn(quorum)}.`,
+    de: ({ names, form, what: { votes, quorum } }) =>
+      `${names} ${form('behält', 'behalten')} das Quorum: ${votesDe(votes)}, ${neededDe(quorum)}.`,
+    en: ({ names, form, what: { votes, quorum } }) =>
+      `${names} ${form('keeps', 'keep')} quorum: ${votesEn(votes)}, ${neededEn(quorum)}.`,
   },
   'quorum-lost': {
-    de: ({ names, isMany, what: { votes, quorum } }) =>
-      `${names} ${isMany ? 'verlieren' : 'verliert'} das Quorum: ${votesDe(votes)}, ${neededDe(quorum)}. Dort lässt sich /etc/pve nur noch lesen.`,
-    en: ({ names, isMany, what: { votes, quorum } }) =>
-      `${names} ${isMany ? 'lose' : 'loses'} quorum: ${votesEn(votes)}, ${neededEn(quorum)}. /etc/pve is read-only there.`,
+    de: ({ names, form, what: { votes, quorum } }) =>
+      `${names} ${form('verliert', 'verlieren')} das Quorum: ${votesDe(votes)}, ${neededDe(quorum)}. Dort lässt sich /etc/pve nur noch lesen.`,
+    en: ({ names, form, what: { votes, quorum } }) =>
+      `${names} ${form('loses', 'lose')} quorum: ${votesEn(votes)}, ${neededEn(quorum)}. /etc/pve is read-only there.`,
   },
   'quorum-gained': {
-    de: ({ names, isMany, what: { votes, quorum } }) =>
-      `${names} ${isMany ? 'haben' : 'hat'} wieder Quorum: ${votesDe(votes)}, ${neededDe(quorum)}.`,
-    en: ({ names, isMany, what: { votes, quorum } }) =>
-      `${names} ${isMany ? 'have' : 'has'} quorum again: ${votesEn(votes)}, ${neededEn(quorum)}.`,
+    de: ({ names, form, what: { votes, quorum } }) =>
+      `${names} ${form('hat', 'haben')} wieder Quorum: ${votesDe(votes)}, ${neededDe(quorum)}.`,
+    en: ({ names, form, what: { votes, quorum } }) =>
+      `${names} ${form('has', 'have')} quorum again: ${votesEn(votes)}, ${neededEn(quorum)}.`,
   },
   'votes-expected': {
-    de: ({ what: { expected, quorum } }) =>
-      `Der Cluster rechnet jetzt mit ${votesDe(expected)}; für das Quorum ${quorum === 1 ? 'genügt' : 'braucht er'} ${quorum}.`,
+    de: ({ form, what: { expected, quorum } }) =>
+      `Der Cluster rechnet jetzt mit ${votesDe(expected)}; für das Quorum ${form('genügt', 'braucht er', quorum)} ${quorum}.`,
     en: ({ what: { expected, quorum } }) =>
       `The cluster now expects ${votesEn(expected)}; quorum requires ${quorum}.`,
   },
   'device-vote-lost': {
-    de: ({ names, isMany, what: { votes, quorum } }) =>
-      `${names} ${isMany ? 'verlieren' : 'verliert'} die Stimme des QDevice: Es ${votes === 1 ? 'bleibt' : 'bleiben'} ${votesDe(votes)}, ${neededDe(quorum)}.`,
-    en: ({ names, isMany, what: { votes, quorum } }) =>
-      `${names} ${isMany ? 'lose' : 'loses'} the QDevice vote: ${votesEn(votes)} left, ${neededEn(quorum)}.`,
+    de: ({ names, form, what: { votes, quorum } }) =>
+      `${names} ${form('verliert', 'verlieren')} die Stimme des QDevice: Es ${form('bleibt', 'bleiben', votes)} ${votesDe(votes)}, ${neededDe(quorum)}.`,
+    en: ({ names, form, what: { votes, quorum } }) =>
+      `${names} ${form('loses', 'lose')} the QDevice vote: ${votesEn(votes)} left, ${neededEn(quorum)}.`,
   },
   'device-vote-back': {
-    de: ({ names, isMany, what }) =>
-      `${names} ${isMany ? 'bekommen' : 'bekommt'} die Stimme des QDevice, zusammen ${votesDe(what.votes)}.`,
-    en: ({ names, isMany, what }) =>
-      `${names} ${isMany ? 'get' : 'gets'} the QDevice vote, ${votesEn(what.votes)} in total.`,
+    de: ({ names, form, what }) =>
+      `${names} ${form('bekommt', 'bekommen')} die Stimme des QDevice, zusammen ${votesDe(what.votes)}.`,
+    en: ({ names, form, what }) =>
+      `${names} ${form('gets', 'get')} the QDevice vote, ${votesEn(what.votes)} in total.`,
   },
   'corosync-missed': {
     de: ({ names }) => `Auf ${names} läuft Corosync nicht: Dort lässt sich /etc/pve nur noch lesen.`,
@@ -252,31 +253,31 @@ export const sentences: Sentences = {
     en: ({ names, what }) => `On ${names}, ${what.client} has stopped and no longer updates the watchdog.`,
   },
   'guest-lost': {
-    de: ({ guests, isMany, host }) => `${guests} ${isMany ? 'sind' : 'ist'} mit ${host} ausgefallen.`,
-    en: ({ guests, isMany, host }) => `${guests} ${isMany ? 'have' : 'has'} gone down with ${host}.`,
+    de: ({ guests, form, host }) => `${guests} ${form('ist', 'sind')} mit ${host} ausgefallen.`,
+    en: ({ guests, form, host }) => `${guests} ${form('has', 'have')} gone down with ${host}.`,
   },
   'guest-stopped': {
-    de: ({ guests, isMany, host }) => `${guests} ${isMany ? 'wurden' : 'wurde'} auf ${host} hart gestoppt.`,
-    en: ({ guests, isMany, host }) =>
-      `${guests} ${isMany ? 'have' : 'has'} been stopped on ${host} without shutting down.`,
+    de: ({ guests, form, host }) => `${guests} ${form('wurde', 'wurden')} auf ${host} hart gestoppt.`,
+    en: ({ guests, form, host }) =>
+      `${guests} ${form('has', 'have')} been stopped on ${host} without shutting down.`,
   },
   'guest-shut-down': {
-    de: ({ guests, isMany, host }) => `${guests} ${isMany ? 'sind' : 'ist'} auf ${host} heruntergefahren.`,
-    en: ({ guests, isMany, host }) => `${guests} ${isMany ? 'have' : 'has'} shut down on ${host}.`,
+    de: ({ guests, form, host }) => `${guests} ${form('ist', 'sind')} auf ${host} heruntergefahren.`,
+    en: ({ guests, form, host }) => `${guests} ${form('has', 'have')} shut down on ${host}.`,
   },
   'guest-paused': {
-    de: ({ guests, isMany, host }) => `${guests} ${isMany ? 'sind' : 'ist'} auf ${host} angehalten.`,
-    en: ({ guests, isMany, host }) => `${guests} ${isMany ? 'have' : 'has'} been paused on ${host}.`,
+    de: ({ guests, form, host }) => `${guests} ${form('ist', 'sind')} auf ${host} angehalten.`,
+    en: ({ guests, form, host }) => `${guests} ${form('has', 'have')} been paused on ${host}.`,
   },
   'guest-resumed': {
-    de: ({ guests, isMany, host }) => `${guests} ${isMany ? 'laufen' : 'läuft'} auf ${host} weiter.`,
-    en: ({ guests, isMany, host }) => `${guests} ${isMany ? 'resume' : 'resumes'} on ${host}.`,
+    de: ({ guests, form, host }) => `${guests} ${form('läuft', 'laufen')} auf ${host} weiter.`,
+    en: ({ guests, form, host }) => `${guests} ${form('resumes', 'resume')} on ${host}.`,
   },
   recovered: {
-    de: ({ guests, isMany, what }) =>
-      `${guests} ${isMany ? 'werden' : 'wird'} von ${what.from} nach ${what.to} verschoben (Recovery).`,
-    en: ({ guests, isMany, what }) =>
-      `${guests} ${isMany ? 'are' : 'is'} reassigned from ${what.from} to ${what.to} (recovery).`,
+    de: ({ guests, form, what }) =>
+      `${guests} ${form('wird', 'werden')} von ${what.from} nach ${what.to} verschoben (Recovery).`,
+    en: ({ guests, form, what }) =>
+      `${guests} ${form('is', 'are')} reassigned from ${what.from} to ${what.to} (recovery).`,
   },
   'no-place': {
     de: ({ guests }) => `Für ${guests} gibt es keinen geeigneten Node.`,
@@ -287,14 +288,14 @@ export const sentences: Sentences = {
     en: ({ guests, host }) => `${host} starts ${guests}.`,
   },
   'guest-answers': {
-    de: ({ guests, isMany }) => `${guests} ${isMany ? 'sind' : 'ist'} wieder erreichbar.`,
-    en: ({ guests, isMany }) => `${guests} ${isMany ? 'are' : 'is'} reachable again.`,
+    de: ({ guests, form }) => `${guests} ${form('ist', 'sind')} wieder erreichbar.`,
+    en: ({ guests, form }) => `${guests} ${form('is', 'are')} reachable again.`,
   },
   'guest-moved': {
-    de: ({ guests, isMany, what, host }) =>
-      `${guests} ${isMany ? 'wurden' : 'wurde'} ${what.pauseMs > 0 ? 'im laufenden Betrieb ' : ''}von ${what.from} nach ${host} migriert.`,
-    en: ({ guests, isMany, what, host }) =>
-      `${guests} ${isMany ? 'were' : 'was'} migrated from ${what.from} to ${host}${what.pauseMs > 0 ? ' while running' : ''}.`,
+    de: ({ guests, form, what, host }) =>
+      `${guests} ${form('wurde', 'wurden')} ${what.pauseMs > 0 ? 'im laufenden Betrieb ' : ''}von ${what.from} nach ${host} migriert.`,
+    en: ({ guests, form, what, host }) =>
+      `${guests} ${form('was', 'were')} migrated from ${what.from} to ${host}${what.pauseMs > 0 ? ' while running' : ''}.`,
   },
   'device-state': {
     de: ({ names, what }) => `Pool ${what.pool}: ${names} ${DEVICE_STATE[what.state].de}.`,

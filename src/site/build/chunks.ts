@@ -55,16 +55,11 @@ const WIDGET_BASICS = [
   'ui/frame/useModule.ts',
   'workbench/inbox.ts',
   'workbench/input-mode.ts',
-  'workbench/scene/clock-text.ts',
   'workbench/scene/page-clock.ts',
 ].map((path) => `src/widgets/${path}`);
-const SIMULATOR_BASICS = [
-  'kernel/not-loaded',
-  'kernel/memoize',
-  'kernel/run-sync',
-  'hardware/disk-name',
-  'story/span-text',
-].map((name) => `src/simulator/${name}.ts`);
+const SIMULATOR_BASICS = ['kernel/not-loaded', 'kernel/memoize', 'kernel/run-sync', 'hardware/disk-name'].map(
+  (name) => `src/simulator/${name}.ts`,
+);
 /** Nearly every widget uses several of these. */
 const WIDGET_FRAME = [
   'browser/data-saver.ts',
@@ -170,7 +165,7 @@ interface Layer {
 
 /** A module goes to the first layer that takes it. */
 const LAYERS: readonly Layer[] = [
-  { name: 'page-base', roots: [PAGE, ...WIDGET_BASICS, ...SIMULATOR_BASICS] },
+  { name: 'page-base', roots: [PAGE, 'src/i18n/duration.ts', ...WIDGET_BASICS, ...SIMULATOR_BASICS] },
   {
     name: 'widget-frame',
     roots: [...WIDGET_FRAME, NUMBER_FORMAT, 'src/widgets/activities/lab/saved-work.ts'],

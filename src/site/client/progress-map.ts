@@ -1,11 +1,12 @@
 /** Shows the completion percentage of the course in the header, and of each module in the course map. */
 import { completionOf, coursePercent, type ModuleOutline } from '../../course/record/progress.ts';
+import { fillPlaceholders } from '../../i18n/placeholders.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';
 
 function showPercent(parent: HTMLElement, percent: number): void {
   const label = parent.querySelector<HTMLElement>('[data-completion]');
   if (!label || parent.dataset.percent === String(percent)) return;
-  label.textContent = label.dataset.completion?.replace('{percent}', String(percent)) ?? '';
+  label.textContent = fillPlaceholders(label.dataset.completion ?? '', { percent });
   label.hidden = percent === 0;
   parent.dataset.percent = String(percent);
   parent.style.setProperty('--completion', `${percent}%`);

@@ -1,4 +1,8 @@
 /** Runs the queries of the search dialog and renders the results. Loaded when the first letter is typed. */
+
+import { toLang } from '../../i18n/language.ts';
+import { fillPlaceholders } from '../../i18n/placeholders.ts';
+import { plural } from '../../i18n/plural.ts';
 import { createSearch, type Hit } from '../search/engine.ts';
 import type { PageKind, SearchIndex } from '../search/index-file.ts';
 
@@ -32,12 +36,12 @@ async function fetchSearch(indexUrl: URL): Promise<(query: string) => readonly H
 }
 
 function countSentence(
-  { none = '', one = '', many = '' }: DOMStringMap,
+  { none = '', one = '', other = '' }: DOMStringMap,
   count: number,
   words: string,
 ): string {
-  const sentence = count === 0 ? none : count === 1 ? one : many;
-  return sentence.replace('{count}', () => String(count)).replace('{words}', () => words);
+  const sentence = count === 0 ? none : plural(toLang(document.documentElement.lang), count, { one, other });
+  return fillPlaceholders(sentence, { count, words });
 }
 
 export function answerQueries(host: HTMLElement, field: HTMLInputElement): void {

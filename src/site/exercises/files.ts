@@ -1,8 +1,6 @@
 /** Reads an exercise from disk: a single file, or a folder with `exercise.yaml` and one file for each language. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import de from '../../../content/i18n/checks.de.json' with { type: 'json' };
-import en from '../../../content/i18n/checks.en.json' with { type: 'json' };
 import { isObject } from '../../course/base/json.ts';
 import { type CompiledExercise, compileExercise } from '../../course/exercise/compile.ts';
 import type { ExerciseCode } from '../../course/exercise/exercise.ts';
@@ -13,7 +11,8 @@ import type { ExerciseFile } from '../../course/exercise/schema.ts';
 import { validateExercise } from '../../course/exercise/validate.ts';
 import { WARNING_MESSAGES } from '../../course/exercise/yaml-warnings.ts';
 import { decodeFile } from '../../course/files/decode-file.ts';
-import { inLanguage, type Lang } from '../../i18n/language.ts';
+import type { Lang } from '../../i18n/language.ts';
+import { checkSentences } from '../../widgets/ui/text/check-sentences.ts';
 import { loadCode } from './code.ts';
 
 export const LABS_FOLDER = 'labs';
@@ -101,6 +100,6 @@ export async function codeOf({ folder, hasCode }: ExerciseSource): Promise<Exerc
 }
 
 export function compileSource(source: ExerciseSource, lang: Lang): CompiledExercise {
-  const sentences = { ...en, ...inLanguage({ de, en }, lang) };
+  const sentences = checkSentences(lang);
   return compileExercise(source.file, lang, { sentences, folder: source.folder });
 }

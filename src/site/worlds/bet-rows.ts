@@ -8,9 +8,9 @@ import { DEMO_ID } from '../../course/exercise/play.ts';
 import { simulationTarget } from '../../course/script/target.ts';
 import { simulationOf } from '../../course/start/simulation.ts';
 import { architectures } from '../../course/worlds/architectures.ts';
+import { spanText } from '../../i18n/duration.ts';
 import type { Lang } from '../../i18n/language.ts';
 import type { BetRow } from '../../presenter/BetTable.tsx';
-import { spanText } from '../../simulator/story/span-text.ts';
 import { loadExercise } from '../exercises/index.ts';
 import { betAnswer } from './fault-runs.ts';
 

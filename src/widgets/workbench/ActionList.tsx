@@ -5,7 +5,7 @@ import type { Lang } from '../../i18n/language.ts';
 import type { Input } from '../../simulator/kernel/types.ts';
 import { actionText } from './action-text.ts';
 import './action-list.css';
-import { clockText } from './scene/clock-text.ts';
+import { clockText } from '../../i18n/duration.ts';
 
 interface Props {
   readonly lang: Lang;

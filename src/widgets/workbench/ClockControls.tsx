@@ -2,10 +2,10 @@
 import { useComputed } from '@preact/signals';
 import { Clock, Hourglass, Pause, Play, SkipForward, Undo2 } from 'lucide-preact';
 import { useEffect } from 'preact/hooks';
+import { clockText } from '../../i18n/duration.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { Button } from '../ui/controls/Button.tsx';
 import { Menu } from '../ui/controls/Menu.tsx';
-import { clockText } from './scene/clock-text.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 import { useShownTime } from './scene/shown-time.ts';
 import { speedOf } from './speed.ts';

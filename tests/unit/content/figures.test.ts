@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import de from '../../../content/i18n/figures.de.json' with { type: 'json' };
 import en from '../../../content/i18n/figures.en.json' with { type: 'json' };
-import { fillPlaceholders } from '../../../src/i18n/texts.ts';
+import { fillPlaceholders } from '../../../src/i18n/placeholders.ts';
 
 const drawings = [
   ...globSync('src/site/figures/*.astro').filter(

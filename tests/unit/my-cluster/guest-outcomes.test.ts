@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { inspectTexts } from '../../../src/cli/inspect/texts.ts';
 import { gapsOf } from '../../../src/my-cluster/report/gaps.ts';
 import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
 import { assumedSentences } from '../../../src/my-cluster/sentences/assumed-text.ts';
+import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
 import { clusterOf, corosyncConf, rowsOf } from './support.ts';
 
 const NOW = 'Tue Mar  3 10:00:00 2026';
@@ -64,7 +64,7 @@ describe('the state of HA', () => {
 
   it('lists it as an assumption that a node with a dead LRM is offline', () => {
     const cluster = clusterWith({ 'ha-manager status': status({ oak: DEAD }) });
-    expect(assumedSentences(inspectTexts('en'), cluster)).toContainEqual(
+    expect(assumedSentences(myClusterTexts('en'), cluster)).toContainEqual(
       expect.stringMatching(/^Offline.*oak/),
     );
   });

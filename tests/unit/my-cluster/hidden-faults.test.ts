@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { inspectTexts } from '../../../src/cli/inspect/texts.ts';
 import { anonymise } from '../../../src/my-cluster/anonymise.ts';
 import { withFix } from '../../../src/my-cluster/risks/fixed.ts';
 import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
 import { riskText } from '../../../src/my-cluster/sentences/risk-text.ts';
+import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
 import { twinStart } from '../../../src/my-cluster/twin/start.ts';
 import { prompted } from './ceph-outputs.ts';
 import { clusterOf, corosyncConf, imported, rowsOf } from './support.ts';
@@ -36,7 +36,7 @@ function reportOf(text: string) {
     riskOf,
     quorums: ['a', 'b'].map((node) => row(`node:${node}`)?.impact.quorum),
     commands: (code: string) =>
-      riskText(inspectTexts('en'), cluster, riskOf(code)).commands.map(({ line }) => line),
+      riskText(myClusterTexts('en'), cluster, riskOf(code)).commands.map(({ line }) => line),
     codesAfterFix(code: string) {
       const fixed = withFix(cluster, riskOf(code)) ?? cluster;
       return risksOf(fixed, rowsOf(fixed)).map((risk) => risk.code);

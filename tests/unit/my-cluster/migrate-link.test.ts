@@ -1,8 +1,8 @@
 import { deflateSync, strToU8 } from 'fflate';
 import { expect, it } from 'vitest';
 import { assess, tableOf } from '../../../src/my-cluster/sentences/report-text.ts';
+import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
 import { decodeCluster } from '../../../src/widgets/activities/my-cluster/share-link.ts';
-import { myClusterTexts } from '../../../src/widgets/activities/my-cluster/texts.ts';
 import { fieldsOf, SECOND_RELEASE, THIRD_RELEASE } from '../../released/samples.ts';
 import { rowsOf } from './support.ts';
 

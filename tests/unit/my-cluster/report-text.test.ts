@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { inspectTexts } from '../../../src/cli/inspect/texts.ts';
 import { anonymise } from '../../../src/my-cluster/anonymise.ts';
 import { COLLECT_COMMAND } from '../../../src/my-cluster/collect-command.ts';
 import { withFix } from '../../../src/my-cluster/risks/fixed.ts';
 import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
 import { assess, titleText } from '../../../src/my-cluster/sentences/report-text.ts';
+import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
 import { verdictText } from '../../../src/my-cluster/sentences/verdict-text.ts';
 import { EXAMPLE } from '../../../src/widgets/activities/my-cluster/example.ts';
 import { clusterOf, facts, rowsOf } from './support.ts';
 
-const text = inspectTexts('en');
+const text = myClusterTexts('en');
 const example = clusterOf(EXAMPLE);
 
 describe('the verdict', () => {

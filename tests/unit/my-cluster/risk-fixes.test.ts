@@ -1,6 +1,5 @@
 /** Breaks a simulated cluster, and repairs it with the commands that its own report gives. */
 import { expect, it } from 'vitest';
-import { inspectTexts } from '../../../src/cli/inspect/texts.ts';
 import { runSync } from '../../../src/course/base/task.ts';
 import { playSetup } from '../../../src/course/start/setup.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
@@ -11,6 +10,7 @@ import { withFix } from '../../../src/my-cluster/risks/fixed.ts';
 import { PLACEHOLDER } from '../../../src/my-cluster/risks/remedies/plan.ts';
 import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
 import { riskText } from '../../../src/my-cluster/sentences/risk-text.ts';
+import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
 import { collect, type Design, startOf } from './broken-clusters.ts';
 import { clusterOf, rowsOf } from './support.ts';
 
@@ -190,7 +190,7 @@ it.each(CASES.map((each) => ({ shape: 'dualNode' as const, release: '9.1' as con
     expect(predicted.inventory.read).toEqual(before.inventory.read);
     expect(find(predicted)).toBeUndefined();
 
-    const { commands } = riskText(inspectTexts('en'), before, risk);
+    const { commands } = riskText(myClusterTexts('en'), before, risk);
     const script = commands.flatMap((command) => [
       ...(command.condition?.startsWith('Wait') ? [SETTLE] : []),
       ...scriptOf(command),

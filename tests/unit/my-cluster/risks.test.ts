@@ -3,7 +3,6 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { inspectTexts } from '../../../src/cli/inspect/texts.ts';
 import { anonymise } from '../../../src/my-cluster/anonymise.ts';
 import {
   type Cluster,
@@ -19,10 +18,11 @@ import { sh } from '../../../src/my-cluster/risks/remedies/plan.ts';
 import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
 import { commandBlocks } from '../../../src/my-cluster/sentences/report-text.ts';
 import { riskText } from '../../../src/my-cluster/sentences/risk-text.ts';
+import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
 import { CLUSTER_TOPICS } from '../../../src/my-cluster/topics.ts';
 import { clusterOf, rowsOf } from './support.ts';
 
-const text = inspectTexts('en');
+const text = myClusterTexts('en');
 
 function guest(id: number, more: Partial<Guest> = {}): Guest {
   const sizes = { memoryMib: 512, diskGib: 8 };
@@ -376,7 +376,7 @@ it.each(['de', 'en'] as const)('every risk has its texts and its page in %s', (l
   for (const code of Object.keys(RISK_KINDS) as RiskCode[]) {
     const findings = [{ code, guest: 100, node: 'b', name: 'x' }];
     const risk = { id: code, code, severity: 'warning', rows: [], findings, isAssumed: false } as const;
-    const { title, why, fix, page } = riskText(inspectTexts(lang), cluster(), risk);
+    const { title, why, fix, page } = riskText(myClusterTexts(lang), cluster(), risk);
     expect(`${title} ${why} ${fix}`, code).not.toMatch(/[{}]/);
     expect(existsSync(`content/docs/${lang === 'en' ? 'en/' : ''}${page}.mdx`), page).toBe(true);
   }

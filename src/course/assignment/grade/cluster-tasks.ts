@@ -3,7 +3,7 @@
 import type { Task } from '../../base/task.ts';
 import { debriefOf, ticketBaseline } from '../../drill/debrief.ts';
 import type { Incident, Ticket } from '../../drill/incident.ts';
-import { bindGoals, fillPlaceholders, scopeOf } from '../../exercise/bind.ts';
+import { bindGoals, fillStrings, scopeOf } from '../../exercise/bind.ts';
 import type { Exercise, Goal } from '../../exercise/exercise.ts';
 import { type Baseline, copyOf, type RunState, runFrom } from '../../judge/baseline.ts';
 import { type Judgement, judge, type Work } from '../../judge/judge.ts';
@@ -112,7 +112,7 @@ export function* gradeSteps(
 
 /** The ticket's goals, and one for each part of the cause that must be gone. */
 export function ticketGoals({ compiled, code }: Ticket, incident: Incident): readonly Goal[] {
-  const named = fillPlaceholders(compiled, incident.names);
+  const named = fillStrings(compiled, incident.names);
   const { remains = [] } = named.variants?.find(({ id }) => id === incident.cause.id) ?? {};
   const scope = scopeOf(
     { ...named, sentences: compiled.sentences },

@@ -2,6 +2,8 @@
  * Formats the output of `explain` in the user's language: the story of a fault, that is, the fault and its effects in
  * order.
  */
+
+import { spanText } from '../../../i18n/duration.ts';
 import { clockText, dateText, twoDigits, wallTime } from '../../../simulator/os/wall-clock.ts';
 import {
   obstacleText,
@@ -10,7 +12,6 @@ import {
   waitText,
 } from '../../../simulator/story/format.ts';
 import { guestLabel, type Outage, outagesOf } from '../../../simulator/story/outages.ts';
-import { spanText } from '../../../simulator/story/span-text.ts';
 import type { StoryStep } from '../../../simulator/story/step.ts';
 import type { Story } from '../../../simulator/story/stories.ts';
 import { CLIENT_LOG } from '../../client-log-location.ts';

@@ -28,7 +28,7 @@ export function taskFacts(lang: Lang, task: AssignedTask): string {
 /** "3 tasks · about 45 min" */
 export function totalText(lang: Lang, tasks: readonly AssignedTask[]): string {
   const text = assignmentTexts(lang);
-  const count = text(tasks.length === 1 ? 'tasks.one' : 'tasks.many', { count: tasks.length });
+  const count = text.plural('tasks', tasks.length);
   const minutes = tasks.reduce((sum, task) => sum + (task.minutes ?? 0), 0);
   return minutes > 0 ? `${count} · ${text('aboutMinutes', { minutes })}` : count;
 }

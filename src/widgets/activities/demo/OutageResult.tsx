@@ -1,8 +1,8 @@
 /** Downtime and data loss of this run's power cut, beside the bet on the dual node and the worst case. */
 import { formatDuration } from '../../../availability/notation/duration.ts';
 import type { PowerCut } from '../../../course/exercise/facts/power-cut.ts';
+import { spanText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { spanText } from '../../../simulator/story/span-text.ts';
 import { guessKinds } from '../../study/bet/model.ts';
 import { usePlacedBet } from '../../study/bet/usePlacedBet.ts';
 import { demoTexts } from './texts.ts';

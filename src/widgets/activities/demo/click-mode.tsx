@@ -1,22 +1,20 @@
 /** Bundles the code that the demo needs to play in the web interface into one lazily loaded chunk. */
 
 import { useMemo } from 'preact/hooks';
-import de from '../../../../content/i18n/click-path.de.json' with { type: 'json' };
-import en from '../../../../content/i18n/click-path.en.json' with { type: 'json' };
 import { stepMoves } from '../../../course/demo/clicked-step.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { ShellReason } from '../../../course/web-interface/shell-reasons.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { textsFor } from '../../../i18n/texts.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
 import { describePath } from '../../workbench/click-path/describe.ts';
+import { clickPathTexts } from '../../workbench/click-path/texts.ts';
 
 export { clickedInstructions, viewAfter, viewBefore } from '../../../course/demo/clicked-step.ts';
 export { clickTargetOf } from '../../workbench/web-interface/click-target.ts';
 
 export function shellNote(reason: ShellReason, lang: Lang): string {
-  return textsFor(lang, { de, en })(`reason.${reason}`);
+  return clickPathTexts(lang)(`reason.${reason}`);
 }
 
 interface Props {

@@ -1,8 +1,8 @@
 /** The result of a ticket: the help that was taken, the cost, and what is still wrong. */
 import { TriangleAlert } from 'lucide-preact';
 import { HELP_KINDS, helpVerdict } from '../../../course/record/help.ts';
+import { spanText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { spanText } from '../../../simulator/story/span-text.ts';
 import { Figures } from '../../ui/readouts/Figures.tsx';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { costTexts } from './costs.ts';

@@ -1,7 +1,7 @@
 /** Skips ahead while the cluster boots, replicates or recovers. */
 
+import { spanText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { spanText } from '../../../simulator/story/span-text.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { drillTexts } from './texts.ts';

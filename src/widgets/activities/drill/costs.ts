@@ -1,6 +1,6 @@
 import type { Debrief } from '../../../course/drill/debrief.ts';
+import { spanText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { spanText } from '../../../simulator/story/span-text.ts';
 import { drillTexts } from './texts.ts';
 
 /** Formats a ticket's elapsed time, downtime and data loss for the learner's debrief and the trainer's details. */

@@ -4,8 +4,8 @@
  */
 import type { Incident } from '../../../course/drill/incident.ts';
 import type { Command, ScriptLine } from '../../../course/script/script.ts';
+import { spanText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { spanText } from '../../../simulator/story/span-text.ts';
 import type { PathStep } from '../../workbench/click-path/step.ts';
 import { drillTexts } from './texts.ts';
 

@@ -9,7 +9,7 @@ import {
   TASKS_TO_PASS,
 } from '../../../course/exam/tasks.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { fillPlaceholders } from '../../../i18n/texts.ts';
+import { fillPlaceholders } from '../../../i18n/placeholders.ts';
 import { changeAttempt, newSeed } from './actions.ts';
 import type { ExamCourseData } from './course.ts';
 import { RULES } from './Intro.tsx';

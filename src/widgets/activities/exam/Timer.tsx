@@ -10,6 +10,7 @@ import {
   resumeClock,
   tickClock,
 } from '../../../course/exam/clock.ts';
+import { minuteClockText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { changeAttempt } from './actions.ts';
@@ -62,7 +63,7 @@ export function Timer(props: Props) {
   return (
     <div class="exam-timer" data-short={isShort}>
       <span role="timer" aria-label={text('timeLeft')}>
-        <TimerIcon /> {`${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`}
+        <TimerIcon /> {minuteClockText(seconds)}
       </span>
       <Button title={text('extendTitle')} onClick={() => changeClock(props.attempt, extendClock)}>
         <span class="sr-only">{text('extendTitle')} </span>

@@ -17,7 +17,7 @@ function numbersOf({ modules }: Block): string {
 
 /** "Module 6", "Modules 7–8" */
 export function blockName(lang: Lang, block: Block): string {
-  return examTexts(lang)(block.modules.length === 1 ? 'module' : 'modules', { numbers: numbersOf(block) });
+  return examTexts(lang).plural('modules', block.modules.length, { numbers: numbersOf(block) });
 }
 
 export function writtenRule(lang: Lang): string {

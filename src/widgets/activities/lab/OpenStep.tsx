@@ -40,7 +40,7 @@ export function OpenStep(props: Props) {
   const { isPredicting } = guide;
   const counts = { answered: view.settled.length, questions: step.questions.length };
   const isAskingOne = counts.questions === 1 && view.isReached;
-  const answers = { text: text(counts.questions > 1 ? 'answerMany' : 'answerOne', counts), isMet: false };
+  const answers = { text: text.plural('answerQuestions', counts.questions, counts), isMet: false };
   return (
     <>
       {view.isSetBack ? <p class="guide-warning">{text('setBack')}</p> : null}

@@ -2,8 +2,8 @@
 import de from '../../../../content/i18n/tour-end.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/tour-end.en.json' with { type: 'json' };
 import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';
+import { spanText } from '../../../i18n/duration.ts';
 import { textsFor } from '../../../i18n/texts.ts';
-import { spanText } from '../../../simulator/story/span-text.ts';
 import type { GuideProps } from './guide-props.ts';
 import './tour-end.css';
 

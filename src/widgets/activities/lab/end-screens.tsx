@@ -3,10 +3,10 @@
  * continue.
  */
 import type { Mistake } from '../../../course/exercise/exercise.ts';
+import { clockText } from '../../../i18n/duration.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
-import { clockText } from '../../workbench/scene/clock-text.ts';
 import { loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
 import { ContinueButton, Credit } from './Credit.tsx';
 import type { GuideProps, GuideScreen, LessonLink } from './guide-props.ts';

@@ -23,8 +23,8 @@ export function Check({ lang, files, onResult }: CheckProps) {
   const job = useJob<CheckRequest, CheckResult>('exercise-check');
   const reported = useRef(0);
   const run = async () => {
-    const { wordingOf } = await importWithRetry(() => import('./files.ts'));
-    job.run({ files, ...wordingOf(lang) });
+    const { checkSentences } = await importWithRetry(() => import('./files.ts'));
+    job.run({ files, lang, sentences: checkSentences(lang) });
   };
   useEffect(() => {
     reported.current = 0;

@@ -9,4 +9,4 @@ export {
   rewriteTexts,
   writeExercise,
 } from '../../../course/maker/write-file.ts';
-export { wordingOf } from './wording.ts';
+export { checkSentences } from '../../ui/text/check-sentences.ts';

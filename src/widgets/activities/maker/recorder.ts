@@ -7,11 +7,11 @@ import { sentenceOf } from '../../../course/exercise/sentence.ts';
 import type { Mark } from '../../../course/maker/marks.ts';
 import { type RecordedExercise, type RecordProblem, recordExercise } from '../../../course/maker/record.ts';
 import type { Start } from '../../../course/start/start.ts';
+import { checkSentences } from '../../ui/text/check-sentences.ts';
 import '../../../shell/programs/index.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { loadSetup } from '../../workbench/exercises.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
-import { wordingOf } from './wording.ts';
 
 export type Recording =
   | RecordedExercise
@@ -30,7 +30,7 @@ export function* record(start: Start, run: RecordedRun, marks: readonly Mark[], 
 }
 
 export function goalText(check: WrittenCheck, lang: Lang): string {
-  return sentenceOf(readCheck(check), wordingOf(lang));
+  return sentenceOf(readCheck(check), { lang, sentences: checkSentences(lang) });
 }
 
 export { actionText } from '../../workbench/action-text.ts';

@@ -13,9 +13,9 @@ import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import '../../ui/controls/fields.css';
 import type { Lang } from '../../../i18n/language.ts';
 import { lacksDiskSize } from '../../../my-cluster/sentences/assumed-text.ts';
+import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { Select } from '../../ui/controls/Select.tsx';
 import { WholeNumberField } from '../../ui/controls/WholeNumberField.tsx';
-import { myClusterTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;

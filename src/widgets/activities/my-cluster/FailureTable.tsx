@@ -3,13 +3,12 @@ import { useMemo, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
 import type { Cluster } from '../../../my-cluster/inventory.ts';
 import type { Row } from '../../../my-cluster/report/types.ts';
-import type { ClusterTexts } from '../../../my-cluster/sentences/names.ts';
 import { type Finding, type TableRow, tableOf } from '../../../my-cluster/sentences/report-text.ts';
+import { type ClusterTexts, myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { Table } from '../../ui/readouts/Table.tsx';
 import { riskElementId } from './Risks.tsx';
 import { Statements } from './Statements.tsx';
-import { myClusterTexts } from './texts.ts';
 
 const COLUMNS = ['failure', 'quorum', 'effect', 'downtime', 'loss', 'open'] as const;
 

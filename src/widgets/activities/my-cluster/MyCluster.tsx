@@ -8,11 +8,11 @@ import { refusalText } from '../../../my-cluster/sentences/input-text.ts';
 import { onAddressChange, partInAddress, writePart } from '../../ui/frame/address.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import './my-cluster.css';
+import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { carryOnLanguageSwitch, takeCarriedCluster } from './language-switch.ts';
 import { PasteForm } from './PasteForm.tsx';
 import { Report } from './Report.tsx';
 import { decodeCluster, WIDGET_ID } from './share-link.ts';
-import { myClusterTexts } from './texts.ts';
 import '../../ui/drawings/tones.css';
 
 interface Imported {

@@ -4,12 +4,12 @@ import type { Lang } from '../../../i18n/language.ts';
 import type { Cluster, Guest, Pool } from '../../../my-cluster/inventory.ts';
 import { poolText } from '../../../my-cluster/sentences/input-text.ts';
 import { guestLabel, guestMarks } from '../../../my-cluster/sentences/names.ts';
+import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { GuestPill, NodeBox, QDeviceMark } from '../../ui/drawings/Node.tsx';
 import { Status } from '../../ui/drawings/StatusIcon.tsx';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { builderFields, plannerFields } from './pool-links.ts';
-import { myClusterTexts } from './texts.ts';
 
 const GUESTS_PER_NODE = 24;
 /** In a large cluster the nodes share this number. */

@@ -5,7 +5,7 @@ import { decodeFile } from '../../../course/files/decode-file.ts';
 import { COLLECT_COMMAND } from '../../../my-cluster/collect-command.ts';
 import { LIMITS } from '../../../my-cluster/limits.ts';
 import { refusalText } from '../../../my-cluster/sentences/input-text.ts';
-import type { ClusterTexts } from '../../../my-cluster/sentences/names.ts';
+import type { ClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
 import { EXAMPLE } from './example.ts';
 

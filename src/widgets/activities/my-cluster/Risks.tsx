@@ -5,13 +5,12 @@ import type { Lang } from '../../../i18n/language.ts';
 import type { Cluster } from '../../../my-cluster/inventory.ts';
 import type { Row } from '../../../my-cluster/report/types.ts';
 import { withFix } from '../../../my-cluster/risks/fixed.ts';
-import type { ClusterTexts } from '../../../my-cluster/sentences/names.ts';
 import { type Assessment, commandBlocks, type Finding } from '../../../my-cluster/sentences/report-text.ts';
+import { type ClusterTexts, myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { FixTrial } from './FixTrial.tsx';
 import { Badge, SEVERITY_TONES } from './Severity.tsx';
-import { myClusterTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;

@@ -8,6 +8,7 @@ import type { Cluster } from '../../../my-cluster/inventory.ts';
 import type { Row } from '../../../my-cluster/report/types.ts';
 import { guestLabel, nameList } from '../../../my-cluster/sentences/names.ts';
 import { rowText } from '../../../my-cluster/sentences/row-text.ts';
+import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { differencesOf } from '../../../my-cluster/twin/differences.ts';
 import { failureRun } from '../../../my-cluster/twin/failure-run.ts';
 import { SIMULATED_GUESTS_MAX } from '../../../my-cluster/twin/guests.ts';
@@ -17,7 +18,6 @@ import { terminalControllerOf } from '../../workbench/terminal/terminal-controll
 import { WorkbenchDialog } from '../../workbench/WorkbenchDialog.tsx';
 import { withGuestNames } from './named-guests.ts';
 import { Statements } from './Statements.tsx';
-import { myClusterTexts } from './texts.ts';
 
 const NAME = 'my-cluster-workbench';
 

@@ -19,9 +19,6 @@ export function StatusWord({ text, status }: { readonly text: ResultsTexts; read
 
 export function metText(text: ResultsTexts, task: AssignedTask, result: TaskResult): string | undefined {
   if (!isAttempt(result) || result.items.length === 0) return undefined;
-  const goals = result.items.length === 1 ? 'met.one' : 'met';
-  return text(isQuestions(task) ? 'met.questions' : goals, {
-    met: metCount(result),
-    total: result.items.length,
-  });
+  const values = { met: metCount(result), total: result.items.length };
+  return isQuestions(task) ? text('met.questions', values) : text.plural('met', values.total, values);
 }

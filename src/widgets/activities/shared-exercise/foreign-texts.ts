@@ -1,6 +1,6 @@
 /** Marks the texts of an exercise that exist only in another language, so that a screen reader pronounces them right. */
 
-import { fillPlaceholders } from '../../../course/exercise/bind.ts';
+import { fillStrings } from '../../../course/exercise/bind.ts';
 import type { Values } from '../../../course/exercise/exercise.ts';
 import type { ExerciseFile } from '../../../course/exercise/schema.ts';
 import type { Lang } from '../../../i18n/language.ts';
@@ -18,7 +18,7 @@ function stringsIn(value: unknown): readonly string[] {
 
 /** Maps each untranslated text, reduced by `lettersOf`, to its language. */
 export function foreignTexts({ texts = {} }: ExerciseFile, lang: Lang, names: Values = {}) {
-  const named = fillPlaceholders(texts, names);
+  const named = fillStrings(texts, names);
   const own = new Set(['', ...stringsIn(named[lang])]);
   return new Map(
     Object.entries(named).flatMap(([other, written]) =>

@@ -2,8 +2,8 @@
 
 import { formatDuration } from '../../../availability/notation/duration.ts';
 import { type Architecture, architectures } from '../../../course/worlds/architectures.ts';
+import { spanText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { spanText } from '../../../simulator/story/span-text.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Table } from '../../ui/readouts/Table.tsx';
 import { type Answers, architecturesOf, type Bet, type GuessKind, guessKinds } from './model.ts';

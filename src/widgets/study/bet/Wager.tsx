@@ -63,7 +63,7 @@ function summaryText(
   const text = betTexts(lang);
   if (status !== 'incomplete') return text(`happened.${status}`);
   const missing = places.flatMap((place) => guessKinds.filter((kind) => !draft[place][kind])).length;
-  return missing === 1 ? text('incompleteOne') : text('incomplete', { count: missing });
+  return text.plural('incomplete', missing);
 }
 
 export default withErrorBoundary(Wager);

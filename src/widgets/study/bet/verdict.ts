@@ -1,7 +1,7 @@
 /** Describes how far a guess for the dual node was from the measurement, and explains the measured value. */
 import { type Duration, hoursOf } from '../../../availability/notation/time-unit.ts';
+import { spanText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { spanText } from '../../../simulator/story/span-text.ts';
 import type { GuessKind } from './model.ts';
 import { betTexts } from './texts.ts';
 

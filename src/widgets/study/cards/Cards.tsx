@@ -109,9 +109,7 @@ function Cards({ lang, cards, modules }: Props) {
       <div class="cards-table">
         {isReady && asked ? (
           <>
-            <p class="question-hint">
-              {queue.length === 1 ? text('leftOne') : text('left', { count: queue.length })}
-            </p>
+            <p class="question-hint">{text.plural('left', queue.length)}</p>
             <Card
               key={cardKey}
               lang={lang}
@@ -131,7 +129,7 @@ function Cards({ lang, cards, modules }: Props) {
                 isPrimary
                 onClick={() => withFocusMove(() => setNewCardLimit(begunToday(memory, nowMs) + more))}
               >
-                {more === 1 ? text('moreOne') : text('more', { count: more })}
+                {text.plural('more', more)}
               </Button>
             ) : null}
           </div>

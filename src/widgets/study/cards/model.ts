@@ -79,7 +79,7 @@ export function doneSentence(next: DailyCards['next'], lang: Lang): string {
   const text = cardTexts(lang);
   if (!next) return text('done');
   const when = dayText(next.days, lang);
-  return next.count === 1 ? text('doneNextOne', { when }) : text('doneNext', { when, count: next.count });
+  return text.plural('doneNext', next.count, { when });
 }
 
 function dayText(days: number, lang: Lang): string {

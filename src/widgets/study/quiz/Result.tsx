@@ -30,9 +30,7 @@ export function Result({ lang, round, questions, best, onRetry, onRestart }: Pro
       </h2>
       <p class="quiz-score">{text('score', { right, count: round.size })}</p>
       <p>
-        {wrong === 0
-          ? text('allRight')
-          : text(wrong === 1 ? 'stillWrongOne' : 'stillWrong', { count: wrong })}{' '}
+        {wrong === 0 ? text('allRight') : text.plural('stillWrong', wrong)}{' '}
         {best && best.right / best.total > right / round.size
           ? text('best', { right: best.right, count: best.total })
           : null}

@@ -5,7 +5,7 @@ import { type Issue, type Range, rangeIssue } from '../../../availability/issue.
 import { formatDuration, formatHours, readDuration } from '../../../availability/notation/duration.ts';
 import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
 import { type Duration, hoursOf, type TimeUnit } from '../../../availability/notation/time-unit.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { type Lang, separators } from '../../../i18n/language.ts';
 import { nearestStop } from './duration-stops.ts';
 import { fieldNote } from './reading-note.ts';
 import { SelectInput } from './Select.tsx';
@@ -48,7 +48,7 @@ export function DurationField(props: Props) {
       id={id}
       label={label}
       draft={draft}
-      notation={{ limit: (hours) => formatHours(hours, lang), example: lang === 'de' ? '2,5 h' : '2.5 h' }}
+      notation={{ limit: (hours) => formatHours(hours, lang), example: `2${separators[lang].decimal}5 h` }}
       lastValidText={written}
       issue={props.issue}
       hint={props.hint}

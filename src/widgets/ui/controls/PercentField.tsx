@@ -2,7 +2,7 @@
 import type { Range } from '../../../availability/issue.ts';
 import { formatNumber, significant } from '../../../availability/notation/format-number.ts';
 import { formatPercentExactly, percentOf, readPercent } from '../../../availability/notation/percent.ts';
-import { noBreakSpace } from '../../../i18n/language.ts';
+import { noBreakSpace, separators } from '../../../i18n/language.ts';
 import { NotationField, type NumberFieldProps } from './NotationField.tsx';
 
 interface Props extends NumberFieldProps {
@@ -22,7 +22,7 @@ export function PercentField({ range, readsShares, ...field }: Props) {
       read={(text) => readPercent(readsShares ? text : withSign(text), lang, range)}
       notation={{
         limit: (percent) => `${formatNumber(percent, lang, digits)}${noBreakSpace}%`,
-        example: lang === 'de' ? '99,99' : '99.99',
+        example: `99${separators[lang].decimal}99`,
       }}
       formatForMessage={(share) => formatPercentExactly(share, lang)}
       inputMode="decimal"

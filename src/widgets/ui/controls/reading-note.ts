@@ -11,6 +11,7 @@ import {
   type Quantity,
   type Unit,
 } from '../../../availability/notation/units.ts';
+import { unitSymbol } from '../../../i18n/duration.ts';
 import { type Lang, narrowNoBreakSpace, noBreakSpace, separators } from '../../../i18n/language.ts';
 import { textsFor } from '../../../i18n/texts.ts';
 
@@ -20,7 +21,7 @@ function format({ value, unit }: Quantity, lang: Lang): string {
     separators[lang].group,
     narrowNoBreakSpace,
   );
-  return `${number}${noBreakSpace}${unit === 'a' && lang === 'en' ? 'yr' : unit}`.trim();
+  return `${number}${noBreakSpace}${unitSymbol(unit, lang)}`.trim();
 }
 
 function note(

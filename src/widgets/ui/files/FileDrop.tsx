@@ -42,7 +42,7 @@ export function FileDrop({ lang, label, accept, isMultiple = false, onFiles }: P
       >
         <Upload /> {label}
       </button>
-      <span>{fileTexts(lang)(isMultiple ? 'drop.many' : 'drop.one')}</span>
+      <span>{fileTexts(lang)(isMultiple ? 'drop.other' : 'drop.one')}</span>
       <input
         ref={picker}
         type="file"

@@ -4,7 +4,7 @@
  */
 
 import type { ComponentChildren } from 'preact';
-import type { Texts } from '../../../i18n/texts.ts';
+import type { TextLookup } from '../../../i18n/texts.ts';
 import { Guess, type GuessProps } from './Guess.tsx';
 import { useDebouncedSentence } from './useDebouncedSentence.ts';
 import type { LinkedSettings } from './useLinkedSettings.ts';
@@ -27,7 +27,7 @@ interface Props<Settings>
   > {
   readonly linked: LinkedSettings<Settings>;
   /** The widget's texts. `noScript` is shown below the content if JavaScript is off. */
-  readonly text: Texts<'title' | 'question' | 'noScript'>;
+  readonly text: TextLookup<'title' | 'question' | 'noScript'>;
   /** Overrides the default question. */
   readonly question?: string;
   /** The possible answers to the question. Needs a codec with an `opening`. */

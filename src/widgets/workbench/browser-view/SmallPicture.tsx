@@ -1,10 +1,10 @@
 /** The cluster at a glance, beside the web interface. Its parts fail and recover as in the full picture. */
 
+import { clockText } from '../../../i18n/duration.ts';
 import { type Controls, Part, PowerButton, StatusIcon } from '../picture/Part.tsx';
 import { PictureFrame, type PictureProps } from '../picture/PictureFrame.tsx';
 import { usePicture } from '../picture/usePicture.ts';
 import type { ClusterView, NetworkItem, NodeItem, Summary } from '../picture/view.ts';
-import { clockText } from '../scene/clock-text.ts';
 import { workbenchTexts } from '../texts.ts';
 import './small-picture.css';
 

@@ -1,6 +1,5 @@
 /** Describes a click path as text, using the dialogs' own labels. */
-import de from '../../../../content/i18n/click-path.de.json' with { type: 'json' };
-import en from '../../../../content/i18n/click-path.en.json' with { type: 'json' };
+
 import {
   type Action,
   type Click,
@@ -15,13 +14,11 @@ import type { LabelText } from '../../../course/web-interface/labels.ts';
 import { DATACENTER, kindOf, MENUS } from '../../../course/web-interface/menus.ts';
 import type { ClickPathMove } from '../../../course/web-interface/path.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { type Texts, textsFor } from '../../../i18n/texts.ts';
 import { clusterResources, type ResourceRow } from '../../../shell/api/resources.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { clusterViewTexts } from '../web-interface/texts.ts';
 import { ARROW, type Crumb, type FieldGroup, type PathStep } from './step.ts';
-
-type PathTexts = Texts<keyof typeof en>;
+import { clickPathTexts, type PathTexts } from './texts.ts';
 
 /** A guest that the script has yet to create gets a stand-in, so that its dialogs have their fields. */
 function contextFor(click: Click, world: ShellWorld, lang: Lang): Context {
@@ -82,7 +79,7 @@ function valueText(field: Field, value: string, text: PathTexts): string {
 }
 
 export function describeValue(field: Field, value: string, lang: Lang): string {
-  return valueText(field, value, textsFor(lang, { de, en }));
+  return valueText(field, value, clickPathTexts(lang));
 }
 
 /**
@@ -128,7 +125,7 @@ function formOf(action: Action | undefined, context: Context, { values = {} }: C
 /** `world` may be from before the guest or row exists. Undefined for a fault, a wait or a key. */
 export function describeMove(move: ClickPathMove, world: ShellWorld, lang: Lang): PathStep | undefined {
   if (move.kind === 'line') return undefined;
-  const text = textsFor(lang, { de, en });
+  const text = clickPathTexts(lang);
   if (move.kind === 'shell') {
     const { host, text: command } = move.command;
     const crumbs = [{ label: text('shell') }];

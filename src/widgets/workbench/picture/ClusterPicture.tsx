@@ -1,7 +1,7 @@
 /** The live picture of a cluster, with its counters and one sentence. Fills its parent, which must have a height. */
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { clockText } from '../scene/clock-text.ts';
+import { clockText } from '../../../i18n/duration.ts';
 import './cluster.css';
 import { Links } from './Links.tsx';
 import { NodeBox } from './NodeBox.tsx';

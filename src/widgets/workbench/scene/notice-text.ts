@@ -1,7 +1,7 @@
 /** A scene's notice as a sentence in the reader's language. */
 import { RUN_LIMITS, type RunLimit } from '../../../course/run/limits.ts';
+import { clockText } from '../../../i18n/duration.ts';
 import type { Texts } from '../../../i18n/texts.ts';
-import { clockText } from './clock-text.ts';
 import type { DamagedLink, Notice } from './notice.ts';
 import type { SceneText } from './texts.ts';
 

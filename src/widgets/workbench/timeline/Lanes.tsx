@@ -3,10 +3,10 @@
  * same as text.
  */
 
+import { clockText } from '../../../i18n/duration.ts';
 import type { Texts } from '../../../i18n/texts.ts';
 import { Chart } from '../../ui/chart/Chart.tsx';
 import { Lane } from '../../ui/chart/Lanes.tsx';
-import { clockText } from '../scene/clock-text.ts';
 import { lanesOf, type TimeRange, ticksOf } from './lanes.ts';
 import type { StoryView } from './story-view.ts';
 import type { TimelineText } from './texts.ts';

@@ -1,8 +1,8 @@
 /** The run as a row of phases, with a slider over it that rewinds the cluster. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import '../../ui/drawings/tones.css';
+import { clockText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { clockText } from '../scene/clock-text.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { useShownTime } from '../scene/shown-time.ts';
 import { type Phase, phasesOf, positionAt, segmentsOf, timeAt } from './phases.ts';

@@ -3,6 +3,7 @@
  * simulator.
  */
 
+import { clockText, spanText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { typedLine } from '../../../shell/typed-line.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
@@ -10,10 +11,8 @@ import { lostRecords } from '../../../simulator/guests/heartbeat.ts';
 import type { StoryFormatOptions } from '../../../simulator/story/format.ts';
 import { type NodeSpan, nodeSpans } from '../../../simulator/story/node-spans.ts';
 import { guestLabel, type Outage, outagesOf } from '../../../simulator/story/outages.ts';
-import { spanText } from '../../../simulator/story/span-text.ts';
 import type { StepKind, StoryStep } from '../../../simulator/story/step.ts';
 import { divideRun, type Story, storiesOf } from '../../../simulator/story/stories.ts';
-import { clockText } from '../scene/clock-text.ts';
 import { type Phase, phasesOf } from './phases.ts';
 import { runEvents } from './run-events.ts';
 import { type ShownStep, shownStep } from './shown-step.ts';

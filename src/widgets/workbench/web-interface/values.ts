@@ -50,7 +50,7 @@ export function uptimeText({ uptime }: Load, text: ClusterViewTexts): string {
   const days = Math.floor(uptime / DAY_S);
   const clock = clockDuration((uptime % DAY_S) * 1000);
   if (days === 0) return clock;
-  return `${text(days === 1 ? 'day' : 'days', { count: days })} ${clock}`;
+  return `${text.plural('days', days)} ${clock}`;
 }
 
 /** A "Yes" or "No" cell with its icon. */

@@ -5,9 +5,9 @@ import { expect, it } from 'vitest';
 import { readHandIn, writeHandIn } from '../../../../src/course/assignment/hand-in.ts';
 import { hasFailed } from '../../../../src/course/assignment/task-progress.ts';
 import { runAsync } from '../../../../src/course/base/task.ts';
-import { fill } from '../../../../src/course/exercise/sentence.ts';
 import { bindStandalone, readStandaloneExercise } from '../../../../src/course/maker/standalone-exercise.ts';
 import { runAtOnce } from '../../../../src/course/script/run.ts';
+import { fillShellText } from '../../../../src/i18n/placeholders.ts';
 import { TicketWork } from '../../../../src/widgets/activities/drill/ticket-work.ts';
 import { gradeOwnWork } from '../../../../src/widgets/activities/shared-exercise/own-verdict.ts';
 import { ticketStore } from '../../../../src/widgets/activities/shared-exercise/saved-attempt.ts';
@@ -55,7 +55,7 @@ const HARMFUL = { host: 'b', text: 'zpool offline {pool} {disk1}', waitMs: 700 }
 function make(move, scene, names, solve) {
   if (move === 'solve') return solve();
   if (move === 'undo') return scene.undo();
-  scene.apply({ kind: 'shell.line', session: names[move.host], text: fill(move.text, names) });
+  scene.apply({ kind: 'shell.line', session: names[move.host], text: fillShellText(move.text, names) });
   return scene.advance(move.waitMs);
 }
 

@@ -1,6 +1,6 @@
 /** A clue is credited only for a command that was typed on its host and printed it. */
 import { expect, it } from 'vitest';
-import { fill } from '../../../../src/course/exercise/sentence.ts';
+import { fillShellText } from '../../../../src/i18n/placeholders.ts';
 import { beginIncident, incidentFor } from './play.ts';
 
 /** Plays `script` and returns the command matched to the drill's second clue and whether the clue counts as found. */
@@ -9,7 +9,12 @@ function secondClue(id: string, script: string) {
   const run = beginIncident(incident);
   const output = run.play(script);
   const { typed, isFound, shows = '' } = run.debrief().clues[1] ?? {};
-  return { typed, isFound, wasOnScreen: output.includes(shows), script: fill(script, incident.names) };
+  return {
+    typed,
+    isFound,
+    wasOnScreen: output.includes(shows),
+    script: fillShellText(script, incident.names),
+  };
 }
 
 it.each([

@@ -2,10 +2,10 @@
 import { caseNumberOf, parseCase } from '../../../../src/course/drill/case-number.ts';
 import { debriefOf } from '../../../../src/course/drill/debrief.ts';
 import { type Incident, incidentOf } from '../../../../src/course/drill/incident.ts';
-import { fill } from '../../../../src/course/exercise/sentence.ts';
 import { playLine } from '../../../../src/course/script/play.ts';
 import { parseSolution, type ScriptLine } from '../../../../src/course/script/script.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
+import { fillShellText } from '../../../../src/i18n/placeholders.ts';
 import { loadTickets } from '../../../../src/site/exercises/tickets.ts';
 
 export const LOADED_TICKETS = await loadTickets('en');
@@ -29,7 +29,7 @@ export function beginIncident(incident: Incident) {
   const simulation = simulationOf(incident.start);
   const view = { session: incident.names.a };
   const play = (script: string | readonly ScriptLine[]) =>
-    (typeof script === 'string' ? parseSolution(fill(script, incident.names)) : script)
+    (typeof script === 'string' ? parseSolution(fillShellText(script, incident.names)) : script)
       .map((line) =>
         playLine(simulation, line.kind === 'command' ? { ...line, isFresh: false, exit: 'any' } : line, view),
       )

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import de from '../../../../content/i18n/session.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/session.en.json' with { type: 'json' };
 import { parseScriptLine } from '../../../../src/course/script/play.ts';
+import { startText, stepSentence } from '../../../../src/site/sessions/captions.ts';
 import { playSession } from '../../../../src/site/sessions/play-session.ts';
-import { startText, stepSentence } from '../../../../src/site/sessions/session-texts.ts';
 
 describe('a session of a lesson', () => {
   it('shows its lines with their output, not those played before', () => {
@@ -93,7 +93,7 @@ describe("the narration between a session's commands", () => {
 
   it.each([
     ['@ advance 1.5s', '1,5 s später', '1.5 s later'],
-    ['@ advance 150s', '2,5 min später', '2.5 min later'],
+    ['@ advance 150s', '2 min 30 s später', '2 min 30 s later'],
     ['@ advance 3h', '3 h später', '3 h later'],
     ['@ fault power-off PMX2', 'PMX2 verliert den Strom.', 'PMX2 loses power.'],
     [

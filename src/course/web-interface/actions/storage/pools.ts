@@ -5,8 +5,12 @@ import { poolByName } from '../../../../simulator/zfs/pool-state.ts';
 import { leafViews, poolTree } from '../../../../simulator/zfs/views/pool-tree.ts';
 import { type Action, type Context, contextOf } from '../../action.ts';
 import type { Values } from '../../form.ts';
+import type { LabelText } from '../../labels.ts';
 import { wipeCommand } from './disks.ts';
 import { type Commands, chainLine } from './fields.ts';
+
+/** Stands in for the texts where only the commands matter. */
+const labelKeys: LabelText = Object.assign((key: string): string => key, { plural: String });
 
 function selectedPool({ world, node, row = '' }: Context) {
   return poolByName(world, node, row);
@@ -93,7 +97,7 @@ export const destroyPool: Action = {
   recognize({ host, words: [program, verb, row, ...others], chain }, world) {
     if (program !== 'zpool' || verb !== 'destroy' || row === undefined || others.length > 0) return undefined;
     const target = { resource: `node/${host}`, row };
-    const context = contextOf({ world, host, text: String }, target);
+    const context = contextOf({ world, host, text: labelKeys }, target);
     const chosen = CLEANUPS.find((values) => chainLine(cleanup(context, values)) === chainLine(chain));
     return (
       chosen && [{ host, ...target, page: 'zfs', action: 'zfs.destroy', values: { confirm: row, ...chosen } }]

@@ -28,7 +28,7 @@ export function HandInForm({ context, rows }: Props) {
   const unfinished = rows.filter(({ status }) => status !== 'done');
   const failed = rows.filter(({ status, isFailed }) => status === 'done' && isFailed);
   const sentence = (key: 'unfinished' | 'failed', some: readonly TaskRow[]): string =>
-    text(`${key}.${some.length === 1 ? 'one' : 'many'}`, {
+    text.plural(key, some.length, {
       numbers: new Intl.ListFormat(LOCALES[lang]).format(some.map((row) => String(rows.indexOf(row) + 1))),
     });
   const submit = async (event: SubmitEvent) => {

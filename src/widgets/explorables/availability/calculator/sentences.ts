@@ -13,9 +13,9 @@ import {
   calculate,
 } from '../../../../course/models/calculator.ts';
 import { advise, neededTime } from '../../../../course/models/calculator-advice.ts';
+import { secondsText } from '../../../../i18n/duration.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { sharedTexts } from '../../../ui/controls/texts.ts';
-import { secondsText } from '../../../ui/text/units.ts';
 import type { CalculatorState } from './comparison.ts';
 import { type CalculatorPreset, calculatorPresets, exampleOf } from './settings.ts';
 import { calculatorTexts } from './texts.ts';

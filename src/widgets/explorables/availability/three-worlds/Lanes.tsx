@@ -5,12 +5,12 @@
 import { useState } from 'preact/hooks';
 import { architectures } from '../../../../course/worlds/architectures.ts';
 import type { Timeline } from '../../../../course/worlds/timeline.ts';
+import { clockText } from '../../../../i18n/duration.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { Chart, type Plot } from '../../../ui/chart/Chart.tsx';
 import { Lane, type Span } from '../../../ui/chart/Lanes.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
-import { clockText } from '../../../workbench/scene/clock-text.ts';
 import { excerptOf, ticksOf, wholeAxis } from './axis.ts';
 import type { TimeRange } from './result.ts';
 import { summaryText } from './summary.ts';

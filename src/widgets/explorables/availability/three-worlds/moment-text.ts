@@ -1,5 +1,5 @@
 /** Formats a time relative to the start of a timeline. */
-import { clockText } from '../../../workbench/scene/clock-text.ts';
+import { clockText } from '../../../../i18n/duration.ts';
 
 /** `+04:00` or `+8:04:00`; `−00:02` for a time before the start. */
 export function momentText(ms: number): string {

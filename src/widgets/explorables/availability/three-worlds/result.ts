@@ -4,6 +4,7 @@
  */
 import type { Architecture } from '../../../../course/worlds/architectures.ts';
 import type { TimelineRun } from '../../../../course/worlds/run.ts';
+import { spanText } from '../../../../i18n/duration.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { typedLine } from '../../../../shell/typed-line.ts';
 import { downtimeMs, missingRecords } from '../../../../simulator/experiments/client-view.ts';
@@ -15,7 +16,6 @@ import {
   waitText,
 } from '../../../../simulator/story/format.ts';
 import { guestLabel } from '../../../../simulator/story/outages.ts';
-import { spanText } from '../../../../simulator/story/span-text.ts';
 import type { StoryStep } from '../../../../simulator/story/step.ts';
 import { storiesOf } from '../../../../simulator/story/stories.ts';
 import { type ShownStep, shownStep } from '../../../workbench/timeline/shown-step.ts';

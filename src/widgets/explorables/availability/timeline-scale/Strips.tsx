@@ -73,8 +73,7 @@ function timelineAlt(lang: Lang, { record }: TimelineSettings, { outages }: Time
   const [first] = outages;
   const recordText = formatDuration(record, lang);
   if (!first) return text('timelineNone', { record: recordText });
-  if (outages.length > 1) return text('timeline', { record: recordText, count: outages.length });
-  return text('timelineOne', {
+  return text.plural('timeline', outages.length, {
     record: recordText,
     start: hoursText(first.startHours, lang),
     length: hoursText(first.lengthHours, lang),

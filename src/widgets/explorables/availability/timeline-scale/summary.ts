@@ -21,7 +21,7 @@ export function summaryText(lang: Lang, { record }: TimelineSettings, { observed
   if (mttfHours === undefined || mttrHours === undefined) return text('happenedNone', { record: recordText });
   return text('happened', {
     record: recordText,
-    count: failures === 1 ? text('countOne') : text('countMany', { count: failures }),
+    count: text.plural('outages', failures),
     availability: formatAvailability(observed.unavailability, lang),
     mttf: hoursText(mttfHours, lang),
     mttr: hoursText(mttrHours, lang),

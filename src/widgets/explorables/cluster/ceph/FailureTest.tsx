@@ -103,7 +103,7 @@ export function FailureTest({ lang }: { readonly lang: Lang }) {
               ? text('noStatus')
               : byState.map(([name, groups]) => (
                   <span key={name}>
-                    {groups.length} {groups.length === 1 ? 'PG' : 'PGs'} {name}
+                    {text.plural('groupCount', groups.length)} {name}
                   </span>
                 ))}
           </p>

@@ -1,8 +1,8 @@
 /** The timeline: one lane for each node, and between them the timers that start with the last LRM round. */
 import { useRef } from 'preact/hooks';
+import { secondsText } from '../../../../i18n/duration.ts';
 import { Chart, type Plot } from '../../../ui/chart/Chart.tsx';
 import { Cursor, fittingLabel, Lane, NO_SCALE, type Span } from '../../../ui/chart/Lanes.tsx';
-import { secondsText } from '../../../ui/text/units.ts';
 import type { FailoverTimeline, Phase } from './model.ts';
 import { RANGES, type Settings, type Setup } from './settings.ts';
 import type { FailoverTexts } from './texts.ts';

@@ -1,8 +1,8 @@
 /** Both nodes at the moment that the time slider points to. */
 import type { ComponentChildren } from 'preact';
+import { secondsText } from '../../../../i18n/duration.ts';
 import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
 import { NodePair, PairedNode } from '../../../ui/drawings/NodePair.tsx';
-import { secondsText } from '../../../ui/text/units.ts';
 import { type FailoverTimeline, phaseAt } from './model.ts';
 import type { Settings } from './settings.ts';
 import type { FailoverTexts } from './texts.ts';

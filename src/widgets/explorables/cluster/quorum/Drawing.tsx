@@ -5,7 +5,6 @@ import { QDeviceMark } from '../../../ui/drawings/Node.tsx';
 import { nodeName, toggled } from './model.ts';
 import { NodeCard } from './NodeCard.tsx';
 import { LinkToggle, PowerToggle, type View, VoteCount } from './parts.tsx';
-import { votesText } from './texts.ts';
 
 function Device({ view: { text, settings, outcome, change } }: { readonly view: View }) {
   const isOn = settings.device === 'on';
@@ -15,7 +14,7 @@ function Device({ view: { text, settings, outcome, change } }: { readonly view: 
         <QDeviceMark />
         <span>
           <b>QDevice</b>{' '}
-          {isOn ? `${votesText(text, outcome.deviceVotes)}, ${outcome.algorithm}` : text('node.failed')}
+          {isOn ? `${text.plural('votes', outcome.deviceVotes)}, ${outcome.algorithm}` : text('node.failed')}
         </span>
         <PowerToggle
           text={text}

@@ -5,7 +5,6 @@ import { Slider } from '../../../ui/controls/Slider.tsx';
 import { nodeName, upTo, withNodeCount } from './model.ts';
 import type { View } from './parts.tsx';
 import { NODES_MAX, type Settings, VOTES_MAX } from './settings.ts';
-import { votesText } from './texts.ts';
 
 interface Props {
   readonly view: View;
@@ -13,7 +12,7 @@ interface Props {
 }
 
 function Votes({ view: { text, settings, change } }: Pick<Props, 'view'>) {
-  const options = upTo(VOTES_MAX).map((value) => ({ value, label: votesText(text, value) }));
+  const options = upTo(VOTES_MAX).map((value) => ({ value, label: text.plural('votes', value) }));
   return (
     <div class="qx-votes">
       {settings.votes.map((votes, at) => (

@@ -6,7 +6,7 @@ import { PowerButton } from '../../../ui/drawings/Node.tsx';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import type { Outcome, Segment } from './model.ts';
 import type { Settings, Topic } from './settings.ts';
-import { type QuorumTexts, votesText } from './texts.ts';
+import type { QuorumTexts } from './texts.ts';
 
 export interface View {
   readonly text: QuorumTexts;
@@ -66,7 +66,7 @@ export function VoteCount({ view, segment }: { readonly view: View; readonly seg
         needed={tally.quorum}
         fromDevice={tally.fromDevice}
       />
-      <span>{text('tally.count', { votes: votesText(text, tally.total), quorum: tally.quorum })}</span>
+      <span>{text('tally.count', { votes: text.plural('votes', tally.total), quorum: tally.quorum })}</span>
     </div>
   );
 }

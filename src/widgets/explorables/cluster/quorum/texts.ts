@@ -10,9 +10,6 @@ import type { Settings } from './settings.ts';
 export const quorumTexts = (lang: Lang) => textsFor(lang, { de, en });
 export type QuorumTexts = ReturnType<typeof quorumTexts>;
 
-export const votesText = (text: QuorumTexts, count: number) =>
-  text(count === 1 ? 'votes.one' : 'votes.many', { count });
-
 const listOf = (lang: Lang, ids: readonly number[]) =>
   new Intl.ListFormat(LOCALES[lang]).format(ids.map(nodeName));
 
@@ -22,9 +19,7 @@ export function describeOutcome(lang: Lang, outcome: Outcome): string {
   if (outcome.isSplitBrain) return text('say.splitBrain');
   const about = (tone: Exclude<NodeTone, 'failed'>) => {
     const ids = outcome.nodes.filter((node) => node.tone === tone).map(({ id }) => id);
-    return ids.length === 0
-      ? ''
-      : text(`say.${tone}.${ids.length === 1 ? 'one' : 'many'}`, { nodes: listOf(lang, ids) });
+    return ids.length === 0 ? '' : text.plural(`say.${tone}`, ids.length, { nodes: listOf(lang, ids) });
   };
   const isDecisive = outcome.segments.some(
     ({ tally }) => tally?.isQuorate && tally.total - tally.fromDevice < tally.quorum,

@@ -1,5 +1,6 @@
 /** Drag the crash along an hour of replication runs and see what is lost. */
 
+import { durationText } from '../../../../i18n/duration.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { Figures } from '../../../ui/readouts/Figures.tsx';
 import '../../../ui/drawings/drawing.css';
@@ -12,7 +13,7 @@ import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-import { durationText, withUnit } from '../../../ui/text/units.ts';
+import { withUnit } from '../../../ui/text/units.ts';
 import { Marks } from './Marks.tsx';
 import { answerOf, clockText, type ReplicationHour, simulateHour } from './model.ts';
 import './replication.css';

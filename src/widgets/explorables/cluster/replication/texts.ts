@@ -1,9 +1,9 @@
 /** The explorer's texts, and the live sentence that describes the loss. */
 import de from '../../../../../content/i18n/replication.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/replication.en.json' with { type: 'json' };
+import { durationText } from '../../../../i18n/duration.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { textsFor } from '../../../../i18n/texts.ts';
-import { durationText } from '../../../ui/text/units.ts';
 import { clockText, type ReplicationHour } from './model.ts';
 
 export const replicationTexts = (lang: Lang) => textsFor(lang, { de, en });
@@ -12,7 +12,7 @@ export type ReplicationTexts = ReturnType<typeof replicationTexts>;
 export function describeLoss(lang: Lang, { lastSyncS, lostS, failCount, isMidRun }: ReplicationHour): string {
   const text = replicationTexts(lang);
   return [
-    failCount > 0 && text(failCount === 1 ? 'say.failed.one' : 'say.failed.many', { count: failCount }),
+    failCount > 0 && text.plural('say.failed', failCount),
     isMidRun && text('say.midRun'),
     text('say.loss', { clock: clockText(lastSyncS), time: durationText(lostS) }),
   ]

@@ -60,8 +60,7 @@ function describe({ text, focus, tree: { outcomes, mismatches, blocks, place } }
       expected: shortChecksum(first.content),
       found: shortChecksum(first.found),
     });
-  if (mismatches > 0)
-    return text(mismatches === 1 ? 'say.tree.repairedOne' : 'say.tree.repaired', { mismatches });
+  if (mismatches > 0) return text.plural('say.tree.repaired', mismatches, { mismatches });
   return text(hidden ? 'say.tree.hidden' : 'say.tree.correct');
 }
 

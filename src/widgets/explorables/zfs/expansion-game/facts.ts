@@ -39,7 +39,7 @@ function survivalFact(lang: Lang, { pool, attempt }: GameView): Fact {
   const words = ({ vdevs }: Pool): string => {
     const { guaranteed: count, best } = poolSurvival(vdevs);
     if (count === 0) return text(best > 0 ? 'mayFail.some' : 'mayFail.none');
-    return text(count === 1 ? 'mayFail.one' : 'mayFail.many', { count });
+    return text.plural('mayFail', count);
   };
   const { guaranteed, best } = poolSurvival(pool.vdevs);
   const [before, value] = [words(attempt?.before ?? pool), words(pool)];

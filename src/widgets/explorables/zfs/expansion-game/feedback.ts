@@ -23,7 +23,7 @@ interface Feedback {
 
 export function requirementText(lang: Lang, { kind, value }: Requirement): string {
   const text = gameTexts(lang);
-  if (kind === 'failures') return text(value === 1 ? 'goal.failure' : 'goal.failures', { count: value });
+  if (kind === 'failures') return text.plural('goal.failures', value);
   if (kind === 'vdevs') return text('goal.vdevs', { count: value });
   return text(`goal.${kind}`, { size: decimalText(value, lang, 2) });
 }
@@ -44,7 +44,7 @@ function lossText(lang: Lang, { pool, conditions }: Position, vdev: PoolVdev): s
 function testFeedback(lang: Lang, position: Position, disks: readonly string[]): Feedback {
   const text = gameTexts(lang);
   if (disks.length === 0) return { title: '', body: text('testHelp') };
-  const failed = text(disks.length > 1 ? 'failed.many' : 'failed.one', {
+  const failed = text.plural('failed', disks.length, {
     names: new Intl.ListFormat(lang).format(disks),
   });
   const lost = position.pool.vdevs.find((vdev) => isLost(vdev, disks));

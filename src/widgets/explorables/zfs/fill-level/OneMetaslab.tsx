@@ -61,14 +61,13 @@ export function OneMetaslab({ lang, id, view, chosen, choose }: Props) {
 function describeMetaslab(lang: Lang, view: FillView, at: number, metaslab: MetaslabView): string {
   const text = fillTexts(lang);
   const { live, held, free, isBySize, longestFreeBytes } = metaslab;
-  const kind = free.length === 0 ? 'none' : free.length === 1 ? 'one' : 'many';
   const longest = binaryText(longestFreeBytes, lang);
   const search = free.length === 0 ? 'none' : isBySize ? 'best' : 'next';
   return [
     text('oneText', {
       number: at,
       used: binaryText((live + held) * view.metaslabBytes, lang),
-      free: text(`oneFree.${kind}`, { count: free.length, longest }),
+      free: free.length === 0 ? text('oneFree.none') : text.plural('oneFree', free.length, { longest }),
     }),
     text(`oneSearch.${search}`),
     ...(at === view.active ? [text('isActive')] : []),

@@ -34,7 +34,7 @@ export function obstacleText(lang: Lang, obstacle: Obstacle): string {
         reason: refusalText(lang, obstacle.refusal),
       });
     case 'plan.disks-missing':
-      return text(obstacle.missing === 1 ? 'obstacle.disk-missing' : 'obstacle.disks-missing', {
+      return text.plural('obstacle.disks-missing', obstacle.missing, {
         missing: obstacle.missing,
         size: sizeText(lang, obstacle.sizeBytes),
       });
@@ -61,7 +61,7 @@ export function summaryText(lang: Lang, request: PlanRequest, view: PlannerView)
   if (answer.steps.length === 0) return `${asked} ${text('same')}`;
   const oneWay = answer.steps.filter(({ isReversible }) => !isReversible).length;
   const count = answer.steps.length;
-  const steps = text(count === 1 ? 'happened.step' : 'happened.steps', { count });
+  const steps = text.plural('happened.steps', count);
   const end = oneWay === 0 ? text('happened.allBack') : text('happened.oneWay', { count: oneWay });
   return `${asked} ${steps} ${end}`;
 }

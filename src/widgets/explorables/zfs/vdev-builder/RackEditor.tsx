@@ -13,7 +13,6 @@ import { Button } from '../../../ui/controls/Button.tsx';
 import { NumberField } from '../../../ui/controls/NumberField.tsx';
 import { Select, SelectInput } from '../../../ui/controls/Select.tsx';
 import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
-import { countText } from './labels.ts';
 import type { EditorProps } from './props.ts';
 import { builderTexts } from './texts.ts';
 
@@ -80,7 +79,7 @@ export function RackEditor({ lang, linked }: EditorProps) {
       </div>
       <div class="button-row">
         <Button disabled={freeSlots === 0} onClick={() => change(addDisks(design, bytes, wanted))}>
-          {countText(lang, 'addButton', wanted)}
+          {text.plural('addButton', wanted)}
         </Button>
         <Button disabled={free.length === 0} onClick={() => change(removeDisks(design, free))}>
           {text('removeFree')}

@@ -6,7 +6,7 @@ import { blockSectors } from '../../../../simulator/zfs/blocks/sectors.ts';
 import type { Geometry } from '../../../../simulator/zfs/vdev/layout.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { binaryText } from '../../../ui/text/byte-text.ts';
-import { countText, shareText } from './labels.ts';
+import { shareText } from './labels.ts';
 import { builderTexts } from './texts.ts';
 
 /** Further rows only repeat the pattern. */
@@ -33,7 +33,7 @@ export function sectorSentence(lang: Lang, { vdev, allocation, allocatedBytes }:
 
 function shapeName(lang: Lang, { layout, disks }: Geometry): string {
   const text = builderTexts(lang);
-  if (layout.type === 'disk') return countText(lang, 'stripeOf', 1);
+  if (layout.type === 'disk') return text.plural('stripeOf', 1);
   const kind =
     layout.type === 'mirror'
       ? text('kind.mirror')

@@ -11,7 +11,7 @@ import { builderTexts } from './texts.ts';
 export function diskEquivalentText(lang: Lang, disks: number): string {
   const text = builderTexts(lang);
   const count = formatNumber(disks, lang, upToDecimals(1));
-  return text(disks === 1 ? 'speedWorth.one' : 'speedWorth.many', { count });
+  return text.plural('speedWorth', disks, { count });
 }
 
 export function SpeedTable({ lang, design }: { readonly lang: Lang; readonly design: Design }) {

@@ -11,21 +11,17 @@ import { builderTexts } from './texts.ts';
 export function vdevName(lang: Lang, { vdevs }: Pick<Design, 'vdevs'>, group: number): string {
   const vdev = vdevs[group];
   const word = vdev && vdevKeyword(vdev);
-  if (word === undefined) return countText(lang, 'stripeOf', vdev?.disks.length ?? 0);
+  if (word === undefined) return builderTexts(lang).plural('stripeOf', vdev?.disks.length ?? 0);
   const place = vdevs
     .slice(0, group)
     .reduce((sum, { layout, disks }) => sum + (layout.type === 'disk' ? disks.length : 1), 0);
   return `${word}-${place}`;
 }
 
-export function countText(lang: Lang, what: 'stripeOf' | 'disks' | 'addButton', count: number): string {
-  return builderTexts(lang)(count === 1 ? `${what}.one` : `${what}.many`, { count });
-}
-
 export function toleratesText(lang: Lang, count: number): string {
   const text = builderTexts(lang);
   if (count === 0) return text('tolerates.none');
-  return text(count === 1 ? 'tolerates.one' : 'tolerates.many', { count });
+  return text.plural('tolerates', count);
 }
 
 /** Formats a probability or share with one decimal, without ever rounding it to 0 % or 100 %. */

@@ -6,7 +6,7 @@ import { kindOf } from '../../../../course/models/pool-design/edit.ts';
 import type { BuilderView } from '../../../../course/models/pool-design/model.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { binaryText } from '../../../ui/text/byte-text.ts';
-import { countText, failuresText } from './labels.ts';
+import { failuresText } from './labels.ts';
 import { refusalText } from './refusal-text.ts';
 import { builderTexts } from './texts.ts';
 
@@ -16,11 +16,11 @@ function describeVdevs(lang: Lang, { vdevs }: Design): string {
   const counted = new Map<string, number>();
   for (const vdev of vdevs) {
     if (vdev.layout.type === 'disk') {
-      counted.set(countText(lang, 'stripeOf', vdev.disks.length), 0);
+      counted.set(text.plural('stripeOf', vdev.disks.length), 0);
       continue;
     }
-    const values = { kind: text(`kind.${kindOf(vdev)}`), disks: countText(lang, 'disks', vdev.disks.length) };
-    const name = text('group.one', values);
+    const values = { kind: text(`kind.${kindOf(vdev)}`), disks: text.plural('disks', vdev.disks.length) };
+    const name = text('group', values);
     counted.set(name, (counted.get(name) ?? 0) + 1);
   }
   const parts = [...counted].map(([name, count]) => (count > 1 ? `${count} × ${name}` : name));

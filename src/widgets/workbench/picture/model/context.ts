@@ -1,9 +1,9 @@
 /** The context and helpers shared by the picture model. */
 
 import { keyOf, type Part } from '../../../../course/models/faults/parts.ts';
+import { spanText } from '../../../../i18n/duration.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import type { World } from '../../../../simulator/cluster.ts';
-import { spanText } from '../../../../simulator/story/span-text.ts';
 import { type PictureTexts, pictureTexts } from '../texts.ts';
 import type { Item, Tone } from '../view.ts';
 import { factTexts, partName } from './fact-texts.ts';

@@ -2,12 +2,12 @@
 import { type Fact, factsOf } from '../../../../course/models/faults/facts.ts';
 import { findPart } from '../../../../course/models/faults/parts.ts';
 import { rackOf } from '../../../../course/models/faults/rack.ts';
+import { clockText } from '../../../../i18n/duration.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import type { Forecast } from '../../../../shell/forecast.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { obstacleText, type StoryFormatOptions } from '../../../../simulator/story/format.ts';
 import { guestLabel } from '../../../../simulator/story/outages.ts';
-import { clockText } from '../../scene/clock-text.ts';
 import { workbenchTexts } from '../../texts.ts';
 import type { Item, NodeItem } from '../view.ts';
 import { clusterView } from './cluster.ts';

@@ -1,12 +1,12 @@
 /** Formats facts about the cluster as sentences. Loaded together with the simulator. */
 
 import type { Fact } from '../../../../course/models/faults/facts.ts';
+import { spanText } from '../../../../i18n/duration.ts';
 import { type Lang, LOCALES } from '../../../../i18n/language.ts';
-import type { TextValues } from '../../../../i18n/texts.ts';
+import type { TextValues } from '../../../../i18n/placeholders.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { memoize } from '../../../../simulator/kernel/memoize.ts';
 import type { Obstacle } from '../../../../simulator/story/outages.ts';
-import { spanText } from '../../../../simulator/story/span-text.ts';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import { factTexts } from './fact-texts.ts';
 
@@ -105,12 +105,15 @@ const SHARED = [
   'linkDown',
 ] as const;
 
+function isShared(code: Fact['code']): code is (typeof SHARED)[number] {
+  return SHARED.some((shared) => shared === code);
+}
+
 /** Groups facts that differ only in their host. */
 function groupAcrossHosts(facts: readonly Fact[]): readonly (readonly [Fact, ...Fact[]])[] {
   const groups = new Map<string, [Fact, ...Fact[]]>();
   for (const fact of facts) {
-    const isShared = SHARED.some((code) => code === fact.code);
-    const key = isShared ? JSON.stringify({ ...fact, host: '' }) : keyOfFact(fact);
+    const key = isShared(fact.code) ? JSON.stringify({ ...fact, host: '' }) : keyOfFact(fact);
     const group = groups.get(key);
     if (group) group.push(fact);
     else groups.set(key, [fact]);
@@ -132,12 +135,12 @@ export function describeFacts(
   return groupAcrossHosts(facts).map((group) => {
     const [fact] = group;
     const values = valuesOf(fact, world.kernel.nowMs, lang);
-    const shared = SHARED.find((code) => code === fact.code);
     const hosts = group.flatMap((one) => ('host' in one ? [one.host] : []));
     const sentence = () => {
       if (fact.code === 'obstacle') return describeObstacle(fact.obstacle);
-      if (!shared || hosts.length === 1) return text(`fact.${fact.code}`, values);
-      return text(`fact.${shared}.many`, { ...values, host: listFormat(LOCALES[lang]).format(hosts) });
+      if (!isShared(fact.code)) return text(`fact.${fact.code}`, values);
+      const host = hosts.length > 1 ? listFormat(LOCALES[lang]).format(hosts) : hosts.join('');
+      return text.plural(`fact.${fact.code}`, hosts.length, { ...values, host });
     };
     return { key: group.map(keyOfFact).join(), tone: TONES[fact.code], text: sentence() };
   });

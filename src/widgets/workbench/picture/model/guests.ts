@@ -1,6 +1,7 @@
 /** The guests and replicas drawn inside a node. */
 
 import type { DrawnCopy, DrawnGuest, HostUnit } from '../../../../course/models/faults/parts.ts';
+import { durationText } from '../../../../i18n/duration.ts';
 import type { ManagerStatus } from '../../../../simulator/ha/types.ts';
 import type { Outage } from '../../../../simulator/story/outages.ts';
 import type { GuestItem, Tone } from '../view.ts';
@@ -49,9 +50,8 @@ function guestItem(context: GuestContext, guest: DrawnGuest): GuestItem {
 
 /** A single unit keeps the pill short. */
 function ageText(ms: number): string {
-  const minutes = Math.floor(ms / 60_000);
-  if (minutes < 2) return `${Math.floor(ms / 1000)}\u00a0s`;
-  return minutes < 120 ? `${minutes}\u00a0min` : `${Math.floor(minutes / 60)}\u00a0h`;
+  const seconds = Math.floor(ms / 1000);
+  return durationText(seconds, [seconds < 120 ? 's' : seconds < 2 * 3600 ? 'min' : 'h']);
 }
 
 function replicaStatus({ text, conceal }: Context, { state, ageMs }: DrawnCopy): string {

@@ -2,7 +2,7 @@
 
 import { type DrawnPool, keyOf } from '../../../../course/models/faults/parts.ts';
 import { storageOf } from '../../../../course/models/faults/storage.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { type Lang, separators } from '../../../../i18n/language.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { bytesText } from '../../../../simulator/os/format.ts';
 import { isLeafOnDisk } from '../../../../simulator/zfs/pool/event-daemon.ts';
@@ -26,9 +26,7 @@ interface PoolContext extends Context {
 }
 
 function sizeText({ lang }: Context, bytes: number): string {
-  return bytesText(bytes, 1)
-    .replace('.', lang === 'de' ? ',' : '.')
-    .replace(' ', '\u00a0');
+  return bytesText(bytes, 1).replace('.', separators[lang].decimal).replace(' ', '\u00a0');
 }
 
 function leafItem(context: PoolContext, leaf: LeafVdev, state: string): PoolDisk {

@@ -1,0 +1,11 @@
+/** The texts that describe a click path, or say why a command has none. */
+import de from '../../../../content/i18n/click-path.de.json' with { type: 'json' };
+import en from '../../../../content/i18n/click-path.en.json' with { type: 'json' };
+import type { Lang } from '../../../i18n/language.ts';
+import { type Texts, textsFor } from '../../../i18n/texts.ts';
+
+export type PathTexts = Texts<keyof typeof en>;
+
+export function clickPathTexts(lang: Lang): PathTexts {
+  return textsFor(lang, { de, en });
+}
