@@ -5,6 +5,7 @@
 import type { KnipConfig } from 'knip';
 import { lessonComponents, withImports } from './src/site/build/lesson-imports.ts';
 import { starlightOptions } from './src/site/build/starlight-options.ts';
+import { ALIAS_FILES } from './tools/check/aliases.mjs';
 
 const components = lessonComponents();
 const layoutComponents = Object.values(starlightOptions().components ?? {});
@@ -25,16 +26,9 @@ const entry = [
   'src/site/offline/service-worker.ts',
   // Only released lessons use these.
   'src/compat/components/*.astro',
-  // Only released labs import these.
-  'labs/live-demo/*.ts',
-  // Only released labs import these.
-  'src/course/demo/{checks,*-checks,screenplay}.ts',
-  'src/course/lab/*.ts',
-  'labs/{lab-steps,observations,options,downtime-question}.ts',
-  // Only released drills import these.
-  'src/course/drill/{drill,goals,harms}.ts',
-  'labs/drills/*.ts',
+  ...ALIAS_FILES,
   // Found by their folder.
+  'labs/drills/*.ts',
   'labs/**/checks.ts',
   'tools/*/run.ts',
   'src/cli/**/run.ts',

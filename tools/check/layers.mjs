@@ -1,4 +1,5 @@
 /** The import rules for dependency-cruiser. Imports point down; docs/code/architecture.md describes the layers. */
+import { ALIAS_FILES } from './aliases.mjs';
 
 /** @typedef {{ name: string, from: string, except?: string[], to: string[] }} Layer */
 
@@ -61,11 +62,15 @@ export const COURSE_FOLDERS = [
 /** Each group of widgets may import those before it. */
 const WIDGET_GROUPS = ['ui', 'workbench', 'study', 'explorables', 'activities'];
 
-/** Files that only re-export under a released path. They may import from anywhere. */
-const releasedPaths = [
-  '^src/course/(demo/(\\w+-checks|checks|screenplay)|lab/(lab|question)|drill/(drill|goals|harms))\\.ts$',
-  '^labs/([^/]+|drills/scripts|live-demo/(?!checks)[^/]+)\\.ts$',
-];
+/**
+ * The aliases in a layer, which may import from anywhere. Listing all of them in each rule makes the check slow.
+ * @type {(layer: string) => string[]}
+ */
+const aliasesIn = (layer) =>
+  ALIAS_FILES.filter((file) => file.match(layer)).map((file) => `^${file.replaceAll('.', '\\.')}$`);
+
+/** Labs and tickets in the released TypeScript format keep their imports. */
+const typeScriptExercises = ['^labs/.+/lab\\.ts$', '^labs/drills/[^/]+$'];
 
 const belowCourse = [shell, simulator, availability];
 const belowWidgets = [myCluster, course, ...belowCourse, texts];
@@ -120,14 +125,14 @@ export default {
       name: `upward-import-from-${name}`,
       comment: `${name} may import only itself and lower layers.`,
       severity: 'error',
-      from: { path: from, pathNot: [...except, ...releasedPaths] },
+      from: { path: from, pathNot: [...except, ...aliasesIn(from)] },
       to: { path: project, pathNot: [from, ...to, i18n] },
     })),
     {
       name: 'unlisted-course-folder',
       comment: 'Add each folder of src/course to COURSE_FOLDERS.',
       severity: 'error',
-      from: { path: course, pathNot: [`${course}(${COURSE_FOLDERS.join('|')})/`, ...releasedPaths] },
+      from: { path: course, pathNot: [`${course}(${COURSE_FOLDERS.join('|')})/`, ...aliasesIn(course)] },
       to: {},
     },
     {
@@ -136,10 +141,16 @@ export default {
       severity: 'error',
       from: {
         path: '^(labs/.+/)[^/]+$',
-        // Labs and tickets in the released TypeScript format keep their imports.
-        pathNot: ['/lab\\.ts$', '^labs/drills/[^/]+$', ...releasedPaths],
+        pathNot: [...typeScriptExercises, ...aliasesIn(labs)],
       },
       to: { pathNot: [authoring, '^$1'] },
+    },
+    {
+      name: 'deprecated-alias',
+      comment: 'Import the replacement that the first comment of the alias names.',
+      severity: 'error',
+      from: { pathNot: typeScriptExercises },
+      to: { path: aliasesIn(project) },
     },
     {
       name: 'cycle',

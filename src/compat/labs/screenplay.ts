@@ -47,3 +47,19 @@ export interface DemoStep {
   /** The virtual milliseconds allowed for a command, and separately for the checks to become true. */
   readonly timeoutMs: number;
 }
+
+/** A step of the live demo of 0.2.0. A lab that reuses it as setup plays only the fields of `DemoStep`. */
+export interface ScriptStep extends DemoStep {
+  readonly verify?: readonly TypedCommand[];
+  readonly settleMs?: number;
+  readonly result?: BothLanguages;
+  readonly highlight?: readonly RegExp[];
+  readonly view?: 'pool';
+  readonly showsOutage?: boolean;
+}
+
+export interface Screenplay {
+  readonly id: string;
+  readonly scenario: string;
+  readonly steps: readonly ScriptStep[];
+}

@@ -1,1 +1,2 @@
+/** @deprecated Use a named check, or the facts in `src/authoring.ts`. */
 export * from '../exercise/facts/hosts.ts';

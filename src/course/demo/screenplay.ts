@@ -1,1 +1,2 @@
+/** @deprecated Write an `exercise.yaml`; see `docs/authoring/labs.md`. */
 export type * from '../../compat/labs/screenplay.ts';

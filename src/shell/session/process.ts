@@ -112,7 +112,7 @@ function processOf(shell: Shell, frame: ProgramFrame, args: readonly string[]): 
   const { runtime, session, streams } = shell;
   /** The shell for child commands. They are resumable only if the program itself is. */
   const childShell = (): Shell => ({ ...shell, frame: frame.memory ? frame : detached() });
-  return {
+  const process: Process = {
     ctx: runtime.ctx,
     host: frame.host,
     container: frame.container,
@@ -152,7 +152,13 @@ function processOf(shell: Shell, frame: ProgramFrame, args: readonly string[]): 
     },
     login: (host, container, env) => login(childShell(), host, container, env),
     spawn: (host, line, options) => spawn(childShell(), host, line, options),
+    // Deprecated names.
+    memory: (kind, make) => process.ensureState(kind, make),
+    recall: (kind) => process.savedState(kind),
+    forget: () => process.discardState(),
+    shareOut: (path) => process.cloneToStdout(path),
   };
+  return process;
 }
 
 /** Performs a program's wait. A `line` wait reads from the program's own standard input. */

@@ -7,8 +7,10 @@ import { adaptLab } from '../../../src/compat/labs/adapter.ts';
 import { findTypeScriptLabs } from '../../../src/compat/labs/find.ts';
 import { Attempt } from '../../../src/course/exercise/attempt.ts';
 import { referencedSetup } from '../../../src/course/exercise/play.ts';
+import { playExercise } from '../../../src/course/maker/check-file.ts';
 import { simulationTarget } from '../../../src/course/script/target.ts';
 import { loadSimulation } from '../../../src/course/start/simulation.ts';
+import { compileSource, readExercise } from '../../../src/site/exercises/files.ts';
 import imports from '../../released/lab-imports.json' with { type: 'json' };
 import checkImports from '../../released/lab-imports-17908dc5.json' with { type: 'json' };
 import { expectValidQuestion } from '../labs/valid-question.ts';
@@ -57,3 +59,10 @@ it.each([imports, checkImports].flatMap(Object.entries))(
     expect(Object.keys(await import(resolve(path)))).toEqual(expect.arrayContaining(names));
   },
 );
+
+it('plays an exercise with its checks.ts of 0.3.0', async () => {
+  const file = join(labs, 'released', 'checks.ts');
+  cpSync('tests/released/checks-17908dc5.txt', file);
+  const source = readExercise('labs/build-dual-node');
+  expect(await playExercise(source.file, compileSource(source, 'en'), await import(file))).toEqual([]);
+});

@@ -164,3 +164,12 @@ test.each(['labs/a', 'labs/drills/a', 'labs/how-to/a'])(
         expect(await checkImport(`${folder}/${from}`, internal)).toEqual(['exercises-import-only-authoring']);
   },
 );
+
+test.each([
+  ['src/shell/a.ts', ['deprecated-alias']],
+  ['src/compat/a.ts', ['deprecated-alias']],
+  ['labs/a/lab.ts', []],
+  ['labs/drills/a.ts', []],
+])('an import of an alias from %s breaks %j', async (from, rules) => {
+  expect(await checkImport(from, 'src/shell/immediate.ts')).toEqual(rules);
+});

@@ -7,35 +7,39 @@ import { lessonComponents } from '../../../src/site/build/lesson-imports.ts';
 import { docExample } from '../support/doc-examples.ts';
 
 const MANUAL = 'docs/code/widgets.md';
+const RELEASED = 'tests/released/widget-example-17908dc5.txt';
 const WRAPPER = 'src/site/components/Redundancy.astro';
 const IMPORT = /from '(\.[^']+)'/g;
 
 /** Writes the widget that the wrapper names into a folder of its own, with its texts beside it, and loads it. */
-async function loadExample() {
-  const [file] = [...docExample(MANUAL, WRAPPER).matchAll(IMPORT)].map(([, target]) =>
+async function loadExample(page: string) {
+  const [file] = [...docExample(page, WRAPPER).matchAll(IMPORT)].map(([, target]) =>
     path.posix.join(WRAPPER, '..', target),
   );
   mkdirSync('build', { recursive: true });
   const folder = mkdtempSync(path.resolve('build/widget-example-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const source = docExample(MANUAL, file).replace(IMPORT, (_, target: string) => {
+  const source = docExample(page, file).replace(IMPORT, (_, target: string) => {
     const imported = path.posix.join(file, '..', target);
     if (!imported.endsWith('.json')) return `from '../../${imported}'`;
-    writeFileSync(path.join(folder, path.basename(imported)), docExample(MANUAL, imported));
+    writeFileSync(path.join(folder, path.basename(imported)), docExample(page, imported));
     return `from './${path.basename(imported)}'`;
   });
   writeFileSync(path.join(folder, 'Example.tsx'), source);
   return (await import(path.join(folder, 'Example.tsx'))).default;
 }
 
-test('the example widget shows its controls and its result in both languages', async () => {
-  const Example = await loadExample();
-  const html = render(<Example lang="en" />);
-  expect(html).toMatch(/The service is down for 8\.76\sh per year/);
-  expect(html).toMatch(/aria-current="true"[^>]*>One server/);
-  expect(html).toMatch(/type="range".*type="checkbox".*Shared power supply/);
-  expect(render(<Example lang="de" />)).toMatch(/pro Jahr 8,76\sh aus/);
-});
+test.each([MANUAL, RELEASED])(
+  'the widget in %s shows its controls and result in both languages',
+  async (page) => {
+    const Example = await loadExample(page);
+    const html = render(<Example lang="en" />);
+    expect(html).toMatch(/The service is down for 8\.76\sh per year/);
+    expect(html).toMatch(/aria-current="true"[^>]*>One server/);
+    expect(html).toMatch(/type="range".*type="checkbox".*Shared power supply/);
+    expect(render(<Example lang="de" />)).toMatch(/pro Jahr 8,76\sh aus/);
+  },
+);
 
 test('the manual describes every explorable, and its example names two of them', () => {
   const manual = 'docs/authoring/explorables.md';
@@ -46,4 +50,8 @@ test('the manual describes every explorable, and its example names two of them',
   expect(described.toSorted()).toEqual(wrappers.toSorted());
   const used = [...docExample(manual, 'explorables.mdx').matchAll(/<(\w+)/g)].map(([, name]) => name);
   expect(used.filter((name) => wrappers.includes(name))).toHaveLength(2);
+});
+
+test('the example widget has an error boundary', () => {
+  expect(readFileSync(MANUAL, 'utf8')).toContain('export default withErrorBoundary(Redundancy);');
 });

@@ -9,7 +9,7 @@ import './steps.css';
 
 interface Props<Settings, Name extends string> {
   readonly lang: Lang;
-  readonly linked: LinkedSettings<Settings>;
+  readonly linked: Pick<LinkedSettings<Settings>, 'holds' | 'change'>;
   readonly presets: Readonly<Record<Name, NoInfer<Settings>>>;
   /** The presets to offer. Defaults to all. */
   readonly names?: readonly Name[];

@@ -8,14 +8,13 @@ import type { TextLookup } from '../../../i18n/texts.ts';
 import { Guess, type GuessProps } from './Guess.tsx';
 import { useDebouncedSentence } from './useDebouncedSentence.ts';
 import type { LinkedSettings } from './useLinkedSettings.ts';
-import { WidgetFrame, type WidgetFrameProps } from './WidgetFrame.tsx';
+import { type SummaryProps, WidgetFrame, type WidgetFrameProps } from './WidgetFrame.tsx';
 
 interface Props<Settings>
   extends Pick<
     WidgetFrameProps,
     | 'lang'
     | 'controls'
-    | 'summary'
     | 'terminal'
     | 'isCompact'
     | 'hasControlsFirst'
@@ -40,9 +39,19 @@ interface Props<Settings>
   readonly onReset?: () => void;
 }
 
-export function LinkedFrame<Settings>(props: Props<Settings>) {
-  const { linked, text, stageClass, onReset, guess, children, question = text('question'), ...frame } = props;
-  const summary = useDebouncedSentence(frame.summary);
+export function LinkedFrame<Settings>(props: Props<Settings> & SummaryProps) {
+  const {
+    linked,
+    text,
+    stageClass,
+    onReset,
+    guess,
+    children,
+    question = text('question'),
+    happened: _,
+    ...frame
+  } = props;
+  const summary = useDebouncedSentence(props.summary ?? props.happened);
   return (
     <WidgetFrame
       {...frame}

@@ -15,6 +15,18 @@ import { MoreControls } from './MoreControls.tsx';
 import { type TerminalLink, TryInTerminal } from './TryInTerminal.tsx';
 import type { SettingsPhase } from './useLinkedSettings.ts';
 
+export type SummaryProps =
+  | {
+      /** A one-sentence summary of the result, announced to screen readers when it changes. */
+      readonly summary: string;
+      readonly happened?: undefined;
+    }
+  | {
+      readonly summary?: undefined;
+      /** @deprecated Use `summary`. */
+      readonly happened: string;
+    };
+
 export interface WidgetFrameProps {
   readonly lang: Lang;
   /** Unique on the page; anchor of the frame and, usually, the widget's key in the fragment. */
@@ -40,8 +52,6 @@ export interface WidgetFrameProps {
   readonly details?: ComponentChildren;
   /** Further buttons for the footer. */
   readonly actions?: ComponentChildren;
-  /** A one-sentence summary of the result, announced to screen readers when it changes. */
-  readonly summary: string;
   readonly onReset?: () => void;
   /** Returns a URL that restores the current settings. Called on demand. */
   readonly link?: () => string;
@@ -53,7 +63,7 @@ export interface WidgetFrameProps {
   readonly notice?: string | undefined;
 }
 
-export function WidgetFrame(props: WidgetFrameProps) {
+export function WidgetFrame(props: WidgetFrameProps & SummaryProps) {
   const text = frameTexts(props.lang);
   const heading = `${props.id}-title`;
   return (
@@ -81,7 +91,7 @@ export function WidgetFrame(props: WidgetFrameProps) {
       <p class={`widget-happened${props.isCompact ? ' sr-only' : ''}`}>
         <span class="widget-happened-label">{text('happened')}</span>
         <span aria-live="polite" aria-atomic="true">
-          {props.summary}
+          {props.summary ?? props.happened}
         </span>
       </p>
       {props.more ? (

@@ -1,0 +1,2 @@
+/** @deprecated Use `src/course/web-interface/command-line.ts`. */
+export { changedOptions, commandLine, readArguments } from '../web-interface/command-line.ts';

@@ -1,0 +1,2 @@
+/** @deprecated Use `src/course/web-interface/menus.ts`. */
+export { DATACENTER } from '../web-interface/menus.ts';

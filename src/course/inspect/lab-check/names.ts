@@ -1,0 +1,2 @@
+/** @deprecated Use `src/authoring.ts`. */
+export { COURSE_NAMES, valuesOf } from '../../../my-cluster/lab-check/names.ts';

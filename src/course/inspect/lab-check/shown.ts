@@ -1,0 +1,2 @@
+/** @deprecated Use `src/my-cluster/lab-check/observable-checks.ts`. */
+export { SHOWN_CHECKS } from '../../../my-cluster/lab-check/observable-checks.ts';

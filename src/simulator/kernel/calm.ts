@@ -1,0 +1,2 @@
+/** @deprecated Use `cacheByTopology` from `src/simulator/kernel/topology-cache.ts`. */
+export { cacheByTopology as whileCalm } from './topology-cache.ts';

@@ -1,0 +1,2 @@
+/** @deprecated Use `src/simulator/os/files/local-space.ts`. */
+export { dropFile, placeFile } from './files/local-space.ts';

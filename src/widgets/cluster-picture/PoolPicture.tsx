@@ -1,0 +1,2 @@
+/** @deprecated Use `src/widgets/workbench/picture/PoolPicture.tsx`. */
+export { PoolPicture } from '../workbench/picture/PoolPicture.tsx';

@@ -1,0 +1,2 @@
+/** @deprecated Use `src/widgets/ui/controls/Slider.tsx`. */
+export { Slider } from '../ui/controls/Slider.tsx';

@@ -1,0 +1,2 @@
+/** @deprecated Use `src/widgets/ui/controls/Stepper.tsx`. */
+export { Stepper } from '../ui/controls/Stepper.tsx';

@@ -1,0 +1,2 @@
+/** @deprecated Use `src/widgets/ui/controls/DurationField.tsx`. */
+export { DurationField } from '../ui/controls/DurationField.tsx';

@@ -1,0 +1,2 @@
+/** @deprecated Use `src/widgets/ui/controls/NumberField.tsx`. */
+export { NumberField } from '../ui/controls/NumberField.tsx';

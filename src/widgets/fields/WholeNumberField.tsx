@@ -1,0 +1,2 @@
+/** @deprecated Use `src/widgets/ui/controls/WholeNumberField.tsx`. */
+export { WholeNumberField } from '../ui/controls/WholeNumberField.tsx';

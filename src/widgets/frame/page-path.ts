@@ -1,0 +1,2 @@
+/** @deprecated Use `src/widgets/ui/frame/page-path.ts`. */
+export { pagePath } from '../ui/frame/page-path.ts';

@@ -1,0 +1,2 @@
+/** @deprecated Use `src/widgets/ui/record/store.ts`. */
+export { recordStore } from '../ui/record/store.ts';

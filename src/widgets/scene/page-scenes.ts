@@ -1,0 +1,2 @@
+/** @deprecated Use `src/widgets/workbench/scene/page-scenes.ts`. */
+export { type ClusterScene, openScene } from '../workbench/scene/page-scenes.ts';

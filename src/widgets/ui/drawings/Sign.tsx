@@ -1,0 +1,2 @@
+/** @deprecated Use `src/widgets/ui/drawings/StatusIcon.tsx`. */
+export { Status, StatusIcon as Sign, type Tone } from './StatusIcon.tsx';

@@ -1,0 +1,2 @@
+/** @deprecated Use `Disclosure` from `src/widgets/ui/frame/Disclosure.tsx`. */
+export { Disclosure as Fold } from './Disclosure.tsx';
