@@ -61,7 +61,7 @@ it.each([imports, checkImports].flatMap(Object.entries))(
 );
 
 it('plays an exercise with its checks.ts of 0.3.0', async () => {
-  const file = join(labs, 'released', 'checks.ts');
+  const file = join(mkdtempSync(join(labs, 'checks-')), 'checks.ts');
   cpSync('tests/released/checks-17908dc5.txt', file);
   const source = readExercise('labs/build-dual-node');
   expect(await playExercise(source.file, compileSource(source, 'en'), await import(file))).toEqual([]);
