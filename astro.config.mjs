@@ -25,7 +25,6 @@ import { slidesPlugin } from './src/site/build/slides.ts';
 import { starlightOptions } from './src/site/build/starlight-options.ts';
 import { tablePlugin } from './src/site/build/tables.ts';
 import { watchData } from './src/site/build/watch-data.ts';
-import { zodCopyPlugin } from './src/site/build/zod-copy.ts';
 import { buildStamp } from './tools/start/build-stamp.ts';
 
 /** Public address, for canonical links and the sitemap: `SITE=https://example.org npm run build`. */
@@ -56,7 +55,6 @@ export default defineConfig({
       slidesPlugin(),
       lessonImports(),
       chunksPlugin(),
-      zodCopyPlugin(),
       importedStylesPlugin(),
       exercisesPlugin(),
       watchData(),

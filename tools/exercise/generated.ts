@@ -1,5 +1,5 @@
 /** The files that are derived from the schema and the checks. */
-import { z } from 'zod';
+import * as z from 'zod/mini';
 import { CHECKS } from '../../src/course/exercise/checks/index.ts';
 import { exerciseSchema } from '../../src/course/exercise/schema.ts';
 import { textsSchema } from '../../src/course/exercise/texts-schema.ts';

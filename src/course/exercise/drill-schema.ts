@@ -1,5 +1,5 @@
 /** The fields that make an exercise a ticket with several causes. `docs/authoring/drills.md` describes them. */
-import { z } from 'zod';
+import * as z from 'zod/mini';
 import { check, checkWith, fields, id, lesson, listById, script } from './schema-parts.ts';
 import { CAUSES_MAX, TICKETS_MAX } from './ticket-limits.ts';
 
@@ -9,63 +9,70 @@ const role = z.enum(['a', 'b', 'c']);
 const layout = fields({
   nodes: z.literal([2, 3], 'Expected 2 or 3.'),
   /** The third node is installed but is not a cluster member. */
-  hasOutsider: z.boolean().optional(),
+  hasOutsider: z.optional(z.boolean()),
   /** `host`: the QDevice's host exists, without any setup. */
-  qdevice: z.enum(['host', 'active']).optional(),
-  hasSingleLink: z.boolean().optional(),
-  hasZfsRoot: z.boolean().optional(),
+  qdevice: z.optional(z.enum(['host', 'active'])),
+  hasSingleLink: z.optional(z.boolean()),
+  hasZfsRoot: z.optional(z.boolean()),
   /** Size of the data disks. Default: 960. */
-  diskGb: z.int().min(100).max(30_000).optional(),
+  diskGb: z.optional(z.int().check(z.minimum(100), z.maximum(30_000))),
   /** Default: `mirror {disk1} {disk2}`. */
-  vdevs: z.string().max(200).optional(),
+  vdevs: z.optional(z.string().check(z.maxLength(200))),
   /** Applies to `{vm}`, which runs on `{a}`. */
-  isReplicated: z.boolean().optional(),
-  hasHa: z.boolean().optional(),
+  isReplicated: z.optional(z.boolean()),
+  hasHa: z.optional(z.boolean()),
   /** Where `{vm2}` runs, if there is one. */
-  secondGuestOn: role.optional(),
+  secondGuestOn: z.optional(role),
 });
 
 /** A harm with the id of a standard harm replaces it. */
-const harms = listById(checkWith({ id, losesData: z.boolean().optional() }).meta({ id: 'harm' })).optional();
+const harms = z.optional(
+  listById(checkWith({ id, losesData: z.optional(z.boolean()) }).check(z.meta({ id: 'harm' }))),
+);
 
 const variant = fields({
   id,
   /** The lesson to reread. */
-  lesson: lesson.optional(),
+  lesson: z.optional(lesson),
   /** The how-to guide for this kind of repair. */
-  howTo: id.optional(),
+  howTo: z.optional(id),
   /** Differences from the ticket's layout. */
-  layout: layout.partial().optional(),
+  layout: z.optional(z.partial(layout)),
   /** Breaks the cluster. */
-  setup: script.optional(),
+  setup: z.optional(script),
   /** A node that cannot be switched on again. */
-  deadNode: role.optional(),
+  deadNode: z.optional(role),
   /**
    * `run`: a command with any answers that it needs. `shows`: a text that it prints. `inShell`: the web interface
    * does not show that text.
    */
   clues: z
-    .array(fields({ run: script, shows: z.string().min(1).max(1000), inShell: z.boolean().optional() }))
-    .min(1)
-    .max(10),
+    .array(
+      fields({
+        run: script,
+        shows: z.string().check(z.minLength(1), z.maxLength(1000)),
+        inShell: z.optional(z.boolean()),
+      }),
+    )
+    .check(z.minLength(1), z.maxLength(10)),
   /** Replace the ticket's goals of the same id. */
-  goals: listById(checkWith({ id })).optional(),
+  goals: z.optional(listById(checkWith({ id }))),
   harms,
   /** True while a part of the cause is left, even if the goals are met. */
-  remains: z.array(check).max(20).optional(),
+  remains: z.optional(z.array(check).check(z.maxLength(20))),
   solution: script,
   /** Harms that no fix can avoid. They are not held against the learner. */
-  unavoidable: z.array(id).optional(),
+  unavoidable: z.optional(z.array(id)),
   /** The tempting fix and the harm that it does. */
   trap: fields({ script, harm: id }),
 });
 
 export const drillFields = {
   /** The ticket's position. Case numbers encode it together with the variant's position. */
-  position: z.int().min(1).max(TICKETS_MAX).optional(),
-  layout: layout.optional(),
+  position: z.optional(z.int().check(z.minimum(1), z.maximum(TICKETS_MAX))),
+  layout: z.optional(layout),
   harms,
-  variants: listById(variant, CAUSES_MAX).min(1).optional(),
+  variants: z.optional(listById(variant, CAUSES_MAX).check(z.minLength(1))),
 };
 
 export type Layout = Readonly<z.infer<typeof layout>>;

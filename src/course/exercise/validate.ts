@@ -1,6 +1,6 @@
 /** Validates data against the exercise schema and reports the path of each problem. */
 
-import type { z } from 'zod';
+import type * as z from 'zod/mini';
 import { isObject } from '../base/json.ts';
 import type { Path, Problem } from './problem.ts';
 import { type ExerciseFile, exerciseSchema } from './schema.ts';

@@ -1,5 +1,5 @@
 /** Validates the question bank's files against the schema and the course outline, and reports all problems at once. */
-import { z } from 'zod';
+import * as z from 'zod/mini';
 import { questionKey } from './key.ts';
 import { header, type Question, question } from './question.ts';
 import type { Level, Topic } from './tags.ts';
@@ -110,7 +110,7 @@ export function variantOf(entry: BankEntry, template: Template | undefined, vari
   return { ...parsed.data, id: key };
 }
 
-function problemsOf(name: string, error: z.ZodError | undefined): readonly string[] {
+function problemsOf(name: string, error: z.core.$ZodError | undefined): readonly string[] {
   return (error?.issues ?? []).map((issue) => `${name}: ${fieldOf(issue.path)}: ${issueText(issue)}`);
 }
 

@@ -1,45 +1,52 @@
 /** The schema of a question in `content/quizzes`. It holds both languages and an explanation for every choice. */
 
-import { z } from 'zod';
+import * as z from 'zod/mini';
 import { LANGUAGES, type Translated } from '../../i18n/language.ts';
 import { levels, topics } from './tags.ts';
 import { answerUnits } from './unit.ts';
 
-const sentence = z.string('expected a text').trim().min(1, 'expected a text, not an empty one');
+// zod/mini has no default messages of its own.
+z.config(z.locales.en());
+
+const sentence = z
+  .string('expected a text')
+  .check(z.trim(), z.minLength(1, 'expected a text, not an empty one'));
 
 /** A text in both languages. */
 const text = z.strictObject({ de: sentence, en: sentence }, 'expected a text under de and one under en');
 
-const explained = text.extend({ why: text });
+const explained = z.extend(text, { why: text });
 
-const option = explained.extend({
-  right: z.boolean('expected true, or no such line').optional(),
+const option = z.extend(explained, {
+  right: z.optional(z.boolean('expected true, or no such line')),
   /** Replaces `why` in the variants of a template in which the option is wrong. */
-  whyNot: text.optional(),
+  whyNot: z.optional(text),
 });
 
 const anchor = z
   .string('expected the anchor of a heading, e.g. "#quorum"')
-  .regex(/^#[^\s#]+$/u, 'expected the anchor of a heading, e.g. "#quorum"');
+  .check(z.regex(/^#[^\s#]+$/u, 'expected the anchor of a heading, e.g. "#quorum"'));
 
 const source = z.strictObject({
   title: sentence,
-  url: z.url('expected a full address with https://').optional(),
+  url: z.optional(z.url('expected a full address with https://')),
 });
 
 const SLIDE = 'expected a slide of the talk, 1 to 16';
 
 const common = {
-  id: z.string().regex(/^M\d{1,2}-Q\d{1,3}$/, 'expected an id like M4-Q2'),
+  id: z.string().check(z.regex(/^M\d{1,2}-Q\d{1,3}$/, 'expected an id like M4-Q2')),
   /** Where the answer is taught. */
-  lesson: z.string('expected a lesson, e.g. L4.1').regex(/^L\d{1,2}\.\d$/, 'expected a lesson, e.g. L4.1'),
-  slide: z.int(SLIDE).min(1, SLIDE).max(16, SLIDE).optional(),
+  lesson: z
+    .string('expected a lesson, e.g. L4.1')
+    .check(z.regex(/^L\d{1,2}\.\d$/, 'expected a lesson, e.g. L4.1')),
+  slide: z.optional(z.int(SLIDE).check(z.minimum(1, SLIDE), z.maximum(16, SLIDE))),
   source,
   /** The heading in that lesson under which the answer is explained. */
-  read: z.strictObject({ de: anchor, en: anchor }).optional(),
+  read: z.optional(z.strictObject({ de: anchor, en: anchor })),
   question: text,
   /** Fragment of a link that plays the situation in the sandbox. */
-  watch: sentence.optional(),
+  watch: z.optional(sentence),
 };
 
 /** The metadata that is available without computing the question's template. */
@@ -48,20 +55,22 @@ export const header = z.looseObject({
   lesson: common.lesson,
   slide: common.slide,
   /** Raised when stored answers would no longer fit; the old revision moves to `retired/`. */
-  revision: z.int('expected a whole number').min(1, 'expected 1 or more').default(1),
-  level: z.enum(levels, `expected one of ${levels.join(', ')}`).default('understand'),
-  topics: z.array(z.enum(topics, `expected one of ${topics.join(', ')}`)).default([]),
-  template: sentence.optional(),
+  revision: z._default(z.int('expected a whole number').check(z.minimum(1, 'expected 1 or more')), 1),
+  level: z._default(z.enum(levels, `expected one of ${levels.join(', ')}`), 'understand'),
+  topics: z._default(z.array(z.enum(topics, `expected one of ${topics.join(', ')}`)), []),
+  template: z.optional(sentence),
 });
 
-const choice = z
-  .array(option, 'expected a list of options')
-  .min(2, 'expected at least two options')
-  .superRefine((options, context) => reportDuplicates(options, context));
+const choice = z.array(option, 'expected a list of options').check(
+  z.minLength(2, 'expected at least two options'),
+  z.superRefine((options, context) => reportDuplicates(options, context)),
+);
 
-const oneRight = choice.refine(
-  (options) => options.filter(({ right }) => right).length === 1,
-  'expected exactly one option with right: true',
+const oneRight = choice.check(
+  z.refine(
+    (options) => options.filter(({ right }) => right).length === 1,
+    'expected exactly one option with right: true',
+  ),
 );
 
 const single = z.strictObject({ ...common, type: z.literal('single'), options: oneRight });
@@ -70,25 +79,29 @@ const readOutput = z.strictObject({
   ...common,
   type: z.literal('read-output'),
   /** The exact terminal output. */
-  output: z.string('expected what the terminal shows').min(1, 'expected what the terminal shows'),
+  output: z
+    .string('expected what the terminal shows')
+    .check(z.minLength(1, 'expected what the terminal shows')),
   options: oneRight,
 });
 
 const multiple = z.strictObject({
   ...common,
   type: z.literal('multiple'),
-  options: choice.refine(
-    (options) => options.some(({ right }) => right) && options.some(({ right }) => !right),
-    'expected at least one option with right: true and one without',
+  options: choice.check(
+    z.refine(
+      (options) => options.some(({ right }) => right) && options.some(({ right }) => !right),
+      'expected at least one option with right: true and one without',
+    ),
   ),
 });
 
 const answer = z.strictObject({
   value: z.number('expected a number'),
   /** Absent for a bare number. */
-  unit: z.enum(answerUnits, `expected one of ${answerUnits.join(', ')}`).optional(),
+  unit: z.optional(z.enum(answerUnits, `expected one of ${answerUnits.join(', ')}`)),
   /** Largest accepted distance from the value, in its unit. */
-  tolerance: z.number('expected a number').min(0, 'expected 0 or more'),
+  tolerance: z.number('expected a number').check(z.minimum(0, 'expected 0 or more')),
 });
 
 const numeric = z
@@ -98,36 +111,37 @@ const numeric = z
     answer,
     why: text,
     /** The results of typical mistakes, in the answer's unit, each with an explanation. */
-    errors: z.array(z.strictObject({ value: z.number('expected a number'), why: text })).optional(),
+    errors: z.optional(z.array(z.strictObject({ value: z.number('expected a number'), why: text }))),
   })
-  .superRefine(({ answer: { value, tolerance }, errors = [] }, context) => {
-    for (const [at, error] of errors.entries())
-      if (Math.abs(error.value - value) <= tolerance)
-        context.addIssue({
-          code: 'custom',
-          path: ['errors', at, 'value'],
-          message: 'expected a value that is not right',
-        });
-  });
+  .check(
+    z.superRefine(({ answer: { value, tolerance }, errors = [] }, context) => {
+      for (const [at, error] of errors.entries())
+        if (Math.abs(error.value - value) <= tolerance)
+          context.addIssue({
+            code: 'custom',
+            path: ['errors', at, 'value'],
+            message: 'expected a value that is not right',
+          });
+    }),
+  );
 
 const order = z.strictObject({
   ...common,
   type: z.literal('order'),
   /** In the right order. */
-  items: z
-    .array(explained, 'expected a list of items')
-    .min(3, 'expected at least three items')
-    .superRefine((items, context) => reportDuplicates(items, context)),
+  items: z.array(explained, 'expected a list of items').check(
+    z.minLength(3, 'expected at least three items'),
+    z.superRefine((items, context) => reportDuplicates(items, context)),
+  ),
   why: text,
 });
 
 const match = z.strictObject({
   ...common,
   type: z.literal('match'),
-  pairs: z
-    .array(z.strictObject({ left: text, right: text, why: text }), 'expected a list of pairs')
-    .min(3, 'expected at least three pairs')
-    .superRefine((pairs, context) => {
+  pairs: z.array(z.strictObject({ left: text, right: text, why: text }), 'expected a list of pairs').check(
+    z.minLength(3, 'expected at least three pairs'),
+    z.superRefine((pairs, context) => {
       reportDuplicates(
         pairs.map(({ left }) => left),
         context,
@@ -137,6 +151,7 @@ const match = z.strictObject({
         context,
       );
     }),
+  ),
   why: text,
 });
 

@@ -1,22 +1,29 @@
 /** The format of `content/course.yaml`. */
 import { isNode, LineCounter, parseDocument } from 'yaml';
-import { z } from 'zod';
+import * as z from 'zod/mini';
+
+// zod/mini has no default messages of its own.
+z.config(z.locales.en());
 
 export const COURSE_FILE = 'content/course.yaml';
 
-const text = z.string('expected a text').trim().min(1, 'expected a text, not an empty one');
+const text = z.string('expected a text').check(z.trim(), z.minLength(1, 'expected a text, not an empty one'));
 const bothLanguages = z.strictObject({ de: text, en: text }, 'expected a text under de and one under en');
 
 const SLUG = 'expected lower-case English words joined by hyphens, such as live-migration';
-const slug = z.string(SLUG).regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, SLUG);
+const slug = z.string(SLUG).check(z.regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, SLUG));
 
-const placement = z.array(text, 'expected a list of question ids').optional();
+const placement = z.optional(z.array(text, 'expected a list of question ids'));
 
 const lesson = z.strictObject(
   {
     /** As in the lesson's front matter: `L2.1`. */
-    id: z.string('expected an id such as L2.1').regex(/^L\d{1,2}\.\d$/, 'expected an id such as L2.1'),
-    slug: slug.refine((one) => one !== 'index' && one !== 'quiz', 'index and quiz are pages of the module'),
+    id: z
+      .string('expected an id such as L2.1')
+      .check(z.regex(/^L\d{1,2}\.\d$/, 'expected an id such as L2.1')),
+    slug: slug.check(
+      z.refine((one) => one !== 'index' && one !== 'quiz', 'index and quiz are pages of the module'),
+    ),
     title: bothLanguages,
   },
   'expected a lesson with id, slug and title',
@@ -28,21 +35,29 @@ const module = z.strictObject(
     id: z.string('expected an id such as M2'),
     slug,
     /** Slides of the talk that it follows. */
-    slides: z.union([text, z.int()], 'expected slides of the talk, such as 6 or 1–4').transform(String),
+    slides: z.pipe(
+      z.union([text, z.int()], 'expected slides of the talk, such as 6 or 1–4'),
+      z.transform(String),
+    ),
     title: bothLanguages,
     /** One sentence on what the learner does in the module. */
     deed: bothLanguages,
     /** The question that the presenter asks the audience on the title slide of the module's deck. */
-    question: bothLanguages.optional(),
+    question: z.optional(bothLanguages),
     /** The points of its summary slide. Without them, the slide shows the summaries of its lessons. */
-    takeaways: z
-      .array(bothLanguages, 'expected a list of takeaways')
-      .min(1, 'expected at least one takeaway')
-      .max(5, 'expected at most five takeaways, because a slide has no room for more')
-      .optional(),
+    takeaways: z.optional(
+      z
+        .array(bothLanguages, 'expected a list of takeaways')
+        .check(
+          z.minLength(1, 'expected at least one takeaway'),
+          z.maxLength(5, 'expected at most five takeaways, because a slide has no room for more'),
+        ),
+    ),
     /** The questions that the placement test draws from. */
     placement,
-    lessons: z.array(lesson, 'expected a list of lessons').min(1, 'expected at least one lesson'),
+    lessons: z
+      .array(lesson, 'expected a list of lessons')
+      .check(z.minLength(1, 'expected at least one lesson')),
   },
   'expected a module with id, slug, slides, title, deed and lessons',
 );
@@ -77,9 +92,8 @@ const course = z.strictObject(
   {
     modules: z
       .array(module, 'expected a list of modules')
-      .min(1, 'expected at least one module')
-      .superRefine(checkIdsAndSlugs),
-    topics: z.array(topic, 'expected a list of topics').default([]),
+      .check(z.minLength(1, 'expected at least one module'), z.superRefine(checkIdsAndSlugs)),
+    topics: z._default(z.array(topic, 'expected a list of topics'), []),
   },
   'expected a list under modules',
 );

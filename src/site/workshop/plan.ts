@@ -1,7 +1,7 @@
 /** The timetable of the one-day workshop, from `content/workshop.yaml`. */
 import { isDeepStrictEqual } from 'node:util';
 import { parse } from 'yaml';
-import { z } from 'zod';
+import * as z from 'zod/mini';
 import type { TaskChoice } from '../../course/assignment/choice.ts';
 import { caseNumberOf, parseCase } from '../../course/drill/case-number.ts';
 import { type Incident, incidentOf } from '../../course/drill/incident.ts';
@@ -12,13 +12,19 @@ import { COURSE, type CourseModule } from '../course/course-map.ts';
 import { loadExercise } from '../exercises/index.ts';
 import { loadTickets } from '../exercises/tickets.ts';
 
-const common = { minutes: z.int().min(1), note: z.enum(['welcome', 'bet', 'pairs']).optional() };
+// zod/mini has no default messages of its own.
+z.config(z.locales.en());
+
+const common = {
+  minutes: z.int().check(z.minimum(1)),
+  note: z.optional(z.enum(['welcome', 'bet', 'pairs'])),
+};
 
 const slotSchema = z.union([
   z.strictObject({
     ...common,
     title: z.record(z.string(), z.string()),
-    slides: z.array(z.union([z.string(), z.int()])).min(1),
+    slides: z.array(z.union([z.string(), z.int()])).check(z.minLength(1)),
   }),
   z.strictObject({ ...common, deck: z.string() }),
   z.strictObject({ ...common, lab: z.string() }),
