@@ -3,16 +3,7 @@
  * importers: over a hundred small files for a terminal, which compress badly and queue up on the network.
  */
 import { existsSync, realpathSync } from 'node:fs';
-
-interface ModuleInfo {
-  readonly isEntry: boolean;
-  readonly importedIds: readonly string[];
-  readonly importers: readonly string[];
-}
-
-interface ModuleGraph {
-  getModuleInfo(id: string): ModuleInfo | null;
-}
+import { assertNoCycle, type Bundle, type ChunkRule, chunkFinder, type ModuleGraph } from './chunk-rules.ts';
 
 /** Modules that a workbench imports lazily but always needs. */
 export const WORKBENCH_RUNTIME = [
@@ -36,234 +27,82 @@ const BROWSER_VIEW = 'src/widgets/workbench/browser-view/index.ts';
 /** Further modules that a lab needs in Click mode. */
 export const CLICK_RUNTIME = [BROWSER_VIEW, 'src/widgets/activities/lab/click/ClickMode.tsx'];
 
-const PAGE = 'src/site/client/page.ts';
-const WORKBENCH = 'src/widgets/workbench/Workbench.tsx';
-const SCENES = 'src/widgets/workbench/scene/page-scenes.ts';
-const PICTURE = 'src/widgets/workbench/picture/ClusterPicture.tsx';
-/** Modules that the landing page needs after a click. */
-const SIMULATOR = [
-  'src/simulator/experiments/dual-node.ts',
-  'src/simulator/scenario.ts',
-  'src/widgets/workbench/picture/model/index.ts',
-];
-
-/** Too small to be worth a request each. */
-const WIDGET_BASICS = [
-  'ui/frame/ErrorBoundary.tsx',
-  'ui/frame/observable-list.ts',
-  'ui/frame/page-path.ts',
-  'ui/frame/useModule.ts',
-  'workbench/inbox.ts',
-  'workbench/input-mode.ts',
-  'workbench/scene/page-clock.ts',
-].map((path) => `src/widgets/${path}`);
-const SIMULATOR_BASICS = ['kernel/not-loaded', 'kernel/memoize', 'kernel/run-sync', 'hardware/disk-name'].map(
-  (name) => `src/simulator/${name}.ts`,
-);
-/** Nearly every widget uses several of these. */
-const WIDGET_FRAME = [
-  'browser/data-saver.ts',
-  'controls/Button.tsx',
-  'controls/Menu.tsx',
-  'frame/CopyButton.tsx',
-  'frame/CopyLink.tsx',
-  'frame/saved-part.ts',
-  'frame/useScrollStop.ts',
-  'frame/ContinueHere.tsx',
-  'record/ownership.ts',
-  'record/useRecord.ts',
-  'text/InlineMarkdown.tsx',
-].map((path) => `src/widgets/ui/${path}`);
-const NUMBER_FORMAT = 'src/availability/notation/format-number.ts';
-/** Modules shared by labs, drills, the demo and the exam. */
-const EXERCISES = [
-  'src/course/exercise/facts/power-cut.ts',
-  'src/course/exercise/progress.ts',
-  'src/course/script/target.ts',
-  'src/widgets/workbench/exercises.ts',
-  'src/widgets/workbench/scene/script-target.ts',
-];
-/** Modules shared by the demo and a deck's controls. */
-const DEMO_BASICS = ['model', 'texts', 'demo-input-mode', 'page-plan', 'page-playbacks'].map(
-  (name) => `src/widgets/activities/demo/${name}.ts`,
-);
-/**
- * The icons of the workbench and the labs. The import graph cannot show them, because all icons go through the
- * package's index.
- */
-const ICONS =
-  `arrow-down-to-line arrow-left arrow-up-to-line check chevron-down circle clock ellipsis hard-drive hourglass
-  chevron-up maximize-2 minimize-2
-  network pause play power rotate-ccw skip-forward square square-check trash triangle-exclamation-point undo-2 unplug x`
-    .split(/\s+/)
-    .map((name) => `node_modules/lucide-preact/dist/esm/icons/${name}.mjs`);
-/** Modules that widgets need to hand a cluster to a workbench, or to run a task. */
-const STARTS = [
-  'src/course/start/start.ts',
-  'src/course/base/task.ts',
-  'src/shell/lineeditor/paste-problems.ts',
-  'src/widgets/workbench/scene/notice.ts',
-  'src/widgets/workbench/scene/task-runner.ts',
-  'src/widgets/workbench/scene/zfs-sandbox-link.ts',
-];
-const SCHEMAS = 'node_modules/zod/mini/index.js';
-const SAVED_RUNS = ['src/course/run/saved-run.ts', 'src/shell/session/inputs.ts'];
-const SHELL_WORDS = ['lexer', 'braces', 'fields', 'patterns'].map((name) => `src/shell/language/${name}.ts`);
-const ZFS_BASICS = [
-  'features',
-  'space/fragmentation',
-  'space/metaslab-search',
-  'space/pool-space',
-  'dataset-properties',
-  'texts/nicenum',
-].map((name) => `src/simulator/zfs/${name}.ts`);
-
-const SMALL_MODELS = ['kernel/random', 'os/files/content', 'os/files/paths', 'zfs/vdev/survival'].map(
-  (name) => `src/simulator/${name}.ts`,
-);
-const SMALL_RULES = [
-  'ha/leftover-locks',
-  'hardware/ipv4',
-  'hardware/path-cuts',
-  'hardware/reachability',
-  'migration/memory',
-  'quorum/qnetd-algorithms',
-  'quorum/vote-settings',
-  'quorum/votequorum',
-  'replication/calendar',
-].map((name) => `src/simulator/${name}.ts`);
-/** Widgets that use a part of the simulator without running it. */
-const CEPH_EXPLORER = 'src/widgets/explorables/cluster/ceph/CephExplorer.tsx';
-const REMOVE_CHECK = 'src/widgets/explorables/zfs/remove-check/RemoveCheck.tsx';
-const DECK_BUILDER = 'src/presenter/builder/Builder.tsx';
-
-const LAB = 'src/widgets/activities/lab/Lab.tsx';
-const PAPER_LAB = 'src/widgets/activities/lab/PaperLab.tsx';
-const CLICK_PATHS = [
-  'src/course/web-interface/path.ts',
-  'src/course/web-interface/run.ts',
-  'src/widgets/workbench/click-path/describe.ts',
-];
-
+const PAGE_SCRIPT = 'src/site/client/page.ts';
+/** What every page or nearly every widget needs. */
+const EVERY_PAGE = [PAGE_SCRIPT, 'src/widgets/ui/frame/ErrorBoundary.tsx', 'src/i18n/duration.ts'];
+/** What the landing page loads after a click. */
+const SIMULATOR = ['src/simulator/experiments/dual-node.ts', 'src/widgets/workbench/picture/model/index.ts'];
+const PICTURE = ['src/widgets/workbench/picture/ClusterPicture.tsx', ...SIMULATOR];
+const TERMINAL = ['src/widgets/workbench/FreeWorkbench.tsx', ...WORKBENCH_RUNTIME];
+const LAB = ['src/widgets/activities/lab/Lab.tsx', ...LAB_RUNTIME, ...TERMINAL];
 const families = (...names: string[]): string[] =>
   names.map((name) => `src/shell/programs/families/${name}.ts`);
+const HOST_PROGRAMS = families('core', 'system', 'zfs', 'disks', 'vms');
+const GUEST_PROGRAMS = families('vms', 'containers', 'storage', 'ha');
 
-interface Layer {
-  readonly name: string;
-  /** The layer may take what these modules import statically. */
-  readonly roots: readonly string[];
-  /**
-   * The layer takes a module only if every island or script that uses it also imports one of these, so that no small
-   * widget grows.
-   */
-  readonly onlyWith?: readonly string[] | undefined;
-  /** The layer takes only modules that at least two of its roots import. */
-  readonly isShared?: boolean;
-  /** The layer takes only modules whose path matches. */
-  readonly within?: RegExp;
-}
+/** A module goes to the first rule that takes it. The bundler places the rest. */
+const RULES: readonly ChunkRule[] = [
+  { chunk: 'page-base', from: EVERY_PAGE },
+  { chunk: 'simulator', from: SIMULATOR, isLazy: true },
+  { chunk: 'shell', from: WORKBENCH_RUNTIME, isLazy: true },
+  { chunk: 'picture-base', from: PICTURE, onlyWith: /ClusterPicture|page-scenes/ },
+  { chunk: 'workbench-base', from: TERMINAL, onlyWith: /page-scenes/ },
 
-/** A module goes to the first layer that takes it. */
-const LAYERS: readonly Layer[] = [
-  { name: 'page-base', roots: [PAGE, 'src/i18n/duration.ts', ...WIDGET_BASICS, ...SIMULATOR_BASICS] },
+  // The rest of a terminal is shared with smaller widgets. It is split by topic, so that each loads only its part.
+  { chunk: 'ceph-rules', from: SIMULATOR, onlyWith: /explorables\/cluster\/ceph\// },
+  { chunk: 'pool-rules', from: SIMULATOR, onlyWith: /\/remove-check\/|presenter\/builder\// },
   {
-    name: 'widget-frame',
-    roots: [...WIDGET_FRAME, NUMBER_FORMAT, 'src/widgets/activities/lab/saved-work.ts'],
+    chunk: 'page-base',
+    from: TERMINAL,
+    path: /src\/(widgets|simulator\/(kernel|hardware|story))\/.*\.tsx?$/,
+    isTiny: true,
   },
-  { name: 'icons', roots: ICONS },
-  { name: 'zfs-basics', roots: ZFS_BASICS },
-  { name: 'starts', roots: STARTS },
+  { chunk: 'zfs-basics', from: LAB, path: /simulator\/zfs\// },
+  { chunk: 'small-models', from: TERMINAL, path: /simulator\/(kernel|os)\/|pure-rand/ },
+  { chunk: 'small-rules', from: TERMINAL, path: /simulator\/(?!scenarios)/ },
+  { chunk: 'starts', from: TERMINAL, path: /\/(scenarios|course\/base|scene|lineeditor)\/|start\.ts/ },
+  { chunk: 'saved-runs', from: TERMINAL, path: /course\/(run|files)\/|start\/.*schema|shell\/session\// },
+  { chunk: 'shell-words', from: TERMINAL, path: /shell\/(language\/|limits)/ },
   {
-    name: 'simulator',
-    roots: SIMULATOR,
-    onlyWith: [],
+    chunk: 'widget-frame',
+    from: LAB,
+    path: /widgets\/ui\/(?!drawings)|copy-text|i18n\/ownership|format-number/,
   },
-  { name: 'small-models', roots: SMALL_MODELS },
-  { name: 'small-rules', roots: SMALL_RULES },
-  { name: 'ceph-rules', roots: SIMULATOR, onlyWith: [CEPH_EXPLORER] },
-  { name: 'pool-rules', roots: SIMULATOR, onlyWith: [REMOVE_CHECK, DECK_BUILDER] },
-  { name: 'help', roots: ['src/course/exercise/credit.ts', 'src/course/exercise/revision.ts'] },
-  { name: 'schemas', roots: [SCHEMAS] },
-  { name: 'saved-runs', roots: SAVED_RUNS },
-  { name: 'shell-words', roots: SHELL_WORDS },
-  { name: 'shell', roots: WORKBENCH_RUNTIME, onlyWith: [] },
-  { name: 'picture-base', roots: [PICTURE, ...SIMULATOR], onlyWith: [PICTURE, SCENES] },
-  {
-    name: 'workbench-base',
-    roots: [WORKBENCH, 'src/widgets/workbench/useExercise.ts'],
-    onlyWith: [SCENES],
-  },
-  { name: 'exercises', roots: EXERCISES, onlyWith: [] },
-  { name: 'demo-base', roots: DEMO_BASICS, within: /(course|activities|i18n)\/demo[/.]/ },
-  { name: 'api', roots: [BROWSER_VIEW], within: /\/src\/(shell|simulator)\//, onlyWith: [] },
-  { name: 'click-actions', roots: CLICK_RUNTIME, isShared: true, onlyWith: [] },
-  { name: 'click-paths', roots: CLICK_PATHS, onlyWith: [] },
-  { name: 'incidents', roots: ['src/widgets/activities/drill/load-incident.ts'], onlyWith: [] },
-  { name: 'guide-frame', roots: LAB_RUNTIME, within: /(widgets|i18n)\/workbench(\/guide\/|\/texts|\.)/ },
-  {
-    name: 'answers',
-    roots: ['src/widgets/ui/controls/reading-note.ts', 'src/course/quiz/grade.ts'],
-  },
-  {
-    name: 'lab-base',
-    roots: [LAB, PAPER_LAB, ...LAB_RUNTIME],
-    isShared: true,
-    within: /(activities|i18n)\/lab[/.]|exercise\/progress/,
-  },
-  { name: 'questions', roots: LAB_RUNTIME, within: /(course|study|i18n)\/quiz[/.]/ },
-  {
-    name: 'program-base',
-    roots: families('core', 'system', 'zfs', 'disks', 'vms'),
-    isShared: true,
-    onlyWith: [],
-  },
-  { name: 'guest-base', roots: families('vms', 'containers', 'storage', 'ha'), isShared: true, onlyWith: [] },
+  { chunk: 'guide-frame', from: LAB, path: /workbench(\/guide\/|\/texts|\.\w+\.json)/ },
+
+  // What labs, the web interface and the programs add to a terminal.
+  { chunk: 'exercises', from: LAB, isLazy: true, path: /src\/course\/|widgets\/workbench\/|virtual:/ },
+  { chunk: 'help', from: LAB, path: /course\/(record|exercise)\/(?!progress)/ },
+  { chunk: 'answers', from: LAB, path: /src\/availability\/|reading|quiz\/grade/ },
+  { chunk: 'questions', from: LAB, path: /(course|study|i18n)\/quiz[/.]/ },
+  { chunk: 'api', from: [BROWSER_VIEW], isLazy: true, path: /src\/(shell|simulator)\// },
+  { chunk: 'click-actions', from: CLICK_RUNTIME, isLazy: true, isShared: true },
+  { chunk: 'click-paths', from: CLICK_RUNTIME, isLazy: true, path: /src\/course\/|click-path/ },
+  { chunk: 'program-base', from: HOST_PROGRAMS, isLazy: true, isShared: true },
+  { chunk: 'guest-base', from: GUEST_PROGRAMS, isLazy: true, isShared: true },
 ];
 
 /** @throws for a path that no longer exists, which would otherwise change the chunks unnoticed. */
 export function moduleId(path: string): string {
-  if (!existsSync(path))
-    throw new Error(`src/site/integrations/chunks.ts names ${path}, which does not exist.`);
+  if (!existsSync(path)) throw new Error(`src/site/build/chunks.ts names ${path}, which does not exist.`);
   return realpathSync(path).replaceAll('\\', '/');
 }
 
-export function reachable(
-  roots: readonly string[],
-  next: (id: string) => readonly string[] | undefined,
-): Set<string> {
-  const found = new Set(roots);
-  for (const id of found) for (const other of next(id) ?? []) found.add(other);
-  return found;
-}
+/** All icons go through the package's index, so only the bundler knows which of them several entry points use. */
+const ICONS = { name: 'icons', test: /lucide-preact/, minShareCount: 3 };
 
 function chunkGroups() {
-  const closures = new Map<string, Set<string>>();
-  const page = moduleId(PAGE);
-  const allLayers = LAYERS.map(({ roots, onlyWith, ...layer }) => ({
-    ...layer,
-    roots: roots.map(moduleId),
-    onlyWith: onlyWith?.map(moduleId),
-  }));
+  const rules = RULES.map((rule) => ({ ...rule, from: rule.from.map(moduleId) }));
+  // It sets up the page when it runs, which importing a shared chunk must not do.
+  const pageScript = moduleId(PAGE_SCRIPT);
+  let chunkOf: ReturnType<typeof chunkFinder> | undefined;
 
   function name(id: string, graph: ModuleGraph): string | undefined {
-    const imports = (from: string, target: string) => {
-      const closure = closures.get(from) ?? reachable([from], (one) => graph.getModuleInfo(one)?.importedIds);
-      closures.set(from, closure);
-      return closure.has(target);
-    };
-    const layers = allLayers.filter(
-      ({ roots, isShared, within }) =>
-        within?.test(id) !== false && roots.filter((root) => imports(root, id)).length >= (isShared ? 2 : 1),
-    );
-    if (layers.length === 0 || id === page) return undefined;
-    const importers = reachable([id], (one) => graph.getModuleInfo(one)?.importers);
-    const entries = [...importers].filter((one) => graph.getModuleInfo(one)?.isEntry);
-    const takes = ({ onlyWith }: Layer) =>
-      !onlyWith || entries.every((entry) => onlyWith.some((path) => imports(entry, path)));
-    return layers.find(takes)?.name;
+    chunkOf ??= chunkFinder(rules, graph, moduleId('.'));
+    return id === pageScript || ICONS.test.test(id) ? undefined : chunkOf(id);
   }
 
-  return { includeDependenciesRecursively: false, groups: [{ name, debugName: 'layers' }] };
+  return { includeDependenciesRecursively: false, groups: [ICONS, { name, debugName: 'rules' }] };
 }
 
 /** A plugin, because Astro overrides `preserveEntrySignatures` in the configuration. */
@@ -273,6 +112,9 @@ export function chunksPlugin() {
     apply: 'build' as const,
     applyToEnvironment: ({ name }: { readonly name: string }) => name === 'client',
     options: (options: object) => ({ ...options, preserveEntrySignatures: 'allow-extension' as const }),
+    // Otherwise each exercise would load everything that the authoring interface re-exports.
+    transform: { filter: { id: /\/src\/authoring\.ts$/ }, handler: () => ({ moduleSideEffects: false }) },
     outputOptions: (options: object) => ({ ...options, codeSplitting: chunkGroups() }),
+    generateBundle: (_options: unknown, bundle: Bundle) => assertNoCycle(bundle),
   };
 }

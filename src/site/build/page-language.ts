@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { FALLBACK_LANGUAGE, isLang, LANGUAGES, type Lang, splitLanguage } from '../../i18n/language.ts';
-import { reachable } from './chunks.ts';
+import { reachable } from './chunk-rules.ts';
 import { readSite, type SiteFiles, writeSite } from './site-files.ts';
 
 const TEXT_FILE = /\/content\/i18n\/([\w-]+)\.(\w+)\.json$/;

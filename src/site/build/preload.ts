@@ -6,14 +6,8 @@ import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { splitLanguage } from '../../i18n/language.ts';
 import { type CatalogEntry, labSlug, readCatalog } from '../exercises/catalog.ts';
-import {
-  CLICK_RUNTIME,
-  DEMO_RUNTIME,
-  LAB_RUNTIME,
-  moduleId,
-  reachable,
-  WORKBENCH_RUNTIME,
-} from './chunks.ts';
+import { reachable } from './chunk-rules.ts';
+import { CLICK_RUNTIME, DEMO_RUNTIME, LAB_RUNTIME, moduleId, WORKBENCH_RUNTIME } from './chunks.ts';
 import { exerciseModuleId } from './exercises.ts';
 
 const WORKBENCH_PAGE = /<[^<>]* data-workbench[^<>]* data-layout="page"/;
