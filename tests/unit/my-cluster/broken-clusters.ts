@@ -76,12 +76,12 @@ export interface Design {
 }
 
 function fits(name: FaultName, shape: Design['shape']): boolean {
-  const { nodes, bond, ceph } = SHAPES[shape];
+  const { nodes, topology, ceph } = SHAPES[shape];
   const fault = FAULTS[name];
   const has = {
     zfs: ceph === 'none' && shape !== 'nas',
     ceph: ceph !== 'none',
-    qdevice: bond === 'qdevice',
+    qdevice: topology === 'qdevice',
     third: nodes > 2,
   };
   return !('needs' in fault) || has[fault.needs];

@@ -95,14 +95,14 @@ function needsRisk({ impact, guests }: Row): boolean {
 
 /** The listed assumptions that do not hold for the source cluster. */
 function falseAssumptions({ assumed, assumptions, inventory }: Report, { shape, faults }: Design): string[] {
-  const { nodes, bond } = SHAPES[shape];
+  const { nodes, topology } = SHAPES[shape];
   const untrue = [
     ...faults.flatMap((name) => FAULTS[name].breaks),
     ...(assumptions.links === 2 ? [] : ['links']),
     ...(inventory.nodes.some(({ isAssumed }) => isAssumed) || inventory.nodes.length !== nodes
       ? ['nodes']
       : []),
-    bond === 'qdevice' ? 'noQdevice' : 'qdevice',
+    topology === 'qdevice' ? 'noQdevice' : 'qdevice',
     ...(shape === 'ceph' ? ['storageOnLan', 'storageStays'] : []),
     ...(shape === 'cephOnLan' ? ['storageStays'] : []),
     'sharedLan',
